@@ -28,14 +28,14 @@ if "PROMETHEUS_MULTIPROC_DIR" not in os.environ:  # it stands there already when
 
 def post_fork(server: object, worker: Worker) -> None:
     """Each process has its own temporary folder, since each may be killed by itself."""
-    from common import scratch
+    from nerima_core.common import scratch
 
     scratch.adopt()
 
 
 def child_exit(server: object, worker: Worker) -> None:
     """However a process ended, its temporary files go at once."""
-    from common import scratch
+    from nerima_core.common import scratch
 
     scratch.sweep()
 
@@ -61,8 +61,8 @@ def when_ready(server: object) -> None:
     """Do once, before the workers fork, what the first visitor would otherwise wait for."""
     from django.urls import reverse
 
+    from nerima_core.printing.pdf import warm_up
     from nerima_privacy.settings.checks import close_connections, is_production
-    from printing.pdf import warm_up
 
     reverse("home")  # reads every view and address
     if is_production():  # on one's own machine there are more starts than prints

@@ -7,11 +7,11 @@ from councils.meetings.views.meetings import MeetingListView
 from councils.minutes import confidentiality
 from councils.models import AgendaItem, Appointment, Meeting, Member, Minutes
 from incidents.models import Incident
-from organization.admin_filters import SectionFilter
-from organization.models import User
-from records.models import Proposal
-from web.list_admin import ListAdmin
-from web.register_admin import RegisterAdminMixin
+from nerima_core.organization.admin_filters import SectionFilter
+from nerima_core.organization.models import User
+from nerima_core.web.list_admin import ListAdmin
+from nerima_core.web.register_admin import RegisterAdminMixin
+from registry.records.models import Proposal
 
 
 @admin.register(Member)

@@ -7,15 +7,15 @@ from django.db.migrations.recorder import MigrationRecorder
 from django.db.models import Exists, OuterRef, QuerySet
 from django.utils.text import Truncator
 
-from common.wareki import format_date
 from councils.agenda import call_offs
 from councils.agenda.activities import ActivityReport
 from councils.agenda.call_offs import CallOff
 from councils.agenda.matters import OFFERED, Matter, open_items, register
 from councils.letters.queries import closed_items
 from councils.models import AgendaItem, Result
-from history.memo import CONSTANT_TABLES
-from records.models import Proposal
+from nerima_core.common.wareki import format_date
+from nerima_core.history.memo import CONSTANT_TABLES
+from registry.records.models import Proposal
 
 CONSTANT_TABLES.add(MigrationRecorder.Migration._meta.db_table)  # or the home would not keep its tasks
 

@@ -10,7 +10,6 @@ class CouncilsConfig(AppConfig):
     def ready(self) -> None:
         from django.db.models.signals import post_migrate
 
-        from assessments.standing import REVIEW_MEETINGS
         from councils import search
         from councils.agenda.lawful import is_asked_under_the_act
         from councils.agenda.matters import review_meetings
@@ -39,14 +38,15 @@ class CouncilsConfig(AppConfig):
         from councils.papers.uploads import distributed_uploads
         from councils.shares import register_shares
         from councils.upgrading import after_migrate
-        from dispatches import kinds
-        from files.gate import exposures
         from incidents.cases.council_reports import register_agenda_items
-        from organization.renaming import ward_renamed
-        from records.demo.demo import register_part
-        from records.planning.deadlines import register_schedule
-        from records.proposals import mentions
-        from records.proposals.services.routes import register_meetings
+        from nerima_core.dispatches import kinds
+        from nerima_core.files.gate import exposures
+        from nerima_core.organization.renaming import ward_renamed
+        from oversight.assessments.standing import REVIEW_MEETINGS
+        from registry.records.demo.demo import register_part
+        from registry.records.planning.deadlines import register_schedule
+        from registry.records.proposals import mentions
+        from registry.records.proposals.services.routes import register_meetings
 
         register_agenda()
         register_agenda_items(coming_items_without_paper)

@@ -4,13 +4,13 @@ from django.db.models import Q
 
 from councils.models import CouncilLetter, LetterKind
 from councils.papers.uploads import bound_uploads
-from dispatches.models import Dispatch
-from files import purposes
-from files.kinds import MEGABYTE, TEXTS, FileType
-from files.models import StoredFile
-from files.purposes import Reach
-from organization import rules
-from organization.models import User
+from nerima_core.dispatches.models import Dispatch
+from nerima_core.files import purposes
+from nerima_core.files.kinds import MEGABYTE, TEXTS, FileType
+from nerima_core.files.models import StoredFile
+from nerima_core.files.purposes import Reach
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
 
 MINUTES = "council-minutes"
 CONVOCATION = "council-convocation"

@@ -2,8 +2,8 @@
 
 from django.urls import reverse
 
-from administration.master_data.registry import Group, Master, register
 from councils.models import Body, BodyRule, OutcomePhrase, Term
+from nerima_core.administration.master_data.registry import Group, Master, register
 
 register(
     Master(

@@ -1,8 +1,8 @@
 """The module of the council's meetings."""
 
 from councils.models import Meeting, MeetingStatus
-from organization.modules import Module, register
-from organization.permissions import PARTS
+from nerima_core.organization.modules import Module, register
+from nerima_core.organization.permissions import PARTS
 
 _SHEETS = (
     "agenda",

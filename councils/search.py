@@ -8,12 +8,12 @@ from typing import Any
 
 from councils.minutes import confidentiality
 from councils.models import AgendaItem, Meeting, MeetingPaper, Minutes, MinutesStatus, Outcome, Utterance
-from organization import rules
-from organization.models import User
-from organization.permissions.states import REJECTED, SETTLED, WAITING
-from records.models import Paper, PaperSection, Proposal
-from search.documents import Document, DocumentKind, Line, Presented, Shown, register
-from search.places import Audience
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
+from nerima_core.organization.permissions.states import REJECTED, SETTLED, WAITING
+from nerima_core.search.documents import Document, DocumentKind, Line, Presented, Shown, register
+from nerima_core.search.places import Audience
+from registry.records.models import Paper, PaperSection, Proposal
 
 KIND = "agenda-item"
 _PLACE = 8  # stands in primary keys of documents: never changed, never used twice

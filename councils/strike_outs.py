@@ -5,11 +5,11 @@ from django.db.models import Model, Q
 from councils import models
 from councils.meetings.paper_kinds import Convocations, PublishedMinutes
 from councils.minutes.sheets import CODE
-from dispatches.models import Dispatch, Status
-from files.models import KeptPaper
-from history.dependants import Relation
-from organization.permissions.states import REJECTED, SETTLED
-from organization.strike_outs import StrikeOut
+from nerima_core.dispatches.models import Dispatch, Status
+from nerima_core.files.models import KeptPaper
+from nerima_core.history.dependants import Relation
+from nerima_core.organization.permissions.states import REJECTED, SETTLED
+from nerima_core.organization.strike_outs import StrikeOut
 
 _REMOVED = Q(is_removed=True)
 _HAS_OUTCOME = Q(outcome__is_undone=False)

@@ -4,11 +4,11 @@ from typing import Any
 
 from django.db import DEFAULT_DB_ALIAS
 
-from common import newer
 from councils.minutes import confidentiality, search_minutes
 from councils.models import AgendaItem, MeetingPaper
 from councils.search import BEFORE_THE_COUNCIL, KIND
-from search import writing
+from nerima_core.common import newer
+from nerima_core.search import writing
 
 
 def after_migrate(using: str, **kwargs: Any) -> None:

@@ -13,8 +13,8 @@ from councils.minutes.views import importing, minutes, minutes_corrections, minu
 from councils.minutes.views.publication import ConfirmPublicationView
 from councils.minutes.views.ward_side import NameWardSideView
 from councils.papers import views as papers
-from web.menu import in_menu
-from web.strike_outs import StrikeOutView
+from nerima_core.web.menu import in_menu
+from nerima_core.web.strike_outs import StrikeOutView
 
 _MEMBERS = ("委員", "member_list")
 

@@ -10,7 +10,6 @@ class DisclosuresConfig(AppConfig):
     def ready(self) -> None:
         from django.db.models.signals import post_migrate
 
-        from common import counter
         from disclosures.appeals.reports import register_reports
         from disclosures.cases.sheets.erasure import register_erasure
         from disclosures.cases.sheets.request_form import register_request_form
@@ -30,10 +29,11 @@ class DisclosuresConfig(AppConfig):
         from disclosures.search import register_documents
         from disclosures.shares import register_shares
         from disclosures.upgrading import after_migrate
-        from dispatches import kinds
-        from history.signals import rows_written
-        from organization import modules
-        from records.demo.demo import register_part
+        from nerima_core.common import counter
+        from nerima_core.dispatches import kinds
+        from nerima_core.history.signals import rows_written
+        from nerima_core.organization import modules
+        from registry.records.demo.demo import register_part
 
         modules.OF_THE_ORDINANCE.update(f"kind={kind}" for kind in RequestKind if kind not in kinds_on(ACT_BEGINS))
         counter.register("place", counter_place)

@@ -10,11 +10,11 @@ from disclosures.cases.services import erasing
 from disclosures.models import DisclosureRequest, Erasure, RequestStatus
 from disclosures.models.requests import DISPOSAL_KIND
 from disclosures.requesters.services import trail_texts
-from disposal import kinds
-from disposal.kinds import Finished
-from files import issued
-from history.casekeys import CaseKey
-from history.writing import Actor
+from nerima_core.files import issued
+from nerima_core.history.casekeys import CaseKey
+from nerima_core.history.writing import Actor
+from registry.disposal import kinds
+from registry.disposal.kinds import Finished
 
 
 def register_requests() -> None:

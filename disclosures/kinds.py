@@ -4,8 +4,8 @@ from datetime import date
 
 from django.db.models import TextChoices
 
-from common import regime
-from common.regime import Regime
+from nerima_core.common import regime
+from nerima_core.common.regime import Regime
 
 ACT_BEGINS = min(rules.first for rules in regime.TABLE if rules.first and rules.regime == Regime.ACT)
 

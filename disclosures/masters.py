@@ -1,6 +1,5 @@
 """The masters of disclosure requests."""
 
-from administration.master_data.registry import Group, Master, Occasion, register
 from disclosures.admin import excess_warning
 from disclosures.deadlines.forms.policies import TermPolicyForm
 from disclosures.models import (
@@ -16,7 +15,8 @@ from disclosures.models import (
     RequesterKind,
     TermPolicy,
 )
-from web.columns import Column
+from nerima_core.administration.master_data.registry import Group, Master, Occasion, register
+from nerima_core.web.columns import Column
 
 register(
     Master(

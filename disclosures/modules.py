@@ -1,8 +1,8 @@
 """The module 開示等請求."""
 
 from disclosures.models import DisclosureRequest, RequestStatus
-from organization.modules import Module, register
-from organization.permissions import PARTS
+from nerima_core.organization.modules import Module, register
+from nerima_core.organization.permissions import PARTS
 
 _GO_ON = {"erase_request", "print_erasure", "look_list"}  # disposal and the trail
 _NAMES = {"disclosures", "letter", "address-page", "cost-notice", "cost-receipt", "request-form", "requests"}

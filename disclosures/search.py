@@ -3,12 +3,12 @@
 from collections.abc import Collection, Iterable
 from datetime import date
 
-from common.wareki import format_date
 from disclosures.models import DisclosureRequest
-from organization import rules
-from organization.models import User
-from search.documents import Document, DocumentKind, Presented, Shown, register
-from search.places import Audience
+from nerima_core.common.wareki import format_date
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
+from nerima_core.search.documents import Document, DocumentKind, Presented, Shown, register
+from nerima_core.search.places import Audience
 
 KIND = "request"
 _PLACE = 15  # stands in primary keys of documents: never changed, never used twice

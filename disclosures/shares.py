@@ -6,8 +6,8 @@ from datetime import date
 from django.db.models import QuerySet
 
 from disclosures.models import Appeal, Letter, Outcome, Referral
-from organization import reassignment
-from organization.reassignment import Share, Way
+from nerima_core.organization import reassignment
+from nerima_core.organization.reassignment import Share, Way
 
 
 def register_shares() -> None:

@@ -5,10 +5,10 @@ from django.db.models import Model, Q
 
 from disclosures import models
 from disclosures.models.requests import AboutRequest
-from dispatches.models import Dispatch, Status
-from files.models import KeptPaper
-from history.dependants import Relation
-from organization.strike_outs import StrikeOut
+from nerima_core.dispatches.models import Dispatch, Status
+from nerima_core.files.models import KeptPaper
+from nerima_core.history.dependants import Relation
+from nerima_core.organization.strike_outs import StrikeOut
 
 _DISPATCHES = Dispatch.objects.filter(kind=models.Letter.PAPER_KIND)
 _NEVER_SENT = _DISPATCHES.filter(status=Status.CANCELLED, sent_on=None, returns=[]).values("row")

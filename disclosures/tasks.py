@@ -10,9 +10,6 @@ from typing import Any
 from django.db.models import BooleanField, Case, Exists, F, OuterRef, Q, QuerySet, Subquery, When
 from django.urls import reverse, reverse_lazy
 
-from common import fiscal_year
-from common.countdown import Countdown
-from common.wareki import format_date
 from disclosures.appeals.tasks import AppealsUnderWay, StaysToDecide, open_appeals
 from disclosures.cases import related_rows
 from disclosures.cases.narrowing import KEPT_ENOUGH
@@ -42,14 +39,17 @@ from disclosures.models import (
     RequestStatus,
 )
 from disclosures.redaction.drafts import Draft
-from dispatches.models import Approval, Dispatch, Status
-from organization import rules
-from organization.permissions.disclosures import DISCLOSURES
-from web.steps import Step, awaited, current
-from web.tasks import Calendar, Due, Priority, Task, TaskSource, register
-from web.tasks.arrivals import last_of, latest
-from web.tasks.keys import approval_key, paper_key
-from web.tasks.sources import WEEK
+from nerima_core.common import fiscal_year
+from nerima_core.common.countdown import Countdown
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.models import Approval, Dispatch, Status
+from nerima_core.organization import rules
+from nerima_core.organization.permissions.disclosures import DISCLOSURES
+from nerima_core.web.steps import Step, awaited, current
+from nerima_core.web.tasks import Calendar, Due, Priority, Task, TaskSource, register
+from nerima_core.web.tasks.arrivals import last_of, latest
+from nerima_core.web.tasks.keys import approval_key, paper_key
+from nerima_core.web.tasks.sources import WEEK
 
 _AFTER_THE_NOTICE = (EXECUTE, REFUND, DONE, "fee", "remedy", "appeal")
 _EVENTS = {

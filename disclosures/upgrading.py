@@ -10,8 +10,6 @@ from typing import Any
 from django.db import DEFAULT_DB_ALIAS, transaction
 from django.db.models import F, Q
 
-from common import newer
-from common.municipality import current
 from disclosures.appeals.rules import only_counted
 from disclosures.appeals.services.parties import list_parties
 from disclosures.cases.open_points import refusals
@@ -20,12 +18,14 @@ from disclosures.kinds import ACT_BEGINS
 from disclosures.letters.drafting import FAMILY
 from disclosures.letters.layout_blanks import unnamed_fault, with_names
 from disclosures.models import Appeal, DisclosureRequest, Ground, Phrase, ProofKind, TermPolicy
-from history.keys import WrongKeys
-from history.writing import SYSTEM
-from organization.demo import read_fixture
-from printing import parts
-from printing.layouts import SEED
-from printing.models import SheetLayout
+from nerima_core.common import newer
+from nerima_core.common.municipality import current
+from nerima_core.history.keys import WrongKeys
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.demo import read_fixture
+from nerima_core.printing import parts
+from nerima_core.printing.layouts import SEED
+from nerima_core.printing.models import SheetLayout
 
 ACTION, REASON = "edit_reference", "法令の条文に合わせた更新"
 # Model, field, the text as it was seeded, and today's.

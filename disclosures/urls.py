@@ -14,7 +14,7 @@ from disclosures.redaction.views import redaction
 from disclosures.requesters.views import looks, notes, people
 from disclosures.requesters.views.name_searches import FindRequestsView
 from disclosures.statistics import views as figures
-from web.menu import in_menu
+from nerima_core.web.menu import in_menu
 
 urlpatterns = [
     *in_menu(

@@ -8,15 +8,15 @@ from django.contrib import admin
 from django.db.models import QuerySet
 from django.urls import reverse
 
-from common import leaks
 from incidents.cases.forms.case import ReportIncidentForm
 from incidents.cases.forms.facts import IncidentForm
 from incidents.cases.views.answering import KIND_COLUMN, OCCURRED_COLUMN, TITLE_COLUMN
 from incidents.models import Incident, Statement
 from incidents.statements.joint_releases import readable_about
 from incidents.statements.sheets import code_of
-from web.list_admin import ListAdmin
-from web.register_admin import RegisterAdminMixin
+from nerima_core.common import leaks
+from nerima_core.web.list_admin import ListAdmin
+from nerima_core.web.register_admin import RegisterAdminMixin
 
 
 class PublicationPolicyForm(forms.ModelForm):

@@ -9,9 +9,6 @@ class IncidentsConfig(AppConfig):
     verbose_name = "事故"
 
     def ready(self) -> None:
-        from dispatches import kinds
-        from file_register import ordinance_categories
-        from history.rechecks import comparisons
         from incidents.cases.links import incidents_panel
         from incidents.cases.rechecks import ENDED_INCIDENTS, PUBLISHED_TABLES
         from incidents.demo.demo import load_incidents
@@ -28,9 +25,12 @@ class IncidentsConfig(AppConfig):
         from incidents.statements.paper_kind import STATEMENTS
         from incidents.statements.sheets import register_statements
         from incidents.upgrading import after_migrate
-        from records.demo.demo import register_part
-        from registry.count_columns import register_count
-        from web.templatetags.components import RELATED_PANELS
+        from nerima_core.dispatches import kinds
+        from nerima_core.history.rechecks import comparisons
+        from nerima_core.web.templatetags.components import RELATED_PANELS
+        from registry.activities.count_columns import register_count
+        from registry.file_register import ordinance_categories
+        from registry.records.demo.demo import register_part
 
         register_count("事故", Incident.objects.as_of, "view_incident")
         for part in (load_incidents, load_publication, load_statements):

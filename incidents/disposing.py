@@ -6,11 +6,11 @@ from datetime import date
 from django.db.models import OuterRef, Q, Subquery
 from django.utils import timezone
 
-from disposal import kinds
-from disposal.kinds import Finished, Holding
 from incidents.models import Incident, IncidentStatus, Statement, Telling
 from incidents.models.statements import DISPOSAL_KIND
 from incidents.statements import notice_keys
+from registry.disposal import kinds
+from registry.disposal.kinds import Finished, Holding
 
 
 def register_incidents() -> None:

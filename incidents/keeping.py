@@ -1,9 +1,9 @@
 """事故のファイル: for what files are kept, and who may read them."""
 
-from files import purposes
-from files.kinds import MEGABYTE, FileType
-from files.purposes import Reach
 from incidents.models import Incident
+from nerima_core.files import purposes
+from nerima_core.files.kinds import MEGABYTE, FileType
+from nerima_core.files.purposes import Reach
 
 LETTER = "incident-letter"
 LETTER_LIMIT = 10 * MEGABYTE

@@ -1,9 +1,9 @@
 """The masters of incidents."""
 
-from administration.master_data.registry import Group, Master, Occasion, register
 from incidents.admin import PublicationPolicyForm
 from incidents.cases.first_hour import standard_response
 from incidents.models import CauseCode, IncidentKind, LeakPolicy, PublicationPolicy, ResponsePolicy
+from nerima_core.administration.master_data.registry import Group, Master, Occasion, register
 
 register(
     Master(

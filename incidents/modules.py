@@ -1,8 +1,8 @@
 """The module 事故."""
 
 from incidents.models import Incident, IncidentStatus, Spread, SpreadStatus
-from organization.modules import Module, register
-from organization.permissions import PARTS
+from nerima_core.organization.modules import Module, register
+from nerima_core.organization.permissions import PARTS
 
 _SHEETS = ("press-release", "incident-report", "incident-notice", "leak-report", "incident-table")
 

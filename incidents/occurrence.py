@@ -8,13 +8,13 @@ import re
 from dataclasses import replace
 from datetime import date
 
-from common import fiscal_year, wareki
-from common.fields import MAX_TYPED
-from common.values import dates
-from common.values.counts import PENDING, folded
-from common.values.dates import Around
-from common.wareki import BLANK, PartialDate, Precision, format_date
-from common.wareki.errors import UnreadableError
+from nerima_core.common import fiscal_year, wareki
+from nerima_core.common.fields import MAX_TYPED
+from nerima_core.common.values import dates
+from nerima_core.common.values.counts import PENDING, folded
+from nerima_core.common.values.dates import Around
+from nerima_core.common.wareki import BLANK, PartialDate, Precision, format_date
+from nerima_core.common.wareki.errors import UnreadableError
 
 UNKNOWN = "不明"
 _PENDING = "|".join(PENDING)

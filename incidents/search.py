@@ -16,11 +16,11 @@ from incidents.models import (
     Telling,
     TimelineEvent,
 )
-from organization import rules
-from organization.models import User
-from records.models import Partner
-from search.documents import Document, DocumentKind, Line, Presented, Shown, register
-from search.places import Audience
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
+from nerima_core.search.documents import Document, DocumentKind, Line, Presented, Shown, register
+from nerima_core.search.places import Audience
+from registry.records.models import Partner
 
 KIND = "incident"
 _PLACE = 10  # stands in primary keys of documents: never changed, never used twice

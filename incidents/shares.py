@@ -6,8 +6,8 @@ from datetime import date
 from django.db.models import QuerySet
 
 from incidents.models import Incident, IncidentDepartment, IncidentStatus, Measure, SpreadAnswer
-from organization import reassignment
-from organization.reassignment import Share, Way
+from nerima_core.organization import reassignment
+from nerima_core.organization.reassignment import Share, Way
 
 _UNDER_WAY = [IncidentStatus.REPORTED, IncidentStatus.OPEN]
 

@@ -8,8 +8,6 @@ from django.db.models import CharField, Count, Exists, OuterRef, Q, QuerySet, Su
 from django.db.models.functions import Cast, Coalesce, Concat
 from django.urls import reverse, reverse_lazy
 
-from common.publication import awaits_upload
-from history.models import TrackedModel
 from incidents.audiences.tasks import UpdatesOwed
 from incidents.cases.council_reports import items_without_report, report_due_on
 from incidents.cases.narrowing import TO_FINISH
@@ -36,10 +34,12 @@ from incidents.models import (
 )
 from incidents.plain.conditions import looks_plain
 from incidents.publication.publishing import overtaken, periods, policy_on, suggestion, unpublished
-from organization.models import Role
-from web.tasks import Calendar, Priority, Task, TaskSource, department_names, register
-from web.tasks.arrivals import first_of, first_written, last_written, latest
-from web.tasks.keys import case_key_of
+from nerima_core.common.publication import awaits_upload
+from nerima_core.history.models import TrackedModel
+from nerima_core.organization.models import Role
+from nerima_core.web.tasks import Calendar, Priority, Task, TaskSource, department_names, register
+from nerima_core.web.tasks.arrivals import first_of, first_written, last_written, latest
+from nerima_core.web.tasks.keys import case_key_of
 
 __all__ = ["ReportsOwed", "UpdatesOwed"]  # importing them registers them
 

@@ -7,9 +7,6 @@ from django.db import DEFAULT_DB_ALIAS, transaction
 from django.db.models import Q
 from django.utils import timezone
 
-from common import newer
-from history.keys import WrongKeys
-from history.writing import SYSTEM
 from incidents.audiences import conversion
 from incidents.audiences.accounts import present_account
 from incidents.audiences.causes import cause_of
@@ -26,6 +23,9 @@ from incidents.models import (
 )
 from incidents.publication import corrections, publishing, sheets, wording
 from incidents.statements import wording_baselines
+from nerima_core.common import newer
+from nerima_core.history.keys import WrongKeys
+from nerima_core.history.writing import SYSTEM
 
 ATTACK_KINDS = [{"name": name, "is_attack": True} for name in ("不正アクセス", "ランサムウェア")]
 ATTACK_CAUSES = [{"name": name} for name in ("不正アクセス（脆弱性・認証情報の悪用）", "ランサムウェア等への感染")]

@@ -12,7 +12,7 @@ from incidents.spreading.views import spread_answers, spreading
 from incidents.statements import views as statements
 from incidents.timeline import new_facts
 from incidents.timeline import views as timeline
-from web.menu import in_menu
+from nerima_core.web.menu import in_menu
 
 urlpatterns = [
     *in_menu(

@@ -8,6 +8,6 @@ class WardAdminConfig(AdminConfig):
 
     def ready(self) -> None:
         super().ready()
-        from administration.master_data.admin import register_masters
+        from nerima_core.administration.master_data.admin import register_masters
 
         register_masters()

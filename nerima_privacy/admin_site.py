@@ -9,7 +9,7 @@ from django.http import HttpRequest
 from django.shortcuts import redirect
 from django.urls import reverse
 
-from organization import modules, rules
+from nerima_core.organization import modules, rules
 
 _MAIN_TABLES = [
     "registry.ActivityVersion",

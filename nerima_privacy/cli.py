@@ -7,7 +7,7 @@ import socket
 import sys
 from collections.abc import Sequence
 
-from common import attempts
+from nerima_core.common import attempts
 from nerima_privacy import paths
 from nerima_privacy.paths import version
 
@@ -101,8 +101,8 @@ def manage(argv: list[str]) -> None:
     from django.core.exceptions import ImproperlyConfigured
     from django.core.management import execute_from_command_line
 
-    from common import scratch
-    from common.stack import call_on_large_stack
+    from nerima_core.common import scratch
+    from nerima_core.common.stack import call_on_large_stack
 
     # With the keys of the ward's server a command must never work as on one's own machine, which makes keys of its own.
     usual = "production" if "HISTORY_KEY" in os.environ else "dev"
@@ -116,7 +116,7 @@ def manage(argv: list[str]) -> None:
     gc.enable()
     from django.db import OperationalError, ProgrammingError
 
-    from history.keys import WrongKeys
+    from nerima_core.history.keys import WrongKeys
 
     scratch.adopt()
     try:
@@ -135,7 +135,7 @@ def manage(argv: list[str]) -> None:
 def _lacks_tables() -> bool:
     from django.db import Error
 
-    from common import newer
+    from nerima_core.common import newer
 
     try:
         return not newer.is_migrated()

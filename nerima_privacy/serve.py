@@ -17,11 +17,11 @@ from django.core.management import CommandError, call_command
 from django.urls import reverse
 from gunicorn.app.wsgiapp import WSGIApplication
 
-from common import newer, scratch
+from nerima_core.common import newer, scratch
 from nerima_privacy import paths
+from nerima_privacy.operations import static_files
 from nerima_privacy.settings import checks
 from nerima_privacy.worker import WorkerBeside
-from operations import static_files
 
 CONFIGURATION = paths.BASE_DIR / "bin" / "gunicorn.conf.py"
 

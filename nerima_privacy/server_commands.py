@@ -9,8 +9,8 @@ from collections.abc import Callable, Sequence
 from pathlib import Path
 
 from nerima_privacy import paths
-from operations.deployment import variables
-from operations.deployment.system_files import EXAMPLE_HOST, NGINX, SystemFiles
+from nerima_privacy.operations.deployment import variables
+from nerima_privacy.operations.deployment.system_files import EXAMPLE_HOST, NGINX, SystemFiles
 
 FILES = SystemFiles(paths.BASE_DIR, paths.IS_INSTALLED)
 # Of the caller's variables; anything else in root's shell would be a setting that the service does not have.

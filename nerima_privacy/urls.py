@@ -4,37 +4,37 @@ from django.contrib import admin
 from django.urls import include, path
 
 urlpatterns = [
-    path("", include("home.urls")),
-    path("activities/", include("registry.urls")),
-    path("impact/", include("registry.impact_views")),
-    path("misfits/", include("registry.misfits.views")),
-    path("plans/", include("registry.plans.views")),
-    path("entry-updates/", include("registry.copies.views")),
-    path("personal-files/", include("file_register.urls")),
-    path("", include("file_register.interview.urls")),
+    path("", include("nerima_privacy.home.urls")),
+    path("activities/", include("registry.activities.urls")),
+    path("impact/", include("registry.activities.impact_views")),
+    path("misfits/", include("registry.activities.misfits.views")),
+    path("plans/", include("registry.activities.plans.views")),
+    path("entry-updates/", include("registry.activities.copies.views")),
+    path("personal-files/", include("registry.file_register.urls")),
+    path("", include("registry.file_register.interview.urls")),
     path("council/", include("councils.urls")),
     path("incidents/", include("incidents.urls")),
     path("requests/", include("disclosures.urls")),
-    path("assessments/", include("assessments.urls")),
-    path("reports/", include("reports.urls")),
-    path("audits/", include("audits.urls")),
-    path("safeguards/", include("safeguards.urls")),
-    path("complaints/", include("complaints.urls")),
-    path("disposal/", include("disposal.urls")),
-    path("dispatches/", include("dispatches.urls")),
-    path("public/", include("public.urls")),
-    path("site/", include("public.site.views")),
+    path("assessments/", include("oversight.assessments.urls")),
+    path("reports/", include("nerima_privacy.reports.urls")),
+    path("audits/", include("oversight.audits.urls")),
+    path("safeguards/", include("oversight.safeguards.urls")),
+    path("complaints/", include("oversight.complaints.urls")),
+    path("disposal/", include("registry.disposal.urls")),
+    path("dispatches/", include("nerima_core.dispatches.urls")),
+    path("public/", include("nerima_privacy.public.urls")),
+    path("site/", include("nerima_privacy.public.site.views")),
     # Without a prefix each of their routes is tried, so they come after those that one comparison passes over.
-    path("", include("records.urls")),
-    path("", include("audits.sheet_history.urls")),
-    path("", include("operations.urls")),
-    path("", include("signin.urls")),
-    path("", include("administration.urls")),
-    path("", include("files.urls")),
+    path("", include("registry.records.urls")),
+    path("", include("oversight.audits.sheet_history.urls")),
+    path("", include("nerima_privacy.operations.urls")),
+    path("", include("nerima_core.signin.urls")),
+    path("", include("nerima_core.administration.urls")),
+    path("", include("nerima_core.files.urls")),
     path("admin/", admin.site.urls),
 ]
 
-handler400 = "home.errors.bad_request"
-handler403 = "home.errors.permission_denied"
-handler404 = "home.errors.not_found"
-handler500 = "home.errors.server_error"
+handler400 = "nerima_privacy.home.errors.bad_request"
+handler403 = "nerima_privacy.home.errors.permission_denied"
+handler404 = "nerima_privacy.home.errors.not_found"
+handler500 = "nerima_privacy.home.errors.server_error"

@@ -4,7 +4,7 @@ import os
 
 from django.core.management import call_command
 
-from notices.workers.keeper import Keeper
+from nerima_core.notices.workers.keeper import Keeper
 
 
 class WorkerBeside(Keeper):

@@ -5,8 +5,8 @@ from functools import partial
 
 from django.core.wsgi import get_wsgi_application
 
-from common import scratch
-from common.stack import call_on_large_stack
+from nerima_core.common import scratch
+from nerima_core.common.stack import call_on_large_stack
 from nerima_privacy.settings.checks import refuse_unsafe_start, set_up
 
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "nerima_privacy.settings.production")

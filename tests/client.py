@@ -14,12 +14,12 @@ from django.db import connection
 from django.db.models import Max
 from django.urls import Resolver404
 
-from history import page_tokens
-from history.links import Link
-from organization.permissions import PUBLIC_PAGES
-from organization.permissions.shown import SHOWN
-from web import page_versions
-from web.routes import Route
+from nerima_core.history import page_tokens
+from nerima_core.history.links import Link
+from nerima_core.organization.permissions import PUBLIC_PAGES
+from nerima_core.organization.permissions.shown import SHOWN
+from nerima_core.web import page_versions
+from nerima_core.web.routes import Route
 
 _POST_FORM = re.compile(r'<form\b([^>]*\bmethod="post"[^>]*)>(.*?)</form>', re.DOTALL)
 _ACTION = re.compile(r'\saction="([^"]*)"')

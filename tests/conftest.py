@@ -15,8 +15,8 @@ from django.test import TransactionTestCase
 from django.utils import timezone
 from playwright.sync_api import Browser, BrowserContext, Page, Playwright, sync_playwright
 
-from common import municipality
-from common.stack import call_on_large_stack
+from nerima_core.common import municipality
+from nerima_core.common.stack import call_on_large_stack
 from tests import clock, migrated
 from tests.e2e.profiles import Profiles
 

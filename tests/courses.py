@@ -19,10 +19,10 @@ from types import SimpleNamespace
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from history.errors import DomainError
-from history.signals import rows_written
-from organization.models import Role
-from organization.permissions import RULES
+from nerima_core.history.errors import DomainError
+from nerima_core.history.signals import rows_written
+from nerima_core.organization.models import Role
+from nerima_core.organization.permissions import RULES
 from tests.writes import kept_writes
 
 BLIND = 0.2  # the share of a walk's steps that ignore the preconditions, so that the services' guards are tried

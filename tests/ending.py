@@ -3,7 +3,7 @@
 from django.db import connection
 from django.db.models import QuerySet
 
-from search.models import SearchDocument
+from nerima_core.search.models import SearchDocument
 
 
 def end_transaction() -> None:

@@ -5,8 +5,8 @@ Django's flush truncates all tables and creates content types and permissions ag
 
 from django.db import connection, transaction
 
-from history import chain, triggers
-from history.links import Link
+from nerima_core.history import chain, triggers
+from nerima_core.history.links import Link
 from tests.rows import FILLED_BY_MIGRATING
 
 

@@ -9,12 +9,12 @@ from django.contrib.contenttypes.models import ContentType
 from django.core.files.base import ContentFile
 from django.db import connection
 
-from bench.database import words_indexed_afterwards
-from common.batches import batched
-from files.models import StoredFile
-from files.services import raw_content
-from files.storage import place_of, store
-from history import triggers
+from nerima_core.common.batches import batched
+from nerima_core.files.models import StoredFile
+from nerima_core.files.services import raw_content
+from nerima_core.files.storage import place_of, store
+from nerima_core.history import triggers
+from nerima_privacy.bench.database import words_indexed_afterwards
 
 FILLED_BY_MIGRATING = {ContentType, Permission}
 

@@ -3,10 +3,10 @@
 from functools import cache
 from pickle import dumps, loads
 
-from history import bulk
-from history.writing import Actor
-from printing.layouts import SEED, read_seeds
-from printing.models import SheetLayout
+from nerima_core.history import bulk
+from nerima_core.history.writing import Actor
+from nerima_core.printing.layouts import SEED, read_seeds
+from nerima_core.printing.models import SheetLayout
 
 
 def seed_layouts(actor: Actor) -> None:

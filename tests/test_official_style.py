@@ -88,11 +88,11 @@ SECOND_NAMES = {
 }
 # Headings that an import accepts, and the headings of outgoing papers that others have worded.
 OTHERS_WORDS = {
-    "exchange/importing/synonyms.py": "事案",
+    "nerima_core/exchange/importing/synonyms.py": "事案",
     "incidents/importing/resources.py": "事案",
     "incidents/statements/joint_sections.py": "事案",
     "fixtures/layouts/letters.json": "事案",
-    "public/topics.py": "事案 事務処理ミス",  # as a resident may type them
+    "nerima_privacy/public/topics.py": "事案 事務処理ミス",  # as a resident may type them
 }
 FAULTS = re.compile("|".join([*KANA_FOR_KANJI, *FORMER_NAMES, *SECOND_NAMES]))
 # A button is a noun or a short verb.

@@ -33,10 +33,10 @@ QUOTATIONS = {
     "councils/minutes/importing/attendees.py": "reads the subheadings of other bodies' minutes",
     "incidents/importing/department_cells.py": "reads lists as other bodies write them, too",
     "incidents/cases/figures.py": "reads lists as other bodies write them, too",
-    "records/planning/recipient_lists.py": "reads lists as other bodies write them, too",
-    "records/contracts/partner_names.py": "reads lists as other bodies write them, too",
-    "registry/misfits/shapes.py": "reads lists as other bodies write them, too",
-    "records/review/checks/items.py": "reads lists as other bodies write them, too",
+    "registry/records/planning/recipient_lists.py": "reads lists as other bodies write them, too",
+    "registry/records/contracts/partner_names.py": "reads lists as other bodies write them, too",
+    "registry/activities/misfits/shapes.py": "reads lists as other bodies write them, too",
+    "registry/records/review/checks/items.py": "reads lists as other bodies write them, too",
     "fixtures/layouts/papers.json": "headings and set phrases of the papers of 2013 and of 新宿区, word for word",
     "fixtures/layouts/file-entry.json": "the headings of the national standard form 個人情報ファイル簿（単票）",
 }
@@ -50,13 +50,13 @@ JARGON = {
 }
 # Released words of exports, stored keys, and patterns. A screen shows other words, or explains these.
 KEPT_JARGON = {
-    ("audits/models/changes.py", "要確認操作の基準"),
+    ("oversight/audits/models/changes.py", "要確認操作の基準"),
     ("disclosures/models/requests.py", "情報提供等記録"),
-    ("records/models/grounds.py", "情報提供等記録を含む"),
-    ("records/models/record_versions.py", "できる規定"),
-    ("records/review/checks/contracts.py", "できる規定|出来る規定|義務規定|(?:法律|法令)上の義務|任意規定"),
-    ("records/review/checks/fields.py", "個人番号を含む|情報提供等記録"),
-    ("records/review/checks/parts.py", "義務・できる規定の別"),
+    ("registry/records/models/grounds.py", "情報提供等記録を含む"),
+    ("registry/records/models/record_versions.py", "できる規定"),
+    ("registry/records/review/checks/contracts.py", "できる規定|出来る規定|義務規定|(?:法律|法令)上の義務|任意規定"),
+    ("registry/records/review/checks/fields.py", "個人番号を含む|情報提供等記録"),
+    ("registry/records/review/checks/parts.py", "義務・できる規定の別"),
     ("fixtures/interview.toml", 'settles = ["義務・できる規定の別"]'),
 }
 TEMPLATE_COMMENTS = re.compile(r"{#.*?#}|{% comment.*?%}.*?{% endcomment %}", re.S)
@@ -180,4 +180,4 @@ def test_the_reading_sees_what_is_shown_and_nothing_else(name, text, found):
 def test_there_is_something_to_read_of_every_sort():
     names = files()
     assert {Path(name).suffix for name in names} >= {".py", ".html", ".js", ".json", ""}
-    assert "records/models/out_of_purpose.py" in names
+    assert "registry/records/models/out_of_purpose.py" in names

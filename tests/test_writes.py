@@ -3,7 +3,7 @@
 import pytest
 from django.db import transaction
 
-from organization.models import Department, Role
+from nerima_core.organization.models import Department, Role
 from tests.organization.factories import OrganFactory, person
 from tests.writes import nothing_written, rolled_back
 

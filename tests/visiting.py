@@ -10,7 +10,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.utils import timezone
 from lxml import html
 
-from files.kinds import FileType
+from nerima_core.files.kinds import FileType
 from tests.client import Client
 from tests.ending import end_transaction
 from tests.files.conftest import SAMPLES

@@ -20,9 +20,9 @@ from django.db import connection, transaction
 from django.utils import timezone
 from pytest_django import DjangoDbBlocker
 
-from common import municipality
-from home.demo import loading, reports
-from records.demo.demo import DatabaseFilled, database_is_empty, load_ward
+from nerima_core.common import municipality
+from nerima_privacy.home.demo import loading, reports
+from registry.records.demo.demo import DatabaseFilled, database_is_empty, load_ward
 from tests import clock, rows
 from tests.ending import end_transaction
 from tests.kept import digest, kept

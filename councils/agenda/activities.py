@@ -8,14 +8,14 @@ from typing import Self
 from django.db.models import Q, QuerySet
 from django.utils import timezone
 
-from common.wareki import format_date
 from councils.agenda.agenda import fullwidth
 from councils.agenda.matters import Matter, open_items
 from councils.models import AgendaItem, Body, Meeting, MeetingStatus
 from councils.models.votes import NO_DECISION
-from history.errors import DomainError
-from printing.prose.cleaning import BAR
-from registry.models import ActivityStatus, ActivityVersion
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
+from nerima_core.printing.prose.cleaning import BAR
+from registry.activities.models import ActivityStatus, ActivityVersion
 
 _HEADINGS = {"new": "登録", "changed": "変更", "abolished": "廃止"}
 

@@ -5,9 +5,9 @@ from typing import Any
 
 from django.db.models import Exists, OuterRef
 
-from common.wareki.eras import WIDE_DIGITS
 from councils.models import AgendaBlock, AgendaItem, BlockKind, Meeting, MeetingPaper, Outcome
-from records.models import Paper
+from nerima_core.common.wareki.eras import WIDE_DIGITS
+from registry.records.models import Paper
 
 NUMERALS = "ⅠⅡⅢⅣⅤⅥⅦⅧⅨⅩ"
 

@@ -9,9 +9,9 @@ from django.db.models import Exists, Min, OuterRef, Q, QuerySet
 from django.utils import timezone
 
 from councils.models import AgendaItem, BlockKind, Result
-from records.models import Proposal
-from records.sheets.kinds import KINDS, sheet_name
-from records.states import Status
+from registry.records.models import Proposal
+from registry.records.sheets.kinds import KINDS, sheet_name
+from registry.records.states import Status
 
 MATTER_KIND = "called-off"
 _HEARD_AND_CALLED_OFF = Q(is_called_off=True, status__in=[Status.DECIDED, Status.REPORTED])

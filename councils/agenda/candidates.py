@@ -4,9 +4,9 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from councils.agenda.lawful import consults_on_files, is_asked_under_the_act
 from councils.models import AgendaItem, BlockKind, Meeting, MeetingStatus, Subject
-from records.models import Ground, Proposal
-from records.sheets.kinds import KINDS
-from records.states import Route
+from registry.records.models import Ground, Proposal
+from registry.records.sheets.kinds import KINDS
+from registry.records.states import Route
 
 ROUTES = {BlockKind.CONSULTATION: Route.CONSULTATION, BlockKind.REPORT: Route.REPORT}
 # What the council is told of, never asked.

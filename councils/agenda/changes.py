@@ -3,15 +3,15 @@
 from collections.abc import Sequence
 from operator import attrgetter
 
-from common.repeated_reads import read_once, remember
 from councils.agenda import call_offs
 from councils.agenda.activities import newer_report
 from councils.agenda.agenda import Part, read
 from councils.models import AgendaItem, Meeting, MeetingStatus
-from history.facts import ChangedFact
-from organization.present_names import successor_names
-from records.models import Proposal
-from records.states import Status
+from nerima_core.common.repeated_reads import read_once, remember
+from nerima_core.history.facts import ChangedFact
+from nerima_core.organization.present_names import successor_names
+from registry.records.models import Proposal
+from registry.records.states import Status
 
 _LABELS = {"presenter": "説明担当課", "title": "件名", "proposal": "案件", "matter_keys": "対象の業務"}
 _agenda = read_once(read)

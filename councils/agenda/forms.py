@@ -6,10 +6,6 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from common import fiscal_year
-from common.forms import WardForm
-from common.validators import reason_text
-from common.wareki import format_date
 from councils.agenda import matters
 from councils.agenda.agenda import Part
 from councils.agenda.lawful import POINT_GROUNDS, consults_on_files, grounds_for
@@ -17,8 +13,12 @@ from councils.agenda.ordering import Order, block_moved, item_moved, parse, plac
 from councils.meetings.forms.meetings import count_field
 from councils.models import AgendaItem, Amendment, BlockKind, Meeting, Subject
 from incidents.models import Incident
-from organization import modules
-from web.forms import RowForm, StepForm, area, text_box, token_field
+from nerima_core.common import fiscal_year
+from nerima_core.common.forms import WardForm
+from nerima_core.common.validators import reason_text
+from nerima_core.common.wareki import format_date
+from nerima_core.organization import modules
+from nerima_core.web.forms import RowForm, StepForm, area, text_box, token_field
 
 # A file comes from the list of what waits, 事前一括承認基準の適用 with it.
 _FREE_SUBJECTS = [

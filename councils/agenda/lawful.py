@@ -7,9 +7,9 @@ is told of the rest. An internal meeting (管理運営会議) is no 合議制の
 
 from datetime import date
 
-from common import regime
 from councils.models import AgendaItem, Body, BodyKind, BodyRule, Meeting, Subject
-from history.errors import DomainError
+from nerima_core.common import regime
+from nerima_core.history.errors import DomainError
 
 CITATION = "個人情報の保護に関する法律第129条"
 WORDS = (

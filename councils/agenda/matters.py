@@ -11,11 +11,6 @@ from django.db.models import Exists, Model, OuterRef, Q, QuerySet, Subquery
 from django.utils.module_loading import autodiscover_modules
 from django.utils.text import Truncator
 
-from assessments import procedure
-from assessments.services.assessing import take_back_review, take_review
-from audits.models import AuditPaper
-from common.municipality import localize
-from common.wareki import format_date
 from councils.follow_ups.services import ToldTooEarly, reopen_followup, report_followup
 from councils.models import (
     AgendaItem,
@@ -29,13 +24,18 @@ from councils.models import (
     Subject,
 )
 from councils.models.votes import APPROVALS, Result
-from dispatches.models import Dispatch, Status
-from files.kinds import FileType
-from files.services import content_of
-from history.errors import DomainError
-from history.writing import Actor
 from incidents.models import IncidentStatus, Statement, StatementKind
-from organization import modules
+from nerima_core.common.municipality import localize
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.models import Dispatch, Status
+from nerima_core.files.kinds import FileType
+from nerima_core.files.services import content_of
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
+from nerima_core.organization import modules
+from oversight.assessments import procedure
+from oversight.assessments.services.assessing import take_back_review, take_review
+from oversight.audits.models import AuditPaper
 
 OFFERED = timedelta(days=550)  # for so long after its issue: a council may meet once a year
 AHEAD = [MeetingStatus.PREPARING, MeetingStatus.CONVENED, MeetingStatus.OPEN]

@@ -10,12 +10,12 @@ from councils.minutes import confidentiality
 from councils.models import AgendaItem, CouncilLetter, FollowUp, FollowUpStatus, LetterKind, MeetingStatus, Outcome
 from councils.papers import filings
 from councils.papers.readiness import UNDER_WAY
-from organization import rules
-from organization.models import User
-from records.models import Proposal, RecordVersion
-from records.proposals import mentions
-from records.states import Status
-from registry.coming import timeline_of
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
+from registry.activities.coming import timeline_of
+from registry.records.models import Proposal, RecordVersion
+from registry.records.proposals import mentions
+from registry.records.states import Status
 
 # Not on its way to the council yet.
 # With the office, before the council has it.

@@ -4,10 +4,10 @@ from datetime import date
 
 from django.db.models import Max
 
-from common import fiscal_year
-from common.repeated_reads import read_once
 from councils.meetings.errors import NoBodyRule, TermNeeded
 from councils.models import Body, BodyRule, Consultation, Meeting, MeetingStatus, Restart, Term
+from nerima_core.common import fiscal_year
+from nerima_core.common.repeated_reads import read_once
 
 
 @read_once

@@ -4,8 +4,8 @@ from councils.agenda.agenda import Line
 from councils.agenda.lawful import consults_on_files
 from councils.agenda.numbering import next_consultation_number, rule_of, series_of
 from councils.models import AgendaItem, Meeting, Outcome, Result
-from history.errors import DomainError
-from records.models import Proposal
+from nerima_core.history.errors import DomainError
+from registry.records.models import Proposal
 
 
 def may_consult(line: Line) -> bool:

@@ -6,9 +6,9 @@ from dataclasses import dataclass, field
 from councils.minutes import confidentiality
 from councils.models import AgendaItem, BlockKind, MinutesStatus, Outcome, Utterance
 from councils.search import BEFORE_THE_COUNCIL, voted_together
-from organization.models import User
-from records.models import Proposal
-from records.sheets.kinds import kind_of
+from nerima_core.organization.models import User
+from registry.records.models import Proposal
+from registry.records.sheets.kinds import kind_of
 
 MOST = 20
 SAME_BUSINESS, SAME_PARTNER, SAME_KIND = "同じ業務", "同じ相手方", "同じ種類の記録票"

@@ -8,12 +8,12 @@ from collections.abc import Iterable, Mapping
 from datetime import time
 from typing import Any
 
-from common.wareki import format_date
 from councils.agenda import agenda
 from councils.agenda.agenda import Line, fullwidth
 from councils.meetings.own_day import as_held
 from councils.models import Meeting
-from printing.sheets import Sheet, register
+from nerima_core.common.wareki import format_date
+from nerima_core.printing.sheets import Sheet, register
 
 CODE = "agenda"
 TEMPLATE = "councils/_sheet_agenda.html"

@@ -9,7 +9,6 @@ from django.db.models import Case, Exists, Max, OuterRef, Q, QuerySet, Subquery,
 from django.db.models.functions import Least, TruncDate
 from django.urls import reverse
 
-from common.countdown import Countdown
 from councils.agenda import matters
 from councils.agenda.candidates import candidates
 from councils.agenda.services.carry_overs import unfinished, waiting_items
@@ -23,12 +22,13 @@ from councils.models import (
     Meeting,
 )
 from councils.papers import readiness
-from records.models import Proposal
-from records.proposals.tasks import Proposals, proposals_in
-from records.sheets.kinds import KINDS
-from records.states import Route, Status
-from web.tasks import Priority, Task, register
-from web.tasks.arrivals import first_written, last_written, local_day
+from nerima_core.common.countdown import Countdown
+from nerima_core.web.tasks import Priority, Task, register
+from nerima_core.web.tasks.arrivals import first_written, last_written, local_day
+from registry.records.models import Proposal
+from registry.records.proposals.tasks import Proposals, proposals_in
+from registry.records.sheets.kinds import KINDS
+from registry.records.states import Route, Status
 
 if TYPE_CHECKING:
     from django_stubs_ext import WithAnnotations

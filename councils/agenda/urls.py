@@ -4,7 +4,7 @@ from django.urls import path
 
 from councils.agenda.views import points
 from councils.papers.addition_views import AddToPaperView
-from web.menu import in_menu
+from nerima_core.web.menu import in_menu
 
 urlpatterns = [
     *in_menu(

@@ -6,8 +6,8 @@ from difflib import SequenceMatcher
 
 from django.utils.safestring import SafeString
 
-from printing import marks
-from printing.marks import Run
+from nerima_core.printing import marks
+from nerima_core.printing.marks import Run
 
 OMITTED = "［略］"
 # What stays of a provision that did not change: its number, or the heading 付 則.

@@ -4,12 +4,12 @@ from typing import Any
 
 from django import forms
 
-from common.forms import WardForm
-from common.municipality import localize_lazy
-from common.validators import long_text, reason_text
 from councils.amendments.services import EDITABLE, texts_of
 from councils.models import Amendment, Body
-from web.forms import RowForm, area, day_box, text_box, token_field
+from nerima_core.common.forms import WardForm
+from nerima_core.common.municipality import localize_lazy
+from nerima_core.common.validators import long_text, reason_text
+from nerima_core.web.forms import RowForm, area, day_box, text_box, token_field
 
 
 class AmendmentForm(RowForm):

@@ -11,11 +11,11 @@ from django.utils import timezone
 
 from councils.amendments.comparing import align
 from councils.models import Amendment, AmendmentStage, Body, ComparedProvision
-from history.errors import DomainError
-from history.once import once, sent_before
-from history.writing import Actor
-from organization import rules
-from organization.locks import locked
+from nerima_core.history.errors import DomainError
+from nerima_core.history.once import once, sent_before
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from nerima_core.organization.locks import locked
 
 EDITABLE = (
     "ordinance", "title", "dated", "sender", "lead", "reason", "content", "effective", "effective_on",

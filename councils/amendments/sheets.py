@@ -6,9 +6,9 @@ from typing import Any
 from councils.amendments.comparing import compared, shortened
 from councils.models import Amendment
 from councils.papers.dates import in_paper_style
-from printing.prose.cleaning import clean
-from printing.prose.setting import pieces
-from printing.sheets import Sheet, register
+from nerima_core.printing.prose.cleaning import clean
+from nerima_core.printing.prose.setting import pieces
+from nerima_core.printing.sheets import Sheet, register
 
 CODE = "amendment"
 

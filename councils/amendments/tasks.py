@@ -4,8 +4,8 @@ from councils.meetings.tasks import Secretariats
 from councils.models import (
     Amendment,
 )
-from records.sheets.regimes import CRITERIA_CLOSED
-from web.tasks import Priority, Task, TaskSource, register
+from nerima_core.web.tasks import Priority, Task, TaskSource, register
+from registry.records.sheets.regimes import CRITERIA_CLOSED
 
 
 @register

@@ -14,13 +14,13 @@ from councils.meetings.views.steps import (
     StepView,
 )
 from councils.models import Amendment
-from organization import rules
-from web.columns import Column
-from web.filters import SearchFilter
-from web.forms import ReasonForm
-from web.lists import ListView
-from web.routes import link_to
-from web.sheets import sheet_html, sheet_pdf
+from nerima_core.organization import rules
+from nerima_core.web.columns import Column
+from nerima_core.web.filters import SearchFilter
+from nerima_core.web.forms import ReasonForm
+from nerima_core.web.lists import ListView
+from nerima_core.web.routes import link_to
+from nerima_core.web.sheets import sheet_html, sheet_pdf
 
 _AMENDMENTS = Amendment.objects.select_related("body")
 _ACTIONS = [

@@ -4,11 +4,11 @@ from typing import Any
 
 from django import forms
 
-from common.forms import WardForm
-from common.validators import reason_text
 from councils.models import FollowUp, FollowUpKind, Meeting
-from organization.models import Department
-from web.forms import RowForm, area, day_box, text_box, token_field
+from nerima_core.common.forms import WardForm
+from nerima_core.common.validators import reason_text
+from nerima_core.organization.models import Department
+from nerima_core.web.forms import RowForm, area, day_box, text_box, token_field
 
 
 class EditFollowUpForm(RowForm):

@@ -6,15 +6,15 @@ from uuid import UUID
 from django.db import transaction
 from django.utils import timezone
 
-from common.wareki import format_date
 from councils.meetings import notifications
 from councils.models import AgendaItem, FollowUp, FollowUpStatus, Meeting, Utterance
-from history.errors import DomainError
-from history.once import once, sent_before
-from history.writing import Actor
-from organization import rules
-from organization.locks import locked
-from organization.models import Department
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
+from nerima_core.history.once import once, sent_before
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from nerima_core.organization.locks import locked
+from nerima_core.organization.models import Department
 
 _RELATED = ["meeting__body", "department", "utterance"]
 

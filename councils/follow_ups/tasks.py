@@ -13,9 +13,9 @@ from councils.models import (
     FollowUpStatus,
     Meeting,
 )
-from organization.charge_holders import SECTION_STAFF
-from organization.models import Role
-from web.tasks import Calendar, Task, TaskSource, register
+from nerima_core.organization.charge_holders import SECTION_STAFF
+from nerima_core.organization.models import Role
+from nerima_core.web.tasks import Calendar, Task, TaskSource, register
 
 if TYPE_CHECKING:
     from django_stubs_ext import WithAnnotations

@@ -10,7 +10,6 @@ from django.shortcuts import render
 from django.utils.functional import cached_property
 from django.views.decorators.http import require_GET
 
-from common.text import row_number
 from councils.follow_ups import services
 from councils.follow_ups.forms import AnswerForm, CreateFollowUpForm, DropForm, EditFollowUpForm, ReportForm
 from councils.letters.drafting import departments_of
@@ -20,13 +19,14 @@ from councils.meetings.views.steps import (
 )
 from councils.minutes import confidentiality
 from councils.models import CouncilLetter, FollowUp, FollowUpKind, FollowUpStatus, Utterance
-from organization import rules
-from organization.department_names import full_name_of
-from web.columns import Column, Kind, state_column
-from web.filters import KEY, ChipFilter, ParameterFilter, SearchFilter
-from web.forms import ReasonForm
-from web.lists import ListView
-from web.routes import link_to
+from nerima_core.common.text import row_number
+from nerima_core.organization import rules
+from nerima_core.organization.department_names import full_name_of
+from nerima_core.web.columns import Column, Kind, state_column
+from nerima_core.web.filters import KEY, ChipFilter, ParameterFilter, SearchFilter
+from nerima_core.web.forms import ReasonForm
+from nerima_core.web.lists import ListView
+from nerima_core.web.routes import link_to
 
 LATE = "late"
 _FOLLOW_UPS = FollowUp.objects.select_related(

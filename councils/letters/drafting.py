@@ -6,16 +6,16 @@ from typing import TYPE_CHECKING, TypedDict
 from django.db.models import Q
 from django.utils import timezone
 
-from common.repeated_reads import read_once
-from common.wareki import format_date
 from councils.letters import queries
 from councils.models import AgendaItem, Body, Consultation, CouncilLetter, LetterKind, Office, OfficeHolding, Outcome
-from dispatches.models import Dispatch
-from history.facts import Fact, Snapshot
 from incidents.statements.merging import merged
-from organization.models import Department
-from organization.municipality import organ_name, signature
-from printing import sheets
+from nerima_core.common.repeated_reads import read_once
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.models import Dispatch
+from nerima_core.history.facts import Fact, Snapshot
+from nerima_core.organization.models import Department
+from nerima_core.organization.municipality import organ_name, signature
+from nerima_core.printing import sheets
 
 if TYPE_CHECKING:
     from django_stubs_ext import WithAnnotations

@@ -4,17 +4,17 @@ from datetime import date
 
 from django import forms
 
-from common.validators import long_text, reason_text
 from councils.keeping import UPLOADS
 from councils.letters import obstacles
 from councils.letters.drafting import SECTIONS
 from councils.models import CouncilLetter
-from dispatches import kinds
-from dispatches.numbers import NUMBER, number_field
-from files.forms import CheckedFileField
-from organization.models import Department
-from organization.municipality import organ_name
-from web.forms import LockedForm, StepForm, day_box, text_box
+from nerima_core.common.validators import long_text, reason_text
+from nerima_core.dispatches import kinds
+from nerima_core.dispatches.numbers import NUMBER, number_field
+from nerima_core.files.forms import CheckedFileField
+from nerima_core.organization.models import Department
+from nerima_core.organization.municipality import organ_name
+from nerima_core.web.forms import LockedForm, StepForm, day_box, text_box
 
 
 def day_note(letter: CouncilLetter) -> str:

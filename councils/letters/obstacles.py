@@ -4,7 +4,7 @@ from councils.agenda.lawful import lacks_ground
 from councils.letters import drafting, queries
 from councils.minutes.member_names import names_in
 from councils.models import AgendaItem, CouncilLetter, LetterKind
-from printing.prose.filling import has_blank
+from nerima_core.printing.prose.filling import has_blank
 
 OUTDATED = "発出した後に、審議の結果または諮問番号が変わりました。訂正の書類を作成するか、書類を取り消してください。"
 OFF_THE_AGENDA = (

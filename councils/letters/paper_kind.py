@@ -5,22 +5,22 @@ from datetime import date
 
 from django.db.models import Case, QuerySet, Value, When
 
-from common.wareki import format_date
 from councils.letters import drafting, obstacles, queries
 from councils.letters.services import drafts, issues
 from councils.letters.steps import next_url
 from councils.models import CouncilLetter, Distribution, LetterKind, MeetingPaper, MeetingStatus
-from dispatches.kinds import COUNCIL, Description, LayoutUse, Options, PaperKind, finished_page
-from dispatches.models import Approval, Dispatch, Status, Way
-from dispatches.omissions import sheet_use
-from dispatches.services.rows import of_draft
-from files.gate.queries import flagged
-from history.errors import DomainError
-from history.facts import ChangedFact, Fact
-from history.writing import Actor
-from organization import rules
-from organization.municipality import organ_name
-from printing import sheets
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.kinds import COUNCIL, Description, LayoutUse, Options, PaperKind, finished_page
+from nerima_core.dispatches.models import Approval, Dispatch, Status, Way
+from nerima_core.dispatches.omissions import sheet_use
+from nerima_core.dispatches.services.rows import of_draft
+from nerima_core.files.gate.queries import flagged
+from nerima_core.history.errors import DomainError
+from nerima_core.history.facts import ChangedFact, Fact
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from nerima_core.organization.municipality import organ_name
+from nerima_core.printing import sheets
 
 
 class CouncilLetters(PaperKind):

@@ -8,8 +8,8 @@ from django.db.models.functions import Coalesce, Concat
 from councils.agenda.lawful import APPEAL_GROUND
 from councils.models import AgendaItem, Consultation, CouncilLetter, LetterKind, MeetingStatus, Outcome, Result
 from councils.models.votes import APPROVALS
-from dispatches.models import Dispatch, Status
-from files.gate.queries import HELD, clearance_of
+from nerima_core.dispatches.models import Dispatch, Status
+from nerima_core.files.gate.queries import HELD, clearance_of
 
 # A result that is entered later than this after its meeting records the past, and raises no task.
 RECENT = timedelta(days=90)

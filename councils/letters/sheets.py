@@ -6,19 +6,19 @@ from collections.abc import Mapping
 from django.db.models import Q
 from django.urls import reverse
 
-from common.wareki import format_date
 from councils.agenda.agenda import fullwidth
 from councils.letters.drafting import SECTIONS
 from councils.letters.queries import DECISIONS
 from councils.models import CouncilLetter, LetterKind
-from dispatches.papers import PaperStatus
-from files.gate.services import outgoing_content
-from files.services import content_of
-from printing import output
-from printing.letterhead import NO_SEAL, SEAL
-from printing.prose.cleaning import clean
-from printing.prose.setting import pieces
-from printing.sheets import Issued, Layout, Sheet, Values, register
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.papers import PaperStatus
+from nerima_core.files.gate.services import outgoing_content
+from nerima_core.files.services import content_of
+from nerima_core.printing import output
+from nerima_core.printing.letterhead import NO_SEAL, SEAL
+from nerima_core.printing.prose.cleaning import clean
+from nerima_core.printing.prose.setting import pieces
+from nerima_core.printing.sheets import Issued, Layout, Sheet, Values, register
 
 _PLACES = {"addressee": "宛名", "title": "件名", "consultation": "諮問番号", "citation": "諮問書の日付と文書番号"}
 # A board that is addressed without its chair takes 御中.

@@ -4,18 +4,18 @@ from dataclasses import replace
 
 from django.urls import reverse
 
-from common.publication import pending_note
-from common.wareki import format_date
 from councils.letters import drafting, obstacles, queries
 from councils.meetings.sections import PREPARATION, RESULTS
 from councils.models import CouncilLetter
-from dispatches import kinds
-from dispatches.models import Status
-from dispatches.services.approvals import Standing
-from dispatches.steps import UNDER_WAY, paper_step
-from files.gate.queries import flagged
-from history.facts import REFRESH, summary
-from web.steps import Button, Link, Step, current
+from nerima_core.common.publication import pending_note
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches import kinds
+from nerima_core.dispatches.models import Status
+from nerima_core.dispatches.services.approvals import Standing
+from nerima_core.dispatches.steps import UNDER_WAY, paper_step
+from nerima_core.files.gate.queries import flagged
+from nerima_core.history.facts import REFRESH, summary
+from nerima_core.web.steps import Button, Link, Step, current
 
 
 def letter_steps(letter: CouncilLetter, *, with_publication: bool = True) -> list[Step]:

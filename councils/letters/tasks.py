@@ -14,10 +14,10 @@ from councils.models import (
     CouncilLetter,
     Outcome,
 )
-from dispatches.models import Dispatch
-from dispatches.models import Status as DispatchStatus
-from web.tasks import Task, register
-from web.tasks.arrivals import last_of, last_written
+from nerima_core.dispatches.models import Dispatch
+from nerima_core.dispatches.models import Status as DispatchStatus
+from nerima_core.web.tasks import Task, register
+from nerima_core.web.tasks.arrivals import last_of, last_written
 
 
 @register

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from django.db.models import OuterRef, Subquery
 
 from councils.models import OpinionPublication
-from files.gate.sent_uploads import SentUpload
+from nerima_core.files.gate.sent_uploads import SentUpload
 
 
 def published_opinion_uploads() -> Iterator[SentUpload]:

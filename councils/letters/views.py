@@ -9,28 +9,28 @@ from django.shortcuts import render
 from django.urls import reverse
 from django.views.decorators.http import require_GET
 
-from common.publication import pending_note
-from common.repeated_reads import shares_reads
-from common.views import go_to
 from councils.letters import drafting, forms, obstacles, queries
 from councils.letters.services import drafts, issues, publication
 from councils.letters.steps import letter_steps, meeting_url, next_url
 from councils.meetings.views.steps import MeetingFormView, MeetingPartMixin
 from councils.models import AgendaItem, CouncilLetter, LetterKind, OpinionPublication
-from dispatches import kinds
-from dispatches.models import SUBMITTED
-from dispatches.numbers import NUMBER
-from dispatches.services.approvals import Standing
-from dispatches.views.mixins import IssueMixin
-from files.gate.queries import flagged
-from organization import rules
-from organization.http import SignedInRequest
-from printing import sheets
-from web.editing import ServiceFormView
-from web.forms import ReasonForm
-from web.refusals import refuse_output
-from web.sheets import sheet_html, sheet_pdf
-from web.word import sheet_word
+from nerima_core.common.publication import pending_note
+from nerima_core.common.repeated_reads import shares_reads
+from nerima_core.common.views import go_to
+from nerima_core.dispatches import kinds
+from nerima_core.dispatches.models import SUBMITTED
+from nerima_core.dispatches.numbers import NUMBER
+from nerima_core.dispatches.services.approvals import Standing
+from nerima_core.dispatches.views.mixins import IssueMixin
+from nerima_core.files.gate.queries import flagged
+from nerima_core.organization import rules
+from nerima_core.organization.http import SignedInRequest
+from nerima_core.printing import sheets
+from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.forms import ReasonForm
+from nerima_core.web.refusals import refuse_output
+from nerima_core.web.sheets import sheet_html, sheet_pdf
+from nerima_core.web.word import sheet_word
 
 _LETTERS = CouncilLetter.objects.select_related("consultation__body", "item__meeting__body", "upload", "publication")
 _ACTIONS = ["edit_council_letter", "drop_council_letter", "undo_opinion_confirmation", "withhold_opinion"]

@@ -9,8 +9,8 @@ from councils.agenda.services.agenda import fits
 from councils.meetings.letter_cells import LetterCell
 from councils.models import MeetingAttachment, MeetingPaper
 from councils.papers.readiness import unfinished_papers
-from files.gate.queries import FlaggedFile
-from records.states import Status
+from nerima_core.files.gate.queries import FlaggedFile
+from registry.records.states import Status
 
 
 @dataclass(frozen=True)

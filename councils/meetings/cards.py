@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from web.steps import Step
+from nerima_core.web.steps import Step
 
 
 @dataclass(frozen=True)

@@ -14,11 +14,11 @@ from councils.agenda.candidates import candidates
 from councils.agenda.lawful import consults_on_files
 from councils.models import BlockKind, BodyKind, Meeting
 from councils.papers.readiness import UNDER_WAY
-from organization import rules
-from organization.models import User
-from records.models import Proposal
-from records.states import Status
-from web.tasks.arrivals import first_written, local_day
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
+from nerima_core.web.tasks.arrivals import first_written, local_day
+from registry.records.models import Proposal
+from registry.records.states import Status
 
 
 @dataclass(frozen=True)

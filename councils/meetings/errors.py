@@ -3,8 +3,8 @@
 from datetime import date
 from typing import TYPE_CHECKING
 
-from common.wareki import format_date
-from history.errors import DomainError
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
 
 if TYPE_CHECKING:
     from councils.models import Body

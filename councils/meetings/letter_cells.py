@@ -12,8 +12,8 @@ from councils.letters import queries
 from councils.letters.services.drafts import DRAFT_ACTIONS
 from councils.letters.steps import letter_steps
 from councils.models import CouncilLetter, LetterKind, Meeting, MeetingStatus
-from dispatches.models import Approval, Mode, Status, approval_mode
-from web.steps import Button, Step, current
+from nerima_core.dispatches.models import Approval, Mode, Status, approval_mode
+from nerima_core.web.steps import Button, Step, current
 
 
 @dataclass(frozen=True)

@@ -1,8 +1,8 @@
 """The meeting's lock, under which its agenda, papers and attendance are written."""
 
 from councils.models import Meeting, Minutes
-from history.writing import Actor
-from organization.locks import locked
+from nerima_core.history.writing import Actor
+from nerima_core.organization.locks import locked
 
 
 def lock_meeting(meeting: Meeting) -> Meeting:

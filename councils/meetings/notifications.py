@@ -5,14 +5,14 @@ from collections.abc import Iterable
 from django.urls import reverse
 from django.utils import timezone
 
-from common.wareki import format_date
 from councils.models import AgendaItem, FollowUp, Meeting, Minutes
-from history.writing import Actor, SystemActor
-from notices.services import tell
-from organization import rules
-from organization.charge_holders import SECTION_STAFF, holders
-from organization.models import Department, Role, User
-from organization.models.users import in_service
+from nerima_core.common.wareki import format_date
+from nerima_core.history.writing import Actor, SystemActor
+from nerima_core.notices.services import tell
+from nerima_core.organization import rules
+from nerima_core.organization.charge_holders import SECTION_STAFF, holders
+from nerima_core.organization.models import Department, Role, User
+from nerima_core.organization.models.users import in_service
 
 _TASK_LENGTH = 60
 

@@ -8,11 +8,11 @@ from django.apps import apps
 from django.db.models import Min, Model
 from django.utils import timezone
 
-from common.contexts import set_to
 from councils.models import AgendaItem, Amendment, Body, ComparedProvision, Meeting, MeetingPaper, MeetingStatus
-from history.past import tables_at
-from organization.models import Department
-from printing.marks import IGNORES_MOVES
+from nerima_core.common.contexts import set_to
+from nerima_core.history.past import tables_at
+from nerima_core.organization.models import Department
+from nerima_core.printing.marks import IGNORES_MOVES
 
 OVER = (MeetingStatus.CLOSED, MeetingStatus.CANCELLED)
 

@@ -8,7 +8,6 @@ from django.db.models import F, Model, Q, QuerySet
 from django.urls import reverse
 from django.utils import timezone
 
-from common.wareki import format_date
 from councils.agenda import sheets as agenda_sheet
 from councils.agenda.changes import agenda_changes
 from councils.agenda.services.agenda import refresh_agenda
@@ -21,15 +20,16 @@ from councils.minutes.cautions import cautions_of
 from councils.minutes.changes import minutes_changes
 from councils.minutes.services import minutes as minutes_services
 from councils.models import Appointment, Convocation, Meeting, MeetingStatus, Minutes, Utterance
-from dispatches.kinds import COUNCIL, Description, LayoutUse, Options, PaperKind
-from dispatches.models import HAS_LAPSED, Approval, Dispatch, Status, Way
-from dispatches.omissions import sheet_use
-from dispatches.services.rows import of_draft, save
-from history.facts import ChangedFact, Fact
-from history.writing import Actor
-from organization import rules
-from organization.municipality import organ_name, signature
-from printing import sheets
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.kinds import COUNCIL, Description, LayoutUse, Options, PaperKind
+from nerima_core.dispatches.models import HAS_LAPSED, Approval, Dispatch, Status, Way
+from nerima_core.dispatches.omissions import sheet_use
+from nerima_core.dispatches.services.rows import of_draft, save
+from nerima_core.history.facts import ChangedFact, Fact
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from nerima_core.organization.municipality import organ_name, signature
+from nerima_core.printing import sheets
 
 _UNDATED = "（発出日）"
 _AHEAD = (MeetingStatus.PREPARING, MeetingStatus.CONVENED)

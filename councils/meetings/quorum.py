@@ -4,10 +4,10 @@ from datetime import time
 
 from django.utils import timezone
 
-from common.repeated_reads import read_once
 from councils.agenda.numbering import rule_of
 from councils.meetings.errors import NoBodyRule
 from councils.models import Attendance, Meeting, MeetingStatus, Quorum
+from nerima_core.common.repeated_reads import read_once
 
 NO_RULE = "開催日に審議体の定めがありません"
 

@@ -4,9 +4,9 @@ from datetime import date
 
 from django.db.models import Q
 
-from common.wareki import format_date
 from councils.models import Appointment, Body, Term
-from history.errors import DomainError
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
 
 
 class AmbiguousTermError(DomainError):

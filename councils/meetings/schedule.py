@@ -4,7 +4,7 @@ from datetime import date
 
 from councils.agenda.lawful import consults_on_files
 from councils.models import BodyKind, Meeting, MeetingStatus
-from records.planning.deadlines import PlannedMeeting
+from registry.records.planning.deadlines import PlannedMeeting
 
 
 def planned_meetings(since: date, before: date) -> list[PlannedMeeting]:

@@ -5,9 +5,9 @@ from typing import Any
 from django.urls import reverse
 
 from councils.models import Meeting, MeetingStatus
-from organization import rules
-from organization.models import User
-from records.models import Proposal
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
+from registry.records.models import Proposal
 
 PREPARATION = "view_agenda"
 DAY = "run_meeting"

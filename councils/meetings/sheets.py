@@ -9,16 +9,16 @@ from typing import Any
 
 from django.utils import timezone
 
-from common.wareki import format_date
-from common.wareki.eras import WIDE_DIGITS
 from councils.agenda import sheets as agenda
 from councils.agenda.agenda import read
 from councils.models import BlockKind, Convocation, Meeting
-from files import issued
-from files.models import StoredFile
-from organization.municipality import signature
-from printing.letterhead import NO_SEAL, SEAL, letterhead
-from printing.sheets import Sheet, register
+from nerima_core.common.wareki import format_date
+from nerima_core.common.wareki.eras import WIDE_DIGITS
+from nerima_core.files import issued
+from nerima_core.files.models import StoredFile
+from nerima_core.organization.municipality import signature
+from nerima_core.printing.letterhead import NO_SEAL, SEAL, letterhead
+from nerima_core.printing.sheets import Sheet, register
 
 CODE = "convocation"
 

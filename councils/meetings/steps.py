@@ -7,9 +7,6 @@ from functools import cached_property
 
 from django.urls import reverse
 
-from common.municipality import localize
-from common.publication import pending_note
-from common.wareki import format_date
 from councils.agenda.agenda import Part
 from councils.meetings.cards import Card, stages
 from councils.meetings.notices import agenda_difference
@@ -24,14 +21,17 @@ from councils.models.votes import NO_DECISION
 from councils.papers import distributing
 from councils.papers.packet_contents import OUTDATED, is_outdated
 from councils.papers.readiness import distribution_obstacles, outdated_contents
-from dispatches.models import LAPSED, Approval, Dispatch, Mode, Status, approval_mode
-from dispatches.steps import UNDER_WAY, awaits_request, paper_step, request_step
-from notices.models import JobState
-from organization import rules
-from organization.models import User
-from printing.letterhead import unset_contact
-from web.obstacles import Obstacle
-from web.steps import Button, Link, Step
+from nerima_core.common.municipality import localize
+from nerima_core.common.publication import pending_note
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.models import LAPSED, Approval, Dispatch, Mode, Status, approval_mode
+from nerima_core.dispatches.steps import UNDER_WAY, awaits_request, paper_step, request_step
+from nerima_core.notices.models import JobState
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
+from nerima_core.printing.letterhead import unset_contact
+from nerima_core.web.obstacles import Obstacle
+from nerima_core.web.steps import Button, Link, Step
 
 ACTIONS = [
     "edit_meeting", "convene_meeting", "add_meeting_paper", "number_file_papers", "distribute_papers",

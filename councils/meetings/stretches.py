@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable
 from datetime import time
 
-from common.formfields import asked_back, written_half
+from nerima_core.common.formfields import asked_back, written_half
 
 Stretch = tuple[time | None, time | None]
 

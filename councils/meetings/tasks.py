@@ -9,7 +9,6 @@ from django.db.models import Count, Exists, F, OuterRef, Q, QuerySet, Subquery
 from django.db.models.functions import Coalesce
 from django.urls import reverse
 
-from common.countdown import Countdown
 from councils.agenda.changes import agenda_changes
 from councils.letters import queries as letters
 from councils.meetings import deadlines
@@ -29,13 +28,14 @@ from councils.models import (
 from councils.papers import readiness
 from councils.papers.counts import items_without_paper
 from councils.papers.packet_contents import OUTDATED, is_outdated
-from dispatches.models import Dispatch
-from dispatches.models import Status as DispatchStatus
-from history.models import TrackedModel
-from organization.models import Assignment, Role
-from organization.models.users import in_service
-from web.tasks import Calendar, Due, Task, TaskSource, register
-from web.tasks.arrivals import last_of, last_written, local_day
+from nerima_core.common.countdown import Countdown
+from nerima_core.dispatches.models import Dispatch
+from nerima_core.dispatches.models import Status as DispatchStatus
+from nerima_core.history.models import TrackedModel
+from nerima_core.organization.models import Assignment, Role
+from nerima_core.organization.models.users import in_service
+from nerima_core.web.tasks import Calendar, Due, Task, TaskSource, register
+from nerima_core.web.tasks.arrivals import last_of, last_written, local_day
 
 if TYPE_CHECKING:
     from django_stubs_ext import WithAnnotations

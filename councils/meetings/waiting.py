@@ -5,16 +5,16 @@ from datetime import date
 
 from django.db.models import QuerySet
 
-from common.wareki import format_date
 from councils.agenda import matters
 from councils.agenda.candidates import asked_too_late, candidates
 from councils.agenda.lawful import consults_on_files
 from councils.agenda.services.carry_overs import carried_over
 from councils.models import AgendaItem, BlockKind, Meeting
-from history.errors import DomainError
-from history.writing import Actor
-from organization import rules
-from records.models import Proposal
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from registry.records.models import Proposal
 
 _REPORTED_INSTEAD = (
     "諮問として受理した案件です。諮問できなくなったため、追加すると報告に変わり、元の手続区分には戻せません。"

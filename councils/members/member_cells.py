@@ -4,12 +4,12 @@ import re
 from datetime import date
 from typing import Any, NamedTuple
 
-from common.plausibility.kinds import Kind
-from common.text import name_key
-from common.values import Read, dates
 from councils.members.naming import body_named, joined_name
 from councils.models import Body, Office
-from exchange.cells import Day, Name, Text, UnknownValueError, day_of, plain
+from nerima_core.common.plausibility.kinds import Kind
+from nerima_core.common.text import name_key
+from nerima_core.common.values import Read, dates
+from nerima_core.exchange.cells import Day, Name, Text, UnknownValueError, day_of, plain
 
 UNKNOWN = "不明"  # what the list of members exports for an empty value
 MOST_TERMS = 999

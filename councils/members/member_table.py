@@ -10,7 +10,6 @@ from django.core.exceptions import ValidationError
 from django.db.models import Prefetch, QuerySet
 from tablib import Dataset
 
-from common.text import name_key
 from councils.members.member_cells import (
     OFFICES,
     BodyName,
@@ -29,15 +28,16 @@ from councils.members.services.rosters import RosterRow, write_roster
 from councils.models import Appointment, Attendance, Body, Member, MemberCategory, Office, OfficeHolding, Term
 from councils.models.categories import categories, category_names
 from councils.models.members import overlap
-from exchange import doubts, registers
-from exchange.cells import Day, plain
-from exchange.columns import Column
-from exchange.drafts import Draft, Fault, Outcome, Remark
-from exchange.lives import ACTION, Faults
-from exchange.questions import Question
-from exchange.resources import OWN_NUMBERS, RegisterResource, Step, no_step
-from exchange.versioned import ID, id_text, is_number
-from history.writing import Actor
+from nerima_core.common.text import name_key
+from nerima_core.exchange import doubts, registers
+from nerima_core.exchange.cells import Day, plain
+from nerima_core.exchange.columns import Column
+from nerima_core.exchange.drafts import Draft, Fault, Outcome, Remark
+from nerima_core.exchange.lives import ACTION, Faults
+from nerima_core.exchange.questions import Question
+from nerima_core.exchange.resources import OWN_NUMBERS, RegisterResource, Step, no_step
+from nerima_core.exchange.versioned import ID, id_text, is_number
+from nerima_core.history.writing import Actor
 
 _MARKS = {"◎": Office.CHAIR, "○": Office.VICE_CHAIR, "〇": Office.VICE_CHAIR}
 # Fields of the models whose column has another attribute.

@@ -5,9 +5,9 @@ from collections import Counter
 from collections.abc import Iterable
 from functools import lru_cache
 
-from common.text import name_key
 from councils.models import Appointment, Body, Member
-from organization.models import Ward
+from nerima_core.common.text import name_key
+from nerima_core.organization.models import Ward
 
 _key = lru_cache(maxsize=4096)(name_key)  # each name of a file is compared with each of the roster
 

@@ -8,8 +8,8 @@ from django.urls import reverse
 from councils.models import (
     Term,
 )
-from organization.models import Role
-from web.tasks import Task, TaskSource, register
+from nerima_core.organization.models import Role
+from nerima_core.web.tasks import Task, TaskSource, register
 
 _QUARTER = timedelta(days=90)
 

@@ -1,10 +1,10 @@
-import common.migrating
+import nerima_core.common.migrating
 import councils.models.meetings
 import django.core.validators
 import django.db.models.deletion
 import django.db.models.expressions
-import history.locking
-import organization.scoping
+import nerima_core.history.locking
+import nerima_core.organization.scoping
 import simple_history.models
 from django.db import migrations, models
 
@@ -20,7 +20,7 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        common.migrating.CreateModels(
+        nerima_core.common.migrating.CreateModels(
             operations=[
                 migrations.CreateModel(
                     name='AgendaBlock',
@@ -58,7 +58,7 @@ class Migration(migrations.Migration):
                         'ordering': ['term', 'position', 'pk'],
                         'constraints': [models.UniqueConstraint(fields=('member', 'term', 'starts_on'), name='appointment_one_per_start', violation_error_message='この委員は、この期にすでに委嘱されています。'), models.UniqueConstraint(condition=models.Q(('starts_on', None)), fields=('member', 'term'), name='appointment_one_without_start', violation_error_message='この委員は、この期にすでに委嘱されています。'), models.CheckConstraint(condition=models.Q(('starts_on', None), ('ends_on', None), ('ends_on__gte', models.F('starts_on')), _connector='OR'), name='appointment_days_in_order', violation_error_message='解嘱の日は、委嘱の日より前にはできません。')],
                     },
-                    bases=(history.locking.CountedSaves, models.Model),
+                    bases=(nerima_core.history.locking.CountedSaves, models.Model),
                 ),
                 migrations.CreateModel(
                     name='Attendance',
@@ -130,7 +130,7 @@ class Migration(migrations.Migration):
                         'ordering': ['-pk'],
                         'constraints': [models.CheckConstraint(condition=models.Q(('stage', 'draft'), ('enacted_on__isnull', False), ('effective_on__isnull', False), _connector='OR'), name='amendment_enacted_has_day', violation_error_message='公布済の改正には、公布日か施行日が必要です。'), models.CheckConstraint(condition=models.Q(('filed_on', None), ('enacted_on', None), ('filed_on__gte', models.F('enacted_on')), _connector='OR'), name='amendment_filed_after_enactment', violation_error_message='届出日は、公布日より前にはできません。')],
                     },
-                    bases=(history.locking.CountedSaves, models.Model),
+                    bases=(nerima_core.history.locking.CountedSaves, models.Model),
                 ),
                 migrations.CreateModel(
                     name='BodyRule',
@@ -215,7 +215,7 @@ class Migration(migrations.Migration):
                         'ordering': ['block__position', 'position', 'pk'],
                         'constraints': [models.UniqueConstraint(condition=models.Q(('consultation__isnull', False), ('is_removed', False)), fields=('meeting', 'consultation'), name='agendaitem_consultation_once_a_meeting', violation_error_message='この諮問は、この会議の次第にすでにあります。'), models.UniqueConstraint(condition=models.Q(('is_removed', False), ('proposal__isnull', False)), fields=('meeting', 'proposal', 'block'), name='agendaitem_proposal_once_a_meeting', violation_error_message='この案件は、この区分にすでにあります。'), models.CheckConstraint(condition=models.Q(('is_public', True), models.Q(('closed_ground', ''), _negated=True), _connector='OR'), name='agendaitem_closed_has_ground', violation_error_message='非公開の議題には、その理由が必要です。')],
                     },
-                    bases=(history.locking.CountedSaves, councils.models.meetings.OfMeeting, models.Model),
+                    bases=(nerima_core.history.locking.CountedSaves, councils.models.meetings.OfMeeting, models.Model),
                 ),
                 migrations.CreateModel(
                     name='HistoricalAmendment',
@@ -562,7 +562,7 @@ class Migration(migrations.Migration):
                         'ordering': ['-held_on', '-pk'],
                         'constraints': [models.UniqueConstraint(condition=models.Q(('status', 'cancelled'), _negated=True), fields=('body', 'series', 'number'), name='meeting_number_once', violation_error_message='この回の会議はすでにあります。'), models.CheckConstraint(condition=models.Q(('number__gt', 0)), name='meeting_number_positive', violation_error_message='回は1以上です。'), models.CheckConstraint(condition=models.Q(('ends_at', None), models.Q(('ends_at__gt', models.F('starts_at')), ('starts_at__isnull', False)), _connector='OR'), name='meeting_times_in_order', violation_error_message='閉会の時刻は、開会の時刻より後にしてください。'), models.CheckConstraint(condition=models.Q(('is_public', True), models.Q(('closed_ground', ''), _negated=True), _connector='OR'), name='meeting_closed_to_public_has_ground', violation_error_message='非公開の会議には、その理由が必要です。')],
                     },
-                    bases=(history.locking.CountedSaves, models.Model),
+                    bases=(nerima_core.history.locking.CountedSaves, models.Model),
                 ),
                 migrations.CreateModel(
                     name='HistoricalWardAttendee',
@@ -927,7 +927,7 @@ class Migration(migrations.Migration):
                         'ordering': ['number', 'branch', 'pk'],
                         'constraints': [models.UniqueConstraint(condition=models.Q(('is_removed', False)), fields=('meeting', 'number', 'branch'), name='meetingpaper_number_once', violation_error_message='この資料番号は、この会議ですでに使われています。'), models.CheckConstraint(condition=models.Q(('number__gt', 0)), name='meetingpaper_number_positive', violation_error_message='資料番号は1以上です。'), models.CheckConstraint(condition=models.Q(models.Q(('file__isnull', True), ('paper__isnull', False), ('text', '')), ('paper__isnull', True), _connector='OR'), name='meetingpaper_is_one_thing', violation_error_message='資料は、案件の資料、本文、PDFのいずれか一つです。')],
                     },
-                    bases=(history.locking.CountedSaves, councils.models.meetings.OfMeeting, models.Model),
+                    bases=(nerima_core.history.locking.CountedSaves, councils.models.meetings.OfMeeting, models.Model),
                 ),
                 migrations.CreateModel(
                     name='MeetingAttachment',
@@ -1043,7 +1043,7 @@ class Migration(migrations.Migration):
                         'ordering': ['pk'],
                         'constraints': [models.UniqueConstraint(fields=('body', 'surname', 'given_name', 'distinction'), name='member_named_once', violation_error_message='同じ名前の委員がすでにいます。同姓の区別を記入してください。')],
                     },
-                    bases=(history.locking.CountedSaves, models.Model),
+                    bases=(nerima_core.history.locking.CountedSaves, models.Model),
                 ),
                 migrations.CreateModel(
                     name='Minutes',
@@ -1070,7 +1070,7 @@ class Migration(migrations.Migration):
                         'ordering': ['-meeting__held_on', '-pk'],
                         'constraints': [models.CheckConstraint(condition=models.Q(models.Q(('status__in', ['settled', 'published']), _negated=True), ('settled_on__isnull', False), _connector='OR'), name='minutes_settled_has_day', violation_error_message='確定した会議要録には、確定した日が必要です。'), models.CheckConstraint(condition=models.Q(models.Q(('status', 'published'), _negated=True), ('published_on__isnull', False), _connector='OR'), name='minutes_published_has_day', violation_error_message='公開した会議要録には、公開した日が必要です。')],
                     },
-                    bases=(history.locking.CountedSaves, models.Model),
+                    bases=(nerima_core.history.locking.CountedSaves, models.Model),
                 ),
                 migrations.CreateModel(
                     name='HistoricalUtterance',
@@ -1122,7 +1122,7 @@ class Migration(migrations.Migration):
                         'ordering': ['pk'],
                         'constraints': [models.CheckConstraint(condition=models.Q(('starts_on', None), ('ends_on', None), ('ends_on__gte', models.F('starts_on')), _connector='OR'), name='officeholding_days_in_order', violation_error_message='退任の日は、就任の日より前にはできません。')],
                     },
-                    bases=(history.locking.CountedSaves, models.Model),
+                    bases=(nerima_core.history.locking.CountedSaves, models.Model),
                 ),
                 migrations.CreateModel(
                     name='OutcomePhrase',
@@ -1269,7 +1269,7 @@ class Migration(migrations.Migration):
                         'ordering': ['position', 'pk'],
                         'indexes': [models.Index(fields=['minutes', 'position'], name='utterance_in_order')],
                     },
-                    bases=(history.locking.CountedSaves, models.Model),
+                    bases=(nerima_core.history.locking.CountedSaves, models.Model),
                 ),
                 migrations.CreateModel(
                     name='HistoricalFollowUp',
@@ -1339,7 +1339,7 @@ class Migration(migrations.Migration):
                         'indexes': [models.Index(fields=['status', 'due_on'], name='followup_open')],
                         'constraints': [models.CheckConstraint(condition=models.Q(models.Q(('status__in', ['answered', 'reported']), _negated=True), models.Q(models.Q(('answer', ''), _negated=True), ('answered_on__isnull', False)), _connector='OR'), name='followup_answered_has_answer', violation_error_message='回答済には、回答とその日が必要です。'), models.CheckConstraint(condition=models.Q(models.Q(('status', 'reported'), _negated=True), ('reported_at__isnull', False), _connector='OR'), name='followup_reported_has_meeting', violation_error_message='報告済には、報告した会議が必要です。'), models.CheckConstraint(condition=models.Q(models.Q(('status', 'dropped'), _negated=True), models.Q(('drop_reason', ''), _negated=True), _connector='OR'), name='followup_dropped_has_reason', violation_error_message='対応しないときは、その理由が必要です。')],
                     },
-                    bases=(history.locking.CountedSaves, organization.scoping.DepartmentScoped, models.Model),
+                    bases=(nerima_core.history.locking.CountedSaves, nerima_core.organization.scoping.DepartmentScoped, models.Model),
                 ),
                 migrations.CreateModel(
                     name='Vote',

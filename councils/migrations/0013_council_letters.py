@@ -7,8 +7,8 @@ import django.db.models.deletion
 import simple_history.models
 from django.db import migrations, models
 
-import dispatches.papers
-import history.locking
+import nerima_core.dispatches.papers
+import nerima_core.history.locking
 
 
 class Migration(migrations.Migration):
@@ -226,7 +226,7 @@ class Migration(migrations.Migration):
                 "verbose_name_plural": "諮問書・答申書",
                 "ordering": ["pk"],
             },
-            bases=(dispatches.papers.Dispatched, history.locking.CountedSaves, models.Model),
+            bases=(nerima_core.dispatches.papers.Dispatched, nerima_core.history.locking.CountedSaves, models.Model),
         ),
         migrations.CreateModel(
             name="HistoricalCouncilLetter",

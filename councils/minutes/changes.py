@@ -7,7 +7,7 @@ from councils.minutes.drafting import headings_of
 from councils.minutes.results import invented_lines, is_outdated
 from councils.models import Minutes, MinutesStatus
 from councils.models.minutes import LineKind
-from history.facts import ChangedFact
+from nerima_core.history.facts import ChangedFact
 
 _TYPING = ("edit_minutes", "abandon_minutes_correction")
 

@@ -5,9 +5,9 @@ from collections.abc import Iterable
 from django.db.models import Q, QuerySet
 
 from councils.models import AgendaItem, FollowUp, Minutes
-from history.writing import Actor
-from organization import rules
-from organization.models import User
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
 
 ACTION = "read_speech"
 

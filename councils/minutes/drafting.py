@@ -4,14 +4,14 @@ from collections import defaultdict
 from collections.abc import Sequence
 from datetime import time
 
-from common.wareki import format_date
-from common.wareki.eras import WIDE_DIGITS
 from councils.agenda.agenda import Line, fullwidth
 from councils.members.naming import names_of
 from councils.models import Extent, Meeting, Method, Outcome, Presence, Utterance, Vote
 from councils.models.meetings import WRITTEN
 from councils.models.minutes import LineKind
 from councils.models.votes import APPROVALS
+from nerima_core.common.wareki import format_date
+from nerima_core.common.wareki.eras import WIDE_DIGITS
 
 ABSENT = "欠席："
 _EXTENTS: dict[str, str] = {Extent.UNANIMOUS: "全員一致", Extent.MAJORITY: "賛成多数", Extent.MINORITY: "賛成少数"}

@@ -11,7 +11,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 from councils.models import AgendaItem, CorrectionStatus, Minutes, MinutesCorrection, MinutesStatus, Utterance
 from councils.models.minutes import HEADINGS
 from councils.models.minutes_corrections import PENDING
-from history.conflicts import Difference
+from nerima_core.history.conflicts import Difference
 
 _SPOKEN = ("id", "position", "kind", "speaker", "text", "item_id", "remark")
 _OPEN = MinutesCorrection.objects.filter(status=CorrectionStatus.OPEN)

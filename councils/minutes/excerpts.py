@@ -7,8 +7,8 @@ from councils.minutes import confidentiality
 from councils.minutes import sheets as minutes_sheet
 from councils.minutes.arrangement import arranged
 from councils.models import Minutes
-from organization.models import User
-from printing import sheets
+from nerima_core.organization.models import User
+from nerima_core.printing import sheets
 
 _CLOSED_MEETING = {"speaker": "非公開", "paragraphs": ["この会議は、非公開で開催しました。"]}
 

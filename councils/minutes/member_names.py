@@ -2,9 +2,9 @@
 
 from collections.abc import Iterable
 
-from common.text import name_key
 from councils.models import Member, Minutes
 from councils.models.minutes import LineKind
+from nerima_core.common.text import name_key
 
 # A surname by itself may be a place or an ordinary word.
 _ADDRESSES = ("委員", "副会長", "会長", "さん", "先生", "氏", "様")

@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterable
 
 from councils.models import AgendaItem, Meeting
-from organization.models import Department
+from nerima_core.organization.models import Department
 
 
 def heads_of(items: Iterable[AgendaItem]) -> dict[str, str]:

@@ -11,11 +11,11 @@ from councils.minutes import confidentiality, editions
 from councils.minutes.sheets import public_said
 from councils.models import AgendaItem, Meeting, Minutes, MinutesStatus, Utterance
 from councils.models.minutes import LineKind
-from history.writing import Actor
-from organization import rules
-from organization.models import User
-from search.documents import Document, DocumentKind, Line, Presented, Shown, register, register_public
-from search.places import Audience
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
+from nerima_core.search.documents import Document, DocumentKind, Line, Presented, Shown, register, register_public
+from nerima_core.search.places import Audience
 
 KIND = "minutes"
 _PLACE = 9  # stands in primary keys of documents: never changed, never used twice

@@ -8,7 +8,6 @@ from typing import Any
 from django.utils.html import format_html_join
 from django.utils.safestring import SafeString
 
-from common.wareki import format_date
 from councils.agenda import sheets as agenda
 from councils.minutes import editions
 from councils.minutes.arrangement import arranged
@@ -16,8 +15,9 @@ from councils.minutes.changes import following_headings
 from councils.minutes.drafting import ABSENT
 from councils.models import Minutes, Utterance
 from councils.models.minutes import HEADINGS
-from files import issued
-from printing.sheets import Sheet, register
+from nerima_core.common.wareki import format_date
+from nerima_core.files import issued
+from nerima_core.printing.sheets import Sheet, register
 
 CODE = "minutes"
 DRAFT_MARK = "（案）"

@@ -18,7 +18,7 @@ from councils.minutes.importing.speakers import MEMBER_ROLES
 from councils.minutes.importing.speech import MEMBER_NAMED, UNLISTED, UNLISTED_TITLE, SpeechReader
 from councils.minutes.importing.utterances import read_utterances
 from councils.models import AgendaItem, Meeting
-from history.errors import DomainError
+from nerima_core.history.errors import DomainError
 
 MAX_TRANSCRIPT = 200_000  # characters
 _MAX_REMARK = 300

@@ -7,13 +7,13 @@ from django.db import models
 from django.db.models import Exists, OuterRef, Q, Value
 from django.db.models.functions import Concat, Replace, StrIndex
 
-from common.validators import reason_text
 from councils.models.bodies import Body
 from councils.models.meetings import Meeting, OfMeeting
-from history.locking import CountedSaves
-from history.models import TrackedModel
-from organization.models import Department
-from records.models import Proposal
+from nerima_core.common.validators import reason_text
+from nerima_core.history.locking import CountedSaves
+from nerima_core.history.models import TrackedModel
+from nerima_core.organization.models import Department
+from registry.records.models import Proposal
 
 
 class BlockKind(models.TextChoices):

@@ -4,11 +4,11 @@ from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import F, Q
 
-from common.pages import HasPage
-from common.validators import long_text, reason_text
 from councils.models.bodies import Body
-from history.locking import CountedSaves
-from history.models import TrackedModel
+from nerima_core.common.pages import HasPage
+from nerima_core.common.validators import long_text, reason_text
+from nerima_core.history.locking import CountedSaves
+from nerima_core.history.models import TrackedModel
 
 
 class AmendmentStage(models.TextChoices):

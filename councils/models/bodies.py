@@ -6,9 +6,9 @@ from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import F, Q
 
-from common.wareki import format_date
-from history.models import TrackedModel
-from history.periods import PeriodQuerySet, period_is_not_empty
+from nerima_core.common.wareki import format_date
+from nerima_core.history.models import TrackedModel
+from nerima_core.history.periods import PeriodQuerySet, period_is_not_empty
 
 
 class BodyKind(models.TextChoices):

@@ -3,8 +3,8 @@
 from django.db import models
 from django.db.models.functions import Coalesce
 
-from common.municipality import localize_lazy
-from history.models import TrackedModel
+from nerima_core.common.municipality import localize_lazy
+from nerima_core.history.models import TrackedModel
 
 
 class Category(models.TextChoices):

@@ -5,17 +5,17 @@ from collections.abc import Iterable
 from django.db import models
 from django.db.models import Q
 
-from common.municipality import localize_lazy
-from common.pages import HasPage
-from common.validators import reason_text
 from councils.models.agenda import AgendaItem
 from councils.models.meetings import Meeting
 from councils.models.minutes import Utterance
-from history.locking import CountedSaves
-from history.models import TrackedModel
-from organization.models import Department
-from organization.scoping import DepartmentScoped
-from records.models.proposals import ShownState
+from nerima_core.common.municipality import localize_lazy
+from nerima_core.common.pages import HasPage
+from nerima_core.common.validators import reason_text
+from nerima_core.history.locking import CountedSaves
+from nerima_core.history.models import TrackedModel
+from nerima_core.organization.models import Department
+from nerima_core.organization.scoping import DepartmentScoped
+from registry.records.models.proposals import ShownState
 
 
 class FollowUpKind(models.TextChoices):

@@ -7,16 +7,16 @@ from uuid import uuid4
 from django.db import models
 from django.db.models import Q
 
-from common.pages import HasPage
-from common.validators import long_text, reason_text
 from councils.models.agenda import AgendaItem, Consultation
-from dispatches.models import IN_FORCE
-from dispatches.papers import Dispatched, PaperQuerySet, PaperStatus
-from files.models import StoredFile
-from history.frozen import FrozenOnceIssued
-from history.locking import CountedSaves
-from history.models import TrackedModel
-from organization.models import Department
+from nerima_core.common.pages import HasPage
+from nerima_core.common.validators import long_text, reason_text
+from nerima_core.dispatches.models import IN_FORCE
+from nerima_core.dispatches.papers import Dispatched, PaperQuerySet, PaperStatus
+from nerima_core.files.models import StoredFile
+from nerima_core.history.frozen import FrozenOnceIssued
+from nerima_core.history.locking import CountedSaves
+from nerima_core.history.models import TrackedModel
+from nerima_core.organization.models import Department
 
 
 class LetterKind(models.TextChoices):

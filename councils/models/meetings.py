@@ -6,16 +6,16 @@ from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import F, Q
 
-from common import fiscal_year
-from common.municipality import localize_lazy
-from common.pages import HasPage
-from common.validators import long_text, reason_text
 from councils.models.bodies import Body, Term
 from councils.models.members import Appointment, Member, Office
-from files.models import StoredFile
-from history.locking import CountedSaves
-from history.models import TrackedModel, TrackedQuerySet
-from records.models.proposals import ShownState
+from nerima_core.common import fiscal_year
+from nerima_core.common.municipality import localize_lazy
+from nerima_core.common.pages import HasPage
+from nerima_core.common.validators import long_text, reason_text
+from nerima_core.files.models import StoredFile
+from nerima_core.history.locking import CountedSaves
+from nerima_core.history.models import TrackedModel, TrackedQuerySet
+from registry.records.models.proposals import ShownState
 
 
 class MeetingStatus(models.TextChoices):

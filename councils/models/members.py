@@ -8,11 +8,11 @@ from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import F, Q
 
-from common.rows import Column, RowsField, date_in
 from councils.models.bodies import Body, Term
 from councils.models.categories import Category, CategoryField, category_names
-from history.locking import CountedSaves
-from history.models import TrackedModel, TrackedQuerySet
+from nerima_core.common.rows import Column, RowsField, date_in
+from nerima_core.history.locking import CountedSaves
+from nerima_core.history.models import TrackedModel, TrackedQuerySet
 
 __all__ = ["Appointment", "Category", "Member", "Office", "OfficeHolding", "overlap"]
 

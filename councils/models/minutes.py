@@ -4,14 +4,14 @@ from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import Q
 
-from common.municipality import localize_lazy
-from common.pages import HasPage
-from common.validators import long_text, reason_text
 from councils.models.agenda import AgendaItem
 from councils.models.meetings import Meeting
-from files.models import StoredFile
-from history.locking import CountedSaves
-from history.models import TrackedModel
+from nerima_core.common.municipality import localize_lazy
+from nerima_core.common.pages import HasPage
+from nerima_core.common.validators import long_text, reason_text
+from nerima_core.files.models import StoredFile
+from nerima_core.history.locking import CountedSaves
+from nerima_core.history.models import TrackedModel
 
 HEADINGS = ("title", "when", "place", "members", "ward_side", "observers")
 _UNKNOWN = "記録なし"

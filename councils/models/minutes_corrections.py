@@ -3,9 +3,9 @@
 from django.db import models
 from django.db.models import Q
 
-from common.validators import reason_text
 from councils.models.minutes import Minutes
-from history.models import TrackedModel
+from nerima_core.common.validators import reason_text
+from nerima_core.history.models import TrackedModel
 
 
 class CorrectionStatus(models.TextChoices):

@@ -4,13 +4,13 @@ from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import Q
 
-from common.validators import long_text, text_up_to
 from councils.models.agenda import AgendaItem
 from councils.models.meetings import Meeting, OfMeeting
-from files.models import StoredFile
-from history.locking import CountedSaves
-from history.models import TrackedModel
-from records.models import Paper
+from nerima_core.common.validators import long_text, text_up_to
+from nerima_core.files.models import StoredFile
+from nerima_core.history.locking import CountedSaves
+from nerima_core.history.models import TrackedModel
+from registry.records.models import Paper
 
 MAX_FREE_PAPER = 100_000  # characters
 

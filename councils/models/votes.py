@@ -3,11 +3,11 @@
 from django.db import models
 from django.db.models import F, Q
 
-from common.validators import reason_text
 from councils.models.agenda import AgendaItem, BlockKind
 from councils.models.bodies import Body
 from councils.models.meetings import Meeting, OfMeeting
-from history.models import TrackedModel
+from nerima_core.common.validators import reason_text
+from nerima_core.history.models import TrackedModel
 
 
 class Method(models.TextChoices):

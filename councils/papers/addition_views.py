@@ -7,9 +7,9 @@ from councils.models import MeetingPaper
 from councils.papers import filings
 from councils.papers.forms import AdditionForm
 from councils.papers.sheets import CODE
-from printing import sheets
-from records.models import Proposal
-from web.editing import ServiceFormView
+from nerima_core.printing import sheets
+from nerima_core.web.editing import ServiceFormView
+from registry.records.models import Proposal
 
 
 class AddToPaperView(ServiceFormView):

@@ -1,7 +1,7 @@
 """Prints the date at the head of a paper in the paper's style, however it was typed."""
 
-from common import wareki
-from records.sheets.values import on_paper
+from nerima_core.common import wareki
+from registry.records.sheets.values import on_paper
 
 
 def in_paper_style(typed: str) -> str:

@@ -11,17 +11,17 @@ from councils.papers.packet import papers_of, print_packet, print_paper
 from councils.papers.packet_contents import contents_digest
 from councils.papers.services import distribute, require_distributable
 from councils.papers.uploads import present_uploads
-from files.gate.queries import clean_keys
-from files.gate.services import WORKER_SECONDS, inspect_file
-from files.gate.verdicts import current_inspection
-from files.models import StoredFile
-from history.errors import DomainError
-from notices import jobs
-from notices.models import Job
-from notices.progress import Progress
-from organization import rules
-from organization.models import User
-from printing.press import Press
+from nerima_core.files.gate.queries import clean_keys
+from nerima_core.files.gate.services import WORKER_SECONDS, inspect_file
+from nerima_core.files.gate.verdicts import current_inspection
+from nerima_core.files.models import StoredFile
+from nerima_core.history.errors import DomainError
+from nerima_core.notices import jobs
+from nerima_core.notices.models import Job
+from nerima_core.notices.progress import Progress
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
+from nerima_core.printing.press import Press
 
 KIND = "council-packet"
 

@@ -11,13 +11,13 @@ from councils.models import AgendaItem, CouncilLetter, Distribution, LetterKind
 from councils.papers.packet_contents import is_outdated
 from councils.papers.readiness import UNDER_WAY
 from councils.papers.services import add_paper
-from dispatches.models import Dispatch, Status, Way
-from dispatches.services.afterwards import record_sending, revoke_sending
-from files.services import content_of
-from history.errors import DomainError
-from history.writing import SYSTEM, Actor
 from incidents.models import Statement, StatementKind
-from organization import rules
+from nerima_core.dispatches.models import Dispatch, Status, Way
+from nerima_core.dispatches.services.afterwards import record_sending, revoke_sending
+from nerima_core.files.services import content_of
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM, Actor
+from nerima_core.organization import rules
 
 
 def join_incident_report(item: AgendaItem, *, actor: Actor) -> None:

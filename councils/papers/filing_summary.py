@@ -4,19 +4,19 @@ from collections.abc import Iterator, Sequence
 
 from django.db.models import TextField
 
-from common.wareki import format_date
 from councils.agenda.agenda import fullwidth
 from councils.models import MeetingPaper
-from printing.marks import IGNORES_MOVES, added_items, removed_items
-from records.models import RecordVersion
-from records.models.grounds import SensitiveData
-from records.papers.changed_sheets import reason_of
-from records.register.superseded import filed_against
-from records.review.comparing import text_of
-from records.sheets.data_categories import FIELDS as CATEGORIES
-from records.sheets.data_categories import UNCONFIRMED
-from records.sheets.kinds import kind_of
-from records.sheets.values import written
+from nerima_core.common.wareki import format_date
+from nerima_core.printing.marks import IGNORES_MOVES, added_items, removed_items
+from registry.records.models import RecordVersion
+from registry.records.models.grounds import SensitiveData
+from registry.records.papers.changed_sheets import reason_of
+from registry.records.register.superseded import filed_against
+from registry.records.review.comparing import text_of
+from registry.records.sheets.data_categories import FIELDS as CATEGORIES
+from registry.records.sheets.data_categories import UNCONFIRMED
+from registry.records.sheets.kinds import kind_of
+from registry.records.sheets.values import written
 
 COMPANY_LISTS = ("subcontracts", "onward_partners")
 

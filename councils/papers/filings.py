@@ -7,11 +7,11 @@ from councils.meetings.locks import lock_meeting, locked_meeting
 from councils.models import AgendaItem, Meeting, MeetingPaper
 from councils.papers.readiness import UNDER_WAY
 from councils.papers.services import add_paper
-from history.errors import DomainError
-from history.writing import Actor
-from organization import rules
-from records.models import Proposal
-from records.proposals.services.telling import tell_department
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from registry.records.models import Proposal
+from registry.records.proposals.services.telling import tell_department
 
 NO_PAPER = "この案件には、補足できる会議資料がありません。次第に追加された後に、入力できます。"
 SETTLED = "資料一式が確定しているため、補足は変更できません。変更が必要なときは、審議会事務局に連絡してください。"

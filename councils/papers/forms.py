@@ -5,19 +5,19 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from audits.models import AuditPaper
-from common.forms import WardForm
-from common.text import row_number
-from common.validators import long_text, text_up_to
 from councils.agenda import matters
 from councils.agenda.forms import offer_matters
 from councils.keeping import MOST
 from councils.meetings.forms.meetings import count_field
 from councils.models import AgendaItem, Meeting, MeetingAttachment, MeetingPaper
 from councils.models.papers import MAX_FREE_PAPER
-from files.services import content_of
 from incidents.models import Statement, StatementKind
-from web.forms import RowForm, text_box, token_field
+from nerima_core.common.forms import WardForm
+from nerima_core.common.text import row_number
+from nerima_core.common.validators import long_text, text_up_to
+from nerima_core.files.services import content_of
+from nerima_core.web.forms import RowForm, text_box, token_field
+from oversight.audits.models import AuditPaper
 
 _PDF = {"accept": ".pdf", "data-limit": MOST}
 

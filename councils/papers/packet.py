@@ -18,17 +18,17 @@ from councils.papers import sheets as meeting_paper
 from councils.papers.filing_summary import has_summary
 from councils.papers.packet_records import remaining_records
 from councils.papers.uploads import present_uploads, with_uploads
-from files.gate.queries import clean_keys
-from files.gate.services import outgoing_content
-from history.errors import DomainError
-from printing import output, sheets
-from printing.binding import Section, bind
-from printing.caching import render
-from printing.joining import Part
-from printing.models import SheetLayout
-from printing.press import Press
-from records.models import RecordVersion
-from records.papers.packet import Render, packet_parts, record_parts
+from nerima_core.files.gate.queries import clean_keys
+from nerima_core.files.gate.services import outgoing_content
+from nerima_core.history.errors import DomainError
+from nerima_core.printing import output, sheets
+from nerima_core.printing.binding import Section, bind
+from nerima_core.printing.caching import render
+from nerima_core.printing.joining import Part
+from nerima_core.printing.models import SheetLayout
+from nerima_core.printing.press import Press
+from registry.records.models import RecordVersion
+from registry.records.papers.packet import Render, packet_parts, record_parts
 
 CODE = "packet"
 ON_DESK = "机上配布"

@@ -11,11 +11,11 @@ from councils.papers import sheets as meeting_paper
 from councils.papers.packet import papers_of
 from councils.papers.readiness import UNDER_WAY
 from councils.papers.uploads import present_uploads, with_uploads
-from files.gate.queries import flagged
-from printing import sheets
-from records.models import PaperAttachment
-from records.sheets.kinds import KINDS, LINKAGE
-from records.states import Status
+from nerima_core.files.gate.queries import flagged
+from nerima_core.printing import sheets
+from registry.records.models import PaperAttachment
+from registry.records.sheets.kinds import KINDS, LINKAGE
+from registry.records.states import Status
 
 OUTDATED = "作成後に次第、資料または記録票が変更されたため、資料一式が最新ではありません。"
 # The meeting writes its own result into these, which makes no packet wrong.

@@ -7,11 +7,11 @@ from datetime import date
 from councils.agenda import agenda
 from councils.agenda.agenda import Line
 from councils.models import AgendaItem, BlockKind, Meeting, MeetingPaper
-from printing import sheets
-from records.models import RecordVersion
-from records.papers.packet import records_of
-from records.papers.sheets import PAPER
-from records.states import Route
+from nerima_core.printing import sheets
+from registry.records.models import RecordVersion
+from registry.records.papers.packet import records_of
+from registry.records.papers.sheets import PAPER
+from registry.records.states import Route
 
 
 @dataclass

@@ -6,8 +6,6 @@ from django.db.models import OuterRef, Subquery
 from django.urls import reverse
 from django.utils import timezone
 
-from common.repeated_reads import read_once
-from common.wareki import format_date
 from councils.agenda.agenda import Line, Part, fullwidth
 from councils.agenda.changes import agenda_changes
 from councils.agenda.lawful import CITATION, looks_like_a_case
@@ -15,14 +13,16 @@ from councils.meetings.errors import NoBodyRule
 from councils.meetings.quorum import NO_RULE, quorum_shown
 from councils.models import Answer, BlockKind, Consultation, Meeting, MeetingPaper, MeetingStatus
 from councils.papers.uploads import present_uploads, with_uploads
-from files.gate.queries import held
-from files.gate.services import FileHeld
-from history.facts import REFRESH, summary
-from records.models import PaperAttachment
-from records.register import facts
-from records.sheets.kinds import KINDS, sheet_name
-from records.states import SETTLED, UNDECIDED, Status
-from web.obstacles import Obstacle
+from nerima_core.common.repeated_reads import read_once
+from nerima_core.common.wareki import format_date
+from nerima_core.files.gate.queries import held
+from nerima_core.files.gate.services import FileHeld
+from nerima_core.history.facts import REFRESH, summary
+from nerima_core.web.obstacles import Obstacle
+from registry.records.models import PaperAttachment
+from registry.records.register import facts
+from registry.records.sheets.kinds import KINDS, sheet_name
+from registry.records.states import SETTLED, UNDECIDED, Status
 
 # The file stands where its paper may be laid before the council.
 _TAKEN = {"accepted", "scheduled", Status.DECIDED, Status.REPORTED, Status.NOTIFIED}

@@ -14,16 +14,16 @@ from councils.keeping import PAPERS
 from councils.meetings.locks import lock_meeting, locked_meeting
 from councils.models import AgendaItem, Distribution, Meeting, MeetingAttachment, MeetingPaper
 from councils.papers.readiness import distribution_obstacles, outdated_contents
-from files import services as files
-from files.models import StoredFile
-from history import side_effects
-from history.errors import DomainError
-from history.once import once
-from history.writing import Actor
-from organization import rules
-from organization.locks import locked
-from printing.binding import pages_of
-from records.models import Paper
+from nerima_core.files import services as files
+from nerima_core.files.models import StoredFile
+from nerima_core.history import side_effects
+from nerima_core.history.errors import DomainError
+from nerima_core.history.once import once
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from nerima_core.organization.locks import locked
+from nerima_core.printing.binding import pages_of
+from registry.records.models import Paper
 
 
 class PaperOfFile(DomainError):

@@ -3,14 +3,14 @@
 from collections.abc import Mapping
 from typing import Any
 
-from common.wareki import format_date
 from councils.agenda.agenda import fullwidth
 from councils.models import MeetingPaper
 from councils.papers.dates import in_paper_style
 from councils.papers.filing_summary import summary_text
-from printing.prose.cleaning import clean
-from printing.prose.setting import pieces
-from printing.sheets import Sheet, register
+from nerima_core.common.wareki import format_date
+from nerima_core.printing.prose.cleaning import clean
+from nerima_core.printing.prose.setting import pieces
+from nerima_core.printing.sheets import Sheet, register
 
 CODE = "meeting-paper"
 

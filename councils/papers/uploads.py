@@ -7,14 +7,14 @@ from django.db.models import Max, Q, QuerySet
 from django.urls import reverse
 
 from councils.models import Distribution, MeetingAttachment, MeetingPaper
-from files.gate.queries import FlaggedFile, flagged
-from files.gate.sent_uploads import SentUpload
-from files.kinds import FileType
-from files.models import StoredFile
-from files.services import may_read
-from history.models import TrackedModel
-from organization.models import User
-from records.models import Attachment, PaperAttachment
+from nerima_core.files.gate.queries import FlaggedFile, flagged
+from nerima_core.files.gate.sent_uploads import SentUpload
+from nerima_core.files.kinds import FileType
+from nerima_core.files.models import StoredFile
+from nerima_core.files.services import may_read
+from nerima_core.history.models import TrackedModel
+from nerima_core.organization.models import User
+from registry.records.models import Attachment, PaperAttachment
 
 _PRINTED = Q(is_removed=False, is_omitted=False, in_text=False)
 _DISTRIBUTIONS = Distribution.objects.select_related("meeting__body", "meeting__term", "file", "paper").order_by("pk")

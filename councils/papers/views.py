@@ -11,9 +11,6 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_GET
 
-from common.repeated_reads import shares_reads
-from common.text import row_number
-from common.views import go_to
 from councils.agenda.agenda import read
 from councils.meetings.forms.papers import DistributionDayForm, narrow_to_item
 from councils.meetings.services.distributions import record_distribution
@@ -33,12 +30,15 @@ from councils.papers.packet import print_packet as bind_packet
 from councils.papers.packet import print_paper
 from councils.papers.readiness import outdated_contents
 from councils.papers.visibility import require_visible
-from history.errors import DomainError
-from organization.http import SignedInRequest
-from printing.answering import answer_pdf
-from records.models import Proposal
-from web.editing import ActionView
-from web.refusals import refusals_as_message
+from nerima_core.common.repeated_reads import shares_reads
+from nerima_core.common.text import row_number
+from nerima_core.common.views import go_to
+from nerima_core.history.errors import DomainError
+from nerima_core.organization.http import SignedInRequest
+from nerima_core.printing.answering import answer_pdf
+from nerima_core.web.editing import ActionView
+from nerima_core.web.refusals import refusals_as_message
+from registry.records.models import Proposal
 
 SECTION = "view_agenda"
 _PAPERS = MeetingPaper.objects.filter(is_removed=False).select_related(

@@ -3,10 +3,10 @@
 from django.db.models import QuerySet
 
 from councils.search import BEFORE_THE_COUNCIL
-from history.errors import DomainError
-from organization import rules
-from organization.models import User
-from records.models import Proposal
+from nerima_core.history.errors import DomainError
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
+from registry.records.models import Proposal
 
 
 class BackInDepartment(DomainError):

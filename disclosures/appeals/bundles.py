@@ -3,11 +3,11 @@
 A companion is written and approved before what it tells has happened, and is issued only afterwards.
 """
 
-from common.regime import Regime
 from disclosures.appeals.rules import parties_of
 from disclosures.cases import related_rows
 from disclosures.models import Appeal, AppealParty, Letter, LetterKind, LetterStatus
-from dispatches.models import Dispatch, Status
+from nerima_core.common.regime import Regime
+from nerima_core.dispatches.models import Dispatch, Status
 
 COMPANIONS: dict[str, LetterKind] = {
     LetterKind.CONSULTATION: LetterKind.CONSULTATION_TOLD,

@@ -11,7 +11,6 @@ from typing import NamedTuple, cast
 
 from django.utils.timezone import localdate
 
-from common.repeated_reads import read_once
 from disclosures.appeals.rules import discloses_more, overturns
 from disclosures.cases import related_rows
 from disclosures.cases.holders import Holders
@@ -27,6 +26,7 @@ from disclosures.models import (
     OutcomeKind,
     Revision,
 )
+from nerima_core.common.repeated_reads import read_once
 
 _BUT = ("（", "を除く。）")
 

@@ -3,7 +3,6 @@
 from collections.abc import Sequence
 from typing import Any
 
-from common.regime import Regime
 from disclosures.appeals import rules
 from disclosures.appeals.bundles import LEADS
 from disclosures.appeals.notices import owed
@@ -11,8 +10,9 @@ from disclosures.appeals.proceedings import open_oral_hearing, open_order, owes_
 from disclosures.appeals.stays import owes_answer
 from disclosures.cases import related_rows
 from disclosures.models import Appeal, DisclosureRequest, LetterStatus, RequestStatus
-from dispatches.models import Approval, Status
-from web.tasks.keys import paper_key
+from nerima_core.common.regime import Regime
+from nerima_core.dispatches.models import Approval, Status
+from nerima_core.web.tasks.keys import paper_key
 
 _CONSULT = "審査会に諮問する"
 _NOTICES = {

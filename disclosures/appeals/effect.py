@@ -2,11 +2,11 @@
 
 from datetime import date, timedelta
 
-from common.wareki import format_date
 from disclosures.appeals.rules import is_won, overturns, parties_of, rulings_on
 from disclosures.appeals.stays import last_stay, third_party_appeals
 from disclosures.cases import related_rows
 from disclosures.models import Appeal, AppealEvent, AppealParty, LetterKind, LetterStatus, Outcome, PartyRole
+from nerima_core.common.wareki import format_date
 
 NOTICE_PERIOD = timedelta(weeks=2)
 # 令和5年法律第63号 changed the method for notices from this day on (附則第2条), and kept the two weeks.

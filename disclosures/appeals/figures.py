@@ -5,10 +5,10 @@ from datetime import date
 
 from django.db.models import Exists, OuterRef
 
-from common import fiscal_year
 from disclosures.appeals.decisions import in_force, new_kind_of, result_words
 from disclosures.appeals.rules import overturns
 from disclosures.models import Appeal, Outcome, OutcomeKind
+from nerima_core.common import fiscal_year
 
 
 def appeal_years() -> set[int]:

@@ -6,7 +6,6 @@ from typing import Any, cast
 from django import forms
 from django.utils import timezone
 
-from common.explicit_answers import question
 from disclosures.appeals import searches, verdicts
 from disclosures.appeals.agents import Agent
 from disclosures.appeals.decisions import Part, documents_of, drafted_on, in_force, parts_after, parts_before
@@ -31,10 +30,11 @@ from disclosures.models import (
     OutcomeKind,
     Ruling,
 )
-from dispatches.models import Mode, approval_mode
-from files.errors import FileRefused
-from organization.municipality import organ_name
-from web.forms import CaseForm, day_box, text_box
+from nerima_core.common.explicit_answers import question
+from nerima_core.dispatches.models import Mode, approval_mode
+from nerima_core.files.errors import FileRefused
+from nerima_core.organization.municipality import organ_name
+from nerima_core.web.forms import CaseForm, day_box, text_box
 
 _AGENT_FIELDS = ("agent_name", "agent_postcode", "agent_address")
 _OTHER = "other"

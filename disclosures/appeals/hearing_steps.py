@@ -11,7 +11,7 @@ from disclosures.appeals.waits import AppealWait, Expected
 from disclosures.cases import related_rows
 from disclosures.cases.steps.progress import Progress, day_text
 from disclosures.models import Appeal, EventKind
-from web.steps import Button, Link, Step, Wait
+from nerima_core.web.steps import Button, Link, Step, Wait
 
 
 def wait_step(progress: Progress, appeal: Appeal, wait: AppealWait) -> Step:

@@ -12,9 +12,9 @@ from disclosures.letters import services
 from disclosures.letters.gaps import why_barred, why_outdated
 from disclosures.letters.services.companions import draft_companions
 from disclosures.models import Letter, LetterKind
-from dispatches.desk import CHANGE
-from dispatches.models import Mode
-from dispatches.steps import SUBMIT
+from nerima_core.dispatches.desk import CHANGE
+from nerima_core.dispatches.models import Mode
+from nerima_core.dispatches.steps import SUBMIT
 
 _NEXT = "next_paper"  # the name of the button
 

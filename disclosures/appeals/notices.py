@@ -3,7 +3,6 @@
 from datetime import date
 from typing import NamedTuple
 
-from common.regime import Regime
 from disclosures.appeals.decisions import decision_after, latest_day_of
 from disclosures.appeals.rules import (
     CHANGE_TOLD,
@@ -24,6 +23,7 @@ from disclosures.cases import related_rows
 from disclosures.decisions.outcomes import SHOWING
 from disclosures.kinds import RequestKind
 from disclosures.models import AppealParty, EventKind, PartyRole, Ruling
+from nerima_core.common.regime import Regime
 
 _NOT_UPHELD = (Ruling.INADMISSIBLE, Ruling.REJECTED, Ruling.PARTLY_UPHELD)
 

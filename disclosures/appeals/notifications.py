@@ -3,8 +3,8 @@
 from django.utils import timezone
 
 from disclosures.models import Appeal
-from history.writing import Actor
-from records.surveys.services.campaigns import tell_department
+from nerima_core.history.writing import Actor
+from registry.records.surveys.services.campaigns import tell_department
 
 
 def notify_departments(appeal: Appeal, words: str, actor: Actor) -> None:

@@ -7,7 +7,6 @@ from functools import partial
 from hashlib import sha256
 from typing import Any
 
-from common.wareki import format_date
 from disclosures.appeals import bundles, recitals, verdicts
 from disclosures.appeals.decisions import changes, kind_before, parts_after, revision_during
 from disclosures.appeals.proceedings import TIME_TO_REPLY, last_of
@@ -17,7 +16,8 @@ from disclosures.deadlines.office_days import OfficeDays
 from disclosures.kinds import RequestKind
 from disclosures.letters.days import section_of
 from disclosures.models import Appeal, EventKind, Letter, LetterKind, OutcomeKind, Ruling
-from printing.prose.filling import TO_FILL, letters
+from nerima_core.common.wareki import format_date
+from nerima_core.printing.prose.filling import TO_FILL, letters
 
 _MAIN = "ruling"
 # What the 審査庁 has written of the 裁決 itself (行政不服審査法第50条第1項), by the keys of the sections.

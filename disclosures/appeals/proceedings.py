@@ -4,7 +4,6 @@ from calendar import monthrange
 from collections.abc import Sequence
 from datetime import date, timedelta
 
-from common.wareki import format_date
 from disclosures.appeals.decisions import in_force
 from disclosures.appeals.events import OUTSIDE_THE_HEARING
 from disclosures.appeals.notices import owed
@@ -13,6 +12,7 @@ from disclosures.appeals.stays import open_application
 from disclosures.cases import related_rows
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.models import ENDINGS, Appeal, AppealEvent, EventKind, OutcomeKind, RequestStatus
+from nerima_core.common.wareki import format_date
 
 TIME_TO_REPLY = timedelta(weeks=3)  # no source says how long a 相当の期間 is; the writer may change the day
 _DAY = timedelta(days=1)

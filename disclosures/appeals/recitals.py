@@ -4,13 +4,13 @@ from collections.abc import Iterator, Mapping
 from datetime import date
 from operator import itemgetter
 
-from common.wareki import format_date
 from disclosures.appeals import verdicts
 from disclosures.appeals.decisions import changes_by, result_words
 from disclosures.appeals.rules import as_ruled, overturns, parties_of
 from disclosures.cases import related_rows
 from disclosures.kinds import RequestKind
 from disclosures.models import ENDINGS, Appeal, EventKind, Ruling
+from nerima_core.common.wareki import format_date
 
 _SENTENCES: dict[str, str] = {
     EventKind.ORDER: "審査請求書の補正を命じた。",

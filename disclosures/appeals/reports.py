@@ -2,11 +2,11 @@
 
 from disclosures.models import Appeal
 from disclosures.requesters.services.people import note_look
-from files import issued, purposes
-from files.examining import examine
-from files.kinds import MEGABYTE, FileType
-from files.models import StoredFile
-from history.writing import Actor
+from nerima_core.files import issued, purposes
+from nerima_core.files.examining import examine
+from nerima_core.files.kinds import MEGABYTE, FileType
+from nerima_core.files.models import StoredFile
+from nerima_core.history.writing import Actor
 
 _CODE = "appeal-report"
 # Nobody gets one by the number of its file: the appeal's own page asks the permission and notes the look.

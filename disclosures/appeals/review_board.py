@@ -4,10 +4,10 @@ from django import forms
 from django.db import transaction
 
 from disclosures.models import Appeal
-from organization import rules
-from organization.models import Ward
-from organization.services import save_ward
-from web.editing import ServiceFormView
+from nerima_core.organization import rules
+from nerima_core.organization.models import Ward
+from nerima_core.organization.services import save_ward
+from nerima_core.web.editing import ServiceFormView
 
 
 class ReviewBoardMixin(ServiceFormView):

@@ -17,9 +17,9 @@ from disclosures.cases import related_rows
 from disclosures.cases.holders import Holders
 from disclosures.cases.services.entries import write
 from disclosures.models import Appeal, DisclosureRequest, Document, Referral, RequestStatus, Withholding
-from history.writing import Actor
-from organization.models import Department
-from organization.municipality import organ_name
+from nerima_core.history.writing import Actor
+from nerima_core.organization.models import Department
+from nerima_core.organization.municipality import organ_name
 
 
 def redeciding(case: DisclosureRequest) -> Appeal | None:

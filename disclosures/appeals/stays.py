@@ -3,12 +3,12 @@
 from datetime import date
 from typing import NamedTuple
 
-from common.wareki import format_date
 from disclosures.cases import related_rows
 from disclosures.deadlines.services.deadlines import policy_of
 from disclosures.deadlines.terms import application_deadline
 from disclosures.models import Appeal, AppealEvent, EventKind, Outcome, Revision
-from history.errors import DomainError
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
 
 STAY_EVENTS = (EventKind.STAY, EventKind.STAY_LIFTED)
 STAY_DECISIONS = (EventKind.STAY, EventKind.STAY_REFUSED)

@@ -21,8 +21,8 @@ from disclosures.kinds import RequestKind
 from disclosures.letters.gaps import why_barred
 from disclosures.letters.subjects import PARTY_LETTERS, REPEATED, Subject
 from disclosures.models import Appeal, AppealParty, Letter, LetterKind, LetterStatus, OutcomeKind
-from dispatches.models import UNDELIVERED
-from web.steps import Button, Link, Step, Wait, awaited, current
+from nerima_core.dispatches.models import UNDELIVERED
+from nerima_core.web.steps import Button, Link, Step, Wait, awaited, current
 
 _UNEXAMINED = (OutcomeKind.ABSENT, OutcomeKind.EXISTENCE_REFUSED, OutcomeKind.DISMISSED)
 _NAMED = (LetterKind.ORDER, LetterKind.DEFENCE, LetterKind.RULING)

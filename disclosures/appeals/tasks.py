@@ -24,8 +24,8 @@ from disclosures.appeals.waits import AppealWait, paper_stages, public_notice_wa
 from disclosures.cases import related_rows
 from disclosures.deadlines.notices import deadline_runs
 from disclosures.models import Appeal, AppealEvent, AppealParty, DisclosureRequest, EventKind, RequestStatus
-from dispatches.models import Approval
-from web.tasks import Priority, Task, TaskSource
+from nerima_core.dispatches.models import Approval
+from nerima_core.web.tasks import Priority, Task, TaskSource
 
 _LAST_EVENT = Coalesce("ruled_on", "reported_on", "consulted_on", "filed_on")
 _LAST_EVENTS = Appeal.objects.standing().filter(case=OuterRef("pk")).values(day=_LAST_EVENT)

@@ -11,7 +11,6 @@ from django.shortcuts import get_object_or_404, redirect
 from django.utils import timezone
 from django.views.decorators.http import require_GET
 
-from common.views import download
 from disclosures.appeals import forms, verdicts
 from disclosures.appeals.decisions import Part, changes, new_kind_of, parts_after, result_words
 from disclosures.appeals.effect import effective_on, notice_methods
@@ -32,8 +31,9 @@ from disclosures.letters.services.decisions import redecide_with_notice, rule_wi
 from disclosures.models import Appeal, AppealEvent, AppealParty, DisclosureRequest, EventKind, Ruling
 from disclosures.requesters.views.guarding import confidential
 from disclosures.requesters.views.reading import opened
-from organization.models import User
-from web.refusals import refusals_as_message
+from nerima_core.common.views import download
+from nerima_core.organization.models import User
+from nerima_core.web.refusals import refusals_as_message
 
 
 @dataclass(frozen=True)

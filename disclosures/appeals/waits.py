@@ -10,7 +10,7 @@ from disclosures.appeals.proceedings import TIME_TO_REPLY, last_of, open_oral_he
 from disclosures.appeals.rules import parties_of
 from disclosures.cases import related_rows
 from disclosures.models import Appeal, AppealParty, EventKind, LetterStatus, PartyRole
-from dispatches.models import Status
+from nerima_core.dispatches.models import Status
 
 _TIME_TO_REVIEW = timedelta(days=90)  # the 審査会 has no deadline; the office may move this day
 

@@ -4,11 +4,11 @@ from collections.abc import Iterable
 
 from django.utils.functional import cached_property
 
-from common.regime import Body, Regime
 from disclosures.cases import related_rows
 from disclosures.kinds import RequestKind
 from disclosures.models import Appeal, DisclosureRequest, Document, Outcome, OutcomeKind, Referral
-from organization.models import Department
+from nerima_core.common.regime import Body, Regime
+from nerima_core.organization.models import Department
 
 # None is the municipality's head, where no department was asked.
 Organ = Department | None

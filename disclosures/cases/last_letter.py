@@ -24,9 +24,9 @@ from disclosures.models import (
     Payment,
     RequestStatus,
 )
-from dispatches.models import UNDELIVERED, Status
-from history.writing import Actor
-from organization import rules
+from nerima_core.dispatches.models import UNDELIVERED, Status
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
 
 _REFUSALS = {point.code: point.refusal for point in POINTS}
 

@@ -4,7 +4,7 @@ import re
 import unicodedata
 from typing import NamedTuple
 
-from common.wareki.eras import ERA_PATTERN, NEWEST, era_named
+from nerima_core.common.wareki.eras import ERA_PATTERN, NEWEST, era_named
 
 _YEAR = rf"(?P<era>{ERA_PATTERN})?\s*(?P<year>元|[0-9]{{1,4}})"
 _SERIAL = r"(?:第\s*)?(?P<serial>[0-9]{1,9})\s*号?"

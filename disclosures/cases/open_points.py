@@ -10,7 +10,6 @@ from django.db.models import Case, CharField, Exists, F, IntegerField, OuterRef,
 from django.db.models.functions import Coalesce
 from django.db.models.lookups import GreaterThan
 
-from common.repeated_reads import read_once, remember
 from disclosures.appeals.rules import DECEASED_PARTY, NOT_CLOSED_SINCE, UPHOLDING, corrects, not_carried_out, unserved
 from disclosures.cases import related_rows
 from disclosures.decisions.outcomes import ACCEPTING, SHOWING
@@ -35,6 +34,7 @@ from disclosures.models import (
     RequestStatus,
     Ruling,
 )
+from nerima_core.common.repeated_reads import read_once, remember
 
 _WITHDRAWN = Q(status=RequestStatus.WITHDRAWN)
 # 却下 and 取下げ wait for no 補正 and no answer, and none can be registered after them.

@@ -11,11 +11,11 @@ from typing import Any, TypeVar, cast
 
 from django.db.models import Exists, ForeignKey, Model, OuterRef, Prefetch, QuerySet, prefetch_related_objects
 
-from common.repeated_reads import read_once, remember
 from disclosures.deadlines.renewals import renewal_count
 from disclosures.models import DisclosureRequest, Letter, LetterStatus
 from disclosures.models.requests import AboutRequest
-from dispatches.models import Status
+from nerima_core.common.repeated_reads import read_once, remember
+from nerima_core.dispatches.models import Status
 
 # By the name of the relation, what is joined to its rows.
 RELATIONS = {

@@ -2,10 +2,10 @@
 
 from collections.abc import Collection
 
-from common.regime import Body
 from disclosures.decisions.outcomes import ACCEPTING
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, OutcomeKind
+from nerima_core.common.regime import Body
 
 # What a 利用停止請求 may allege: 法第98条第1項, and for clinics as 第125条第3項 rewords it.
 _ALLEGATIONS = {

@@ -2,9 +2,9 @@
 
 from datetime import date
 
-from common.wareki import format_date
 from disclosures.cases import related_rows
 from disclosures.models import DisclosureRequest, OutcomeKind, RequestStatus
+from nerima_core.common.wareki import format_date
 
 
 def present_subject(case: DisclosureRequest, until: date = date.max) -> str:

@@ -12,7 +12,7 @@ from disclosures.cases import related_rows
 from disclosures.deadlines.terms import Deadline
 from disclosures.decisions.outcomes import is_decided_in_full
 from disclosures.models import DisclosureRequest, Letter, LetterKind, Outcome, OutcomeKind, RequestStatus
-from dispatches.models import Dispatch, Status
+from nerima_core.dispatches.models import Dispatch, Status
 
 # By the kind of their letter, the field of the day.
 TERMS: dict[str, str] = {LetterKind.EXTENSION: "extended_on", LetterKind.MASS: "mass_notified_on"}

@@ -4,9 +4,9 @@ from collections.abc import Sequence
 from datetime import date, timedelta
 from functools import cached_property
 
-from common import working_days
-from common.countdown import Countdown
 from disclosures.models.ordinances import ClosedDay, closed_days
+from nerima_core.common import working_days
+from nerima_core.common.countdown import Countdown
 
 
 class OfficeDays:

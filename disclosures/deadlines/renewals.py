@@ -5,8 +5,8 @@ The trail counts these renewals, and a letter's `extension_round` says which of 
 
 from django.db.models import Count, OuterRef, Subquery
 
-from common.wareki import format_date
 from disclosures.models import Letter, LetterKind, RequestCorrection
+from nerima_core.common.wareki import format_date
 
 RENEWAL = "ask_request_correction"  # the action, on a row that exists already
 

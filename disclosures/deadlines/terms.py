@@ -16,13 +16,13 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
 
-from common.regime import Regime
-from common.wareki import format_date, month_day
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.kinds import RequestKind
 from disclosures.models import TermPolicy
 from disclosures.models.policies import STATUTORY_WAIT
-from history.errors import DomainError
+from nerima_core.common.regime import Regime
+from nerima_core.common.wareki import format_date, month_day
+from nerima_core.history.errors import DomainError
 
 STATUTORY_MAXIMUM = "法の上限"
 

@@ -8,8 +8,6 @@ from typing import Any
 from django.http import HttpRequest
 from django.utils import timezone
 
-from common.countdown import Countdown
-from common.wareki import format_date
 from disclosures.cases import related_rows
 from disclosures.cases.forms.parts import RemoveActForm
 from disclosures.cases.views.answering import RequestFormView
@@ -31,7 +29,9 @@ from disclosures.deadlines.services.deadlines import deadline_of, policy_of
 from disclosures.deadlines.terms import Deadline, WrongExtensionDays
 from disclosures.models import DisclosureRequest, OutcomeKind, RequestStatus
 from disclosures.requesters.views.reading import opened
-from organization import rules
+from nerima_core.common.countdown import Countdown
+from nerima_core.common.wareki import format_date
+from nerima_core.organization import rules
 
 
 def deadline_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any]:

@@ -3,13 +3,13 @@
 from collections.abc import Iterator
 from datetime import date
 
-from common.wareki import format_date
 from disclosures.cases import special_rules
 from disclosures.cases.holders import Holders
 from disclosures.decisions.outcomes import SHOWING
 from disclosures.decisions.services.deciding import is_held_by_nobody
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest
+from nerima_core.common.wareki import format_date
 
 NOTHING_HELD = "照会した課は全て、保有していないと回答しています。"
 

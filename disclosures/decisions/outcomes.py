@@ -6,11 +6,11 @@
 from collections.abc import Mapping
 from datetime import date
 
-from common.regime import Regime
 from disclosures.cases import related_rows
 from disclosures.kinds import RequestKind
 from disclosures.models import ENDINGS, DisclosureRequest, Outcome, OutcomeKind
-from history.errors import DomainError
+from nerima_core.common.regime import Regime
+from nerima_core.history.errors import DomainError
 
 _WITHDRAWN = {OutcomeKind.WITHDRAWN: "取下げ"}
 _SHOWN = {OutcomeKind.FULL: "全部開示", OutcomeKind.PARTIAL: "部分開示"}

@@ -5,10 +5,10 @@ from datetime import date
 
 from disclosures.cases.holders import Holders
 from disclosures.models import Letter
-from file_register.models import PersonalFileVersion
-from organization.models import Department
-from organization.models.departments import successors_on
-from registry.models import ActivityVersion
+from nerima_core.organization.models import Department
+from nerima_core.organization.models.departments import successors_on
+from registry.activities.models import ActivityVersion
+from registry.file_register.models import PersonalFileVersion
 
 
 @dataclass(frozen=True)

@@ -4,9 +4,9 @@ from datetime import date
 from typing import Any
 
 from disclosures.models import CountingPolicy, DayBand, Ground, Phrase, ProofKind, RequesterKind, TermPolicy
-from history.writing import SYSTEM
-from organization.demo import read_fixture
-from records.demo.demo import DemoWard
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.demo import read_fixture
+from registry.records.demo.demo import DemoWard
 
 _DAYS = ("valid_from", "valid_to")
 

@@ -9,8 +9,6 @@ from operator import itemgetter
 from typing import Any, TypeVar
 from uuid import UUID, uuid5
 
-from common import fiscal_year
-from common.working_days import is_closed
 from disclosures.cases.services.receiving import Received, receive_request
 from disclosures.deadlines.services.deadlines import recount
 from disclosures.demo.demo_samples import Sample, write_appeals, write_people, write_samples
@@ -30,10 +28,12 @@ from disclosures.models import (
     Withholding,
 )
 from disclosures.requesters.services.people import Proof
-from history.writing import SYSTEM
-from organization import rules
-from organization.demo import SAMPLE, read_fixture
-from records.demo.demo import DemoWard
+from nerima_core.common import fiscal_year
+from nerima_core.common.working_days import is_closed
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization import rules
+from nerima_core.organization.demo import SAMPLE, read_fixture
+from registry.records.demo.demo import DemoWard
 
 ACTION = "load_demo"
 WITHDRAWN_AFTER = 5  # days

@@ -8,7 +8,6 @@ from datetime import date
 from typing import Any, NamedTuple
 from uuid import UUID, uuid5
 
-from common import fiscal_year
 from disclosures.deadlines.terms import Facts, decision_deadline
 from disclosures.models import (
     Appeal,
@@ -25,10 +24,11 @@ from disclosures.models import (
     SeenProof,
     TermPolicy,
 )
-from history import bulk
-from history.casekeys import CaseKey
-from history.periods import in_force
-from history.writing import SYSTEM
+from nerima_core.common import fiscal_year
+from nerima_core.history import bulk
+from nerima_core.history.casekeys import CaseKey
+from nerima_core.history.periods import in_force
+from nerima_core.history.writing import SYSTEM
 
 ACTION = "load_demo"
 KEPT_YEARS = 30  # a sample: no source names the 保存年限 of requests

@@ -5,7 +5,6 @@ from typing import cast
 from django.db.models import Model
 from django.urls import reverse
 
-from common.wareki import format_date
 from disclosures.appeals import searches
 from disclosures.appeals.rules import IN_THE_PROCEEDINGS, parties_of
 from disclosures.appeals.stays import is_stayed
@@ -17,8 +16,9 @@ from disclosures.execution.services.returns import is_posted
 from disclosures.kinds import RequestKind
 from disclosures.models import ENDINGS, Appeal, AppealParty, Letter, LetterKind, Method, Outcome, OutcomeKind, Referral
 from disclosures.requesters.services.representation import may_lose_authority
-from dispatches.desk import Bend
-from dispatches.models import UNDELIVERED
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.desk import Bend
+from nerima_core.dispatches.models import UNDELIVERED
 
 # A further decision has no term to extend or to stop.
 OF_THE_TERM = {"extend_request", "extend_again", "notify_mass", "take_back_extension", "ask_request_correction"}

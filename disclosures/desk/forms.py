@@ -12,7 +12,6 @@ from django import forms
 from django.forms.boundfield import BoundField
 from django.http import QueryDict
 
-from common.rows import Column, RowsFormField
 from disclosures.cases import related_rows
 from disclosures.decisions.forms.deciding import ABSENT_FIELDS, ABSENT_SECTION, DecideRequestForm
 from disclosures.decisions.forms.documents import DocumentsForm
@@ -32,9 +31,10 @@ from disclosures.letters.gaps import IN_CASE
 from disclosures.letters.reasons import says_nothing
 from disclosures.letters.services import words_of
 from disclosures.models import DisclosureRequest, Document, Letter, Method, Outcome, OutcomeKind, Withholding
-from printing.prose.filling import TO_FILL
-from web.conditional import ConditionalForm
-from web.obstacles import Obstacle
+from nerima_core.common.rows import Column, RowsFormField
+from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.web.conditional import ConditionalForm
+from nerima_core.web.obstacles import Obstacle
 
 ROW_PREFIXES = ("text_", "line_", "blank_", "purpose_", VALUE)
 _NAMED_AFTER_TEXT = ("text_", "line_", VALUE)

@@ -12,8 +12,6 @@ from django.db import transaction
 from django.forms import BaseForm
 from django.http import QueryDict
 
-from common import sent_texts
-from common.explicit_answers import served_values
 from disclosures.cases.related_rows import UNSAVED
 from disclosures.decisions import cautions as decision_cautions
 from disclosures.decisions.outcomes import SHOWING
@@ -30,16 +28,18 @@ from disclosures.letters.services.drafts import apply_edits, preview_letter
 from disclosures.letters.views import gaps_to_mend
 from disclosures.models import Appeal, DisclosureRequest, Letter, LetterKind
 from disclosures.requesters.services.people import note_visit, person_of
-from dispatches import omissions
-from dispatches.models import Mode, approval_mode
-from dispatches.numbers import show_last_number
-from dispatches.register import with_same_number
-from dispatches.services.rows import of_draft
-from dispatches.steps import SUBMIT
-from history.conflicts import Difference
-from history.errors import StaleEdit, StalePage
-from web.editing import FormStep
-from web.refusals import refusals_in
+from nerima_core.common import sent_texts
+from nerima_core.common.explicit_answers import served_values
+from nerima_core.dispatches import omissions
+from nerima_core.dispatches.models import Mode, approval_mode
+from nerima_core.dispatches.numbers import show_last_number
+from nerima_core.dispatches.register import with_same_number
+from nerima_core.dispatches.services.rows import of_draft
+from nerima_core.dispatches.steps import SUBMIT
+from nerima_core.history.conflicts import Difference
+from nerima_core.history.errors import StaleEdit, StalePage
+from nerima_core.web.editing import FormStep
+from nerima_core.web.refusals import refusals_in
 
 KIND = "kind"  # in the desk's query: the decision with which the form opens, whichever step is next
 _WEAK_REASON = "理由の記載に注意点があります。通知書の欄の注意を確認し、このままでよいときは、もう一度押してください。"

@@ -8,11 +8,11 @@ from django.urls import reverse
 from disclosures.cases.steps.progress import day_text
 from disclosures.models import LetterKind
 from disclosures.redaction.letters import why_unsendable
-from dispatches.models import Approval, Status
-from dispatches.views.actions import RecordSendingView
-from dispatches.views.mixins import IssueMixin
-from web.editing import FormStep
-from web.steps import Button, Step, current
+from nerima_core.dispatches.models import Approval, Status
+from nerima_core.dispatches.views.actions import RecordSendingView
+from nerima_core.dispatches.views.mixins import IssueMixin
+from nerima_core.web.editing import FormStep
+from nerima_core.web.steps import Button, Step, current
 
 
 class PaperState(NamedTuple):

@@ -8,13 +8,13 @@ from dataclasses import replace
 from django import forms
 from django.utils import timezone
 
-from common import municipality
 from disclosures.letters.services.texts import seal_words, words_of
 from disclosures.models import Letter
-from file_register.defaults import typed_counter
-from organization import rules, services
-from organization.models import OrganHead, User, Ward
-from organization.municipality import organ_name
+from nerima_core.common import municipality
+from nerima_core.organization import rules, services
+from nerima_core.organization.models import OrganHead, User, Ward
+from nerima_core.organization.municipality import organ_name
+from registry.file_register.defaults import typed_counter
 
 _FIELDS = {
     "address": forms.CharField(label="庁舎の所在地", max_length=120, required=False),

@@ -11,11 +11,11 @@ from disclosures.letters.defaults import new_settings
 from disclosures.letters.gaps import IN_CASE, gaps_of
 from disclosures.letters.services.decisions import decide_with
 from disclosures.models import ExecutionPolicy, Letter
-from dispatches.models import Mode, approval_mode
-from dispatches.services.approvals import submit_paper
-from history.writing import Actor
-from organization import rules
-from organization.models import User
+from nerima_core.dispatches.models import Mode, approval_mode
+from nerima_core.dispatches.services.approvals import submit_paper
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
 
 
 @transaction.atomic

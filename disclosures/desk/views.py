@@ -11,8 +11,6 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_GET, require_POST
 
-from common.repeated_reads import remember, shares_reads
-from common.views import go_to
 from disclosures.appeals.letter_step import AppealLetterStep
 from disclosures.cases import related_rows
 from disclosures.cases.steps import steps_of
@@ -38,16 +36,18 @@ from disclosures.letters.views import gaps_to_mend
 from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, Method, OutcomeKind, RequestStatus
 from disclosures.requesters.services.people import note_visit
 from disclosures.requesters.views.guarding import confidential
-from dispatches.desk import CHANGE, Desk, leading
-from dispatches.models import Approval, Status
-from dispatches.services.approvals import Standing
-from organization import rules
-from organization.http import SignedInRequest
-from web.editing import FormStep
-from web.refusals import refusals_as_message
-from web.routes import Route
-from web.sheets import sheet_html
-from web.steps import Button, Step, awaited, current
+from nerima_core.common.repeated_reads import remember, shares_reads
+from nerima_core.common.views import go_to
+from nerima_core.dispatches.desk import CHANGE, Desk, leading
+from nerima_core.dispatches.models import Approval, Status
+from nerima_core.dispatches.services.approvals import Standing
+from nerima_core.organization import rules
+from nerima_core.organization.http import SignedInRequest
+from nerima_core.web.editing import FormStep
+from nerima_core.web.refusals import refusals_as_message
+from nerima_core.web.routes import Route
+from nerima_core.web.sheets import sheet_html
+from nerima_core.web.steps import Button, Step, awaited, current
 
 _DECIDING = (StepCode.DECIDE, StepCode.APPROVAL)
 _OPEN, _RECEIPTS = "open", ("file_appeal", "file_inaction_appeal")  # in the query, the URL of one of these routes

@@ -3,12 +3,12 @@
 from datetime import date
 from typing import NamedTuple
 
-from common.repeated_reads import reading_once
 from disclosures.appeals.decisions import first_told_on, in_force
 from disclosures.cases import related_rows
 from disclosures.models import Application, DisclosureRequest, Document, Method, Outcome
 from disclosures.redaction.marks import keyed
 from disclosures.redaction.parts import NOT_DISCLOSED, basis_of
+from nerima_core.common.repeated_reads import reading_once
 
 
 class Disclosed(NamedTuple):

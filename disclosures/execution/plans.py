@@ -6,7 +6,6 @@ from datetime import date, timedelta
 from enum import Enum, auto
 from functools import cached_property
 
-from common.wareki import format_date
 from disclosures.appeals.decisions import Decision, first_told_on, in_force
 from disclosures.appeals.stays import last_day_to_apply
 from disclosures.cases import related_rows
@@ -30,6 +29,7 @@ from disclosures.models import (
     Outcome,
 )
 from disclosures.redaction.letters import sheets_of
+from nerima_core.common.wareki import format_date
 
 REVIEW_AFTER = timedelta(days=30)  # a wait without a deadline comes up again then
 

@@ -13,8 +13,8 @@ from disclosures.cases.holders import Holders
 from disclosures.decisions.outcomes import ACCEPTING
 from disclosures.kinds import RequestKind
 from disclosures.models import Appeal, DisclosureRequest, Outcome
-from records.models import Linkage, LinkageVersion, Provision, ProvisionVersion
-from registry.impact_subjects import of_departments
+from registry.activities.impact_subjects import of_departments
+from registry.records.models import Linkage, LinkageVersion, Provision, ProvisionVersion
 
 
 @dataclass(frozen=True)

@@ -5,12 +5,12 @@ from datetime import date
 from django.db.models import Q
 from django.utils import timezone
 
-from common.wareki import format_date
 from disclosures.execution.plans import Plan
 from disclosures.execution.receipts import paid_for
 from disclosures.letters.facts import senders
 from disclosures.models import Application, DisclosureRequest, Method, Outcome, Payment, PaymentKind
-from printing.sheets import Issued, Layout, Sheet, Values, register
+from nerima_core.common.wareki import format_date
+from nerima_core.printing.sheets import Issued, Layout, Sheet, Values, register
 
 NOTICE = "cost-notice"
 RECEIPT = "cost-receipt"

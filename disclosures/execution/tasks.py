@@ -2,7 +2,7 @@
 
 from disclosures.execution.remedies import OWED_BY_DEPARTMENT, REFERRAL_GRANTED_ON
 from disclosures.models import Referral
-from web.tasks import Priority, Task, TaskSource
+from nerima_core.web.tasks import Priority, Task, TaskSource
 
 
 class RemediesToRecord(TaskSource):

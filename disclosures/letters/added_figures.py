@@ -4,10 +4,10 @@ import re
 import unicodedata
 from datetime import date
 
-from common.wareki import format_date
 from disclosures.letters import values
 from disclosures.letters.days import days_in
 from disclosures.letters.named_blanks import NAMED, Kind
+from nerima_core.common.wareki import format_date
 
 ADDED = "added_figures"
 _AMOUNT = re.compile(r"(?<![\d,])(\d[\d,]{0,12})\s*円")

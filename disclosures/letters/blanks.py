@@ -9,10 +9,10 @@ from typing import NamedTuple
 
 from django.core.exceptions import ValidationError
 
-from common.formfields import ClockField, WholeDateField
-from common.wareki import format_date
 from disclosures.letters.named_blanks import NAMED, Kind
-from printing.prose.filling import TO_FILL
+from nerima_core.common.formfields import ClockField, WholeDateField
+from nerima_core.common.wareki import format_date
+from nerima_core.printing.prose.filling import TO_FILL
 
 FROM, UNTIL = "から", "まで"
 HOUR = "時"

@@ -12,10 +12,10 @@ from typing import Any
 from disclosures.letters import blanks, values
 from disclosures.letters.added_figures import ADDED
 from disclosures.letters.drafting import Words
-from history.facts import Fact, changes
-from printing.letterhead import SEALS
-from printing.prose.cleaning import clean
-from printing.prose.filling import TO_FILL, letters
+from nerima_core.history.facts import Fact, changes
+from nerima_core.printing.letterhead import SEALS
+from nerima_core.printing.prose.cleaning import clean
+from nerima_core.printing.prose.filling import TO_FILL, letters
 
 FACTS = "facts"  # disclosures.letters.sources
 SET_ASIDE = "set_aside"  # the texts of sections that the letter has lost, should its decision be changed back

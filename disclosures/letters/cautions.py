@@ -4,8 +4,6 @@ from collections.abc import Iterator, Sequence
 
 from django.utils import timezone
 
-from common import municipality
-from common.regime import Regime
 from disclosures.appeals import papers
 from disclosures.cases.holders import Holders, is_outside_the_act
 from disclosures.deadlines.notices import is_of_earlier_term
@@ -17,7 +15,9 @@ from disclosures.letters.waiting import EXECUTION
 from disclosures.models import DisclosureRequest, Letter, LetterKind
 from disclosures.redaction import letters as redaction
 from disclosures.requesters.services.people import person_of
-from organization.municipality import organ_name
+from nerima_core.common import municipality
+from nerima_core.common.regime import Regime
+from nerima_core.organization.municipality import organ_name
 
 
 def warnings_of(letter: Letter, words: Words) -> Iterator[str]:

@@ -3,7 +3,6 @@
 from collections.abc import Mapping
 from datetime import date
 
-from common import municipality
 from disclosures.appeals.decisions import Part, parts_after, parts_before
 from disclosures.cases import related_rows
 from disclosures.cases.holders import is_outside_the_act
@@ -12,6 +11,7 @@ from disclosures.execution.prices import Quantity, cost_of, price_lines, quantit
 from disclosures.execution.services.fees import schedule_on
 from disclosures.letters.guidance import granted_method, guidance_facts
 from disclosures.models import Document, FeeSchedule, Ground, Letter, Method
+from nerima_core.common import municipality
 
 
 def cost_facts(letter: Letter, sheets: Mapping[Document, int | None]) -> dict[str, str]:

@@ -7,8 +7,8 @@ from collections.abc import Iterator
 from contextlib import suppress
 from datetime import date
 
-from common.wareki import DateTextError, parse
 from disclosures.models import Letter, LetterKind
+from nerima_core.common.wareki import DateTextError, parse
 
 EXECUTE_ON = "execute_on"
 # They tell a third party on which day the data is disclosed (法第86条第3項, 第107条第1項).

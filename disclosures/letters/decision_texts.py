@@ -5,7 +5,7 @@ import re
 from disclosures.appeals import verdicts
 from disclosures.decisions.outcomes import SHOWING
 from disclosures.models import Letter, LetterKind, Outcome, OutcomeKind, Ruling
-from printing.prose.filling import letters
+from nerima_core.printing.prose.filling import letters
 
 # A withheld part as a line of a reason: 「部分」　条文　理由.
 _PART_LINE = re.compile(r"((?:「.*?」　)?)((?:[^\s。]*第\d+条[^\s。]*　)?)(.*)")

@@ -4,9 +4,6 @@ import re
 from collections.abc import Iterable, Mapping
 from datetime import date, timedelta
 
-from common import counter
-from common.formfields import WholeDateField
-from common.wareki import format_date
 from disclosures.cases import related_rows
 from disclosures.cases.holders import Holders
 from disclosures.deadlines.office_days import OfficeDays
@@ -17,11 +14,14 @@ from disclosures.letters.named_blanks import NAMED
 from disclosures.letters.offer import hours_in
 from disclosures.letters.told import told_by
 from disclosures.models import ExecutionPolicy, Letter, LetterKind, Outcome, Revision
-from file_register.defaults import typed_counter
-from file_register.models import PersonalFileVersion
-from organization.models import Department
-from organization.models.departments import successors_on
-from registry.models import ActivityVersion
+from nerima_core.common import counter
+from nerima_core.common.formfields import WholeDateField
+from nerima_core.common.wareki import format_date
+from nerima_core.organization.models import Department
+from nerima_core.organization.models.departments import successors_on
+from registry.activities.models import ActivityVersion
+from registry.file_register.defaults import typed_counter
+from registry.file_register.models import PersonalFileVersion
 
 # By the code of the fact that a line prints, where the clerk finds it.
 _SOURCES = {"office": "課の設定", "copy_cost": "枚数", "payment": "手数料と費用", "reduction": "手数料と費用"}

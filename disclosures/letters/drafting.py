@@ -12,7 +12,6 @@ from typing import Any
 
 from django.utils import timezone
 
-from common.regime import Regime
 from disclosures.appeals import papers
 from disclosures.cases import related_rows
 from disclosures.cases.holders import Holders, is_outside_the_act
@@ -29,12 +28,13 @@ from disclosures.letters.facts import Facts, facts_of, senders
 from disclosures.letters.places import PLACES
 from disclosures.models import Letter, LetterKind, OutcomeKind, Ruling
 from disclosures.redaction.letters import pages_told
-from printing.catalog import Layout
-from printing.errors import BrokenLayout, NoLayout
-from printing.letterhead import SEAL
-from printing.models import SheetLayout
-from printing.prose.filling import TO_FILL
-from printing.sheets import layout_on
+from nerima_core.common.regime import Regime
+from nerima_core.printing.catalog import Layout
+from nerima_core.printing.errors import BrokenLayout, NoLayout
+from nerima_core.printing.letterhead import SEAL
+from nerima_core.printing.models import SheetLayout
+from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.printing.sheets import layout_on
 
 FAMILY = "letter-"
 SHARED = "letter-texts"

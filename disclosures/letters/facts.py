@@ -7,10 +7,6 @@ from collections.abc import Iterable, Mapping
 from copy import copy
 from datetime import date
 
-from common import municipality
-from common.regime import Body, Regime
-from common.repeated_reads import reading_once
-from common.wareki import format_date
 from disclosures.appeals import agents, papers, recitals
 from disclosures.appeals.decisions import (
     Decision,
@@ -59,10 +55,14 @@ from disclosures.models import (
     Withholding,
 )
 from disclosures.redaction.letters import Paged, sheets_of, with_pages
-from organization.models import Assignment, Department, Role
-from organization.municipality import organ_name, signature
-from printing.prose.cleaning import BAR
-from printing.prose.filling import TO_FILL
+from nerima_core.common import municipality
+from nerima_core.common.regime import Body, Regime
+from nerima_core.common.repeated_reads import reading_once
+from nerima_core.common.wareki import format_date
+from nerima_core.organization.models import Assignment, Department, Role
+from nerima_core.organization.municipality import organ_name, signature
+from nerima_core.printing.prose.cleaning import BAR
+from nerima_core.printing.prose.filling import TO_FILL
 
 Facts = dict[str, str]
 _ACT = "個人情報の保護に関する法律"

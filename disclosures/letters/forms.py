@@ -7,8 +7,6 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from common.validators import long_text
-from common.wareki import format_date
 from disclosures.letters import blanks, values
 from disclosures.letters.carrying import has_own_title
 from disclosures.letters.drafting import Words
@@ -16,11 +14,13 @@ from disclosures.letters.named_blanks import EDITABLE
 from disclosures.letters.services import HEAD, words_of
 from disclosures.letters.subjects import Subject
 from disclosures.models import Letter
-from printing.letterhead import SEALS
-from printing.prose.cleaning import BAR, clean
-from printing.prose.filling import TO_FILL
-from web.conditional import ConditionalForm
-from web.forms import CaseForm, LockedForm, area, day_box, text_box
+from nerima_core.common.validators import long_text
+from nerima_core.common.wareki import format_date
+from nerima_core.printing.letterhead import SEALS
+from nerima_core.printing.prose.cleaning import BAR, clean
+from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.web.conditional import ConditionalForm
+from nerima_core.web.forms import CaseForm, LockedForm, area, day_box, text_box
 
 _EXECUTION = "text_execution"
 _VALUE_LENGTH = 40

@@ -4,8 +4,6 @@ import re
 from collections.abc import Iterator
 from datetime import date
 
-from common.regime import Regime
-from common.wareki import format_date
 from disclosures.appeals import papers
 from disclosures.appeals.decisions import documents_of
 from disclosures.cases.holders import is_outside_the_act
@@ -31,11 +29,13 @@ from disclosures.letters.told import told_in
 from disclosures.letters.visit_days import granted_day
 from disclosures.models import DisclosureRequest, Letter, LetterKind, OutcomeKind
 from disclosures.redaction import letters as redaction
-from history.facts import summary
-from organization.municipality import organ_name, signature
-from printing.prose.cleaning import BAR
-from printing.prose.filling import REQUEST, TO_FILL, is_unfilled, letters
-from web.obstacles import Obstacle
+from nerima_core.common.regime import Regime
+from nerima_core.common.wareki import format_date
+from nerima_core.history.facts import summary
+from nerima_core.organization.municipality import organ_name, signature
+from nerima_core.printing.prose.cleaning import BAR
+from nerima_core.printing.prose.filling import REQUEST, TO_FILL, is_unfilled, letters
+from nerima_core.web.obstacles import Obstacle
 
 # What goes on after the request itself has ended: an appeal, and the office's own letters.
 AFTER_LAPSE = {LetterKind.CONSULTATION, LetterKind.CONSULTATION_TOLD, LetterKind.RULING, LetterKind.OWN}

@@ -7,10 +7,10 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from common.wareki import format_date
 from disclosures.letters import values
 from disclosures.letters.named_blanks import NAMED
 from disclosures.models import AT_THE_COUNTER, Letter, Method
+from nerima_core.common.wareki import format_date
 
 GUIDANCE = "guidance"
 TOTAL = "total"

@@ -2,12 +2,12 @@
 
 from collections.abc import Sequence
 
-from common.repeated_reads import read_once
 from disclosures.cases import related_rows
 from disclosures.letters.paper_kind import LETTERS
 from disclosures.models import DisclosureRequest, Letter, LetterStatus, RequestStatus
-from dispatches.models import Status
-from dispatches.steps import UNDER_WAY
+from nerima_core.common.repeated_reads import read_once
+from nerima_core.dispatches.models import Status
+from nerima_core.dispatches.steps import UNDER_WAY
 
 
 @read_once

@@ -5,8 +5,8 @@ import re
 from disclosures.letters.blanks import blanks_of, likely_name
 from disclosures.letters.named_blanks import OFFER
 from disclosures.letters.offer import ITEM_OF
-from printing.parts import Path
-from printing.prose.filling import TO_FILL
+from nerima_core.printing.parts import Path
+from nerima_core.printing.prose.filling import TO_FILL
 
 _FIXED_POSTAGE = re.compile(r"送付に要する費用[^、。\n]*?(\d[\d,，]*)円")
 

@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
-from common.text import search_key
+from nerima_core.common.text import search_key
 
 _SHORTEST = 2
 _FIGURES = "一二三四五六七八九"

@@ -5,8 +5,8 @@ import unicodedata
 from collections.abc import Iterator, Mapping
 from datetime import date
 
-from common.wareki import format_date
 from disclosures.letters.days import days_in
+from nerima_core.common.wareki import format_date
 
 # The words by which the default layout names the items.
 ITEMS = ("実施できる方法", "実施できる日", "時間", "場所", "準備に要する日数", "送付に要する費用")

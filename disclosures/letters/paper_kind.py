@@ -8,7 +8,6 @@ from django.db.models import Case, Exists, OuterRef, Q, QuerySet, Value, When
 from django.forms import Field
 from django.urls import reverse
 
-from common.repeated_reads import read_once
 from disclosures.appeals import bundles
 from disclosures.appeals.proceedings import last_day_of_hearing
 from disclosures.cases import last_letter
@@ -36,11 +35,12 @@ from disclosures.models import (
 from disclosures.models.choices import RequestStatus
 from disclosures.redaction.letters import why_unsendable
 from disclosures.requesters.services.people import note_visit
-from dispatches.kinds import Description, LayoutUse, Options, PaperKind, finished_page
-from dispatches.models import Dispatch, Way
-from history.facts import ChangedFact
-from history.writing import Actor
-from organization.municipality import organ_name
+from nerima_core.common.repeated_reads import read_once
+from nerima_core.dispatches.kinds import Description, LayoutUse, Options, PaperKind, finished_page
+from nerima_core.dispatches.models import Dispatch, Way
+from nerima_core.history.facts import ChangedFact
+from nerima_core.history.writing import Actor
+from nerima_core.organization.municipality import organ_name
 
 
 @read_once

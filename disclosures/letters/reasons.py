@@ -4,14 +4,14 @@ import re
 import unicodedata
 from collections.abc import Iterator
 
-from common.regime import Regime
 from disclosures.cases.holders import Holders, is_outside_the_act
 from disclosures.letters.carrying import FACTS
 from disclosures.letters.decision_texts import hides_titles
 from disclosures.letters.drafting import Words, code_of, decision_code
 from disclosures.models import DisclosureRequest, Letter, LetterKind, OutcomeKind
-from printing.prose.cleaning import BAR
-from printing.prose.filling import TO_FILL, is_unfilled, letters
+from nerima_core.common.regime import Regime
+from nerima_core.printing.prose.cleaning import BAR
+from nerima_core.printing.prose.filling import TO_FILL, is_unfilled, letters
 
 _REFUSING = (
     OutcomeKind.REFUSED, OutcomeKind.EXISTENCE_REFUSED, OutcomeKind.ABSENT, OutcomeKind.DECLINED, OutcomeKind.DISMISSED,

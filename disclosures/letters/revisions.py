@@ -3,11 +3,11 @@
 import re
 from typing import Any
 
-from common.wareki import format_date
 from disclosures.appeals.decisions import Decision, in_force, notice_of
 from disclosures.cases import related_rows
 from disclosures.cases.holders import Organ
 from disclosures.models import Letter, LetterKind, OutcomeKind, Revision
+from nerima_core.common.wareki import format_date
 
 _LEADS: dict[str, str] = {
     Revision.CHANGE: "{}を変更し、",

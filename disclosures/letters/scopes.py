@@ -10,10 +10,10 @@ from disclosures.letters.drafting import FAMILY, SHARED, SHARED_TEXTS
 from disclosures.letters.layout_blanks import unnamed_fault
 from disclosures.letters.named_blanks import OFFER
 from disclosures.letters.places import PLACES
-from printing.catalog import Layout
-from printing.faults import default_places
-from printing.parts import PLACE, Path, default_leaves
-from printing.prose.filling import letters
+from nerima_core.printing.catalog import Layout
+from nerima_core.printing.faults import default_places
+from nerima_core.printing.parts import PLACE, Path, default_leaves
+from nerima_core.printing.prose.filling import letters
 
 _REQUEST = "name requester receipt received_on kind act data subject extent ward hall issuer signature office"
 _REQUEST_MAYBE = (

@@ -6,7 +6,6 @@ from datetime import date, timedelta
 
 from django.db.models import Model
 
-from common.wareki import format_date
 from disclosures.cases.holders import Holders, Organ
 from disclosures.deadlines.notices import ACTS, TERMS, is_of_earlier_term, left_on
 from disclosures.deadlines.services.deadlines import deadline_of
@@ -22,10 +21,11 @@ from disclosures.letters.told import told_in
 from disclosures.letters.visit_days import granted_day, time_to_come
 from disclosures.letters.waiting import EXECUTION
 from disclosures.models import Letter, LetterKind, LetterStatus
-from dispatches import kinds
-from dispatches.models import Dispatch
-from dispatches.services.rows import of_draft
-from history.errors import DomainError
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches import kinds
+from nerima_core.dispatches.models import Dispatch
+from nerima_core.dispatches.services.rows import of_draft
+from nerima_core.history.errors import DomainError
 
 # The values that end a period: one set for a reply, which must begin before it ends, and the others.
 _REPLY_PERIODS = ("correct_by", "answer_by", "order_by", "rebut_by")

@@ -9,8 +9,6 @@ from difflib import SequenceMatcher
 
 from django.utils import timezone
 
-from common.repeated_reads import reading_once
-from common.wareki import format_date
 from disclosures.appeals import decisions, papers
 from disclosures.cases.holders import is_outside_the_act
 from disclosures.deadlines.notices import TERMS
@@ -27,13 +25,15 @@ from disclosures.models import Letter, LetterKind, LetterStatus
 from disclosures.redaction import letters as redaction
 from disclosures.redaction.quotations import hidden_in
 from disclosures.requesters.services.people import person_of
-from dispatches.models import UNDELIVERED, Dispatch, Status
-from history.facts import ChangedFact, Fact, changes, snapshot
-from organization.municipality import organ_name, signature
-from printing.errors import BrokenLayout, NoLayout
-from printing.prose.cleaning import BAR, clean
-from printing.prose.filling import is_unfilled, letters
-from web.obstacles import Obstacle
+from nerima_core.common.repeated_reads import reading_once
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.models import UNDELIVERED, Dispatch, Status
+from nerima_core.history.facts import ChangedFact, Fact, changes, snapshot
+from nerima_core.organization.municipality import organ_name, signature
+from nerima_core.printing.errors import BrokenLayout, NoLayout
+from nerima_core.printing.prose.cleaning import BAR, clean
+from nerima_core.printing.prose.filling import is_unfilled, letters
+from nerima_core.web.obstacles import Obstacle
 
 # These follow the letter's date, or are the office's own details, which a caution covers.
 _NOT_COMPARED = {"apply_by", "execute_on", "ward", "hall", "issuer", "office", "ward_address", "ward_telephone"}

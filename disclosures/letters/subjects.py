@@ -6,9 +6,6 @@ from dataclasses import dataclass, replace
 from django.db.models import Model
 from django.utils import timezone
 
-from common.regime import Regime
-from common.repeated_reads import read_once, reading_once
-from common.wareki import format_date
 from disclosures.appeals import bundles, notices
 from disclosures.appeals import rules as appeal_rules
 from disclosures.cases import related_rows
@@ -34,8 +31,11 @@ from disclosures.models import (
     Revision,
     ThirdParty,
 )
-from organization.municipality import organ_name
-from printing.models import SheetLayout
+from nerima_core.common.regime import Regime
+from nerima_core.common.repeated_reads import read_once, reading_once
+from nerima_core.common.wareki import format_date
+from nerima_core.organization.municipality import organ_name
+from nerima_core.printing.models import SheetLayout
 
 ABOUT = ("outcome", "correction", "third_party", "appeal", "party", "recipient")
 # The letters to the parties of an appeal, by the field that holds the day of each.

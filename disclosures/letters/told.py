@@ -15,7 +15,7 @@ from disclosures.letters.days import ANNOUNCING, days_in
 from disclosures.letters.guidance import printed_total
 from disclosures.letters.offer import offered_days
 from disclosures.models import Letter, Outcome
-from printing.prose.filling import letters
+from nerima_core.printing.prose.filling import letters
 
 _EARLIER_POSTAGE = re.compile(r"送付に要する費用(\d+)円")
 

@@ -9,11 +9,11 @@ from disclosures.letters.facts import facts_of
 from disclosures.letters.places import PLACES
 from disclosures.models import Letter, LetterStatus
 from disclosures.requesters.services.people import person_of
-from dispatches.kinds import LayoutUse
-from dispatches.omissions import lines_in, quoted
-from printing import parts
-from printing.catalog import Layout
-from printing.prose.filling import letters
+from nerima_core.dispatches.kinds import LayoutUse
+from nerima_core.dispatches.omissions import lines_in, quoted
+from nerima_core.printing import parts
+from nerima_core.printing.catalog import Layout
+from nerima_core.printing.prose.filling import letters
 
 # The municipality's own details and the law's words, which nobody enters for a letter.
 _STANDARD = {

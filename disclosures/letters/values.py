@@ -15,8 +15,8 @@ from django.core.exceptions import ValidationError
 
 from disclosures.letters import blanks
 from disclosures.letters.named_blanks import NAMED, OFFER, Kind
-from printing.prose.cleaning import clean
-from printing.prose.filling import TO_FILL, letters
+from nerima_core.printing.prose.cleaning import clean
+from nerima_core.printing.prose.filling import TO_FILL, letters
 
 VALUES = "values"
 LINES = "value_lines"

@@ -10,7 +10,6 @@ from django.utils.decorators import method_decorator
 from django.utils.functional import cached_property
 from django.views.decorators.http import require_GET
 
-from common.repeated_reads import shares_reads
 from disclosures.cases import related_rows
 from disclosures.cases.holders import is_outside_the_act
 from disclosures.cases.sheets.request_form import OTHER_FORMS, blank_forms
@@ -33,20 +32,21 @@ from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStat
 from disclosures.redaction.letters import why_unsendable
 from disclosures.requesters.moves import present_addressee
 from disclosures.requesters.views.guarding import ConfidentialMixin, confidential
-from dispatches.models import Approval, Mode, Status, approval_mode
-from dispatches.numbers import show_last_number
-from dispatches.steps import SUBMIT
-from dispatches.views.mixins import IssueMixin, SubmitMixin
-from organization import rules
-from organization.municipality import organ_name
-from printing import glyphs, output, pdf
-from printing.answering import answer_pdf
-from printing.letterhead import unset_contact
-from web.editing import ActionView, ServiceView
-from web.obstacles import Obstacle
-from web.refusals import refuse_output
-from web.sheets import sheet_html, sheet_pdf
-from web.word import word_response
+from nerima_core.common.repeated_reads import shares_reads
+from nerima_core.dispatches.models import Approval, Mode, Status, approval_mode
+from nerima_core.dispatches.numbers import show_last_number
+from nerima_core.dispatches.steps import SUBMIT
+from nerima_core.dispatches.views.mixins import IssueMixin, SubmitMixin
+from nerima_core.organization import rules
+from nerima_core.organization.municipality import organ_name
+from nerima_core.printing import glyphs, output, pdf
+from nerima_core.printing.answering import answer_pdf
+from nerima_core.printing.letterhead import unset_contact
+from nerima_core.web.editing import ActionView, ServiceView
+from nerima_core.web.obstacles import Obstacle
+from nerima_core.web.refusals import refuse_output
+from nerima_core.web.sheets import sheet_html, sheet_pdf
+from nerima_core.web.word import word_response
 
 TO_ISSUE = "issue"  # as `?then=`: the editor leads on to the page of issue
 _ACTIONS = ["edit_letter", "redraft_letter", "issue_letter", "drop_letter"]

@@ -4,7 +4,6 @@ import re
 from copy import copy
 from datetime import date
 
-from common.wareki import format_date
 from disclosures.appeals.notices import wait_of
 from disclosures.appeals.rules import as_ruled, parties_of
 from disclosures.deadlines.services.deadlines import policy_of
@@ -12,6 +11,7 @@ from disclosures.deadlines.terms import execution_earliest, open_day
 from disclosures.decisions.outcomes import wait_runs_from
 from disclosures.execution.services.executing import earliest
 from disclosures.models import Letter
+from nerima_core.common.wareki import format_date
 
 EXECUTION = "execution"
 _UNMET_WISH = re.compile(r"ご希望(?:（.*?）|の「.*?」)のとおり(?=には実施できません|の実施の可否)")

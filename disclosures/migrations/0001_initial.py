@@ -1,10 +1,10 @@
-import common.migrating
+import nerima_core.common.migrating
 import disclosures.models.requests
 import django.core.validators
 import django.db.models.deletion
-import history.locking
-import history.sealed
-import organization.scoping
+import nerima_core.history.locking
+import nerima_core.history.sealed
+import nerima_core.organization.scoping
 import simple_history.models
 from django.conf import settings
 from django.db import migrations, models
@@ -22,7 +22,7 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        common.migrating.CreateModels(
+        nerima_core.common.migrating.CreateModels(
             operations=[
                 migrations.CreateModel(
                     name='HistoricalCountingPolicy',
@@ -336,7 +336,7 @@ class Migration(migrations.Migration):
                         'indexes': [models.Index(fields=['status', 'due_on'], name='request_by_deadline')],
                         'constraints': [models.UniqueConstraint(fields=('fiscal_year', 'serial'), name='request_number_once', violation_error_message='この受付番号は、すでに使われています。'), models.CheckConstraint(condition=models.Q(models.Q(('extended_on', None), ('extension_reason', '')), models.Q(('extended_on__isnull', False), models.Q(('extension_reason', ''), _negated=True)), _connector='OR'), name='request_extension_is_whole', violation_error_message='延長には、通知した日と理由の両方が必要です。'), models.CheckConstraint(condition=models.Q(models.Q(('mass_notified_on', None), ('mass_reason', ''), ('rest_by', None)), models.Q(('mass_notified_on__isnull', False), ('rest_by__isnull', False), models.Q(('mass_reason', ''), _negated=True)), _connector='OR'), name='request_mass_notice_is_whole', violation_error_message='期限の特例には、通知した日、残りの期限および理由が必要です。'), models.CheckConstraint(condition=models.Q(('extended_on', None), ('mass_notified_on', None), _connector='OR'), name='request_is_extended_in_one_way', violation_error_message='期限の特例を通知した請求は、延長しません。'), models.CheckConstraint(condition=models.Q(models.Q(('closed_on__isnull', False), ('status', 'closed')), models.Q(models.Q(('status', 'closed'), _negated=True), ('closed_on', None)), _connector='OR'), name='request_closed_has_day', violation_error_message='終了した請求には、終了した日が必要です。'), models.CheckConstraint(condition=models.Q(('erased_on', None), models.Q(('erased_on__gte', models.F('received_on')), ('status__in', ['closed', 'withdrawn'])), _connector='OR'), name='request_erased_is_over', violation_error_message='対応中の請求は消去できません。')],
                     },
-                    bases=(history.sealed.HoldsSealed, history.locking.CountedSaves, organization.scoping.DepartmentScoped, models.Model),
+                    bases=(nerima_core.history.sealed.HoldsSealed, nerima_core.history.locking.CountedSaves, nerima_core.organization.scoping.DepartmentScoped, models.Model),
                 ),
                 migrations.CreateModel(
                     name='Document',
@@ -978,7 +978,7 @@ class Migration(migrations.Migration):
                         'ordering': ['asked_on', 'pk'],
                         'constraints': [models.UniqueConstraint(condition=models.Q(('is_removed', False)), fields=('case', 'department'), name='referral_once_a_department', violation_error_message='この課には、すでに照会しています。'), models.CheckConstraint(condition=models.Q(models.Q(('answered_on', None), ('is_held', None)), models.Q(('answered_on__isnull', False), ('is_held__isnull', False)), _connector='OR'), name='referral_answer_says_whether_held', violation_error_message='回答には、保有しているかどうかが必要です。'), models.CheckConstraint(condition=models.Q(('due_on__gte', models.F('asked_on')), models.Q(('answered_on', None), ('answered_on__gte', models.F('asked_on')), _connector='OR')), name='referral_days_in_order', violation_error_message='回答期限と回答した日は、照会した日より前にできません。')],
                     },
-                    bases=(history.locking.CountedSaves, disclosures.models.requests.AboutRequest, models.Model),
+                    bases=(nerima_core.history.locking.CountedSaves, disclosures.models.requests.AboutRequest, models.Model),
                 ),
                 migrations.CreateModel(
                     name='HistoricalDocument',
@@ -1214,7 +1214,7 @@ class Migration(migrations.Migration):
                         'ordering': ['paper_day', 'pk'],
                         'constraints': [models.CheckConstraint(condition=models.Q(models.Q(('issued_on__isnull', False), ('status', 'issued')), models.Q(models.Q(('status', 'issued'), _negated=True), ('issued_on', None)), _connector='OR'), name='letter_issued_has_day', violation_error_message='発出した書類には、発出した日が必要です。')],
                     },
-                    bases=(history.locking.CountedSaves, disclosures.models.requests.AboutRequest, models.Model),
+                    bases=(nerima_core.history.locking.CountedSaves, disclosures.models.requests.AboutRequest, models.Model),
                 ),
                 migrations.CreateModel(
                     name='HistoricalLetter',

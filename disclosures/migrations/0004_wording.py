@@ -4,7 +4,7 @@ import django.db.models.deletion
 from django.conf import settings
 from django.db import migrations, models
 
-from common.migrating import Relabel
+from nerima_core.common.migrating import Relabel
 
 
 class Migration(migrations.Migration):

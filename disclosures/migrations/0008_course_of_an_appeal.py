@@ -6,7 +6,7 @@ from django.db import migrations, models
 
 import disclosures.models.requests
 
-from common.migrating import CreateModels
+from nerima_core.common.migrating import CreateModels
 
 
 class Migration(migrations.Migration):

@@ -5,7 +5,6 @@ from typing import Self
 from django.db import models
 from django.db.models import Exists, F, OuterRef, Q
 
-from common.validators import MAX_REASON, reason_text
 from disclosures.models.choices import (
     Finding,
     IdentityProof,
@@ -18,12 +17,13 @@ from disclosures.models.choices import (
 )
 from disclosures.models.handling import Document, Outcome
 from disclosures.models.requests import AboutRequest, DisclosureRequest
-from dispatches.models import POSTAL_WAYS
-from history.keyed_texts import KeyedTextField
-from history.models import TrackedModel
-from history.removal import StandingQuerySet
-from history.sealed import SealedField
-from organization.models import Department
+from nerima_core.common.validators import MAX_REASON, reason_text
+from nerima_core.dispatches.models import POSTAL_WAYS
+from nerima_core.history.keyed_texts import KeyedTextField
+from nerima_core.history.models import TrackedModel
+from nerima_core.history.removal import StandingQuerySet
+from nerima_core.history.sealed import SealedField
+from nerima_core.organization.models import Department
 
 
 class ThirdParty(AboutRequest, TrackedModel):

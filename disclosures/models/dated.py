@@ -4,8 +4,8 @@ from typing import ClassVar
 
 from django.db import models
 
-from history.models import TrackedModel
-from history.periods import PeriodQuerySet, period_is_not_empty
+from nerima_core.history.models import TrackedModel
+from nerima_core.history.periods import PeriodQuerySet, period_is_not_empty
 
 
 class Dated(TrackedModel):

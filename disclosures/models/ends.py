@@ -4,7 +4,7 @@ from django.db import models
 from django.db.models import Q
 
 from disclosures.models.requests import AboutRequest, DisclosureRequest
-from history.models import TrackedModel
+from nerima_core.history.models import TrackedModel
 
 
 class EndStep(models.TextChoices):

@@ -6,16 +6,16 @@ from typing import Self
 from django.db import models
 from django.db.models import Exists, F, OuterRef, Q
 
-from common.pages import HasPage
-from common.validators import MAX_REASON, MAX_TEXT
 from disclosures.models.choices import ENDINGS, OutcomeKind, RequestStatus, Revision, SpecialBasis, Unheard
 from disclosures.models.reference import Ground
 from disclosures.models.requests import AboutRequest, DisclosureRequest
-from history.locking import CountedSaves
-from history.models import TrackedModel
-from history.removal import StandingQuerySet
-from history.sealed import SealedField
-from organization.models import Department
+from nerima_core.common.pages import HasPage
+from nerima_core.common.validators import MAX_REASON, MAX_TEXT
+from nerima_core.history.locking import CountedSaves
+from nerima_core.history.models import TrackedModel
+from nerima_core.history.removal import StandingQuerySet
+from nerima_core.history.sealed import SealedField
+from nerima_core.organization.models import Department
 
 
 class RequestCorrection(AboutRequest, TrackedModel):

@@ -7,11 +7,11 @@ from django.urls import reverse
 from disclosures.models.afterwards import Appeal, AppealParty, RecipientNotice, ThirdParty
 from disclosures.models.handling import Outcome, RequestCorrection
 from disclosures.models.requests import AboutRequest, DisclosureRequest
-from dispatches.papers import Dispatched, PaperQuerySet, PaperStatus
-from history.frozen import FrozenOnceIssued
-from history.locking import CountedSaves
-from history.sealed import SealedField
-from organization.models import Department
+from nerima_core.dispatches.papers import Dispatched, PaperQuerySet, PaperStatus
+from nerima_core.history.frozen import FrozenOnceIssued
+from nerima_core.history.locking import CountedSaves
+from nerima_core.history.sealed import SealedField
+from nerima_core.organization.models import Department
 
 
 class LetterKind(models.TextChoices):

@@ -2,7 +2,7 @@
 
 from django.db import models
 
-from history.models import TrackedModel
+from nerima_core.history.models import TrackedModel
 
 
 class NameSearch(TrackedModel):

@@ -4,11 +4,11 @@ from typing import ClassVar
 
 from django.db import models
 
-from common.validators import MAX_REASON
 from disclosures.models.requests import AboutRequest, DisclosureRequest
-from history.models import TrackedModel
-from history.removal import StandingQuerySet
-from history.sealed import SealedField
+from nerima_core.common.validators import MAX_REASON
+from nerima_core.history.models import TrackedModel
+from nerima_core.history.removal import StandingQuerySet
+from nerima_core.history.sealed import SealedField
 
 
 class NoteKind(models.TextChoices):

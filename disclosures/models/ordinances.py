@@ -6,10 +6,10 @@ from django.core.exceptions import ValidationError
 from django.core.validators import MaxValueValidator
 from django.db import models
 
-from common.repeated_reads import read_once
 from disclosures.models.dated import Dated
-from history.models import TrackedModel
-from history.periods import in_force
+from nerima_core.common.repeated_reads import read_once
+from nerima_core.history.models import TrackedModel
+from nerima_core.history.periods import in_force
 
 _LEAP_YEAR = 2024
 

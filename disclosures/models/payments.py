@@ -8,8 +8,8 @@ from disclosures.models.afterwards import Appeal, Execution
 from disclosures.models.choices import Method
 from disclosures.models.handling import Outcome
 from disclosures.models.requests import AboutRequest, DisclosureRequest
-from history.models import TrackedModel
-from history.removal import StandingQuerySet
+from nerima_core.history.models import TrackedModel
+from nerima_core.history.removal import StandingQuerySet
 
 
 class Application(AboutRequest, TrackedModel):

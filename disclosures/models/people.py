@@ -6,11 +6,11 @@ from django.db import models
 
 from disclosures.models.reference import ProofKind
 from disclosures.models.requests import AboutRequest, DisclosureRequest
-from history.casekeys import CaseKey, WardKeyMissing
-from history.models import TrackedModel, TrackedQuerySet
-from history.removal import StandingQuerySet
-from history.sealed import STAND_IN, SealedField
-from history.sealed_rows import SealableCharField, SealableRow
+from nerima_core.history.casekeys import CaseKey, WardKeyMissing
+from nerima_core.history.models import TrackedModel, TrackedQuerySet
+from nerima_core.history.removal import StandingQuerySet
+from nerima_core.history.sealed import STAND_IN, SealedField
+from nerima_core.history.sealed_rows import SealableCharField, SealableRow
 
 
 class RequesterIdentity(AboutRequest, TrackedModel):

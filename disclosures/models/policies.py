@@ -9,13 +9,13 @@ from django.db import models
 from django.db.models import F, Q
 from django.utils.functional import cached_property
 
-from common.municipality import localize_lazy
-from common.regime import Regime
 from disclosures.kinds import ACT_BEGINS, KINDS, RequestKind
 from disclosures.models.ordinances import ClosedDay, closed_days
-from history.errors import DomainError
-from history.models import TrackedModel
-from history.periods import PeriodQuerySet, period_is_not_empty
+from nerima_core.common.municipality import localize_lazy
+from nerima_core.common.regime import Regime
+from nerima_core.history.errors import DomainError
+from nerima_core.history.models import TrackedModel
+from nerima_core.history.periods import PeriodQuerySet, period_is_not_empty
 
 _REGIMES = [(regime.value, regime.label) for regime in KINDS]
 _DAYS = (

@@ -6,14 +6,14 @@ from typing import ClassVar
 from django.db import models
 from django.db.models import Q
 
-from common.validators import MAX_REASON
 from disclosures.models.afterwards import Appeal, Execution
 from disclosures.models.dated import Dated
 from disclosures.models.handling import Document
 from disclosures.models.requests import AboutRequest, DisclosureRequest
-from history.models import TrackedModel
-from history.removal import StandingQuerySet
-from history.sealed import SealedField
+from nerima_core.common.validators import MAX_REASON
+from nerima_core.history.models import TrackedModel
+from nerima_core.history.removal import StandingQuerySet
+from nerima_core.history.sealed import SealedField
 
 
 class Original(AboutRequest, TrackedModel):

@@ -2,9 +2,9 @@
 
 from django.db import models
 
-from common.validators import reason_text
 from disclosures.kinds import KINDS, RequestKind
 from disclosures.models.dated import Dated
+from nerima_core.common.validators import reason_text
 
 _REGIMES = [(regime.value, regime.label) for regime in KINDS]
 

@@ -7,24 +7,24 @@ from typing import Self
 from django.db import models
 from django.db.models import F, Q
 
-from common import fiscal_year, regime
-from common.expressions import FirstDayOfFiscalYear
-from common.municipality import localize_lazy
-from common.pages import HasPage
-from common.regime import Regime
-from common.validators import MAX_REASON, MAX_TEXT, reason_text
 from disclosures.kinds import RequestKind
 from disclosures.models.choices import ENDINGS, Intake, Method, RequestStatus
 from disclosures.models.policies import TermPolicy
 from disclosures.models.reference import RequesterKind
-from disposal.models import DisposalItem
-from history.casekeys import CaseKey
-from history.keyed_texts import KeyedTextField
-from history.locking import CountedSaves
-from history.models import TrackedModel, TrackedQuerySet
-from history.sealed import HoldsSealed, SealedField
-from organization.scoping import DepartmentScoped
-from records.models.proposals import ShownState
+from nerima_core.common import fiscal_year, regime
+from nerima_core.common.expressions import FirstDayOfFiscalYear
+from nerima_core.common.municipality import localize_lazy
+from nerima_core.common.pages import HasPage
+from nerima_core.common.regime import Regime
+from nerima_core.common.validators import MAX_REASON, MAX_TEXT, reason_text
+from nerima_core.history.casekeys import CaseKey
+from nerima_core.history.keyed_texts import KeyedTextField
+from nerima_core.history.locking import CountedSaves
+from nerima_core.history.models import TrackedModel, TrackedQuerySet
+from nerima_core.history.sealed import HoldsSealed, SealedField
+from nerima_core.organization.scoping import DepartmentScoped
+from registry.disposal.models import DisposalItem
+from registry.records.models.proposals import ShownState
 
 DISPOSAL_KIND = "request"  # what a 廃棄予定一覧 calls them
 

@@ -5,8 +5,8 @@ from typing import Any
 from django import forms
 from django.core.exceptions import ValidationError
 
-from common.forms import WardForm
-from files.kinds import MEGABYTE
+from nerima_core.common.forms import WardForm
+from nerima_core.files.kinds import MEGABYTE
 
 MOST_BYTES = 30 * MEGABYTE
 

@@ -13,15 +13,15 @@ from disclosures.models import Copy, CopyState, OriginalPage
 from disclosures.redaction import storage
 from disclosures.redaction.marks import MM, Content, core, covers, hidden_words, own_words, pages_of, size_of
 from disclosures.redaction.search import black_boxes
-from files.blackout.characters import PageText, folded
-from files.blackout.copies import Compared
-from files.blackout.geometry import Box, around, turned
-from files.blackout.layout import Layout
-from files.blackout.mentions import Mentions
-from files.blackout.names import is_name_shaped
-from files.blackout.signatures import uncovered_parts
-from files.blackout.suggestions import Kind
-from files.blackout.words import LONGEST_WORD, Hit, near_matches, occurrences, readings, spoken
+from nerima_core.files.blackout.characters import PageText, folded
+from nerima_core.files.blackout.copies import Compared
+from nerima_core.files.blackout.geometry import Box, around, turned
+from nerima_core.files.blackout.layout import Layout
+from nerima_core.files.blackout.mentions import Mentions
+from nerima_core.files.blackout.names import is_name_shaped
+from nerima_core.files.blackout.signatures import uncovered_parts
+from nerima_core.files.blackout.suggestions import Kind
+from nerima_core.files.blackout.words import LONGEST_WORD, Hit, near_matches, occurrences, readings, spoken
 
 _OCR_MARGIN = 0.2  # of a recognised character's box, on each side, may hold its neighbour or a rule
 _IN_LINE, _BESIDE = 50 * MM, 10 * MM  # from a name to its seal: along its line, and in any direction

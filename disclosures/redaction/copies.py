@@ -7,12 +7,12 @@ from django.conf import settings
 from django.core.cache import cache
 
 from disclosures.models import Copy
-from files.errors import FileRefused, TooIntricate
-from files.private import LIFETIME, LIFETIME_WORDS
-from files.redaction import examine
-from files.redaction.findings import Finding, summary
-from files.storage import digest_of
-from history.errors import DomainError
+from nerima_core.files.errors import FileRefused, TooIntricate
+from nerima_core.files.private import LIFETIME, LIFETIME_WORDS
+from nerima_core.files.redaction import examine
+from nerima_core.files.redaction.findings import Finding, summary
+from nerima_core.files.storage import digest_of
+from nerima_core.history.errors import DomainError
 
 
 class UnfitCopy(DomainError):

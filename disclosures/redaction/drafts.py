@@ -10,17 +10,17 @@ from django.db.models import Count
 from django.urls import reverse
 from django.utils import timezone
 
-from common import municipality
 from disclosures.appeals.decisions import in_force
 from disclosures.models import Copy, CopyPolicy, CopyState, Document, LetterKind, LetterStatus, MarkState, Reading
 from disclosures.models.redaction import HANDED
 from disclosures.redaction.comparison import Finding, findings_of
 from disclosures.redaction.marks import keyed, marks_of, pages_of
 from disclosures.redaction.parts import Basis, basis_of
-from history.writing import Actor
-from notices import jobs
-from notices.models import Job
-from web.obstacles import Obstacle
+from nerima_core.common import municipality
+from nerima_core.history.writing import Actor
+from nerima_core.notices import jobs
+from nerima_core.notices.models import Job
+from nerima_core.web.obstacles import Obstacle
 
 READ, BURN = "read-originals", "burn-copy"  # kinds of jobs
 

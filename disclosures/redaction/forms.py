@@ -16,11 +16,11 @@ from disclosures.redaction.check_forms import ConfirmPagesForm
 from disclosures.redaction.marks import MM
 from disclosures.redaction.needs import needs_redaction
 from disclosures.redaction.storage import MOST_BYTES, MOST_PAGES
-from files.blackout.geometry import TURNS, Box
-from files.errors import TooLarge
-from files.kinds import MEGABYTE
-from printing.prose.filling import TO_FILL
-from web.forms import StepForm, text_box
+from nerima_core.files.blackout.geometry import TURNS, Box
+from nerima_core.files.errors import TooLarge
+from nerima_core.files.kinds import MEGABYTE
+from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.web.forms import StepForm, text_box
 
 _GARBLED = "送信された内容を読み取れません。ページを再読込みして、もう一度操作してください。"
 _MOST = 2**62

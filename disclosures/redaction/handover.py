@@ -12,10 +12,10 @@ from disclosures.execution.handovers import disclosed_by, document_names
 from disclosures.models import Copy, CopyState, Document, Outcome
 from disclosures.redaction.copies import FitCopy
 from disclosures.redaction.drafts import BURN, Draft
-from files.private import LIFETIME, Expired, PrivateFolder
-from files.storage import digest_of
-from history.errors import DomainError
-from organization.models import User
+from nerima_core.files.private import LIFETIME, Expired, PrivateFolder
+from nerima_core.files.storage import digest_of
+from nerima_core.history.errors import DomainError
+from nerima_core.organization.models import User
 
 
 class Offer(NamedTuple):

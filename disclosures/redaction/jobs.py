@@ -9,10 +9,10 @@ from disclosures.redaction import storage
 from disclosures.redaction.drafts import BURN, READ
 from disclosures.redaction.services.copies import burn_copy
 from disclosures.redaction.services.suggestions import read_waiting_pages
-from history.errors import DomainError
-from notices import jobs
-from notices.models import Job
-from notices.progress import Progress
+from nerima_core.history.errors import DomainError
+from nerima_core.notices import jobs
+from nerima_core.notices.models import Job
+from nerima_core.notices.progress import Progress
 
 
 def register_redaction() -> None:

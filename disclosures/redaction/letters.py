@@ -14,7 +14,7 @@ from disclosures.models import Document, Ground, Letter, LetterKind
 from disclosures.redaction.drafts import Draft
 from disclosures.redaction.parts import part_key
 from disclosures.redaction.quotations import has_originals, hidden_in, names_in
-from files.blackout.characters import folded
+from nerima_core.files.blackout.characters import folded
 
 Paged = Callable[[Document | None, str, Ground | None], str]
 # The sections in which the office describes the records.

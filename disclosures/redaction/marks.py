@@ -8,10 +8,10 @@ from typing import NamedTuple
 from django.db.models import QuerySet
 
 from disclosures.models import DisclosureRequest, Document, Mark, MarkState, OriginalPage
-from files.blackout.characters import folded
-from files.blackout.geometry import Box, Size
-from files.blackout.words import LONGEST_WORD
-from history.casekeys import CaseKey
+from nerima_core.files.blackout.characters import folded
+from nerima_core.files.blackout.geometry import Box, Size
+from nerima_core.files.blackout.words import LONGEST_WORD
+from nerima_core.history.casekeys import CaseKey
 
 MM = 72 / 25.4
 _LONGEST_TEXT = 200

@@ -8,13 +8,13 @@ from django.db.models import F
 from disclosures.cases import related_rows
 from disclosures.models import DisclosureRequest, MarkState
 from disclosures.redaction.marks import content_of, hidden_words, marks_in, own_words
-from files.blackout import name_parts
-from files.blackout.characters import Character, PageText, comparable, folded
-from files.blackout.geometry import Box
-from files.blackout.layout import Layout
-from files.blackout.lexicon import Lexicon
-from files.blackout.mentions import Mentions
-from files.blackout.suggestions import Kind
+from nerima_core.files.blackout import name_parts
+from nerima_core.files.blackout.characters import Character, PageText, comparable, folded
+from nerima_core.files.blackout.geometry import Box
+from nerima_core.files.blackout.layout import Layout
+from nerima_core.files.blackout.lexicon import Lexicon
+from nerima_core.files.blackout.mentions import Mentions
+from nerima_core.files.blackout.suggestions import Kind
 
 _SHORT_READING = 5  # kana, which may be part of any sentence
 _SIZE = 10  # points, of a character in the line that stands for a title

@@ -14,8 +14,8 @@ from disclosures.redaction.drafts import Draft, Leaf
 from disclosures.redaction.letters import page_list
 from disclosures.redaction.marks import MM, Content, content_of, marks_in, marks_of, size_of
 from disclosures.redaction.parts import Part, former_wordings
-from files.blackout.geometry import Box, Size, around, turned
-from files.blackout.suggestions import DOUBTS
+from nerima_core.files.blackout.geometry import Box, Size, around, turned
+from nerima_core.files.blackout.suggestions import DOUBTS
 
 _THUMBS = 12
 _MOST_HITS = 10  # on other pages; the search shows all of a document

@@ -7,9 +7,9 @@ from typing import NamedTuple
 from disclosures.models import Document, MarkState, Reading
 from disclosures.redaction import storage
 from disclosures.redaction.marks import Content, content_of, covers, hidden_words, marks_of, pages_of
-from files.blackout.characters import folded
-from files.blackout.geometry import Box
-from files.blackout.words import READING_NOTE, near_matches, occurrences, spoken, with_readings
+from nerima_core.files.blackout.characters import folded
+from nerima_core.files.blackout.geometry import Box
+from nerima_core.files.blackout.words import READING_NOTE, near_matches, occurrences, spoken, with_readings
 
 _LETTER = 10  # points
 

@@ -10,7 +10,7 @@ from disclosures.kinds import RequestKind
 from disclosures.models import CopyState
 from disclosures.redaction.drafts import Draft
 from disclosures.redaction.needs import leaves_as_file, needs_redaction
-from web.steps import Button, Link, Step
+from nerima_core.web.steps import Button, Link, Step
 
 _TITLE = "写しの作成"
 

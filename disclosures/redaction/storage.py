@@ -16,16 +16,16 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from disclosures.models import DisclosureRequest, Document, OriginalPage, Referral
-from files import issued, purposes, sealing, services
-from files.blackout import originals
-from files.blackout.characters import PageText
-from files.blackout.layout import EDGE, Layout
-from files.kinds import FileType
-from files.models import StoredFile
-from files.purposes import Reach
-from files.storage import store
-from history.casekeys import CaseKey
-from history.writing import Actor
+from nerima_core.files import issued, purposes, sealing, services
+from nerima_core.files.blackout import originals
+from nerima_core.files.blackout.characters import PageText
+from nerima_core.files.blackout.layout import EDGE, Layout
+from nerima_core.files.kinds import FileType
+from nerima_core.files.models import StoredFile
+from nerima_core.files.purposes import Reach
+from nerima_core.files.storage import store
+from nerima_core.history.casekeys import CaseKey
+from nerima_core.history.writing import Actor
 
 MOST_BYTES, MOST_PAGES = originals.MAX_BYTES, 500
 ORIGINAL, TEXT, COPY = "request-original", "request-text", "request-copy"

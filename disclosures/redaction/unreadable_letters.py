@@ -6,9 +6,9 @@ from disclosures.models import DisclosureRequest, Reading
 from disclosures.redaction.drafts import Draft
 from disclosures.redaction.letters import page_list
 from disclosures.redaction.marks import hidden_words
-from files.blackout.alphabet import unreadable_letters
-from organization import rules
-from organization.models import User
+from nerima_core.files.blackout.alphabet import unreadable_letters
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
 
 _LONGEST_NAME = 20  # characters; a withheld passage is not quoted
 _MOST_NAMES = 10

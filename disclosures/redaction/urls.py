@@ -3,7 +3,7 @@
 from django.urls import path
 
 from disclosures.redaction.views import copies, editor, originals, parts
-from web.menu import in_menu
+from nerima_core.web.menu import in_menu
 
 _PAGES = [
     ("", originals.view_document, "view_document"),

@@ -5,7 +5,7 @@ from datetime import date
 
 from django.core.exceptions import ValidationError
 
-from common import wareki
+from nerima_core.common import wareki
 
 _EXAMPLE = "（例：昭和55年4月1日、S55.4.1、1980/4/1）"
 

@@ -7,8 +7,8 @@ from django import forms
 from disclosures.cases.forms.fields import EarlierRequestField
 from disclosures.models import DisclosureRequest
 from disclosures.requesters.services.people import PERSON, look_at_requester
-from organization.models import User
-from web.forms import CaseForm
+from nerima_core.organization.models import User
+from nerima_core.web.forms import CaseForm
 
 
 class PersonFields(forms.Form):

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from disclosures.cases.steps.progress import Progress, day_text
 from disclosures.models import WISH_NOTES
 from disclosures.requesters.services.notes import is_by_mandate
-from web.steps import Step
+from nerima_core.web.steps import Step
 
 
 def own_wish(progress: Progress) -> Iterator[Step]:

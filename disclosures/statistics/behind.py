@@ -3,12 +3,12 @@
 from collections.abc import Iterator
 from typing import NamedTuple, Self
 
-from common import fiscal_year
 from disclosures.models import DisclosureRequest
 from disclosures.statistics.counting import Case, Handled, first_requests, handled
 from disclosures.statistics.dimensions import HEADINGS, expressions
 from disclosures.statistics.reading import Basis, appealed_in, bases_of
 from disclosures.statistics.tables import PENDING, band_reader
+from nerima_core.common import fiscal_year
 
 REQUESTERS, REQUESTS, OUTCOMES, DAYS, APPEALS = "requesters", "requests", "outcomes", "days", "appeals"
 RESIDENTS, OTHERS = "residents", "others"

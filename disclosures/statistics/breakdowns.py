@@ -26,7 +26,7 @@ from disclosures.statistics.dimensions import (
 )
 from disclosures.statistics.tables import regime_of
 from disclosures.statistics.words import kind_words, outcome_words
-from organization.models import Department, DepartmentKind
+from nerima_core.organization.models import Department, DepartmentKind
 
 _MONTHS = (*range(4, 13), 1, 2, 3)
 _OTHER_ORGANS = {SEVERAL_ORGANS: "複数の実施機関", NO_ORGAN: "所管課への照会なし"}

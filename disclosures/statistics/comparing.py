@@ -3,11 +3,11 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from common.municipality import localize
 from disclosures.statistics.behind import DAYS, OTHERS, OUTCOMES, REQUESTERS, REQUESTS, RESIDENTS, Figure
 from disclosures.statistics.counting import Split
 from disclosures.statistics.printed import headings
 from disclosures.statistics.tables import Figures, Row
+from nerima_core.common.municipality import localize
 
 
 @dataclass(frozen=True)

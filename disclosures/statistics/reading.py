@@ -7,7 +7,6 @@ from typing import Any, NamedTuple
 from django.db.models import Count, Exists, OuterRef, Q
 from django.db.models.functions import Coalesce
 
-from common import fiscal_year, regime
 from disclosures.deadlines.notices import day_once_left
 from disclosures.deadlines.terms import Correction
 from disclosures.kinds import RequestKind
@@ -26,7 +25,8 @@ from disclosures.models import (
 from disclosures.statistics.counting import Case, Decided
 from disclosures.statistics.tables import Figures, figures
 from disclosures.statistics.words import appeal_words
-from history.periods import in_force
+from nerima_core.common import fiscal_year, regime
+from nerima_core.history.periods import in_force
 
 
 class Basis(NamedTuple):

@@ -4,12 +4,12 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 
-from common import fiscal_year, regime
-from common.regime import Regime
 from disclosures.kinds import KINDS, RequestKind
 from disclosures.models import ENDINGS, BandKind, CountedBy, DayBand, OutcomeKind
 from disclosures.statistics.counting import Case, Handled, Split, handled, requesters, requests
 from disclosures.statistics.words import PENDING_WORDS, kind_words, outcome_words
+from nerima_core.common import fiscal_year, regime
+from nerima_core.common.regime import Regime
 
 PENDING, LONGER, DECEASED = "pending", "longer", OutcomeKind.DECEASED.value
 _OF_A_DISCLOSURE = (

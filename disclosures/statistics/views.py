@@ -8,10 +8,6 @@ from django.shortcuts import render
 from django.utils import timezone
 from django.views.decorators.http import require_GET
 
-from common import charts, exporting, fiscal_year
-from common.exporting import Column
-from common.tables.figures import FigureText
-from common.year_input import requested_year
 from disclosures.appeals.figures import appeal_years, results_after_appeal
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest
@@ -22,6 +18,10 @@ from disclosures.statistics.comparing import Cell, Table, tables
 from disclosures.statistics.printed import lead, rate_words, remark
 from disclosures.statistics.reading import figures_of, requests_by_year
 from disclosures.statistics.words import kind_words
+from nerima_core.common import charts, exporting, fiscal_year
+from nerima_core.common.exporting import Column
+from nerima_core.common.tables.figures import FigureText
+from nerima_core.common.year_input import requested_year
 
 YEARS_SHOWN = 10
 

@@ -1,9 +1,9 @@
 """統計の言葉: how the tables name requests and outcomes; the ordinance and the Act differ (domain §3.6, §8)."""
 
-from common.regime import Regime
 from disclosures.decisions.outcomes import OUTCOMES
 from disclosures.kinds import RequestKind
 from disclosures.models import OutcomeKind
+from nerima_core.common.regime import Regime
 
 PENDING_WORDS = "処理中"
 # What a request is about, in the headings.

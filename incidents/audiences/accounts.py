@@ -23,7 +23,7 @@ from incidents.models import (
 from incidents.models.quantities import PERSONS, count_words
 from incidents.publication import corrections, printed_lines
 from incidents.publication.wording import public_words
-from printing.prose.filling import letters
+from nerima_core.printing.prose.filling import letters
 
 PUBLIC = "public"
 POSTING = "posting"  # a press release that stands on the public page

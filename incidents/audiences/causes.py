@@ -4,7 +4,7 @@ from typing import Any
 
 from incidents.audiences.accounts import Account
 from incidents.models import FactRecord
-from printing.prose.filling import letters
+from nerima_core.printing.prose.filling import letters
 
 
 def cause_of(account: Account) -> dict[str, Any]:

@@ -13,9 +13,6 @@ from typing import NamedTuple
 from django.db import transaction
 from django.db.models import Q
 
-from dispatches.models import Dispatch
-from history.sealed import STAND_IN
-from history.writing import SYSTEM
 from incidents.audiences.accounts import account_of
 from incidents.audiences.causes import cause_of
 from incidents.audiences.messages import COMMISSION
@@ -38,6 +35,9 @@ from incidents.models import (
 from incidents.models.quantities import count_words
 from incidents.models.tellings import ReportKind
 from incidents.statements.joint_releases import statements_about
+from nerima_core.dispatches.models import Dispatch
+from nerima_core.history.sealed import STAND_IN
+from nerima_core.history.writing import SYSTEM
 
 REASON = "以前の版の記録の変換"
 _SEPARATORS = re.compile(r"[、,・/;。()\s]+|(?:およ|及)び|(?:なら|並)びに")

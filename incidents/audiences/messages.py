@@ -7,8 +7,6 @@ from datetime import date
 
 from django.db.models import Exists, OuterRef, Subquery
 
-from common.repeated_reads import read_once
-from dispatches.models import Dispatch
 from incidents.audiences.accounts import Account, account_of, compare, owed_changes
 from incidents.audiences.causes import lacks_cause
 from incidents.duties.coverage import has_new_items
@@ -27,6 +25,8 @@ from incidents.models import (
 )
 from incidents.models.quantities import PERSONS
 from incidents.publication import printed_lines
+from nerima_core.common.repeated_reads import read_once
+from nerima_core.dispatches.models import Dispatch
 
 COMMISSION = "個人情報保護委員会"
 AUDIENCE_OF: dict[str, Audience] = {

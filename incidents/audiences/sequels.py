@@ -3,9 +3,6 @@
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from common.leaks import HEADS
-from common.repeated_reads import read_once
-from common.wareki import format_date
 from incidents.audiences.accounts import Change, compare, was_printed
 from incidents.audiences.messages import AUDIENCE_OF, Log, Message, logs_of
 from incidents.duties.standing import duties_of
@@ -16,7 +13,10 @@ from incidents.publication.polite_style import polite
 from incidents.publication.wording import public_actor, public_title
 from incidents.statements.facts import facts_of
 from incidents.statements.particulars import occurred_words
-from printing.prose.filling import letters
+from nerima_core.common.leaks import HEADS
+from nerima_core.common.repeated_reads import read_once
+from nerima_core.common.wareki import format_date
+from nerima_core.printing.prose.filling import letters
 
 SECTION = CHANGES
 REPORT_HEADING = "前回の報告からの追加・変更"

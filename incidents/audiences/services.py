@@ -5,8 +5,6 @@ from datetime import date
 
 from django.db import transaction
 
-from history.errors import DomainError, ReasonRequired
-from history.writing import Actor
 from incidents.audiences.accounts import Account, present_account
 from incidents.audiences.causes import cause_of
 from incidents.audiences.updates import updates_of
@@ -17,8 +15,10 @@ from incidents.models import Audience, FactRecord, Incident, Statement, Statemen
 from incidents.publication import printed_lines
 from incidents.publication.corrections import present_facts
 from incidents.statements.joint_releases import incidents_of
-from organization import rules
-from organization.locks import locked
+from nerima_core.history.errors import DomainError, ReasonRequired
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from nerima_core.organization.locks import locked
 
 
 def record_paper(paper: Statement, *, actor: Actor, action: str = "issue_statement") -> None:

@@ -6,7 +6,6 @@ from typing import NamedTuple
 from django.db.models import QuerySet
 from django.urls import reverse
 
-from common.leaks import Law
 from incidents.audiences.accounts import PUBLIC
 from incidents.audiences.messages import logs_of
 from incidents.audiences.updates import Update, updates_of, watched
@@ -15,8 +14,9 @@ from incidents.duties.approvals import awaited_approvals
 from incidents.duties.standing import Duties
 from incidents.duties.tasks import report_task, shared_duties
 from incidents.models import LEAK_REPORTS, Audience, Incident, StatementKind
-from web.tasks import Priority, Task, TaskSource, register
-from web.tasks.arrivals import last_written
+from nerima_core.common.leaks import Law
+from nerima_core.web.tasks import Priority, Task, TaskSource, register
+from nerima_core.web.tasks.arrivals import last_written
 
 
 class Untold(NamedTuple):

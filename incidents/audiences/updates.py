@@ -5,9 +5,6 @@ from dataclasses import dataclass
 
 from django.db.models import Q, QuerySet
 
-from common.leaks import Law
-from common.repeated_reads import read_once
-from history.facts import ChangedFact
 from incidents.audiences.accounts import (
     LABELS,
     POSTING,
@@ -24,7 +21,10 @@ from incidents.models import Audience, FactRecord, Incident, IncidentStatus, Sta
 from incidents.models.statements import disposed_incidents
 from incidents.publication import printed_lines, substitutes
 from incidents.publication.corrections import is_summary_outdated, present_facts
-from printing.prose.filling import letters
+from nerima_core.common.leaks import Law
+from nerima_core.common.repeated_reads import read_once
+from nerima_core.history.facts import ChangedFact
+from nerima_core.printing.prose.filling import letters
 
 _TITLES: dict[str, str] = {
     Audience.STATE: f"{COMMISSION}への続報",

@@ -12,8 +12,8 @@ from incidents.cases.step_parts import paper_url
 from incidents.cases.views.answering import IncidentFormView
 from incidents.duties.standing import duties_of
 from incidents.models import IncidentStatus, StatementStatus
-from web.forms import LockedForm, text_box
-from web.steps import Link
+from nerima_core.web.forms import LockedForm, text_box
+from nerima_core.web.steps import Link
 
 
 class WaiverForm(LockedForm):

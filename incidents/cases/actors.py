@@ -1,8 +1,8 @@
 """発生元: the words by which offices say whose incident it was."""
 
-from common.municipality import KINDS
-from common.text import name_key
 from incidents.models import ActorKind
+from nerima_core.common.municipality import KINDS
+from nerima_core.common.text import name_key
 
 _SYNONYMS = {
     ActorKind.WARD: (

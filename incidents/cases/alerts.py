@@ -2,16 +2,16 @@
 
 from datetime import date
 
-from common.municipality import localize
-from common.wareki import format_date
-from history.writing import Actor
 from incidents.cases import figures
 from incidents.models import Counted, Incident, Measure
 from incidents.models.quantities import total_persons
-from notices.services import tell
-from organization.charge_holders import holders
-from organization.models import Assignment, Role, User
-from organization.models.users import in_service
+from nerima_core.common.municipality import localize
+from nerima_core.common.wareki import format_date
+from nerima_core.history.writing import Actor
+from nerima_core.notices.services import tell
+from nerima_core.organization.charge_holders import holders
+from nerima_core.organization.models import Assignment, Role, User
+from nerima_core.organization.models.users import in_service
 
 
 def alert_office(incident: Incident, on: date, actor: Actor, *, is_accepted: bool) -> None:

@@ -6,11 +6,11 @@ from django.core.exceptions import ValidationError
 from django.utils import timezone
 
 from incidents.models import ActorKind, Incident
-from records.contracts.companies import CompanyPeriod, company_periods, period_on, period_with, periods_of
-from records.contracts.partner_names import partner_key
-from records.models import OutsourcingVersion, Partner
-from records.register.present_names import names_of
-from registry.impact import Subject
+from registry.activities.impact import Subject
+from registry.records.contracts.companies import CompanyPeriod, company_periods, period_on, period_with, periods_of
+from registry.records.contracts.partner_names import partner_key
+from registry.records.models import OutsourcingVersion, Partner
+from registry.records.register.present_names import names_of
 
 
 def period_of_incident(incident: Incident, periods: Sequence[CompanyPeriod]) -> CompanyPeriod | None:

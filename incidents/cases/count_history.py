@@ -2,9 +2,9 @@
 
 from dataclasses import replace
 
-from history import changes
 from incidents.models import Counted, Incident, Quantity
 from incidents.models.quantities import count_words
+from nerima_core.history import changes
 
 _LABELS = {Counted.AFFECTED: "件数・人数", Counted.HANDLED: "取扱数"}
 

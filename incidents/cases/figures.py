@@ -6,9 +6,9 @@ from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from typing import NamedTuple
 
-from common.values import Read, counts, joined, without_note
 from incidents.models import Certainty, Quantity
 from incidents.models.quantities import PERSONS, count_words
+from nerima_core.common.values import Read, counts, joined, without_note
 
 # The usual units, the longest first. Any other word behind a figure is a unit too.
 UNITS = (

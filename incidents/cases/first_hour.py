@@ -2,9 +2,9 @@
 
 from datetime import date
 
-from common.municipality import current, localize
 from incidents.models import ResponsePolicy
-from organization.models import Role, User
+from nerima_core.common.municipality import current, localize
+from nerima_core.organization.models import Role, User
 
 _STEPS = """情報公開課に電話で連絡する。
 課長に口頭で報告する。

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import groupby
 
-from history.changes import Entry
+from nerima_core.history.changes import Entry
 
 _POSITION = "順"
 

@@ -7,15 +7,15 @@ from django.db.models import Q
 from django.template.loader import render_to_string
 from django.urls import reverse
 
-from file_register.models import PersonalFileVersion
-from history.versions import VersionModel
 from incidents.cases.contractors import contract_of, without_other_companies
 from incidents.models import Incident
-from organization import rules
-from organization.models import User
-from records.models import OutsourcingVersion, Partner, ProvisionVersion
-from registry.impact import Subject
-from registry.models import Activity, ActivityVersion
+from nerima_core.history.versions import VersionModel
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
+from registry.activities.impact import Subject
+from registry.activities.models import Activity, ActivityVersion
+from registry.file_register.models import PersonalFileVersion
+from registry.records.models import OutsourcingVersion, Partner, ProvisionVersion
 
 MOST = 50  # versions looked at for one name
 

@@ -12,18 +12,18 @@ from django.db.models.functions import Left
 from django.http import QueryDict
 from django.utils import timezone
 
-from common import fiscal_year
-from common.leaks import Law
-from common.views import url_with
 from incidents import occurrence
 from incidents.cases.rechecks import to_judge
 from incidents.cases.sharing import LONGEST
 from incidents.duties.standing import duties_of_all, may_owe
 from incidents.models import ActorKind, CauseCode, IncidentDepartment, IncidentKind, IncidentStatus, Statement
 from incidents.search import KIND
-from organization.models import Department
-from search.queries import matches
-from search.words import understand
+from nerima_core.common import fiscal_year
+from nerima_core.common.leaks import Law
+from nerima_core.common.views import url_with
+from nerima_core.organization.models import Department
+from nerima_core.search.queries import matches
+from nerima_core.search.words import understand
 
 UNKNOWN = "unknown"  # no month, no cause
 TO_REPORT, TO_FINISH = "report", "finish"  # what the first page counts

@@ -5,12 +5,12 @@ from collections.abc import Sequence
 from django.db.models import Q, QuerySet
 from django.utils import timezone
 
-from exchange.departments import DepartmentBook
 from incidents.cases.sharing import Shared
 from incidents.cases.tying import tied
 from incidents.duties.holders import holders_of, organ_key
 from incidents.models import Incident, Part
-from organization.models import Department
+from nerima_core.exchange.departments import DepartmentBook
+from nerima_core.organization.models import Department
 
 
 def organ_of(department: Department) -> str:

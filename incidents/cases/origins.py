@@ -6,9 +6,9 @@ from typing import Any, NamedTuple
 
 from django.db.models import OuterRef, QuerySet, Subquery
 
-from common.wareki import format_date
 from incidents.duties.asking import knowing
 from incidents.models import Incident, SpreadAnswer
+from nerima_core.common.wareki import format_date
 
 
 @dataclass(frozen=True)

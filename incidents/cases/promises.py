@@ -16,8 +16,8 @@ from incidents.models import Incident, IncidentStatus, Measure, Statement, State
 from incidents.models.statements import disposed_incidents
 from incidents.publication.publishing import PUBLISHING, is_undecided, policy_on, suggestion
 from incidents.statements.completeness import LEFT_OPEN
-from organization import rules
-from organization.models import User
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
 
 
 class Promise(NamedTuple):

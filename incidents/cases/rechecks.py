@@ -6,10 +6,6 @@ from functools import partial
 
 from django.db.models import Model, Q, QuerySet
 
-from common import fiscal_year, municipality
-from common.batches import batched
-from dispatches.models import Dispatch
-from history.rechecks.comparisons import NO_ROW, Reach, Recheck, through
 from incidents.audiences.messages import logs_of
 from incidents.audiences.updates import updates_of, watched
 from incidents.duties.standing import duties_of_all, may_owe
@@ -30,6 +26,10 @@ from incidents.models import (
     YearlyTable,
 )
 from incidents.publication.sheets import as_it_stands
+from nerima_core.common import fiscal_year, municipality
+from nerima_core.common.batches import batched
+from nerima_core.dispatches.models import Dispatch
+from nerima_core.history.rechecks.comparisons import NO_ROW, Reach, Recheck, through
 
 _UNDER_WAY = Q(status__in=[IncidentStatus.REPORTED, IncidentStatus.OPEN])
 _CASES_AT_ONCE = 200

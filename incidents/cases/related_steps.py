@@ -11,9 +11,9 @@ from incidents.cases.organs import organs_of, related_incidents
 from incidents.cases.origins import ORIGINS, earlier_day, first_day, with_origin_days
 from incidents.duties.standing import Duties
 from incidents.models import Incident, IncidentStatus, Spread, SpreadStatus
-from organization import rules
-from organization.models import User
-from web.steps import Button, Link, Step, Wait
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
+from nerima_core.web.steps import Button, Link, Step, Wait
 
 
 def with_related(incidents: QuerySet[Incident]) -> QuerySet[Incident]:

@@ -7,10 +7,10 @@ from datetime import date, timedelta
 
 from django.db.models import Count, Q
 
-from history.writing import Actor
 from incidents.cases.similar import shared_by
 from incidents.models import Incident, IncidentDepartment, IncidentStatus, Part
-from organization import rules
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
 
 MONTHS = 24
 MOST_MONTHS = 120

@@ -4,8 +4,8 @@ import re
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from common.values import listed
 from incidents.models import IncidentDepartment, Part
+from nerima_core.common.values import listed
 
 LONGEST = 80  # as IncidentDepartment.name
 # As people write them; the department in which it happened is written without a word.

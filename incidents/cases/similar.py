@@ -6,13 +6,13 @@ from typing import Any
 
 from django.db.models import Case, IntegerField, Q, QuerySet, Value, When
 
-from history.writing import Actor
 from incidents.models import Incident, IncidentDepartment
 from incidents.search import KIND
-from organization import rules
-from organization.models import Department
-from search import rare
-from search.places import Audience
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from nerima_core.organization.models import Department
+from nerima_core.search import rare
+from nerima_core.search.places import Audience
 
 # What a case shares with another, in the order in which the reasons are told, and how much each weighs.
 WEIGHTS = {"department": 3, "cause": 4, "partner": 4, "kind": 1, "words": 2}

@@ -2,8 +2,8 @@
 
 from typing import Any
 
-from history.errors import StaleEdit
-from history.models import TrackedModel
+from nerima_core.history.errors import StaleEdit
+from nerima_core.history.models import TrackedModel
 
 # What gives a line another place when its neighbours come, go or move.
 MOVES = ("edit_timeline", "move_event", "remove_event")

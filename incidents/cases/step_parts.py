@@ -7,11 +7,6 @@ from datetime import date
 
 from django.urls import reverse
 
-from common.leaks import OUTSIDE_68
-from common.municipality import localize
-from common.regime import Body
-from common.wareki import format_date, month_day
-from dispatches.steps import UNDER_WAY, paper_step
 from incidents.duties.standing import Duties
 from incidents.models import (
     Incident,
@@ -21,7 +16,12 @@ from incidents.models import (
     StatementKind,
     StatementStatus,
 )
-from web.steps import Button, Link, Step
+from nerima_core.common.leaks import OUTSIDE_68
+from nerima_core.common.municipality import localize
+from nerima_core.common.regime import Body
+from nerima_core.common.wareki import format_date, month_day
+from nerima_core.dispatches.steps import UNDER_WAY, paper_step
+from nerima_core.web.steps import Button, Link, Step
 
 PAPERS = {
     StatementKind.PROMPT: "速報",

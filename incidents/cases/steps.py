@@ -5,9 +5,6 @@ from dataclasses import replace
 
 from django.urls import reverse
 
-from common.leaks import Head, Law
-from common.municipality import localize
-from common.wareki import format_date, month_day
 from incidents.audiences.updates import paper_updates
 from incidents.cases import lacking
 from incidents.cases.related_steps import earlier_day_steps, other_organ_steps, spread_steps, subcontractor_steps
@@ -26,7 +23,10 @@ from incidents.publication import publishing
 from incidents.publication.release_steps import PublicationSteps
 from incidents.publication.wording import is_bare
 from incidents.timeline.steps import new_fact_steps
-from web.steps import Button, Link, Step, Wait
+from nerima_core.common.leaks import Head, Law
+from nerima_core.common.municipality import localize
+from nerima_core.common.wareki import format_date, month_day
+from nerima_core.web.steps import Button, Link, Step, Wait
 
 
 class Progress(ReportSteps, NoticeSteps, PublicationSteps):

@@ -3,9 +3,9 @@
 from collections.abc import Iterable
 from datetime import date
 
-from common.wareki import PartialDate
-from exchange.departments import DepartmentBook
-from organization.models import Department
+from nerima_core.common.wareki import PartialDate
+from nerima_core.exchange.departments import DepartmentBook
+from nerima_core.organization.models import Department
 
 
 def tied(book: DepartmentBook, names: Iterable[str], occurred_on: PartialDate, today: date) -> dict[str, Department]:

@@ -4,9 +4,6 @@ from collections.abc import Mapping
 from datetime import date
 from typing import Any
 
-from common import fiscal_year
-from common.fields import to_partial_date
-from history.writing import SYSTEM
 from incidents.cases.figures import parse
 from incidents.cases.sharing import Shared
 from incidents.importing.table_book import row_token
@@ -18,9 +15,12 @@ from incidents.models import (
     LeakPolicy,
 )
 from incidents.upgrading import add_attacks
-from organization import rules
-from organization.demo import SAMPLE, read_fixture, write
-from records.demo.demo import DemoWard
+from nerima_core.common import fiscal_year
+from nerima_core.common.fields import to_partial_date
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization import rules
+from nerima_core.organization.demo import SAMPLE, read_fixture, write
+from registry.records.demo.demo import DemoWard
 
 # Channel and recipient stand only where the source's own words say them.
 _AS_TOLD = ("occurred_on", "channel", "recipient", "actor", "actor_note", "summary", "cause")

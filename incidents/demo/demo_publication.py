@@ -2,11 +2,11 @@
 
 from datetime import date
 
-from history.writing import SYSTEM
 from incidents.models import PublicationPolicy, YearlyTable
 from incidents.publication.sheets import as_it_stands
-from organization.demo import read_fixture
-from records.demo.demo import DemoWard
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.demo import read_fixture
+from registry.records.demo.demo import DemoWard
 
 
 def load_publication(ward: DemoWard) -> None:

@@ -9,8 +9,6 @@ from collections.abc import Mapping
 from datetime import date
 from typing import Any
 
-from common.wareki import BLANK, parse
-from history.writing import SYSTEM
 from incidents.audiences.services import record_paper
 from incidents.cases.figures import parse as parse_figures
 from incidents.models import (
@@ -26,9 +24,11 @@ from incidents.models import (
     Telling,
     TimelineEvent,
 )
-from organization import rules
-from organization.demo import read_fixture, write
-from records.demo.demo import DemoWard
+from nerima_core.common.wareki import BLANK, parse
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization import rules
+from nerima_core.organization.demo import read_fixture, write
+from registry.records.demo.demo import DemoWard
 
 _DAYS = ("occurred_on", "noticed_on", "department_knew_on", "reported_on", "published_on")
 

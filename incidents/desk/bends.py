@@ -3,10 +3,10 @@
 from collections.abc import Mapping
 from typing import Any
 
-from dispatches.desk import Bend
 from incidents.models import Audience, IncidentStatus, StatementKind
 from incidents.publication.publishing import HELD
-from organization.modules import is_on
+from nerima_core.dispatches.desk import Bend
+from nerima_core.organization.modules import is_on
 
 
 def _may_report(page: Mapping[str, Any]) -> bool:

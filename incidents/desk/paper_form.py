@@ -6,7 +6,6 @@ from dataclasses import replace
 from typing import Any, cast
 from uuid import UUID
 
-from dispatches.steps import SUBMIT
 from incidents.models import Counted, Quantity, Statement, StatementSection, Strand
 from incidents.models.quantities import count_words
 from incidents.statements.checks import drafted_from, finished_page, has_letterhead, sections_to_edit, wording_of
@@ -27,6 +26,7 @@ from incidents.statements.joint_releases import incidents_of
 from incidents.statements.merging import refreshed
 from incidents.statements.views import CompleteStatementView
 from incidents.timeline.printed_rows import Entry, in_order
+from nerima_core.dispatches.steps import SUBMIT
 
 _HAS_GAPS = "決裁依頼には、全ての項目の入力が必要です。途中で保存するときは、「保存して確認」を押してください。"
 

@@ -12,12 +12,6 @@ from django.urls import reverse
 from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_GET, require_POST
 
-from common.repeated_reads import remember, shares_reads
-from dispatches.desk import CHANGE, Desk
-from dispatches.forms import ISSUING, LEFT
-from dispatches.models import Approval
-from dispatches.services.approvals import Standing, present_stage
-from dispatches.steps import UNDER_WAY
 from incidents.cases.related_steps import related_links, with_related
 from incidents.cases.steps import Progress
 from incidents.cases.views.answering import INCIDENTS
@@ -33,12 +27,18 @@ from incidents.statements.paper_kind import STATEMENTS, stored_statement
 from incidents.statements.report_contacts import Lead, leads_of, report_contacts
 from incidents.statements.services import compose_statement
 from incidents.statements.sheets import code_of
-from organization import rules
-from organization.http import SignedInRequest
-from web.editing import FormStep
-from web.routes import Route
-from web.sheets import sheet_html
-from web.steps import Button, Link, Step, Wait, current
+from nerima_core.common.repeated_reads import remember, shares_reads
+from nerima_core.dispatches.desk import CHANGE, Desk
+from nerima_core.dispatches.forms import ISSUING, LEFT
+from nerima_core.dispatches.models import Approval
+from nerima_core.dispatches.services.approvals import Standing, present_stage
+from nerima_core.dispatches.steps import UNDER_WAY
+from nerima_core.organization import rules
+from nerima_core.organization.http import SignedInRequest
+from nerima_core.web.editing import FormStep
+from nerima_core.web.routes import Route
+from nerima_core.web.sheets import sheet_html
+from nerima_core.web.steps import Button, Link, Step, Wait, current
 
 _HELD = "決裁待ちの書類があります。先に進めると、決裁の取り直しになることがあります。"
 # The routes whose form stands in place of a link, those of a single click, and those that change a paper's facts.

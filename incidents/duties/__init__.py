@@ -3,10 +3,10 @@
 Start at `standing.py`, which combines `facts.py` (suggestions), `asking.py` (questions) and `clocks.py` (deadlines).
 """
 
-from common.leaks import BY_CODE, Head, Law
 from incidents.duties.asking import is_my_number_leak
 from incidents.duties.scope import read_scope
 from incidents.models import DutyReply, Incident
+from nerima_core.common.leaks import BY_CODE, Head, Law
 
 
 def found_heads(incident: Incident) -> list[Head]:

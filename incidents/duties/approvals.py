@@ -5,10 +5,10 @@ from collections.abc import Collection
 
 from django.db.models import QuerySet
 
-from dispatches.models import Approval
 from incidents.models import Incident, Statement, StatementStatus
-from web.tasks import TaskSource
-from web.tasks.keys import approval_key
+from nerima_core.dispatches.models import Approval
+from nerima_core.web.tasks import TaskSource
+from nerima_core.web.tasks.keys import approval_key
 
 
 def awaited_approvals(source: TaskSource, case: Incident, kinds: Collection[str], law: str = "") -> list[str]:

@@ -5,14 +5,14 @@ from dataclasses import dataclass
 from datetime import date
 from typing import NamedTuple
 
-from common import fiscal_year
-from common.leaks import BY_CODE, HEADS, Head, Law, first_day
-from common.municipality import localize_lazy
-from common.wareki import BLANK, PartialDate, Precision, format_date
-from history.periods import in_force
 from incidents.duties.facts import Suggestion, suggest
 from incidents.duties.scope import Scope, read_scope
 from incidents.models import ActorKind, DutyReply, Incident, IncidentStatus, LeakPolicy, Quantity
+from nerima_core.common import fiscal_year
+from nerima_core.common.leaks import BY_CODE, HEADS, Head, Law, first_day
+from nerima_core.common.municipality import localize_lazy
+from nerima_core.common.wareki import BLANK, PartialDate, Precision, format_date
+from nerima_core.history.periods import in_force
 
 # In plain words, as the page asks.
 QUESTIONS = {

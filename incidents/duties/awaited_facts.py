@@ -4,9 +4,9 @@ from datetime import date, timedelta
 
 from django.db.models import Exists, OuterRef, QuerySet, Subquery
 
-from common.leaks import BY_CODE, PROMPT_DAYS
 from incidents.duties.asking import knowing
 from incidents.models import DutyAnswer, DutyReply, Incident, IncidentStatus, TimelineEvent
+from nerima_core.common.leaks import BY_CODE, PROMPT_DAYS
 
 
 def with_awaited_facts(incidents: QuerySet) -> QuerySet:

@@ -4,11 +4,11 @@ from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from datetime import date
 
-from common import leaks
-from common.countdown import Countdown
-from common.leaks import PROMPT_DAYS, Clock, Law
-from common.wareki import format_date, month_day
 from incidents.models import Statement, StatementKind
+from nerima_core.common import leaks
+from nerima_core.common.countdown import Countdown
+from nerima_core.common.leaks import PROMPT_DAYS, Clock, Law
+from nerima_core.common.wareki import format_date, month_day
 
 _SHORT = {StatementKind.PROMPT: "速報", StatementKind.FINAL: "確報"}
 _PRESSING = 2  # days left; as the chip of the days (`{% due %}`) turns red

@@ -4,9 +4,9 @@ import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 
-from common.leaks import BY_CODE, Law
 from incidents.models import Counted, Incident, IncidentStatus, Quantity
 from incidents.models.quantities import PERSONS, UPPER_BOUNDS, split_breakdown, total_persons
+from nerima_core.common.leaks import BY_CODE, Law
 
 _MY_NUMBER = re.compile("個人番号|マイナンバー")
 

@@ -4,9 +4,9 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from common.leaks import ENCRYPTED_ARTICLES, Head, Law
 from incidents.models import Certainty, Counted, DutyReply, Incident, Quantity
 from incidents.models.quantities import UPPER_BOUNDS, count_words, person_rows
+from nerima_core.common.leaks import ENCRYPTED_ARTICLES, Head, Law
 
 # 「約」 is taken to be right to a fifth: 約100名分 may be 80 or 120, 約36名分 is no 101.
 _ABOUT = 5

@@ -4,10 +4,10 @@ import sys
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 
-from common.leaks import Law
 from incidents.duties.coverage import Coverage, growth, in_words, unnamed
 from incidents.models import Reach
 from incidents.models.quantities import PERSONS, Total
+from nerima_core.common.leaks import Law
 
 EXCUSED = "excused"  # the `reach` of an exemption, whose number replaces the last one; 0 excuses nobody
 _ASSUMED = "人数が減る前の通知を含みます。対象外となった人への通知を数えていないか、確認してください。"

@@ -7,11 +7,11 @@ from typing import NamedTuple
 from django.db.models import FilteredRelation, Q, QuerySet
 from django.db.models.functions import Coalesce
 
-from common import municipality
-from common.regime import Body
-from common.repeated_reads import read_once
 from incidents.models import Incident, Part
-from organization.models.departments import body_of
+from nerima_core.common import municipality
+from nerima_core.common.regime import Body
+from nerima_core.common.repeated_reads import read_once
+from nerima_core.organization.models.departments import body_of
 
 
 class Holder(NamedTuple):

@@ -8,7 +8,7 @@ from incidents.models import (
     Audience,
     StatementKind,
 )
-from web.steps import Step
+from nerima_core.web.steps import Step
 
 _TWO_LETTERS = (
     "初めて通知する本人と、通知済みの本人とで文を分ける場合は、一方に宛てた通知文を作成し、"

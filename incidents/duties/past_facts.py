@@ -5,9 +5,9 @@ from collections.abc import Collection
 from datetime import date
 from typing import NamedTuple
 
-from common.repeated_reads import read_once
 from incidents.duties.coverage import Coverage
 from incidents.models import FactRecord, Incident, Statement, Telling
+from nerima_core.common.repeated_reads import read_once
 
 
 class Exemption(NamedTuple):

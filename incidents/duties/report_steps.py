@@ -3,9 +3,6 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
-from common.leaks import BY_CODE, Law
-from common.wareki import month_day
-from dispatches.steps import UNDER_WAY
 from incidents.audiences.accounts import owed_changes
 from incidents.audiences.messages import logs_of
 from incidents.cases.step_parts import PAPERS, StepParts
@@ -16,7 +13,10 @@ from incidents.models import (
     StatementKind,
     StatementStatus,
 )
-from web.steps import Link, Step
+from nerima_core.common.leaks import BY_CODE, Law
+from nerima_core.common.wareki import month_day
+from nerima_core.dispatches.steps import UNDER_WAY
+from nerima_core.web.steps import Link, Step
 
 _REPORT = "個人情報保護委員会への{}"
 

@@ -3,10 +3,10 @@
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from common.leaks import LAWS_OF, OUTSIDE_68, Law
-from common.regime import Body
 from incidents.duties.holders import Holder, holders_of
 from incidents.models import Incident, IncidentStatus
+from nerima_core.common.leaks import LAWS_OF, OUTSIDE_68, Law
+from nerima_core.common.regime import Body
 
 
 @dataclass(frozen=True)

@@ -10,10 +10,6 @@ from datetime import date
 
 from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
 
-from common.leaks import BY_CODE, GUIDELINE, HEADS, NOTICE_ARTICLES, Head, Law, clocks
-from common.repeated_reads import read_once
-from common.wareki import format_date, month_day
-from dispatches.models import Dispatch, Status
 from incidents.duties.asking import Answer, Asked, Knowing, LawPart, Question, is_my_number_leak, knowing, part_of
 from incidents.duties.clocks import Deadline, deadlines, reference
 from incidents.duties.coverage import Coverage, coverage_of, has_grown, report_changes, report_gap, unnamed
@@ -38,6 +34,10 @@ from incidents.models import (
     Telling,
 )
 from incidents.models.statements import DUTY_PAPERS, disposed_incidents
+from nerima_core.common.leaks import BY_CODE, GUIDELINE, HEADS, NOTICE_ARTICLES, Head, Law, clocks
+from nerima_core.common.repeated_reads import read_once
+from nerima_core.common.wareki import format_date, month_day
+from nerima_core.dispatches.models import Dispatch, Status
 
 _FIRST_LAW = min(head.first for head in HEADS)
 _OUTGROWN = "通知しないと判断した後に、本人の数または項目が増えたか、本人が特定されました。"

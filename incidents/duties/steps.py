@@ -4,10 +4,10 @@ from collections.abc import Sequence
 
 from django.urls import reverse
 
-from common.wareki import month_day
 from incidents.duties.standing import Duties, PersonsNotice
 from incidents.models import DutyReply, Incident
-from web.steps import Link, Step, Wait
+from nerima_core.common.wareki import month_day
+from nerima_core.web.steps import Link, Step, Wait
 
 OPEN_ONLY = "open"
 

@@ -8,7 +8,6 @@ from typing import Any, NamedTuple
 from django.db.models import QuerySet
 from django.urls import reverse, reverse_lazy
 
-from common.leaks import Law
 from incidents.audiences.messages import COMMISSION
 from incidents.cases.narrowing import TO_REPORT
 from incidents.cases.rechecks import to_judge
@@ -18,10 +17,11 @@ from incidents.duties.standing import Duties, duties_of_all, may_owe
 from incidents.duties.steps import judgement_url, needs_review, wait_for_facts
 from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, StatementKind
 from incidents.plain.conditions import looks_plain
-from organization.models import Role
-from web.tasks import Calendar, Due, Task, TaskSource, department_names, register
-from web.tasks.arrivals import first_written, last_written, latest
-from web.tasks.sources import WEEK
+from nerima_core.common.leaks import Law
+from nerima_core.organization.models import Role
+from nerima_core.web.tasks import Calendar, Due, Task, TaskSource, department_names, register
+from nerima_core.web.tasks.arrivals import first_written, last_written, latest
+from nerima_core.web.tasks.sources import WEEK
 
 TO_ACCEPT = "incidents_to_accept"
 _SHORT_NAMES = {Law.ACT: "法第68条", Law.MEDICAL: "法第26条", Law.MY_NUMBER: "番号法"}

@@ -5,11 +5,11 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from common.validators import reason_text
-from common.values import without_note
-from exchange.cells import Text, plain, spelling_key
-from history.writing import Actor
 from incidents.models import Incident, Measure, SecondaryDamage, Strand, TimelineEvent
+from nerima_core.common.validators import reason_text
+from nerima_core.common.values import without_note
+from nerima_core.exchange.cells import Text, plain, spelling_key
+from nerima_core.history.writing import Actor
 
 # attribute → the model of its rows, and what tells them from the model's other rows
 _ROWS: dict[str, tuple[Any, dict[str, str]]] = {

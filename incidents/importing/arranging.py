@@ -4,11 +4,11 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from functools import cache
 
-from exchange.drafts import Remark
-from exchange.rows import Record
 from incidents.cases.sharing import line_of
 from incidents.importing.department_cells import departments_in
 from incidents.importing.table_book import DEPARTMENTS, KIND, NUMBER
+from nerima_core.exchange.drafts import Remark
+from nerima_core.exchange.rows import Record
 
 _MERGED = 3  # cells merged with the row above that show a row without 番号 to be a part of it
 

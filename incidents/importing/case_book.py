@@ -10,12 +10,6 @@ from typing import Any
 
 from django.db.models import Prefetch, Q, QuerySet
 
-from common.text import name_key
-from exchange.cells import spelling_key
-from exchange.drafts import Remark
-from exchange.lives import Faults
-from exchange.resources import OWN_NUMBERS
-from exchange.versioned import is_number
 from incidents import occurrence
 from incidents.cases.figures import listed, of
 from incidents.cases.sharing import Shared
@@ -24,6 +18,12 @@ from incidents.importing.directory import Directory
 from incidents.importing.table_book import NUMBER, TableRow
 from incidents.models import Counted, Incident, IncidentDepartment, Quantity
 from incidents.publication.told import Told
+from nerima_core.common.text import name_key
+from nerima_core.exchange.cells import spelling_key
+from nerima_core.exchange.drafts import Remark
+from nerima_core.exchange.lives import Faults
+from nerima_core.exchange.resources import OWN_NUMBERS
+from nerima_core.exchange.versioned import is_number
 
 CHUNK = 500  # keys a statement
 NONE_OF_THIS_NUMBER = f"この管理番号の事故はありません。新しい事故は空欄にしてください。{OWN_NUMBERS}"

@@ -4,15 +4,15 @@ from collections.abc import Iterable, Sequence
 from datetime import date
 from difflib import get_close_matches
 
-from common.text import name_key
-from common.wareki import PartialDate
-from exchange.cells import UnknownValueError
-from exchange.departments import DepartmentBook
 from incidents.cases.sharing import Shared, line_of
 from incidents.cases.tying import tied
 from incidents.models import IncidentDepartment
 from incidents.publication.told import Told
-from organization.models import Department, DepartmentKind
+from nerima_core.common.text import name_key
+from nerima_core.common.wareki import PartialDate
+from nerima_core.exchange.cells import UnknownValueError
+from nerima_core.exchange.departments import DepartmentBook
+from nerima_core.organization.models import Department, DepartmentKind
 
 # Behind a name: the department no longer exists, and only its name is to be kept.
 NAME_ONLY = "（名称のみ）"

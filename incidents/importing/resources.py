@@ -11,21 +11,6 @@ from django.core.exceptions import NON_FIELD_ERRORS, ValidationError
 from django.db.models import QuerySet
 from tablib import Dataset
 
-from common import fiscal_year
-from common.plausibility.kinds import Kind
-from common.text import name_key
-from common.wareki import BLANK
-from exchange import doubts, registers
-from exchange.columns import Column
-from exchange.drafts import Draft, Remark
-from exchange.lives import ACTION, Faults
-from exchange.questions import Question
-from exchange.resources import STRANGER, RegisterResource, Step, no_step
-from exchange.rows import Record
-from exchange.versioned import ID, id_text
-from history.bulk import create_all_as
-from history.periods import in_force
-from history.writing import Actor
 from incidents import occurrence
 from incidents.cases.figures import words as figure_words
 from incidents.duties.asking import overtaken
@@ -53,7 +38,22 @@ from incidents.models import CauseCode, Incident, IncidentKind, IncidentStatus, 
 from incidents.publication.publishing import PUBLISHING, names_told, public_texts
 from incidents.publication.told import EXAMPLE, Told
 from incidents.statements.staff_names import NameFound, NamesStaff, persons, staff_names
-from organization.models import Department
+from nerima_core.common import fiscal_year
+from nerima_core.common.plausibility.kinds import Kind
+from nerima_core.common.text import name_key
+from nerima_core.common.wareki import BLANK
+from nerima_core.exchange import doubts, registers
+from nerima_core.exchange.columns import Column
+from nerima_core.exchange.drafts import Draft, Remark
+from nerima_core.exchange.lives import ACTION, Faults
+from nerima_core.exchange.questions import Question
+from nerima_core.exchange.resources import STRANGER, RegisterResource, Step, no_step
+from nerima_core.exchange.rows import Record
+from nerima_core.exchange.versioned import ID, id_text
+from nerima_core.history.bulk import create_all_as
+from nerima_core.history.periods import in_force
+from nerima_core.history.writing import Actor
+from nerima_core.organization.models import Department
 
 CAUSE_CODE = "原因の分類"
 NAMED = "公表した事故です。名前と思われる語（{names}）があるため、事故の画面で修正してください。"

@@ -5,11 +5,6 @@ from collections.abc import Collection, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 
-from common import fiscal_year
-from common.values import Read, dates
-from common.wareki import BLANK, PartialDate
-from exchange.cells import UnknownValueError, used
-from exchange.drafts import Remark
 from incidents import occurrence
 from incidents.cases import actors, figures
 from incidents.cases.figures import Figure
@@ -17,6 +12,11 @@ from incidents.models import ActorKind
 from incidents.models.quantities import PERSONS
 from incidents.publication import told
 from incidents.publication.told import Told
+from nerima_core.common import fiscal_year
+from nerima_core.common.values import Read, dates
+from nerima_core.common.wareki import BLANK, PartialDate
+from nerima_core.exchange.cells import UnknownValueError, used
+from nerima_core.exchange.drafts import Remark
 
 TOLD, OCCURRED, NOTICED, YEAR, ACTOR = "内容", "発生日", "発覚日", "年度", "発生元"
 # Each heading with the unit of a bare number under it.

@@ -7,9 +7,6 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cache, cached_property
 
-from common import fiscal_year
-from exchange.cells import plain
-from exchange.drafts import Remark
 from incidents import ditto, occurrence
 from incidents.cases.sharing import Shared
 from incidents.ditto import Expanded
@@ -19,6 +16,9 @@ from incidents.importing.row_facts import OCCURRED, TOLD, RowFacts
 from incidents.publication import headings
 from incidents.publication.headings import Headed
 from incidents.publication.told import Told
+from nerima_core.common import fiscal_year
+from nerima_core.exchange.cells import plain
+from nerima_core.exchange.drafts import Remark
 
 KIND, CAUSE, DEPARTMENTS, NUMBER = "種別", "原因", "所管", "番号"
 LONGEST_NUMBER = 30

@@ -5,13 +5,6 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
-from common.plausibility.kinds import Kind
-from common.tables.characters import same_text
-from common.text import name_key
-from common.wareki import PartialDate
-from exchange.cells import PartialDay, Text, UnknownValueError, plain, spelling_key
-from exchange.drafts import Remark
-from exchange.questions import Question
 from incidents.cases import figures
 from incidents.cases.sharing import Shared, line_of
 from incidents.ditto import is_ditto
@@ -21,6 +14,13 @@ from incidents.importing.table_book import DEPARTMENTS, LONGEST_NUMBER, TableRow
 from incidents.occurrence import holds
 from incidents.publication.headings import UNKNOWN
 from incidents.publication.told import Told, written
+from nerima_core.common.plausibility.kinds import Kind
+from nerima_core.common.tables.characters import same_text
+from nerima_core.common.text import name_key
+from nerima_core.common.wareki import PartialDate
+from nerima_core.exchange.cells import PartialDay, Text, UnknownValueError, plain, spelling_key
+from nerima_core.exchange.drafts import Remark
+from nerima_core.exchange.questions import Question
 
 _COUNT_IN_TEXT = re.compile(r"\d[\d,，]*(?:名分?|人分?|件|世帯|通)")
 COUNT_WITH_UNIT = rf"(?:約|最大|延べ)?(?:{_COUNT_IN_TEXT.pattern}[\s・（()）]*)+(?:以上|程度)?|不明|調査中"

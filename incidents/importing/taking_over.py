@@ -5,9 +5,6 @@ from dataclasses import dataclass
 from typing import Any
 from uuid import UUID
 
-from exchange.lives import ACTION
-from history.bulk import create_all_as
-from history.writing import Actor
 from incidents.cases.figures import Figure
 from incidents.cases.services.items import ItemChange, count_item_change
 from incidents.cases.services.rows import count, name_departments
@@ -15,7 +12,10 @@ from incidents.cases.sharing import Shared
 from incidents.models import CauseCertainty, Counted, Incident, IncidentDepartment, IncidentStatus, Quantity
 from incidents.publication.corrections import keep_published, present_facts
 from incidents.publication.services.publishing import is_published
-from organization.models import Department
+from nerima_core.exchange.lives import ACTION
+from nerima_core.history.bulk import create_all_as
+from nerima_core.history.writing import Actor
+from nerima_core.organization.models import Department
 
 
 @dataclass(frozen=True)

@@ -1,9 +1,9 @@
-import common.fields
-import common.migrating
+import nerima_core.common.fields
+import nerima_core.common.migrating
 import django.core.validators
 import django.db.models.deletion
-import history.locking
-import organization.scoping
+import nerima_core.history.locking
+import nerima_core.organization.scoping
 import simple_history.models
 from django.db import migrations, models
 
@@ -21,7 +21,7 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        common.migrating.CreateModels(
+        nerima_core.common.migrating.CreateModels(
             operations=[
                 migrations.CreateModel(
                     name='HistoricalCauseCode',
@@ -188,7 +188,7 @@ class Migration(migrations.Migration):
                         'verbose_name_plural': '事故の年度の表',
                         'ordering': ['-fiscal_year'],
                     },
-                    bases=(history.locking.CountedSaves, models.Model),
+                    bases=(nerima_core.history.locking.CountedSaves, models.Model),
                 ),
                 migrations.CreateModel(
                     name='CauseCode',
@@ -213,13 +213,13 @@ class Migration(migrations.Migration):
                         ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                         ('title', models.CharField(max_length=200, verbose_name='件名')),
                         ('status', models.CharField(choices=[('reported', '所管課から報告'), ('open', '対応中'), ('closed', '終了'), ('cancelled', '取消')], default='reported', max_length=12, verbose_name='状態')),
-                        ('occurred_on', common.fields.PartialDateField(verbose_name='発生した日')),
-                        ('noticed_on', common.fields.PartialDateField(blank=True, verbose_name='気付いた日')),
-                        ('department_knew_on', common.fields.PartialDateField(blank=True, verbose_name='所管課が知った日')),
-                        ('office_knew_on', common.fields.PartialDateField(blank=True, verbose_name='情報公開課が知った日')),
+                        ('occurred_on', nerima_core.common.fields.PartialDateField(verbose_name='発生した日')),
+                        ('noticed_on', nerima_core.common.fields.PartialDateField(blank=True, verbose_name='気付いた日')),
+                        ('department_knew_on', nerima_core.common.fields.PartialDateField(blank=True, verbose_name='所管課が知った日')),
+                        ('office_knew_on', nerima_core.common.fields.PartialDateField(blank=True, verbose_name='情報公開課が知った日')),
                         ('filed_on', models.DateField(blank=True, editable=False, null=True, verbose_name='所管課が報告した日')),
-                        ('reported_on', common.fields.PartialDateField(blank=True, help_text='議会の委員会、個人情報保護委員会など', verbose_name='区の外へ報告した日')),
-                        ('published_on', common.fields.PartialDateField(blank=True, verbose_name='公表した日')),
+                        ('reported_on', nerima_core.common.fields.PartialDateField(blank=True, help_text='議会の委員会、個人情報保護委員会など', verbose_name='区の外へ報告した日')),
+                        ('published_on', nerima_core.common.fields.PartialDateField(blank=True, verbose_name='公表した日')),
                         ('corrected_on', models.DateField(blank=True, editable=False, null=True, verbose_name='公表した内容を訂正した日')),
                         ('channel', models.CharField(blank=True, choices=[('counter', '窓口'), ('post', '郵送'), ('internal_post', '交換便'), ('mail', 'メール'), ('mail_cc', 'メール（CCに設定）'), ('mail_to', 'メール（TOに設定）'), ('web', 'Web設定'), ('phone', '電話'), ('medium', '媒体・端末'), ('paper', '文書の管理'), ('other', 'その他')], max_length=16, verbose_name='経路')),
                         ('recipient', models.CharField(blank=True, choices=[('other_person', '別人'), ('other_department', '他部署'), ('unspecified', '不特定'), ('nobody', 'わたっていない')], max_length=20, verbose_name='わたった先')),
@@ -260,10 +260,10 @@ class Migration(migrations.Migration):
                         'verbose_name': '事故',
                         'verbose_name_plural': '事故',
                         'ordering': ['-pk'],
-                        'indexes': [models.Index(common.fields.StartTransform('occurred_on'), models.F('id'), name='incident_by_day'), models.Index(models.F('cause_code'), common.fields.StartTransform('occurred_on'), name='incident_by_cause'), models.Index(models.F('kind'), common.fields.StartTransform('occurred_on'), name='incident_by_kind')],
+                        'indexes': [models.Index(nerima_core.common.fields.StartTransform('occurred_on'), models.F('id'), name='incident_by_day'), models.Index(models.F('cause_code'), nerima_core.common.fields.StartTransform('occurred_on'), name='incident_by_cause'), models.Index(models.F('kind'), nerima_core.common.fields.StartTransform('occurred_on'), name='incident_by_kind')],
                         'constraints': [models.CheckConstraint(condition=models.Q(models.Q(('status', 'cancelled'), _negated=True), models.Q(('cancel_reason', ''), _negated=True), _connector='OR'), name='incident_cancelled_has_reason', violation_error_message='取消には、その理由が必要です。'), models.CheckConstraint(condition=models.Q(models.Q(('publication', 'withheld'), _negated=True), models.Q(('publication_ground', ''), _negated=True), _connector='OR'), name='incident_withheld_has_ground', violation_error_message='公表しないときは、その理由が必要です。'), models.CheckConstraint(condition=models.Q(models.Q(('notice_exemption', 'difficult'), _negated=True), models.Q(('substitute_measure', ''), _negated=True), _connector='OR'), name='incident_exemption_has_measure', violation_error_message='本人に通知しないときは、代わりの措置が必要です。')],
                     },
-                    bases=(history.locking.CountedSaves, organization.scoping.DepartmentScoped, models.Model),
+                    bases=(nerima_core.history.locking.CountedSaves, nerima_core.organization.scoping.DepartmentScoped, models.Model),
                 ),
                 migrations.CreateModel(
                     name='HistoricalTimelineEvent',
@@ -276,7 +276,7 @@ class Migration(migrations.Migration):
                         ('actor_role', models.CharField(max_length=200, verbose_name='操作者の役割')),
                         ('request_id', models.CharField(blank=True, db_index=True, max_length=32, verbose_name='要求番号')),
                         ('strand', models.CharField(choices=[('course', '経緯'), ('usage', '使用状況'), ('response', '区の対応')], default='course', max_length=8, verbose_name='筋')),
-                        ('day', common.fields.PartialDateField(blank=True, verbose_name='年月日')),
+                        ('day', nerima_core.common.fields.PartialDateField(blank=True, verbose_name='年月日')),
                         ('time', models.CharField(blank=True, max_length=40, verbose_name='時刻')),
                         ('text', models.TextField(validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='内容')),
                         ('is_key', models.BooleanField(default=False, verbose_name='節目')),
@@ -309,7 +309,7 @@ class Migration(migrations.Migration):
                         ('request_id', models.CharField(blank=True, db_index=True, max_length=32, verbose_name='要求番号')),
                         ('audience', models.CharField(choices=[('assembly', '議会の委員会'), ('education_board', '教育委員会'), ('executive_meeting', '庁議'), ('council', '審議会'), ('persons', '本人'), ('police', '警察'), ('state', '国'), ('press', '報道機関'), ('other', 'その他')], max_length=20, verbose_name='相手')),
                         ('name', models.CharField(blank=True, help_text='例：文教委員会、臨時校長会', max_length=80, verbose_name='相手の名称')),
-                        ('told_on', common.fields.PartialDateField(verbose_name='知らせた日')),
+                        ('told_on', nerima_core.common.fields.PartialDateField(verbose_name='知らせた日')),
                         ('by_whom', models.CharField(blank=True, help_text='職名か課名。氏名は書きません。', max_length=80, verbose_name='だれが')),
                         ('means', models.CharField(blank=True, choices=[('letter', '文書'), ('visit', '訪問'), ('phone', '電話'), ('mail', '電子メール'), ('meeting', '会議での報告'), ('web', 'ホームページ'), ('other', 'その他')], max_length=12, verbose_name='方法')),
                         ('persons', models.PositiveIntegerField(blank=True, null=True, verbose_name='知らせた人数')),
@@ -554,13 +554,13 @@ class Migration(migrations.Migration):
                         ('request_id', models.CharField(blank=True, db_index=True, max_length=32, verbose_name='要求番号')),
                         ('title', models.CharField(max_length=200, verbose_name='件名')),
                         ('status', models.CharField(choices=[('reported', '所管課から報告'), ('open', '対応中'), ('closed', '終了'), ('cancelled', '取消')], default='reported', max_length=12, verbose_name='状態')),
-                        ('occurred_on', common.fields.PartialDateField(verbose_name='発生した日')),
-                        ('noticed_on', common.fields.PartialDateField(blank=True, verbose_name='気付いた日')),
-                        ('department_knew_on', common.fields.PartialDateField(blank=True, verbose_name='所管課が知った日')),
-                        ('office_knew_on', common.fields.PartialDateField(blank=True, verbose_name='情報公開課が知った日')),
+                        ('occurred_on', nerima_core.common.fields.PartialDateField(verbose_name='発生した日')),
+                        ('noticed_on', nerima_core.common.fields.PartialDateField(blank=True, verbose_name='気付いた日')),
+                        ('department_knew_on', nerima_core.common.fields.PartialDateField(blank=True, verbose_name='所管課が知った日')),
+                        ('office_knew_on', nerima_core.common.fields.PartialDateField(blank=True, verbose_name='情報公開課が知った日')),
                         ('filed_on', models.DateField(blank=True, editable=False, null=True, verbose_name='所管課が報告した日')),
-                        ('reported_on', common.fields.PartialDateField(blank=True, help_text='議会の委員会、個人情報保護委員会など', verbose_name='区の外へ報告した日')),
-                        ('published_on', common.fields.PartialDateField(blank=True, verbose_name='公表した日')),
+                        ('reported_on', nerima_core.common.fields.PartialDateField(blank=True, help_text='議会の委員会、個人情報保護委員会など', verbose_name='区の外へ報告した日')),
+                        ('published_on', nerima_core.common.fields.PartialDateField(blank=True, verbose_name='公表した日')),
                         ('corrected_on', models.DateField(blank=True, editable=False, null=True, verbose_name='公表した内容を訂正した日')),
                         ('channel', models.CharField(blank=True, choices=[('counter', '窓口'), ('post', '郵送'), ('internal_post', '交換便'), ('mail', 'メール'), ('mail_cc', 'メール（CCに設定）'), ('mail_to', 'メール（TOに設定）'), ('web', 'Web設定'), ('phone', '電話'), ('medium', '媒体・端末'), ('paper', '文書の管理'), ('other', 'その他')], max_length=16, verbose_name='経路')),
                         ('recipient', models.CharField(blank=True, choices=[('other_person', '別人'), ('other_department', '他部署'), ('unspecified', '不特定'), ('nobody', 'わたっていない')], max_length=20, verbose_name='わたった先')),
@@ -763,7 +763,7 @@ class Migration(migrations.Migration):
                         'ordering': ['position', 'pk'],
                         'constraints': [models.UniqueConstraint(fields=('spread', 'name'), name='spreadanswer_once', violation_error_message='この照会先は、すでに入っています。'), models.CheckConstraint(condition=models.Q(models.Q(('answered_on__isnull', True), ('reply', '')), models.Q(models.Q(('reply', ''), _negated=True), ('answered_on__isnull', False)), _connector='OR'), name='spreadanswer_reply_has_day', violation_error_message='回答には、回答した日が必要です。'), models.CheckConstraint(condition=models.Q(models.Q(('reply', 'found'), _negated=True), models.Q(('note', ''), _negated=True), _connector='OR'), name='spreadanswer_found_has_note', violation_error_message='「あり」には、確認したことが必要です。')],
                     },
-                    bases=(history.locking.CountedSaves, organization.scoping.DepartmentScoped, models.Model),
+                    bases=(nerima_core.history.locking.CountedSaves, nerima_core.organization.scoping.DepartmentScoped, models.Model),
                 ),
                 migrations.CreateModel(
                     name='Statement',
@@ -789,7 +789,7 @@ class Migration(migrations.Migration):
                         'ordering': ['paper_day', 'pk'],
                         'constraints': [models.CheckConstraint(condition=models.Q(models.Q(('issued_on__isnull', False), ('status', 'issued')), models.Q(models.Q(('status', 'issued'), _negated=True), ('issued_on__isnull', True)), _connector='OR'), name='statement_issued_has_day', violation_error_message='発出した書類には、発出した日が必要です。'), models.CheckConstraint(condition=models.Q(models.Q(('status', 'dropped'), _negated=True), models.Q(('drop_reason', ''), _negated=True), _connector='OR'), name='statement_dropped_has_reason', violation_error_message='取りやめには、その理由が必要です。'), models.CheckConstraint(condition=models.Q(models.Q(('kind__in', ['leak-report-prompt', 'leak-report-final']), models.Q(('law', ''), _negated=True)), models.Q(models.Q(('kind__in', ['leak-report-prompt', 'leak-report-final']), _negated=True), ('law', '')), _connector='OR'), name='statement_leak_report_has_law', violation_error_message='漏えい等報告には、どの法律の報告かが必要です。')],
                     },
-                    bases=(history.locking.CountedSaves, models.Model),
+                    bases=(nerima_core.history.locking.CountedSaves, models.Model),
                 ),
                 migrations.CreateModel(
                     name='HistoricalStatementSection',
@@ -849,7 +849,7 @@ class Migration(migrations.Migration):
                         ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                         ('audience', models.CharField(choices=[('assembly', '議会の委員会'), ('education_board', '教育委員会'), ('executive_meeting', '庁議'), ('council', '審議会'), ('persons', '本人'), ('police', '警察'), ('state', '国'), ('press', '報道機関'), ('other', 'その他')], max_length=20, verbose_name='相手')),
                         ('name', models.CharField(blank=True, help_text='例：文教委員会、臨時校長会', max_length=80, verbose_name='相手の名称')),
-                        ('told_on', common.fields.PartialDateField(verbose_name='知らせた日')),
+                        ('told_on', nerima_core.common.fields.PartialDateField(verbose_name='知らせた日')),
                         ('by_whom', models.CharField(blank=True, help_text='職名か課名。氏名は書きません。', max_length=80, verbose_name='だれが')),
                         ('means', models.CharField(blank=True, choices=[('letter', '文書'), ('visit', '訪問'), ('phone', '電話'), ('mail', '電子メール'), ('meeting', '会議での報告'), ('web', 'ホームページ'), ('other', 'その他')], max_length=12, verbose_name='方法')),
                         ('persons', models.PositiveIntegerField(blank=True, null=True, verbose_name='知らせた人数')),
@@ -870,7 +870,7 @@ class Migration(migrations.Migration):
                     fields=[
                         ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                         ('strand', models.CharField(choices=[('course', '経緯'), ('usage', '使用状況'), ('response', '区の対応')], default='course', max_length=8, verbose_name='筋')),
-                        ('day', common.fields.PartialDateField(blank=True, verbose_name='年月日')),
+                        ('day', nerima_core.common.fields.PartialDateField(blank=True, verbose_name='年月日')),
                         ('time', models.CharField(blank=True, max_length=40, verbose_name='時刻')),
                         ('text', models.TextField(validators=[django.core.validators.MaxLengthValidator(2000, '%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。')], verbose_name='内容')),
                         ('is_key', models.BooleanField(default=False, verbose_name='節目')),
@@ -919,7 +919,7 @@ class Migration(migrations.Migration):
                         'ordering': ['position', 'pk'],
                         'constraints': [models.UniqueConstraint(condition=models.Q(('is_removed', False)), fields=('incident', 'name'), name='incidentdepartment_once', violation_error_message='この課は、すでに入っています。')],
                     },
-                    bases=(organization.scoping.DepartmentScoped, models.Model),
+                    bases=(nerima_core.organization.scoping.DepartmentScoped, models.Model),
                 ),
             ],
         ),

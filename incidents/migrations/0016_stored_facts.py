@@ -5,7 +5,7 @@ import django.db.models.deletion
 import simple_history.models
 from django.db import migrations, models
 
-from common.migrating import Relabel
+from nerima_core.common.migrating import Relabel
 
 
 class Migration(migrations.Migration):

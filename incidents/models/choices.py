@@ -2,7 +2,7 @@
 
 from django.db import models
 
-from common.municipality import localize_lazy
+from nerima_core.common.municipality import localize_lazy
 
 
 class IncidentStatus(models.TextChoices):

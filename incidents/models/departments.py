@@ -3,10 +3,10 @@
 from django.db import models
 from django.db.models import Q
 
-from history.models import TrackedModel
 from incidents.models.incidents import Incident
-from organization.models import Department
-from organization.scoping import DepartmentScoped
+from nerima_core.history.models import TrackedModel
+from nerima_core.organization.models import Department
+from nerima_core.organization.scoping import DepartmentScoped
 
 
 class Part(models.TextChoices):

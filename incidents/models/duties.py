@@ -4,12 +4,12 @@ from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import F, Q
 
-from common import leaks
-from common.municipality import localize_lazy
-from common.validators import reason_text
-from history.models import TrackedModel
-from history.periods import PeriodQuerySet, period_is_not_empty
 from incidents.models.incidents import Incident
+from nerima_core.common import leaks
+from nerima_core.common.municipality import localize_lazy
+from nerima_core.common.validators import reason_text
+from nerima_core.history.models import TrackedModel
+from nerima_core.history.periods import PeriodQuerySet, period_is_not_empty
 
 
 class Policy(TrackedModel):

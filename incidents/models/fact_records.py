@@ -2,10 +2,10 @@
 
 from django.db import models
 
-from history.models import TrackedModel
 from incidents.models.incidents import Incident
 from incidents.models.statements import Statement
 from incidents.models.tellings import Telling
+from nerima_core.history.models import TrackedModel
 
 
 class FactRecord(TrackedModel):

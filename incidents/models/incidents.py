@@ -8,15 +8,6 @@ from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import Q
 
-from common import fiscal_year
-from common.fields import EndTransform, PartialDateField, StartTransform
-from common.leaks import Law
-from common.municipality import localize_lazy
-from common.pages import HasPage
-from common.validators import long_text, reason_text
-from common.wareki import PartialDate
-from history.locking import CountedSaves
-from history.models import TrackedModel, TrackedQuerySet
 from incidents import occurrence
 from incidents.ditto import is_ditto
 from incidents.models.choices import (
@@ -34,10 +25,19 @@ from incidents.models.choices import (
     SecondaryDamage,
 )
 from incidents.models.kinds import CauseCode, IncidentKind
-from organization.models import Department
-from organization.scoping import DepartmentScoped
-from records.models import Partner
-from records.models.proposals import ShownState
+from nerima_core.common import fiscal_year
+from nerima_core.common.fields import EndTransform, PartialDateField, StartTransform
+from nerima_core.common.leaks import Law
+from nerima_core.common.municipality import localize_lazy
+from nerima_core.common.pages import HasPage
+from nerima_core.common.validators import long_text, reason_text
+from nerima_core.common.wareki import PartialDate
+from nerima_core.history.locking import CountedSaves
+from nerima_core.history.models import TrackedModel, TrackedQuerySet
+from nerima_core.organization.models import Department
+from nerima_core.organization.scoping import DepartmentScoped
+from registry.records.models import Partner
+from registry.records.models.proposals import ShownState
 
 MY_NUMBER_OR_SERIOUS = Q(has_my_number=True) | Q(is_serious=True)
 HARMS = {"leakage": "漏えい", "loss": "滅失", "damage": "毀損"}

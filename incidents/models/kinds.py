@@ -3,8 +3,8 @@
 from django.db import models
 from django.db.models import Q
 
-from history.models import TrackedModel
-from history.periods import PeriodQuerySet, period_is_not_empty
+from nerima_core.history.models import TrackedModel
+from nerima_core.history.periods import PeriodQuerySet, period_is_not_empty
 
 
 class IncidentKind(TrackedModel):

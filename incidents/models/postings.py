@@ -2,8 +2,8 @@
 
 from django.db import models
 
-from history.models import TrackedModel
 from incidents.models.statements import Statement
+from nerima_core.history.models import TrackedModel
 
 
 class ReleasePosting(TrackedModel):

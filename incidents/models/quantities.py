@@ -7,9 +7,9 @@ from django.core.validators import MinValueValidator
 from django.db import models
 from django.db.models import Q, Sum
 
-from history.errors import DomainError
-from history.models import TrackedModel, TrackedQuerySet
 from incidents.models.incidents import Incident
+from nerima_core.history.errors import DomainError
+from nerima_core.history.models import TrackedModel, TrackedQuerySet
 
 PERSONS = "名分"
 

@@ -8,17 +8,17 @@ from django.db import models
 from django.db.models import Case, F, Q, When
 from django.urls import reverse
 
-from common.pages import HasPage
-from common.validators import long_text, reason_text
-from common.wareki import format_date
-from history.locking import CountedSaves
-from history.models import TrackedModel, TrackedQuerySet
 from incidents.models.choices import IncidentStatus
 from incidents.models.incidents import Incident
-from organization.models import Department
-from organization.scoping import DepartmentScoped
-from records.models import Partner
-from records.models.proposals import ShownState
+from nerima_core.common.pages import HasPage
+from nerima_core.common.validators import long_text, reason_text
+from nerima_core.common.wareki import format_date
+from nerima_core.history.locking import CountedSaves
+from nerima_core.history.models import TrackedModel, TrackedQuerySet
+from nerima_core.organization.models import Department
+from nerima_core.organization.scoping import DepartmentScoped
+from registry.records.models import Partner
+from registry.records.models.proposals import ShownState
 
 
 class SpreadStatus(models.TextChoices):

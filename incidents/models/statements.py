@@ -8,23 +8,23 @@ from django.db import models
 from django.db.models import Q
 from django.urls import reverse
 
-from common import fiscal_year
-from common.leaks import Law
-from common.validators import long_text, reason_text
-from common.wareki import format_date
-from dispatches.papers import Dispatched, PaperQuerySet, PaperStatus
-from disposal.models import DisposalItem, ItemStatus
-from files.models import StoredFile
-from history.casekeys import CaseKey
-from history.errors import IssuedIsFrozen
-from history.frozen import FrozenOnceIssued
-from history.locking import CountedSaves
-from history.models import TrackedModel, TrackedQuerySet
-from history.sealed_rows import SealableCharField, SealableRow, SealableTextField
 from incidents.models.choices import IncidentStatus
 from incidents.models.departments import IncidentDepartment
 from incidents.models.incidents import Incident
-from printing.letterhead import SEALS
+from nerima_core.common import fiscal_year
+from nerima_core.common.leaks import Law
+from nerima_core.common.validators import long_text, reason_text
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.papers import Dispatched, PaperQuerySet, PaperStatus
+from nerima_core.files.models import StoredFile
+from nerima_core.history.casekeys import CaseKey
+from nerima_core.history.errors import IssuedIsFrozen
+from nerima_core.history.frozen import FrozenOnceIssued
+from nerima_core.history.locking import CountedSaves
+from nerima_core.history.models import TrackedModel, TrackedQuerySet
+from nerima_core.history.sealed_rows import SealableCharField, SealableRow, SealableTextField
+from nerima_core.printing.letterhead import SEALS
+from registry.disposal.models import DisposalItem, ItemStatus
 
 DISPOSAL_KIND = "incident"  # what a 廃棄予定一覧 calls them
 WORDING_EDITION = 3  # a release that rewords the drafts adds one

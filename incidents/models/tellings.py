@@ -5,14 +5,14 @@ from typing import Self
 
 from django.db import models
 
-from common.fields import PartialDateField
-from common.municipality import localize_lazy
-from common.validators import reason_text
-from files.models import StoredFile
-from history.models import TrackedModel
-from history.removal import InUseQuerySet
 from incidents.models.choices import ActorKind
 from incidents.models.incidents import Incident
+from nerima_core.common.fields import PartialDateField
+from nerima_core.common.municipality import localize_lazy
+from nerima_core.common.validators import reason_text
+from nerima_core.files.models import StoredFile
+from nerima_core.history.models import TrackedModel
+from nerima_core.history.removal import InUseQuerySet
 
 # Who can have made a contact. 区直営 is a word for who runs a service, not for who called.
 MAKERS = dict(ActorKind.choices) | {ActorKind.WARD.value: localize_lazy("区")}

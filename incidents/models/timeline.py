@@ -9,15 +9,15 @@ from django.db import models
 from django.db.models import Q
 from django.urls import reverse
 
-from common.fields import PartialDateField
-from common.municipality import localize_lazy
-from common.validators import reason_text
-from history.models import TrackedModel
-from history.removal import InUseQuerySet
 from incidents.models.choices import IncidentStatus
 from incidents.models.incidents import Incident
-from organization.models import Department
-from organization.scoping import DepartmentScoped
+from nerima_core.common.fields import PartialDateField
+from nerima_core.common.municipality import localize_lazy
+from nerima_core.common.validators import reason_text
+from nerima_core.history.models import TrackedModel
+from nerima_core.history.removal import InUseQuerySet
+from nerima_core.organization.models import Department
+from nerima_core.organization.scoping import DepartmentScoped
 
 
 class Strand(models.TextChoices):

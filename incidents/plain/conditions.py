@@ -1,13 +1,13 @@
 """Whether an incident is plain: no head applies, it has no 特定個人情報, and nothing is unknown."""
 
-from common.leaks import OUTSIDE_68
-from common.regime import Body
 from incidents.cases.contractors import lacks_subcontractor
 from incidents.cases.origins import earlier_day
 from incidents.duties.asking import Question
 from incidents.duties.standing import Duties
 from incidents.models import CauseCertainty, DutyReply, Incident, IncidentStatus, SecondaryDamage
 from incidents.statements.joint_releases import statements_about
+from nerima_core.common.leaks import OUTSIDE_68
+from nerima_core.common.regime import Body
 
 
 def looks_plain(incident: Incident, duties: Duties) -> bool:

@@ -6,15 +6,15 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from common.validators import long_text, reason_text
 from incidents.cases.forms.measures import CloseIncidentForm
 from incidents.models import Incident
 from incidents.plain.services import way_by_policy
 from incidents.publication import wording
 from incidents.publication.polite_style import polite
 from incidents.publication.publishing import names_told, public_texts
-from printing.prose.cleaning import clean
-from web.forms import text_box
+from nerima_core.common.validators import long_text, reason_text
+from nerima_core.printing.prose.cleaning import clean
+from nerima_core.web.forms import text_box
 
 
 class SettleIncidentForm(CloseIncidentForm):

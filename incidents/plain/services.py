@@ -4,8 +4,6 @@ from datetime import date
 
 from django.db import transaction
 
-from history.errors import DomainError
-from history.writing import Actor
 from incidents.cases.services.reporting import accept_incident, close_incident
 from incidents.duties.services.duties import settle_duties
 from incidents.duties.standing import duties_of
@@ -13,7 +11,9 @@ from incidents.models import Incident, IncidentStatus, Publication
 from incidents.plain.conditions import is_plain
 from incidents.publication.publishing import policy_on
 from incidents.publication.services.publishing import decide_publication, require_public_words, word_incident
-from organization.locks import locked
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
+from nerima_core.organization.locks import locked
 
 
 class NotPlain(DomainError):

@@ -5,8 +5,6 @@ from typing import Any
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 
-from common.views import go_to
-from history.errors import StalePage
 from incidents.cases.views.answering import IncidentFormView
 from incidents.duties.standing import duties_of
 from incidents.models import Audience, IncidentStatus
@@ -16,6 +14,8 @@ from incidents.plain.services import NotPlain, settle_incident
 from incidents.publication.corrections import present_facts
 from incidents.publication.publishing import policy_on, suggestion
 from incidents.publication.wording import public_actor
+from nerima_core.common.views import go_to
+from nerima_core.history.errors import StalePage
 
 
 class SettleIncidentView(IncidentFormView):

@@ -5,15 +5,15 @@ import unicodedata
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from common.wareki import PartialDate, Precision
-from history.errors import DomainError
-from history.facts import ChangedFact
 from incidents import occurrence
 from incidents.cases.figures import UNITS
 from incidents.models import Counted, Incident, IncidentDepartment, Quantity
 from incidents.models.choices import RECOVERED
 from incidents.models.quantities import PERSONS, count_words, total_persons
 from incidents.publication.wording import WITH_MY_NUMBER, public_cause, public_words
+from nerima_core.common.wareki import PartialDate, Precision
+from nerima_core.history.errors import DomainError
+from nerima_core.history.facts import ChangedFact
 
 LABELS = {
     "kind": "種別", "month": "発生日", "department": "所管", "actor": "発生元", "content": "内容",

@@ -7,10 +7,10 @@ from datetime import date
 
 from django.db.models import Case, Count, QuerySet, Value, When
 
-from common import fiscal_year
 from incidents.cases.narrowing import UNKNOWN, bearer_words, month_words, one_of, with_months
 from incidents.models import ActorKind, IncidentDepartment
-from organization.models import Department
+from nerima_core.common import fiscal_year
+from nerima_core.organization.models import Department
 
 YEARS_SHOWN = 10
 

@@ -4,11 +4,11 @@ from datetime import date
 
 from django.db.models import Q
 
-from dispatches.models import Dispatch, Status
 from incidents.models import Incident, ReleasePosting, Statement, StatementKind
 from incidents.models.statements import StatementQuerySet
 from incidents.publication.publishing import names_in, policy_on, published
 from incidents.statements.joint_releases import incidents_of, statements_about
+from nerima_core.dispatches.models import Dispatch, Status
 
 # The trail's reasons for taking a release down, after which its correction is posted in its place.
 # `replaces_posted` reads these reasons back from the trail, so they cannot be reworded.

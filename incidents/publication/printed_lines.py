@@ -13,7 +13,7 @@ from django.db.models import Q
 
 from incidents.models import Audience, Incident, Measure, Strand, Telling, TimelineEvent
 from incidents.statements.particulars import ward_knew_on
-from printing.prose.filling import letters
+from nerima_core.printing.prose.filling import letters
 
 FACT = "lines"  # their name among the facts of an account
 _LABELS = {"title": "件名", "knew": "知った日", "event": "経緯・対応", "telling": "連絡", "measure": "再発防止策"}

@@ -7,15 +7,15 @@ from datetime import date, timedelta
 
 from django.db.models import Q, QuerySet
 
-from common import fiscal_year
-from common.leaks import Head
-from common.municipality import KINDS
-from common.repeated_reads import read_once
 from incidents.duties import found_heads
 from incidents.duties.asking import likely
 from incidents.duties.standing import Duties
 from incidents.models import Counted, Incident, IncidentStatus, Publication, PublicationPolicy
 from incidents.publication.wording import public_words
+from nerima_core.common import fiscal_year
+from nerima_core.common.leaks import Head
+from nerima_core.common.municipality import KINDS
+from nerima_core.common.repeated_reads import read_once
 
 PUBLISHING = (Publication.AT_ONCE, Publication.BATCH)
 HELD = "held"  # a choice of the form only: it is stored as withheld, with a day

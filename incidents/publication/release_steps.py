@@ -5,7 +5,6 @@ from dataclasses import replace
 
 from django.urls import reverse
 
-from common.publication import pending_note
 from incidents.audiences.updates import public_updates
 from incidents.cases.step_parts import PAPERS, StepParts
 from incidents.models import (
@@ -17,7 +16,8 @@ from incidents.publication import publishing
 from incidents.publication.services.publishing import is_published
 from incidents.publication.steps import batch_wait, hold_step, hold_url
 from incidents.publication.wording import is_bare
-from web.steps import Button, Link, Step
+from nerima_core.common.publication import pending_note
+from nerima_core.web.steps import Button, Link, Step
 
 
 class PublicationSteps(StepParts):

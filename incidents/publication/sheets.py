@@ -14,10 +14,6 @@ from typing import Any
 
 from django.utils.safestring import SafeString
 
-from common import fiscal_year
-from common.wareki import PartialDate, Precision, era_of, format_date
-from files import issued
-from history.facts import ChangedFact
 from incidents import occurrence
 from incidents.ditto import DITTO, contract
 from incidents.models import ActorKind, Incident, Publication, YearlyTable
@@ -25,8 +21,12 @@ from incidents.models.quantities import PERSONS, Certainty, count_words, total_p
 from incidents.publication import yearly
 from incidents.publication.publishing import public_words
 from incidents.publication.wording import public_cause
-from printing import output, pdf, sheets
-from printing.sheets import Sheet, register
+from nerima_core.common import fiscal_year
+from nerima_core.common.wareki import PartialDate, Precision, era_of, format_date
+from nerima_core.files import issued
+from nerima_core.history.facts import ChangedFact
+from nerima_core.printing import output, pdf, sheets
+from nerima_core.printing.sheets import Sheet, register
 
 CODE = "incident-table"
 TEMPLATE = "incidents/_sheet_yearly_table.html"

@@ -7,7 +7,7 @@ from django.urls import reverse
 from incidents.duties.standing import Duties
 from incidents.models import Incident, IncidentStatus, PublicationPolicy
 from incidents.publication.publishing import HELD, periods
-from web.steps import Button, Link, Step, Wait
+from nerima_core.web.steps import Button, Link, Step, Wait
 
 
 def hold_url(incident: Incident) -> str:

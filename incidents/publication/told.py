@@ -4,12 +4,12 @@ import re
 import unicodedata
 from dataclasses import dataclass, field
 
-from common.values import counts, dates
-from common.wareki import BLANK, PartialDate
 from incidents import occurrence
 from incidents.cases import actors, figures
 from incidents.cases.figures import Figure
 from incidents.models import ActorKind
+from nerima_core.common.values import counts, dates
+from nerima_core.common.wareki import BLANK, PartialDate
 
 EXAMPLE = "【3年5月】 （委託事業者）…を紛失（2名分）"
 _ERA = "令和"  # the one that a table leaves out

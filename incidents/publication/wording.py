@@ -6,10 +6,10 @@ them: it came from a published table, or an earlier release has published its no
 
 import re
 
-from common.municipality import localize
 from incidents.models import ActorKind, CauseCertainty, Channel, Incident, Recipient, StatementKind
 from incidents.models.choices import Harm
 from incidents.statements.contacts import contact_unit
+from nerima_core.common.municipality import localize
 
 LETTER_TITLE = "個人情報に係る事故について"  # others may see a letter's heading, so it is the same in every case
 FOR_OUTSIDE = (StatementKind.NOTICE, StatementKind.PRESS_RELEASE)

@@ -5,11 +5,11 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from common import fiscal_year
-from common.municipality import current
-from common.repeated_reads import read_once
 from incidents.models import ActorKind, Counted, Incident, IncidentDepartment, Quantity, YearlyTable
 from incidents.models.quantities import totals_told
+from nerima_core.common import fiscal_year
+from nerima_core.common.municipality import current
+from nerima_core.common.repeated_reads import read_once
 
 
 @dataclass(frozen=True)

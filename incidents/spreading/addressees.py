@@ -5,11 +5,11 @@ from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
 
-from common.text import name_key
-from history.errors import DomainError
 from incidents.models import Incident
-from organization.models import Assignment, Department, Role
-from records.models import OutsourcingVersion, Partner
+from nerima_core.common.text import name_key
+from nerima_core.history.errors import DomainError
+from nerima_core.organization.models import Assignment, Department, Role
+from registry.records.models import OutsourcingVersion, Partner
 
 
 class SharedName(DomainError):

@@ -6,14 +6,14 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from common.municipality import localize_lazy
-from common.validators import long_text
-from common.working_days import rolled
 from incidents.models import Incident, SpreadReply
 from incidents.spreading.addressees import Whom, others_on, partners_on, units_of
 from incidents.spreading.spread_drafts import draft
-from organization import modules
-from web.forms import CaseForm, LockedForm, day_box, text_box, token_field
+from nerima_core.common.municipality import localize_lazy
+from nerima_core.common.validators import long_text
+from nerima_core.common.working_days import rolled
+from nerima_core.organization import modules
+from nerima_core.web.forms import CaseForm, LockedForm, day_box, text_box, token_field
 
 DAYS_TO_ANSWER = 14
 _LONGEST = 200  # characters of a name

@@ -6,15 +6,15 @@ from datetime import date
 
 from django.utils import timezone
 
-from common import municipality
-from dispatches.models import Approval, Dispatch, Mode, approval_mode
-from history.facts import ChangedFact, Fact, changes
 from incidents.models import LEAK_REPORTS, Counted, Statement, StatementKind, StatementStatus
 from incidents.statements import composition, form_items
 from incidents.statements.checks import behind_the_facts, no_longer_true, wording_of
 from incidents.statements.facts import Facts, facts_of
 from incidents.statements.joint_releases import incidents_of
-from organization.municipality import organ_name
+from nerima_core.common import municipality
+from nerima_core.dispatches.models import Approval, Dispatch, Mode, approval_mode
+from nerima_core.history.facts import ChangedFact, Fact, changes
+from nerima_core.organization.municipality import organ_name
 
 DATE_SECTION = "when"  # it prints the paper's own date
 

@@ -7,10 +7,6 @@ from datetime import date
 from django.db.models import Q
 from django.utils import timezone
 
-from common.repeated_reads import read_once, reading_once
-from common.wareki import PartialDate, format_date
-from dispatches import kinds, register
-from history.errors import DomainError
 from incidents.audiences import sequels
 from incidents.duties import owed_laws
 from incidents.duties.scope import read_scope
@@ -40,10 +36,14 @@ from incidents.statements.measure_notes import says_the_same
 from incidents.statements.particulars import without_receivers
 from incidents.statements.sheets import code_of, values
 from incidents.statements.staff_names import require_no_staff_names
-from printing import sheets
-from printing.models import SheetLayout
-from printing.prose.filling import TO_FILL
-from web.obstacles import Obstacle
+from nerima_core.common.repeated_reads import read_once, reading_once
+from nerima_core.common.wareki import PartialDate, format_date
+from nerima_core.dispatches import kinds, register
+from nerima_core.history.errors import DomainError
+from nerima_core.printing import sheets
+from nerima_core.printing.models import SheetLayout
+from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.web.obstacles import Obstacle
 
 _OPENING = ("to", "when", "where", "lead", "basis", "report_type")
 

@@ -5,7 +5,6 @@ from dataclasses import replace
 
 from django import forms
 
-from common.explicit_answers import ask, was_asked
 from incidents.models import IncidentStatus, Statement, StatementKind, StatementSection
 from incidents.models.incidents import INVESTIGABLE
 from incidents.models.statements import OWN_WORDS
@@ -16,7 +15,8 @@ from incidents.statements.joint_sections import layout_key
 from incidents.statements.offered_lines import OfferedLinesForm
 from incidents.statements.telling_lines import offered_line
 from incidents.timeline.chronicle_reading import Line
-from web.forms import Section, text_box
+from nerima_core.common.explicit_answers import ask, was_asked
+from nerima_core.web.forms import Section, text_box
 
 LINES_HEADING = "「対応」に記載する行（チェックを入れた行と、書き直した行のみ記載します）"
 _CHANGES = "change_rows"

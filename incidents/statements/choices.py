@@ -4,7 +4,6 @@ from collections.abc import Mapping, Sequence
 from copy import copy
 from dataclasses import dataclass, field, replace
 
-from history.writing import Actor
 from incidents.audiences import sequels
 from incidents.models import Incident, Statement, StatementKind, Strand, Telling, TimelineEvent
 from incidents.models.incidents import INVESTIGABLE
@@ -14,6 +13,7 @@ from incidents.statements.joint_sections import layout_key
 from incidents.timeline.chronicle_reading import Line
 from incidents.timeline.printed_rows import Entry, in_order
 from incidents.timeline.services import edit_timeline
+from nerima_core.history.writing import Actor
 
 RESPONSE = "response"  # the key of the section 対応
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from common.leaks import Head
+from nerima_core.common.leaks import Head
 
 _NUMBER_ACT = "行政手続における特定の個人を識別するための番号の利用等に関する法律"
 # 平成27年特定個人情報保護委員会規則第5号

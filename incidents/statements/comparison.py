@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from django.utils.safestring import SafeString
 
 from incidents.models import Statement, StatementSection
-from printing import marks
+from nerima_core.printing import marks
 
 _NUMBER = re.compile(r"[0-9][0-9,]*")
 

@@ -12,9 +12,9 @@ from incidents import occurrence
 from incidents.models import LEAK_REPORTS, Statement, StatementKind, StatementSection, Style
 from incidents.models.statements import CHANGES, NOT_STATED, OWN_WORDS, UNKNOWN_YET
 from incidents.statements.composition import DETAILS
-from printing import letterhead
-from printing.prose.filling import TO_FILL, has_blank, letters
-from web.obstacles import Obstacle
+from nerima_core.printing import letterhead
+from nerima_core.printing.prose.filling import TO_FILL, has_blank, letters
+from nerima_core.web.obstacles import Obstacle
 
 LEAK_ITEMS = (
     "overview", "data_items", "persons", "cause", "secondary_damage", "person_response", "publication", "measures",

@@ -10,11 +10,6 @@ from uuid import UUID
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from common.formfields import WholeDateField
-from common.wareki import BLANK, PartialDate, format_date
-from history import side_effects
-from history.once import once
-from history.writing import Actor
 from incidents.cases import figures
 from incidents.cases.services.measures import edit_measures
 from incidents.cases.services.reporting import edit_incident
@@ -39,9 +34,14 @@ from incidents.statements.services import (
 from incidents.timeline.chronicle import last_day
 from incidents.timeline.chronicle_reading import Line, read, starts_with_date
 from incidents.timeline.services import edit_timeline
-from organization import rules
-from printing.prose.cleaning import BAR
-from printing.prose.filling import has_blank, letters
+from nerima_core.common.formfields import WholeDateField
+from nerima_core.common.wareki import BLANK, PartialDate, format_date
+from nerima_core.history import side_effects
+from nerima_core.history.once import once
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from nerima_core.printing.prose.cleaning import BAR
+from nerima_core.printing.prose.filling import has_blank, letters
 
 # By the key of a section, the column of the incident that it prints.
 COLUMNS = {"cause": "cause", "data_items": "data_items", "finder": "finder", "media": "media", "other": "remarks"}

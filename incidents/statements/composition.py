@@ -9,9 +9,6 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from common.leaks import DATA_NAMES, NOTICE_ARTICLES, Law
-from common.publication import awaits_upload
-from common.wareki import format_date
 from incidents.models import (
     ActorKind,
     CauseCertainty,
@@ -40,7 +37,10 @@ from incidents.statements.outside import public_lines
 from incidents.statements.telling_lines import reported_lines
 from incidents.timeline import printed_rows
 from incidents.timeline.printed_rows import Entry
-from printing.prose.filling import TO_FILL
+from nerima_core.common.leaks import DATA_NAMES, NOTICE_ARTICLES, Law
+from nerima_core.common.publication import awaits_upload
+from nerima_core.common.wareki import format_date
+from nerima_core.printing.prose.filling import TO_FILL
 
 # What the Commission's form asks for besides the nine items.
 DETAILS = ("report_type", "reporter", "heads", "occurred", "discovered", "finder", "contractor", "media", "events")

@@ -8,12 +8,12 @@ from django.db.models import Exists, F, OuterRef, Subquery, Value
 from django.db.models.functions import Length
 from django.utils import timezone
 
-from common.repeated_reads import read_once
 from incidents.models import LEAK_REPORTS, Incident, Statement, StatementSection
-from organization.models import Assignment, Role, User
-from organization.models.departments import Department, successors_on
-from organization.models.users import in_service
-from printing.prose.filling import TO_FILL, letters
+from nerima_core.common.repeated_reads import read_once
+from nerima_core.organization.models import Assignment, Role, User
+from nerima_core.organization.models.departments import Department, successors_on
+from nerima_core.organization.models.users import in_service
+from nerima_core.printing.prose.filling import TO_FILL, letters
 
 _SCHOOL = re.compile("(学校|幼稚園|保育園|こども園|一貫校)$")
 _PERSONAL_LINE = re.compile(r"^(担当者|メール)[ 　:：]+(.*)$", re.MULTILINE)

@@ -6,16 +6,16 @@ from uuid import UUID
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from common.wareki import format_date
-from dispatches import kinds
-from dispatches.services import approvals, issues
-from dispatches.services.rows import describe, of_draft, save
-from history.writing import Actor
 from incidents.cases.services.rows import locked
 from incidents.models import Incident, Statement, StatementStatus
 from incidents.statements import services
 from incidents.statements.checks import known_day, require_same_sections
-from organization import rules
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches import kinds
+from nerima_core.dispatches.services import approvals, issues
+from nerima_core.dispatches.services.rows import describe, of_draft, save
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
 
 _ACTION = "edit_statement"
 

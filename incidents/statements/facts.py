@@ -6,10 +6,6 @@ from datetime import date
 
 from django.db.models import OuterRef, Subquery
 
-from common.leaks import Head
-from common.repeated_reads import read_once
-from common.wareki import BLANK, PartialDate
-from dispatches.models import Dispatch
 from incidents.duties import found_heads
 from incidents.duties.facts import persons_of
 from incidents.models import (
@@ -28,7 +24,11 @@ from incidents.models import (
 from incidents.models.quantities import count_words
 from incidents.statements.joint_releases import statements_about
 from incidents.timeline.printed_rows import Entry, in_order
-from organization.models.departments import successors_on
+from nerima_core.common.leaks import Head
+from nerima_core.common.repeated_reads import read_once
+from nerima_core.common.wareki import BLANK, PartialDate
+from nerima_core.dispatches.models import Dispatch
+from nerima_core.organization.models.departments import successors_on
 
 
 @dataclass(frozen=True)

@@ -2,13 +2,13 @@
 
 from django.db.models import Q
 
-from files import issued, purposes
-from files.kinds import MEGABYTE, FileType
-from files.models import StoredFile
-from files.purposes import Reach
 from incidents.models import Incident
-from organization import rules
-from organization.models import User
+from nerima_core.files import issued, purposes
+from nerima_core.files.kinds import MEGABYTE, FileType
+from nerima_core.files.models import StoredFile
+from nerima_core.files.purposes import Reach
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
 
 STATEMENT, NOTICE = "incident-statement", "incident-notice"
 LIMIT = 20 * MEGABYTE

@@ -8,11 +8,6 @@ from datetime import date
 
 from django.utils import timezone
 
-from common import municipality
-from common.leaks import GUIDELINE, HEADS, LAWS_OF, NOTICE_ARTICLES, Law
-from common.regime import Body
-from common.repeated_reads import read_once
-from common.wareki import format_date
 from incidents.cases.contractors import contract_of
 from incidents.duties.holders import holders_of
 from incidents.duties.scope import read_scope
@@ -34,11 +29,16 @@ from incidents.statements.contacts import printed_contact
 from incidents.statements.facts import Facts
 from incidents.statements.particulars import known_days, occurred_words
 from incidents.timeline import printed_rows
-from organization.models import Department
-from organization.municipality import organ_name, signature
-from printing import letterhead
-from printing.prose.filling import TO_FILL
-from records.sheets.kinds.base import partner_named
+from nerima_core.common import municipality
+from nerima_core.common.leaks import GUIDELINE, HEADS, LAWS_OF, NOTICE_ARTICLES, Law
+from nerima_core.common.regime import Body
+from nerima_core.common.repeated_reads import read_once
+from nerima_core.common.wareki import format_date
+from nerima_core.organization.models import Department
+from nerima_core.organization.municipality import organ_name, signature
+from nerima_core.printing import letterhead
+from nerima_core.printing.prose.filling import TO_FILL
+from registry.records.sheets.kinds.base import partner_named
 
 LAW = "law"  # the key of what stands for {law} in a layout
 WITHDRAWN = "取下げのため、記載事項なし"

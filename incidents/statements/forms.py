@@ -6,11 +6,6 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from common.formfields import RowsChosenField, WholeDateField
-from common.leaks import Law
-from common.validators import long_text, reason_text
-from common.values.dates import Side
-from common.wareki import format_date
 from incidents.cases.forms.counts import CountForm
 from incidents.cases.forms.facts import NOT_KNOWN
 from incidents.cases.forms.items import ANSWER, ItemsForm
@@ -49,12 +44,17 @@ from incidents.statements.joint_releases import candidates, incidents_of
 from incidents.statements.open_items import DAY, OpenItemsForm
 from incidents.statements.services import Words
 from incidents.timeline.chronicle_reading import Line
-from organization.models import User
-from organization.modules import is_on
-from printing.letterhead import NO_SEAL, SEALS
-from printing.prose.cleaning import clean
-from printing.prose.filling import TO_FILL, has_blank
-from web.forms import ECHO, CaseForm, area, day_box, text_box, token_field
+from nerima_core.common.formfields import RowsChosenField, WholeDateField
+from nerima_core.common.leaks import Law
+from nerima_core.common.validators import long_text, reason_text
+from nerima_core.common.values.dates import Side
+from nerima_core.common.wareki import format_date
+from nerima_core.organization.models import User
+from nerima_core.organization.modules import is_on
+from nerima_core.printing.letterhead import NO_SEAL, SEALS
+from nerima_core.printing.prose.cleaning import clean
+from nerima_core.printing.prose.filling import TO_FILL, has_blank
+from nerima_core.web.forms import ECHO, CaseForm, area, day_box, text_box, token_field
 
 _HINTS = {
     Style.TIMELINE: "1行に1つ、「日付｜内容」。日付を空けると上の行と同じ日、「｜」のない行は日の行になります。",

@@ -8,7 +8,7 @@ from incidents.duties.forms.tellings import MOST_PERSONS
 from incidents.models import LEAK_REPORTS, Reach, Statement
 from incidents.statements.paper_kind import RECIPIENTS
 from incidents.statements.recipients import notice_recipients
-from web.forms import CaseForm
+from nerima_core.web.forms import CaseForm
 
 
 class IssueForm(CaseForm):

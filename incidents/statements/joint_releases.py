@@ -5,8 +5,6 @@ from typing import Any
 
 from django.db.models import Q, QuerySet
 
-from common.repeated_reads import read_once
-from history.writing import Actor
 from incidents.models import (
     Incident,
     IncidentStatus,
@@ -17,7 +15,9 @@ from incidents.models import (
     StatementStatus,
 )
 from incidents.models.statements import StatementQuerySet
-from organization import rules
+from nerima_core.common.repeated_reads import read_once
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
 
 MOST = 20  # incidents of one release
 _RECENT = timedelta(days=366)

@@ -4,15 +4,15 @@ from collections.abc import Mapping
 from datetime import date
 from typing import Any
 
-from common.explicit_answers import question
-from common.leaks import Law
-from common.wareki import format_date
-from dispatches.forms import left_fields
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, Statement
 from incidents.statements.paper_kind import STATEMENTS
 from incidents.statements.report_contacts import owed_laws_of, report_contacts
-from web.forms import StepForm, token_field
+from nerima_core.common.explicit_answers import question
+from nerima_core.common.leaks import Law
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.forms import left_fields
+from nerima_core.web.forms import StepForm, token_field
 
 
 class LeftReportForm(StepForm):

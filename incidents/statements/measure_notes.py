@@ -2,8 +2,8 @@
 
 import re
 
-from common.wareki import format_date
 from incidents.statements.facts import Facts
+from nerima_core.common.wareki import format_date
 
 DONE = "（実施済み）"  # the past tense would misstate a practice that goes on
 NOTE = re.compile("（(実施者：.*|実施済み)）$")  # as a letter or a release has it

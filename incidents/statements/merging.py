@@ -5,7 +5,7 @@ from difflib import SequenceMatcher
 from incidents.models import StatementSection
 from incidents.statements.completeness import states_a_fact
 from incidents.statements.form_items import PUBLICATIONS, REPORT_TYPES
-from printing.prose.filling import TO_FILL, has_blank
+from nerima_core.printing.prose.filling import TO_FILL, has_blank
 
 CONFLICT = f"{TO_FILL}つぎの変更を本文に反映して、この行を削除してください："
 

@@ -5,13 +5,13 @@ from datetime import date
 from django.db.models import Q, QuerySet
 from django.utils import timezone
 
-from files import issued
-from files.models import StoredFile
-from history.casekeys import CaseKey
-from history.errors import DomainError
-from history.writing import Actor
 from incidents.models import Incident, Statement, StatementKind, StatementSection
 from incidents.models.statements import disposed_incidents
+from nerima_core.files import issued
+from nerima_core.files.models import StoredFile
+from nerima_core.history.casekeys import CaseKey
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
 
 
 class IncidentDisposed(DomainError):

@@ -2,7 +2,7 @@
 
 from django import forms
 
-from web.forms import CaseForm, text_box
+from nerima_core.web.forms import CaseForm, text_box
 
 
 class OfferedLinesForm(CaseForm):

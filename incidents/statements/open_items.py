@@ -7,10 +7,10 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from common.wareki import format_date
 from incidents.models import StatementKind, StatementSection
 from incidents.statements.completeness import OPEN_KEYS
-from web.forms import CaseForm, day_box
+from nerima_core.common.wareki import format_date
+from nerima_core.web.forms import CaseForm, day_box
 
 DAY = "follow_up_on"
 

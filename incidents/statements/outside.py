@@ -7,12 +7,12 @@ from collections.abc import Iterator, Sequence
 from copy import copy
 from dataclasses import replace
 
-from common.wareki import BLANK
 from incidents.models import Strand
 from incidents.publication.polite_style import plain_sentences, polite, stays_a_note
 from incidents.statements.facts import Facts
 from incidents.statements.measure_notes import measure_note
 from incidents.timeline.printed_rows import Entry
+from nerima_core.common.wareki import BLANK
 
 MEASURES_LEAD = "再発防止策は、つぎのとおりです。"
 

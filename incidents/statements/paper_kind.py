@@ -8,14 +8,6 @@ from typing import Any
 from django.db.models import Exists, Min, Model, OuterRef, QuerySet
 from django.urls import reverse
 
-from common.repeated_reads import read_once
-from common.wareki import BLANK, PartialDate
-from dispatches.kinds import Description, LayoutUse, Options, PaperKind
-from dispatches.models import Dispatch, Way
-from dispatches.papers import PaperStatus
-from dispatches.services.rows import of_draft
-from history.facts import ChangedFact, Fact
-from history.writing import Actor
 from incidents.audiences.messages import COMMISSION
 from incidents.audiences.updates import changes_since
 from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, StatementKind
@@ -32,7 +24,15 @@ from incidents.statements.joint_releases import incidents_of
 from incidents.statements.merging import refreshed
 from incidents.statements.recipients import notice_recipients
 from incidents.statements.report_contacts import contact_for, is_left_report
-from organization.municipality import organ_name
+from nerima_core.common.repeated_reads import read_once
+from nerima_core.common.wareki import BLANK, PartialDate
+from nerima_core.dispatches.kinds import Description, LayoutUse, Options, PaperKind
+from nerima_core.dispatches.models import Dispatch, Way
+from nerima_core.dispatches.papers import PaperStatus
+from nerima_core.dispatches.services.rows import of_draft
+from nerima_core.history.facts import ChangedFact, Fact
+from nerima_core.history.writing import Actor
+from nerima_core.organization.municipality import organ_name
 
 _COMMISSION = {"audience": Audience.STATE, "name": COMMISSION, "means": Means.FORM, "is_commission": True}
 # Whom a kind of paper tells, as values of a Telling.

@@ -3,13 +3,13 @@
 import re
 from collections.abc import Iterator
 
-from common.municipality import localize
 from incidents import occurrence
 from incidents.models import ActorKind, Incident, Recipient
 from incidents.models.choices import Harm, PaymentMeans
 from incidents.models.incidents import HARMS
 from incidents.models.quantities import total_persons
 from incidents.statements.facts import Facts
+from nerima_core.common.municipality import localize
 
 _DAY_LABELS = ("発生日", "最初に発覚した日", "区が最初に知った日")
 DELETION_REQUEST = (

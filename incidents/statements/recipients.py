@@ -3,15 +3,15 @@
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
-from dispatches import kinds
-from dispatches.models import Dispatch
-from dispatches.services.rows import of_draft
 from incidents.audiences.messages import logs_of
 from incidents.duties.groups import Groups
 from incidents.duties.standing import duties_of
 from incidents.models import Certainty, Incident, Reach, Statement
 from incidents.models.quantities import total_persons
 from incidents.statements.facts import quantities_of
+from nerima_core.dispatches import kinds
+from nerima_core.dispatches.models import Dispatch
+from nerima_core.dispatches.services.rows import of_draft
 
 
 def notice_recipients(statement: Statement) -> tuple[Groups, str, int | None]:

@@ -12,17 +12,17 @@ from django.db.models.fields.json import KT
 from django.db.models.functions import Cast
 from django.urls import reverse
 
-from common.leaks import Law
-from dispatches import kinds
-from dispatches.forms import ISSUING, LEFT
-from dispatches.models import Dispatch, Status
-from dispatches.services.issues import Particulars
-from dispatches.services.rows import of_draft
 from incidents.audiences.updates import paper_updates
 from incidents.duties.standing import Duties
 from incidents.models import LEAK_REPORTS, Incident, Statement, StatementKind, StatementStatus, Telling
 from incidents.models.tellings import ReportKind
 from incidents.statements.changes import has_left
+from nerima_core.common.leaks import Law
+from nerima_core.dispatches import kinds
+from nerima_core.dispatches.forms import ISSUING, LEFT
+from nerima_core.dispatches.models import Dispatch, Status
+from nerima_core.dispatches.services.issues import Particulars
+from nerima_core.dispatches.services.rows import of_draft
 
 KINDS: dict[str, StatementKind] = {ReportKind.PROMPT: StatementKind.PROMPT, ReportKind.FINAL: StatementKind.FINAL}
 

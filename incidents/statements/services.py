@@ -10,18 +10,6 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Model
 
-from common.wareki import format_date
-from dispatches import kinds
-from dispatches.models import Dispatch
-from dispatches.services import approvals, issues
-from dispatches.services.issues import NO_PARTICULARS, Particulars
-from dispatches.services.rows import of_draft
-from files import issued
-from files import services as files
-from history.errors import DomainError
-from history.facts import ChangedFact, FactsChanged, changes
-from history.once import once, sent_before
-from history.writing import Actor
 from incidents.audiences import sequels
 from incidents.audiences.services import record_paper
 from incidents.cases.services.receipts import receipt_number_of
@@ -68,10 +56,22 @@ from incidents.statements.merging import refreshed
 from incidents.statements.notice_keys import give_key
 from incidents.statements.report_contacts import departure_options
 from incidents.statements.sheets import code_of
-from organization import rules
-from organization.municipality import organ_name
-from printing import imprint, output, sheets
-from printing.letterhead import NO_SEAL
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches import kinds
+from nerima_core.dispatches.models import Dispatch
+from nerima_core.dispatches.services import approvals, issues
+from nerima_core.dispatches.services.issues import NO_PARTICULARS, Particulars
+from nerima_core.dispatches.services.rows import of_draft
+from nerima_core.files import issued
+from nerima_core.files import services as files
+from nerima_core.history.errors import DomainError
+from nerima_core.history.facts import ChangedFact, FactsChanged, changes
+from nerima_core.history.once import once, sent_before
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from nerima_core.organization.municipality import organ_name
+from nerima_core.printing import imprint, output, sheets
+from nerima_core.printing.letterhead import NO_SEAL
 
 _COPIED = ("key", "heading", "style", "text", "drafted", "follow_up_on", "is_asked")
 

@@ -12,17 +12,17 @@ from typing import Any
 
 from django.db.models import QuerySet
 
-from common.wareki import format_date
-from files import issued
 from incidents.models import LEAK_REPORTS, Statement, StatementKind, StatementSection, StatementStatus, Style
 from incidents.models.statements import CHANGES, OWN_WORDS
 from incidents.statements.joint_sections import CASE, layout_key
 from incidents.statements.measure_notes import NOTE
 from incidents.timeline import printed_rows
-from printing.letterhead import NO_SEAL, Letterhead
-from printing.prose.cleaning import clean
-from printing.prose.setting import Piece, pieces
-from printing.sheets import Sheet, register
+from nerima_core.common.wareki import format_date
+from nerima_core.files import issued
+from nerima_core.printing.letterhead import NO_SEAL, Letterhead
+from nerima_core.printing.prose.cleaning import clean
+from nerima_core.printing.prose.setting import Piece, pieces
+from nerima_core.printing.sheets import Sheet, register
 
 TEMPLATE = "incidents/_sheet_statement.html"
 LEAK_REPORT, LEAK_FAMILY = "leak-report", "leak-report-"

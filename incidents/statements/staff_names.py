@@ -9,9 +9,9 @@ import unicodedata
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
-from common.text import search_key
-from history.errors import DomainError
-from organization.models import Department, Role, User
+from nerima_core.common.text import search_key
+from nerima_core.history.errors import DomainError
+from nerima_core.organization.models import Department, Role, User
 
 _SHORTEST = 2
 # Posts and forms of address that follow a family name. 区長 is none: it follows the name of the ward.

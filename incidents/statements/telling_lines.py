@@ -3,8 +3,6 @@
 from collections.abc import Iterable, Iterator
 from copy import copy
 
-from common.wareki import PartialDate
-from dispatches.models import Way
 from incidents.audiences.messages import COMMISSION
 from incidents.duties.standing import duties_of
 from incidents.models import ActorKind, Audience, Means, Reach, Telling
@@ -12,6 +10,8 @@ from incidents.models.tellings import WRITTEN_TO_BEFORE, ReportKind
 from incidents.statements.facts import Facts
 from incidents.timeline import printed_rows
 from incidents.timeline.printed_rows import Entry
+from nerima_core.common.wareki import PartialDate
+from nerima_core.dispatches.models import Way
 
 _ADDRESSEES: dict[str, str] = {Audience.PERSONS: "対象の方", Audience.OTHER: "関係者"}
 _BY_MEANS: dict[str, str] = {

@@ -2,14 +2,14 @@
 
 from functools import cache
 
-from dispatches.kinds import LayoutUse
 from incidents.models import Statement, StatementStatus
 from incidents.publication.wording import public_title
 from incidents.statements import composition
 from incidents.statements.checks import drafted_from, layout_of
 from incidents.statements.facts import Facts, facts_of
 from incidents.statements.joint_releases import incidents_of
-from printing.catalog import Layout
+from nerima_core.dispatches.kinds import LayoutUse
+from nerima_core.printing.catalog import Layout
 
 
 def layout_use(statement: Statement) -> LayoutUse | None:

@@ -14,16 +14,6 @@ from django.utils.functional import cached_property
 from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_GET
 
-from common.explicit_answers import yes_or_no
-from common.repeated_reads import shares_reads
-from common.views import go_to
-from dispatches.forms import ISSUING, LEFT
-from dispatches.models import Mode, approval_mode
-from dispatches.numbers import show_last_number
-from dispatches.services.approvals import Standing
-from dispatches.steps import SUBMIT
-from dispatches.views.mixins import IssueMixin, SubmitMixin
-from history.casekeys import CaseKeyErased
 from incidents.cases.step_parts import paper_url
 from incidents.cases.views.answering import LIST_PAGE, IncidentFormView, find_incident
 from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, StatementKind, StatementStatus
@@ -49,14 +39,24 @@ from incidents.statements.joint_releases import incidents_of, readable
 from incidents.statements.left_report_form import LeftReportForm
 from incidents.statements.paper_kind import CANCELLED, STATEMENTS
 from incidents.statements.sheets import code_of
-from organization import rules
-from organization.municipality import organ_name
-from web.editing import ActionView, ServiceFormView, ServiceView
-from web.forms import ReasonForm
-from web.obstacles import Obstacle
-from web.refusals import refuse_output
-from web.sheets import sheet_html, sheet_pdf
-from web.word import sheet_word
+from nerima_core.common.explicit_answers import yes_or_no
+from nerima_core.common.repeated_reads import shares_reads
+from nerima_core.common.views import go_to
+from nerima_core.dispatches.forms import ISSUING, LEFT
+from nerima_core.dispatches.models import Mode, approval_mode
+from nerima_core.dispatches.numbers import show_last_number
+from nerima_core.dispatches.services.approvals import Standing
+from nerima_core.dispatches.steps import SUBMIT
+from nerima_core.dispatches.views.mixins import IssueMixin, SubmitMixin
+from nerima_core.history.casekeys import CaseKeyErased
+from nerima_core.organization import rules
+from nerima_core.organization.municipality import organ_name
+from nerima_core.web.editing import ActionView, ServiceFormView, ServiceView
+from nerima_core.web.forms import ReasonForm
+from nerima_core.web.obstacles import Obstacle
+from nerima_core.web.refusals import refuse_output
+from nerima_core.web.sheets import sheet_html, sheet_pdf
+from nerima_core.web.word import sheet_word
 
 _ACTIONS = ["complete_statement", "edit_statement", "redraft_section", "issue_statement", "drop_statement"]
 _PAST_DAY = (

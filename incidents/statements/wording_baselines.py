@@ -4,11 +4,6 @@ from datetime import datetime
 
 from django.db import transaction
 
-from dispatches import kinds
-from dispatches.models import Dispatch
-from dispatches.services.rows import of_draft
-from history.errors import DomainError
-from history.writing import SYSTEM
 from incidents.audiences.conversion import REASON, facts_at
 from incidents.models import (
     Measure,
@@ -24,6 +19,11 @@ from incidents.statements.changes import has_left, is_fixed
 from incidents.statements.checks import behind_the_facts
 from incidents.statements.joint_releases import incidents_of
 from incidents.statements.merging import CONFLICT, merged
+from nerima_core.dispatches import kinds
+from nerima_core.dispatches.models import Dispatch
+from nerima_core.dispatches.services.rows import of_draft
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
 
 
 @transaction.atomic

@@ -7,10 +7,10 @@ from datetime import date
 from itertools import pairwise
 from typing import Any
 
-from common.wareki import BLANK, PartialDate
 from incidents.duties.asking import knowing
 from incidents.models import Incident, Strand, TimelineEvent
 from incidents.timeline.chronicle_reading import Line
+from nerima_core.common.wareki import BLANK, PartialDate
 
 _WEEKDAY = re.compile(r"（[月火水木金土日]）")  # with the year it would take a second line
 _YEAR = re.compile(r"(.+?年)(?=\d)")

@@ -17,9 +17,9 @@ from typing import NamedTuple
 
 from django.utils import timezone
 
-from common.values.dates import CLOCK
-from common.wareki import BLANK, DateTextError, PartialDate, parse
 from incidents.timeline.missing_years import parse_near
+from nerima_core.common.values.dates import CLOCK
+from nerima_core.common.wareki import BLANK, DateTextError, PartialDate, parse
 
 _ERA = r"(?:令和|平成|昭和|[令平昭RHSrhsＲＨＳ])"
 _IN_MONTH = r"\s?\d{1,2}\s?月(?:\s?\d{1,2}\s?日|末日?|[初上中下]旬)?"

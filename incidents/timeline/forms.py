@@ -4,14 +4,14 @@ from typing import Any
 
 from django import forms
 
-from common.validators import long_text
 from incidents.cases.forms.facts import day_box
 from incidents.cases.stamps import stamp
 from incidents.models import Incident, Strand, TimelineEvent
 from incidents.timeline.chronicle import last_day
 from incidents.timeline.chronicle_reading import LONGEST_TIME, Line, Told, is_time, read
 from incidents.timeline.services import EVENT_FIELDS
-from web.forms import CaseForm, text_box
+from nerima_core.common.validators import long_text
+from nerima_core.web.forms import CaseForm, text_box
 
 
 class EnterLinesForm(CaseForm):

@@ -4,8 +4,8 @@ import re
 from contextlib import suppress
 from datetime import date, timedelta
 
-from common.wareki import DateTextError, PartialDate, parse
-from common.wareki.reading import squeeze
+from nerima_core.common.wareki import DateTextError, PartialDate, parse
+from nerima_core.common.wareki.reading import squeeze
 
 _MONTH_FIRST = re.compile(r"\d{1,2}月")
 _WEEKDAY = re.compile(r"\(.+\)")

@@ -6,7 +6,7 @@ from incidents.cases.views.answering import IncidentFormView
 from incidents.duties.standing import duties_of
 from incidents.duties.steps import wait_for_facts
 from incidents.timeline import services
-from web.forms import CaseForm, StepForm, day_box, text_box
+from nerima_core.web.forms import CaseForm, StepForm, day_box, text_box
 
 
 class NewFactsForm(CaseForm):

@@ -8,9 +8,9 @@ import re
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-from common.wareki import BLANK, PartialDate, Precision, format_date
 from incidents import occurrence
-from printing.prose.cleaning import BAR
+from nerima_core.common.wareki import BLANK, PartialDate, Precision, format_date
+from nerima_core.printing.prose.cleaning import BAR
 
 _WEEKDAY = re.compile(r"（[月火水木金土日]）")
 _YEAR = re.compile(r"[^年]+年(?=\d)")

@@ -16,18 +16,18 @@ from django.db.models import Max
 from django.urls import reverse
 from django.utils import timezone
 
-from common.wareki import PartialDate
-from history.errors import StalePage
-from history.writing import Actor
 from incidents.cases.services.rows import locked, locked_row
 from incidents.cases.stamps import check_stamp
 from incidents.models import Incident, IncidentStatus, Strand, TimelineEvent
 from incidents.timeline.chronicle import days_of, in_order, place_of
 from incidents.timeline.chronicle_reading import Line
-from notices.services import tell
-from organization import rules
-from organization.charge_holders import holders
-from organization.models import Role
+from nerima_core.common.wareki import PartialDate
+from nerima_core.history.errors import StalePage
+from nerima_core.history.writing import Actor
+from nerima_core.notices.services import tell
+from nerima_core.organization import rules
+from nerima_core.organization.charge_holders import holders
+from nerima_core.organization.models import Role
 
 EVENT_FIELDS = ("day", "time", "text", "strand", "is_key")
 

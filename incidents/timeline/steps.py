@@ -4,9 +4,9 @@ from collections.abc import Collection, Iterator
 
 from django.urls import reverse
 
-from common.municipality import localize
 from incidents.models import Incident, IncidentStatus
-from web.steps import Button, Step, Wait
+from nerima_core.common.municipality import localize
+from nerima_core.web.steps import Button, Step, Wait
 
 
 def new_fact_steps(incident: Incident, may: Collection[str]) -> Iterator[Step]:

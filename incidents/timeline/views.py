@@ -5,13 +5,13 @@ from typing import Any
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 
-from common.views import answer_form, as_of, go_to
 from incidents.cases.step_parts import tab_url
 from incidents.cases.views.answering import PartActionView, PartFormView, find_incident
 from incidents.models import Incident
 from incidents.timeline import services
 from incidents.timeline.chronicle import first_day, shown
 from incidents.timeline.forms import EditEventForm, EnterLinesForm
+from nerima_core.common.views import answer_form, as_of, go_to
 
 
 def timeline_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:

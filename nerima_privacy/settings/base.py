@@ -6,8 +6,8 @@ from datetime import timedelta
 from csp.constants import NONE, SELF
 
 from nerima_privacy import paths
+from nerima_privacy.operations.deployment import commands
 from nerima_privacy.settings import databases, env
-from operations.deployment import commands
 
 # openpyxl loads NumPy where the extra `suggest` has brought it. A thread and its buffers for each processor would use
 # up the memory that the processes of files.redaction.apart may have.
@@ -29,80 +29,82 @@ INSTALLED_APPS = [
     "csp",
     "django_htmx",
     "django_tasks",
-    "notices",  # before django_tasks_db: its db_worker is that one's with the ward's housekeeping
+    "nerima_core.notices",  # before django_tasks_db: its db_worker is that one's with the ward's housekeeping
     "django_tasks_db",
-    "common",
-    "history",
-    "organization",  # before django.contrib.auth, whose changepassword it replaces
+    "nerima_core.common",
+    "nerima_core.history",
+    "nerima_core.organization",  # before django.contrib.auth, whose changepassword it replaces
     "django.contrib.auth",
     "allauth.account",
     "allauth.mfa",
     "allauth.socialaccount",
     "allauth.socialaccount.providers.openid_connect",
     "axes",
-    "signin",
-    "printing",
-    "search",
-    "files",
-    "exchange",
-    "web",
-    "administration",
-    "registry",
-    "file_register",
-    "records",
-    "disposal",
-    "dispatches",
+    "nerima_core.signin",
+    "nerima_core.printing",
+    "nerima_core.search",
+    "nerima_core.files",
+    "nerima_core.exchange",
+    "nerima_core.web",
+    "nerima_core.administration",
+    "registry.activities",
+    "registry.file_register",
+    "registry.records",
+    "registry.disposal",
+    "nerima_core.dispatches",
     "incidents",
     "disclosures",
-    "assessments",
-    "audits",
-    "complaints",
-    "safeguards",
+    "oversight.assessments",
+    "oversight.audits",
+    "oversight.complaints",
+    "oversight.safeguards",
     "councils",
-    "public",
-    "reports",
-    "operations",
-    "home",
-    "bench",
+    "nerima_privacy.public",
+    "nerima_privacy.reports",
+    "nerima_privacy.operations",
+    "nerima_privacy.home",
+    "nerima_privacy.bench",
 ]
 # An installed package has its apps beside those of the libraries, so the folder does not tell them apart.
-PROJECT_APPS = [name for name in INSTALLED_APPS if not name.startswith(("django", "simple_history", "csp", "allauth", "axes"))]
+PROJECT_APPS = [
+    name for name in INSTALLED_APPS if not name.startswith(("django", "simple_history", "csp", "allauth", "axes"))
+]
 INSTALLED_APPS.append("nerima_privacy.admin_config.WardAdminConfig")  # Django's admin, and no app of ours
 
 MIDDLEWARE = [
     "django.middleware.security.SecurityMiddleware",
     "django_permissions_policy.PermissionsPolicyMiddleware",
     "csp.middleware.CSPMiddleware",  # before who answers for the static files: their headers are as strict
-    "public.site.middleware.public_assets",
+    "nerima_privacy.public.site.middleware.public_assets",
     "whitenoise.middleware.WhiteNoiseMiddleware",
-    "history.middleware.RequestIdMiddleware",
-    "operations.health.middleware.WatchMiddleware",
-    "files.middleware.UploadLimitMiddleware",
+    "nerima_core.history.middleware.RequestIdMiddleware",
+    "nerima_privacy.operations.health.middleware.WatchMiddleware",
+    "nerima_core.files.middleware.UploadLimitMiddleware",
     "django.contrib.sessions.middleware.SessionMiddleware",
     "django.middleware.common.CommonMiddleware",
     "django.middleware.csrf.CsrfViewMiddleware",
-    "home.middleware.TypedTextMiddleware",
+    "nerima_privacy.home.middleware.TypedTextMiddleware",
     "django.contrib.auth.middleware.AuthenticationMiddleware",
     "allauth.account.middleware.AccountMiddleware",
-    "signin.middleware.StaffOnlyMiddleware",
+    "nerima_core.signin.middleware.StaffOnlyMiddleware",
     "django.contrib.messages.middleware.MessageMiddleware",
-    "common.middleware.DateEchoMiddleware",
+    "nerima_core.common.middleware.DateEchoMiddleware",
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
     "django_htmx.middleware.HtmxMiddleware",
-    "organization.middleware.PermissionTableMiddleware",
-    "signin.limits.LimitMiddleware",
-    "registry.custom_fields.middleware.CustomFieldsMiddleware",
-    "registry.transfers.middleware.DueTransfersMiddleware",
-    "registry.copies.middleware.CopiesMiddleware",
-    "public.site.middleware.publication_messages",
-    "dispatches.middleware.LapsedApprovalsMiddleware",
-    "web.menu_counts.MenuCountsMiddleware",
-    "web.tasks.notices.DoneNoticesMiddleware",
-    "home.middleware.DomainErrorMiddleware",
-    "web.paper_approvals.PaperApprovalMiddleware",
-    "printing.in_use.LayoutsInUseMiddleware",
-    "web.second_presses.SecondPressMiddleware",
-    "exchange.slow_requests.SlowRequestMiddleware",
+    "nerima_core.organization.middleware.PermissionTableMiddleware",
+    "nerima_core.signin.limits.LimitMiddleware",
+    "registry.activities.custom_fields.middleware.CustomFieldsMiddleware",
+    "registry.activities.transfers.middleware.DueTransfersMiddleware",
+    "registry.activities.copies.middleware.CopiesMiddleware",
+    "nerima_privacy.public.site.middleware.publication_messages",
+    "nerima_core.dispatches.middleware.LapsedApprovalsMiddleware",
+    "nerima_core.web.menu_counts.MenuCountsMiddleware",
+    "nerima_core.web.tasks.notices.DoneNoticesMiddleware",
+    "nerima_privacy.home.middleware.DomainErrorMiddleware",
+    "nerima_core.web.paper_approvals.PaperApprovalMiddleware",
+    "nerima_core.printing.in_use.LayoutsInUseMiddleware",
+    "nerima_core.web.second_presses.SecondPressMiddleware",
+    "nerima_core.exchange.slow_requests.SlowRequestMiddleware",
     "axes.middleware.AxesMiddleware",
 ]
 
@@ -119,13 +121,13 @@ TEMPLATES = [
                 "django.template.context_processors.request",
                 "django.contrib.auth.context_processors.auth",
                 "django.contrib.messages.context_processors.messages",
-                "web.context_processors.shell",
+                "nerima_core.web.context_processors.shell",
             ],
-            "builtins": ["common.templatetags.wording", "web.templatetags.tokens"],
+            "builtins": ["nerima_core.common.templatetags.wording", "nerima_core.web.templatetags.tokens"],
         },
     },
 ]
-FORM_RENDERER = "common.forms.JapaneseRenderer"
+FORM_RENDERER = "nerima_core.common.forms.JapaneseRenderer"
 
 SQLITE_FILE = databases.sqlite_file(os.environ.get("DATABASE_URL", ""))
 DATABASE_URL = "" if SQLITE_FILE else os.environ.get("DATABASE_URL", "")  # of PostgreSQL
@@ -137,16 +139,16 @@ DATABASES = {
 DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
 
 AUTH_USER_MODEL = "organization.User"
-AUTHENTICATION_BACKENDS = ["axes.backends.AxesStandaloneBackend", "notices.auth.NoticeBackend"]
+AUTHENTICATION_BACKENDS = ["axes.backends.AxesStandaloneBackend", "nerima_core.notices.auth.NoticeBackend"]
 PASSWORD_HASHERS = [
-    "signin.hashers.Argon2Hasher",
+    "nerima_core.signin.hashers.Argon2Hasher",
     "django.contrib.auth.hashers.PBKDF2PasswordHasher",  # what was stored before is stored anew at the next sign-in
 ]
 AUTH_PASSWORD_VALIDATORS = [
     {"NAME": "django.contrib.auth.password_validation.UserAttributeSimilarityValidator"},
     {"NAME": "django.contrib.auth.password_validation.MinimumLengthValidator", "OPTIONS": {"min_length": 10}},
     {"NAME": "django.contrib.auth.password_validation.CommonPasswordValidator"},
-    {"NAME": "organization.passwords.NotOfTheWard"},
+    {"NAME": "nerima_core.organization.passwords.NotOfTheWard"},
 ]
 LOGIN_URL = "login"
 LOGIN_REDIRECT_URL = "home"
@@ -163,25 +165,25 @@ AXES_RESET_ON_SUCCESS = True
 AXES_RESET_COOL_OFF_ON_FAILURE_DURING_LOCKOUT = False  # the end of the lock does not move while somebody goes on trying
 AXES_ENABLE_ACCESS_FAILURE_LOG = True
 AXES_ENABLE_ADMIN = False
-AXES_USERNAME_CALLABLE = "signin.names.lockout_name"
-AXES_CLIENT_IP_CALLABLE = "signin.visits.address"
+AXES_USERNAME_CALLABLE = "nerima_core.signin.names.lockout_name"
+AXES_CLIENT_IP_CALLABLE = "nerima_core.signin.visits.address"
 ALLAUTH_TRUSTED_PROXY_COUNT = env.number("PROXIES", 0)  # how many stand in front; each adds to X-Forwarded-For
 
 # The second factor (signin): who needs one is data, 二段階認証の方針.
-ACCOUNT_ADAPTER = "signin.adapters.AccountAdapter"
+ACCOUNT_ADAPTER = "nerima_core.signin.adapters.AccountAdapter"
 ACCOUNT_LOGIN_METHODS = {"username"}
 ACCOUNT_SIGNUP_FIELDS = ["username*", "password1*"]
 ACCOUNT_EMAIL_VERIFICATION = "none"
 ACCOUNT_USER_MODEL_EMAIL_FIELD = None  # notices.services writes the mails
 ACCOUNT_REAUTHENTICATION_METHODS = ["password"]
 ACCOUNT_RATE_LIMITS = {"login_failed": "5/15m/key"}  # wrong codes
-ACCOUNT_FORMS = {"reauthenticate": "signin.forms.PasswordAgainForm"}
-MFA_ADAPTER = "signin.adapters.MFAAdapter"
+ACCOUNT_FORMS = {"reauthenticate": "nerima_core.signin.forms.PasswordAgainForm"}
+MFA_ADAPTER = "nerima_core.signin.adapters.MFAAdapter"
 MFA_SUPPORTED_TYPES = ["totp", "webauthn", "recovery_codes"]
 MFA_FORMS = {
-    "authenticate": "signin.forms.CodeForm",
-    "activate_totp": "signin.forms.ActivateForm",
-    "add_webauthn": "signin.forms.PasskeyForm",
+    "authenticate": "nerima_core.signin.forms.CodeForm",
+    "activate_totp": "nerima_core.signin.forms.ActivateForm",
+    "add_webauthn": "nerima_core.signin.forms.PasskeyForm",
 }
 MFA_ALLOW_UNVERIFIED_EMAIL = True  # nobody registers by themselves
 MFA_RECOVERY_CODES_SHOW_ONCE = True
@@ -192,7 +194,7 @@ MFA_TOTP_TOLERANCE = 1  # clocks of telephones: half a minute to either side
 TASKS = {"default": {"BACKEND": "django_tasks_db.DatabaseBackend", "QUEUES": ["default", "mail", "interactive"]}}
 CACHES = {
     # Shared by all processes and hosts: which codes were used already, how many were wrong.
-    "default": {"BACKEND": "signin.caching.SharedCache"},
+    "default": {"BACKEND": "nerima_core.signin.caching.SharedCache"},
     "counts": {"BACKEND": "django.core.cache.backends.locmem.LocMemCache", "OPTIONS": {"MAX_ENTRIES": 10_000}},
     # Parts of packets that were printed before: a changed 資料 costs one print (printing.caching).
     "prints": {
@@ -238,7 +240,7 @@ OIDC_NAME = env.text("OIDC_NAME", "庁内の認証基盤")
 OIDC_USERNAME_CLAIM = env.text("OIDC_USERNAME_CLAIM", "preferred_username")
 OIDC_DOMAINS = env.words("OIDC_DOMAINS")  # whose user@domain is the username `user`
 OIDC_CA_FILE = env.text("OIDC_CA_FILE", "")
-SOCIALACCOUNT_ADAPTER = "signin.directory.DirectoryAdapter"
+SOCIALACCOUNT_ADAPTER = "nerima_core.signin.directory.DirectoryAdapter"
 SOCIALACCOUNT_LOGIN_ON_GET = True  # a form could not lead there: our own header forbids it
 SOCIALACCOUNT_PROVIDERS = {
     "openid_connect": {
@@ -270,7 +272,7 @@ LDAP_USERNAME_ATTRIBUTE = env.text("LDAP_USERNAME_ATTRIBUTE", "sAMAccountName")
 LDAP_DOMAINS = env.words("LDAP_DOMAINS")  # besides that of LDAP_BASE_DN
 LDAP_CA_FILE = env.text("LDAP_CA_FILE", "")
 if LDAP_SERVER:
-    AUTHENTICATION_BACKENDS.insert(1, "signin.ldap.backend.LdapBackend")  # behind the lockout
+    AUTHENTICATION_BACKENDS.insert(1, "nerima_core.signin.ldap.backend.LdapBackend")  # behind the lockout
 
 LANGUAGE_CODE = "ja"
 TIME_ZONE = "Asia/Tokyo"
@@ -287,9 +289,9 @@ STORAGES = {
     "default": {"BACKEND": "django.core.files.storage.FileSystemStorage"},
     "staticfiles": {"BACKEND": "django.contrib.staticfiles.storage.StaticFilesStorage"},
     # Uploaded and printed files, by the digest of their content; only the application reads them.
-    "files": {"BACKEND": "files.bucket.BucketStorage", "OPTIONS": {"bucket_name": FILES_BUCKET}}
+    "files": {"BACKEND": "nerima_core.files.bucket.BucketStorage", "OPTIONS": {"bucket_name": FILES_BUCKET}}
     if FILES_BUCKET
-    else {"BACKEND": "files.storage.DigestStorage", "OPTIONS": {"location": VAR_DIR / "files"}},
+    else {"BACKEND": "nerima_core.files.storage.DigestStorage", "OPTIONS": {"location": VAR_DIR / "files"}},
 }
 UPLOAD_LIMIT = 64 * 1024 * 1024  # bytes of a whole request; each purpose of a file has its own, smaller limit
 DATA_UPLOAD_MAX_MEMORY_SIZE = 5 * 1024 * 1024  # a form without its files
@@ -319,19 +321,19 @@ X_FRAME_OPTIONS = "DENY"
 PERMISSIONS_POLICY: dict[str, list[str]] = {
     name: [] for name in ("camera", "display-capture", "geolocation", "microphone", "payment", "usb")
 }
-SESSION_ENGINE = "signin.sessions"
+SESSION_ENGINE = "nerima_core.signin.sessions"
 SESSION_COOKIE_AGE = 60 * 60 * 12
 VISIT_COOKIE_NAME = "last_visit"  # signin.visits
 COUNTS_COOKIE_NAME = "menu_counts"  # web.menu_counts
 SESSION_IDLE_SECONDS = env.number("SESSION_IDLE_MINUTES", 60) * 60
 # By one person, or by one address where nobody is signed in (signin.limits).
 REQUESTS_A_MINUTE = {"login": 60, "search": 120, "print": 60, "public": 300}
-CSRF_FAILURE_VIEW = "home.errors.csrf_failure"
+CSRF_FAILURE_VIEW = "nerima_privacy.home.errors.csrf_failure"
 
 LOGGING = {
     "version": 1,
     "disable_existing_loggers": False,
-    "filters": {"who": {"()": "signin.log_lines.WhoAsked"}},
+    "filters": {"who": {"()": "nerima_core.signin.log_lines.WhoAsked"}},
     "formatters": {
         "line": {
             "format": "%(asctime)s %(levelname)s %(name)s %(who)s %(message)s",

@@ -19,8 +19,8 @@ from django.conf import settings
 from django.core.checks import Error, run_checks
 from django.core.exceptions import ImproperlyConfigured
 
-from history import signing
-from signin.ldap.directory import setting_faults
+from nerima_core.history import signing
+from nerima_core.signin.ldap.directory import setting_faults
 
 NO_SECRET_KEY = "unset"  # noqa: S105  what stands in for a secret that was not given
 SECRET_KEY_LENGTH = 50  # characters, as Django's own generator makes them
@@ -78,7 +78,7 @@ def users_with_demo_password() -> list[str]:
     from django.contrib.auth import get_user_model
     from django.contrib.auth.hashers import check_password, is_password_usable
 
-    from organization.demo import DEMO_PASSWORD
+    from nerima_core.organization.demo import DEMO_PASSWORD
 
     users = defaultdict(list)
     for name, encoded in get_user_model().objects.filter(is_active=True).values_list("username", "password"):
@@ -101,7 +101,7 @@ def installation_refusals() -> Iterator[str]:
     """The message of each thing in the database and among the collected files with which production must not serve."""
     from django.db import DatabaseError
 
-    from operations.diagnosis.database import check_sqlite
+    from nerima_privacy.operations.diagnosis.database import check_sqlite
 
     yield from (finding.message for finding in check_sqlite())
     if not (Path(settings.STATIC_ROOT) / "staticfiles.json").exists():
@@ -121,8 +121,8 @@ def installation_refusals() -> Iterator[str]:
 
 def _database_refusals(*, will_migrate: bool = False) -> list[str]:
     """Tables that do not fit the program, or keys of another ward."""
-    from common import newer
-    from history import keys
+    from nerima_core.common import newer
+    from nerima_core.history import keys
 
     return newer.refusals(will_migrate=will_migrate) or keys.problems()
 
@@ -132,7 +132,7 @@ def note_keys() -> None:
     """Bind the database to the ward's case keys, and warn of what other keys have left in it."""
     from django.db import connection
 
-    from history import casekeys, keys
+    from nerima_core.history import casekeys, keys
 
     if not connection.is_read_only:
         casekeys.bind_ward_keys()
@@ -189,16 +189,16 @@ def refuse_unsafe_settings() -> None:
 
 def refuse_missing_packages() -> None:
     """End the process when a library, font or program of the system is missing, with one command for all of them."""
-    from common.system_packages import summary
-    from files import checks as redaction
-    from printing import checks as printing
+    from nerima_core.common.system_packages import summary
+    from nerima_core.files import checks as redaction
+    from nerima_core.printing import checks as printing
 
     _refuse(summary(run_checks(tags=[printing.TAG, redaction.TAG])))
 
 
 def refuse_unsafe_start() -> None:
     """起動の検査: the settings, and then what database and files tell; on one's own machine only the tables."""
-    from common import newer
+    from nerima_core.common import newer
 
     refuse_unsafe_settings()
     if is_production():

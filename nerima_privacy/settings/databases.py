@@ -9,7 +9,7 @@ from django.core.exceptions import ImproperlyConfigured
 def sqlite(path: Path) -> dict:
     """The embedded database. IMMEDIATE takes the write lock at the start, so that no writer is told "locked" midway."""
     return {
-        "ENGINE": "history.databases.sqlite3",
+        "ENGINE": "nerima_core.history.databases.sqlite3",
         "NAME": path,
         # A new connection reads the whole schema, and the first must write a file: a full disk would stop readers too.
         "CONN_MAX_AGE": None,
@@ -45,7 +45,7 @@ def postgresql(url: str, *, pool: bool) -> dict:
     from psycopg import ProgrammingError
     from psycopg.conninfo import conninfo_to_dict
 
-    from history.databases.postgresql.hosts import ReadingConnection
+    from nerima_core.history.databases.postgresql.hosts import ReadingConnection
 
     try:
         options: dict = dict(conninfo_to_dict(url)) if "://" in url else {}
@@ -67,7 +67,7 @@ def postgresql(url: str, *, pool: bool) -> dict:
             # No process stays with a standby for longer than a minute after there is a server to write to.
             options["pool"] |= {"connection_class": ReadingConnection, "max_lifetime": 60}
     return {
-        "ENGINE": "history.databases.postgresql",
+        "ENGINE": "nerima_core.history.databases.postgresql",
         **place,
         "OPTIONS": options,
         "CONN_HEALTH_CHECKS": pool,  # a connection that waited may have lost its server: the next page need not fail

@@ -11,7 +11,7 @@ from typing import Any
 from cryptography.fernet import Fernet
 from django.core.exceptions import ImproperlyConfigured
 
-from history.signing import new_key
+from nerima_core.history.signing import new_key
 
 _KEYS: dict[str, tuple[str, Callable[[], str]]] = {
     "SECRET_KEY": ("secret-key", lambda: secrets.token_urlsafe(50)),

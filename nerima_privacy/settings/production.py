@@ -43,7 +43,7 @@ STORAGES = {
 
 LOGGING = {
     **LOGGING,
-    "formatters": {"line": {"()": "operations.health.log_lines.JsonLine"}},
+    "formatters": {"line": {"()": "nerima_privacy.operations.health.log_lines.JsonLine"}},
     "loggers": {"home.health.middleware": {"level": "INFO"}},  # a line for each request
 }
 

@@ -1,4 +1,4 @@
-// Narrows a list of the exported public site, as public/searching.py does on the server.
+// Narrows a list of the exported public site, as nerima_privacy/public/searching.py does on the server.
 // A classic script, because a module does not load from a folder that is opened without a server.
 (() => {
   const form = document.getElementById("narrowing");

@@ -3,8 +3,8 @@
 import pytest
 from django.urls import reverse
 
-from common.working_days import is_closed
-from organization.models import Role
+from nerima_core.common.working_days import is_closed
+from nerima_core.organization.models import Role
 from tests.organization.factories import person
 
 

@@ -6,13 +6,13 @@ import pytest
 from django.contrib import admin
 from django.urls import reverse
 
-from administration.master_data.forms import form_for
-from administration.master_data.registry import all_masters
-from history.writing import SYSTEM
-from organization.admin_base import ReferenceAdmin
-from organization.models import Role
-from records.models import ReminderDay
-from safeguards.forms.people import DesignationForm
+from nerima_core.administration.master_data.forms import form_for
+from nerima_core.administration.master_data.registry import all_masters
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.admin_base import ReferenceAdmin
+from nerima_core.organization.models import Role
+from oversight.safeguards.forms.people import DesignationForm
+from registry.records.models import ReminderDay
 from tests.organization.factories import DepartmentFactory, person
 from tests.papers.rows import stored
 from tests.visiting import Visitor

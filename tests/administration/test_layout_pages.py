@@ -8,14 +8,15 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from administration.layouts.forms import LayoutForm
 from councils.meetings.services.convening import convene_meeting
-from history.writing import SYSTEM
-from organization.models import Role
-from printing import faults, parts, sheets
-from printing.errors import BrokenLayout
-from printing.models import SheetLayout
-from printing.seeds import OWN_LETTER, read_seeds
+from nerima_core.administration.layouts.forms import LayoutForm
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.printing import faults, parts, sheets
+from nerima_core.printing.errors import BrokenLayout
+from nerima_core.printing.models import SheetLayout
+from nerima_core.printing.seeds import OWN_LETTER, read_seeds
+from nerima_core.web.sheets import sheet_html
 from tests.councils.factories import TermFactory, meeting_of
 from tests.disclosures.factories import received
 from tests.incidents.pages import signed_in
@@ -23,7 +24,6 @@ from tests.organization.factories import person
 from tests.records.factories import accepted_under_the_act, draft, the_record
 from tests.seeds import seed_layouts
 from tests.wards import shared
-from web.sheets import sheet_html
 
 pytestmark = pytest.mark.django_db
 DEFAULT = "初期値のまま"

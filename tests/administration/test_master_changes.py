@@ -8,15 +8,15 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from administration.master_data.registry import all_masters
 from disclosures.models import FeeSchedule, TermPolicy
-from file_register.defaults import public_request_office
-from file_register.models import FilePolicy
-from history.writing import SYSTEM
-from home.first_run.open_settings import open_settings
 from incidents.models import LeakPolicy
-from organization.models import Role, User, Ward
-from organization.services import name_ward
+from nerima_core.administration.master_data.registry import all_masters
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role, User, Ward
+from nerima_core.organization.services import name_ward
+from nerima_privacy.home.first_run.open_settings import open_settings
+from registry.file_register.defaults import public_request_office
+from registry.file_register.models import FilePolicy
 from tests.administration.test_masters import browser
 from tests.disclosures.factories import received
 from tests.organization.factories import person

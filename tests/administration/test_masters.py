@@ -8,13 +8,13 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
-from administration.master_data.registry import all_masters
 from disclosures.models import TermPolicy
-from history.models import Link
 from incidents.models import IncidentKind
-from organization.admin_base import ReferenceAdmin
-from organization.models import AccessChange, Assignment, OrganHead, Role, User, Ward
-from records.models import ReminderDay
+from nerima_core.administration.master_data.registry import all_masters
+from nerima_core.history.models import Link
+from nerima_core.organization.admin_base import ReferenceAdmin
+from nerima_core.organization.models import AccessChange, Assignment, OrganHead, Role, User, Ward
+from registry.records.models import ReminderDay
 from tests.client import Client
 from tests.organization.factories import DepartmentFactory, UserFactory, person
 from tests.wards import standing_ward

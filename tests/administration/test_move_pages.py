@@ -11,14 +11,14 @@ from django.utils import timezone
 from lxml import html
 from openpyxl import Workbook
 
-from administration.moves.forms import MOST_ROWS
-from administration.moves.lines import LineReader
-from administration.moves.tables import COLUMNS, read_file, read_pasted
-from common.tables.shapes import TableError
-from history.writing import SYSTEM
-from organization.models import Department, OrganizationChange, Role
-from organization.moves import followers
-from organization.reorganizing import NewDepartment, reorganize
+from nerima_core.administration.moves.forms import MOST_ROWS
+from nerima_core.administration.moves.lines import LineReader
+from nerima_core.administration.moves.tables import COLUMNS, read_file, read_pasted
+from nerima_core.common.tables.shapes import TableError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department, OrganizationChange, Role
+from nerima_core.organization.moves import followers
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from tests.organization.factories import AssignmentFactory, DepartmentFactory, DivisionFactory, UserFactory, person
 
 ON = timezone.localdate() + timedelta(days=90)

@@ -4,23 +4,23 @@ import uuid
 from datetime import date, timedelta
 from typing import Any
 
-from assessments.models import AssessedWork, Assessment, AssessmentPolicy, Occasion
-from assessments.procedure import sheet_levels
-from assessments.services.assessing import (
+from nerima_core.common.protection import Level
+from nerima_core.files.forms import Upload
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department
+from oversight.assessments.models import AssessedWork, Assessment, AssessmentPolicy, Occasion
+from oversight.assessments.procedure import sheet_levels
+from oversight.assessments.services.assessing import (
     hear_assessment,
     publish_assessment,
     review_assessment,
     start_assessment,
     submit_assessment,
 )
-from assessments.services.keeping import count_assessed_work
-from assessments.services.past import PAST_FIELDS, take_over_assessment
-from assessments.services.sheets import attach_assessment_sheet
-from assessments.services.works import register_assessed_work
-from common.protection import Level
-from files.forms import Upload
-from history.writing import SYSTEM
-from organization.models import Department
+from oversight.assessments.services.keeping import count_assessed_work
+from oversight.assessments.services.past import PAST_FIELDS, take_over_assessment
+from oversight.assessments.services.sheets import attach_assessment_sheet
+from oversight.assessments.services.works import register_assessed_work
 from tests.files.conftest import pdf
 from tests.organization.factories import DepartmentFactory
 

@@ -5,12 +5,12 @@ from datetime import date, timedelta
 import pytest
 from django.urls import reverse
 
-from assessments.models import AssessedWork, Occasion
-from assessments.standing import standings
-from common.protection import Level
-from history.writing import SYSTEM
 from incidents.duties.services.duties import NoMyNumber, settle_severity
-from organization.models import Role
+from nerima_core.common.protection import Level
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from oversight.assessments.models import AssessedWork, Occasion
+from oversight.assessments.standing import standings
 from tests.assessments.factories import assessed, published, started, submitted, with_sheet, work
 from tests.incidents.factories import answered, edited, known
 from tests.incidents.pages import boxes, signed_in

@@ -6,21 +6,21 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 
-from assessments.models import Assessment, AssessmentStatus, Occasion
-from assessments.reading import reviewed_in
-from assessments.services.assessing import (
+from nerima_core.common.protection import Level
+from nerima_core.history.errors import ReasonRequired, StaleEdit
+from nerima_core.history.writing import SYSTEM
+from oversight.assessments.models import Assessment, AssessmentStatus, Occasion
+from oversight.assessments.reading import reviewed_in
+from oversight.assessments.services.assessing import (
     CannotJudge,
     StepsMissing,
     WorkHasEnded,
     drop_assessment,
     publish_assessment,
 )
-from assessments.services.past import correct_assessment, take_over_assessment
-from assessments.services.rows import NotRunning
-from assessments.services.works import HasAssessments, StillAssessed, end_assessed_work, remove_assessed_work
-from common.protection import Level
-from history.errors import ReasonRequired, StaleEdit
-from history.writing import SYSTEM
+from oversight.assessments.services.past import correct_assessment, take_over_assessment
+from oversight.assessments.services.rows import NotRunning
+from oversight.assessments.services.works import HasAssessments, StillAssessed, end_assessed_work, remove_assessed_work
 from tests.assessments.factories import (
     TODAY,
     assessed,

@@ -4,9 +4,9 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from assessments.models import AssessedWork, Assessment, AssessmentPolicy
-from assessments.reading import reviewed_in
-from organization.models import User
+from nerima_core.organization.models import User
+from oversight.assessments.models import AssessedWork, Assessment, AssessmentPolicy
+from oversight.assessments.reading import reviewed_in
 from tests.incidents.pages import Client
 from tests.wards import copy_ward
 

@@ -7,20 +7,20 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from django.utils import timezone
 
-from assessments.models import Assessment, AssessmentStatus, Occasion
-from assessments.procedure import last_days
-from assessments.services.assessing import StepsMissing
-from assessments.services.public_entries import show_assessment
-from assessments.services.sheets import attach_assessment_sheet, remove_assessment_sheet
-from common.protection import Level
 from councils.meetings.services.convening import convene_meeting
 from councils.models import Meeting
-from files.forms import Upload
-from history.writing import SYSTEM
-from notices.models import Notice
-from notices.services import tell
-from organization.models import Role
-from records.planning.forms import QuestionsForm
+from nerima_core.common.protection import Level
+from nerima_core.files.forms import Upload
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.notices.services import tell
+from nerima_core.organization.models import Role
+from oversight.assessments.models import Assessment, AssessmentStatus, Occasion
+from oversight.assessments.procedure import last_days
+from oversight.assessments.services.assessing import StepsMissing
+from oversight.assessments.services.public_entries import show_assessment
+from oversight.assessments.services.sheets import attach_assessment_sheet, remove_assessment_sheet
+from registry.records.planning.forms import QuestionsForm
 from tests.assessments.factories import (
     TODAY,
     assessed,

@@ -7,13 +7,13 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from django.utils import timezone
 
-from assessments.models import AssessedWork, Assessment, AssessmentStatus, Occasion
-from bench.timing import statements
-from bench.visitors import Visitor
-from common.protection import Level
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.reorganizing import NewDepartment, reorganize
+from nerima_core.common.protection import Level
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
+from nerima_privacy.bench.timing import statements
+from nerima_privacy.bench.visitors import Visitor
+from oversight.assessments.models import AssessedWork, Assessment, AssessmentStatus, Occasion
 from tests.assessments.factories import assessed, counted, policy, started, with_sheet, work
 from tests.file_register.factories import registered_file
 from tests.files.conftest import pdf

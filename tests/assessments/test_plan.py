@@ -6,8 +6,8 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from common.protection import Level
-from organization.models import Role
+from nerima_core.common.protection import Level
+from nerima_core.organization.models import Role
 from tests.assessments.factories import assessed, work
 from tests.organization.factories import DepartmentFactory, OrganFactory, person
 from tests.writes import refused

@@ -4,13 +4,13 @@ from datetime import date, timedelta
 
 import pytest
 
-from assessments.models import AssessedWork, Occasion
-from assessments.services.keeping import look_at_assessment
-from assessments.services.works import end_assessed_work
-from assessments.standing import standings
-from common.protection import Level
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.common.protection import Level
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from oversight.assessments.models import AssessedWork, Occasion
+from oversight.assessments.services.keeping import look_at_assessment
+from oversight.assessments.services.works import end_assessed_work
+from oversight.assessments.standing import standings
 from tests.assessments.factories import TODAY, assessed, counted, heard, published, started, submitted, with_sheet, work
 from tests.organization.factories import person
 

@@ -2,10 +2,10 @@
 
 import pytest
 
-from assessments.services.works import remove_assessed_work
-from history.writing import SYSTEM
-from organization.models import Role
-from search import queries
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.search import queries
+from oversight.assessments.services.works import remove_assessed_work
 from tests.assessments.factories import assessed, work
 from tests.organization.factories import DepartmentFactory, person
 

@@ -5,13 +5,13 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
-from assessments.models import Occasion
-from organization.models import Role
+from nerima_core.organization.models import Role
+from nerima_core.web.steps import current
+from oversight.assessments.models import Occasion
 from tests.assessments.factories import assessed, counted, heard, reviewed, started, with_sheet, work
 from tests.home.dashboards import groups
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory
-from web.steps import current
 
 pytestmark = pytest.mark.django_db
 

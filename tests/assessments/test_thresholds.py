@@ -4,12 +4,12 @@ from datetime import date, timedelta
 
 import pytest
 
-from assessments.accidents import accidents_until
-from assessments.models import AssessedWork
-from assessments.standing import standings
-from common.protection import Level
-from history.writing import SYSTEM
 from incidents.cases.services.reporting import cancel_incident
+from nerima_core.common.protection import Level
+from nerima_core.history.writing import SYSTEM
+from oversight.assessments.accidents import accidents_until
+from oversight.assessments.models import AssessedWork
+from oversight.assessments.standing import standings
 from tests.assessments.factories import TODAY, counted, policy, work
 from tests.file_register.factories import counted as file_counted
 from tests.file_register.factories import registered_file

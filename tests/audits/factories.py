@@ -8,14 +8,14 @@ from typing import Any
 import factory
 from PIL import Image
 
-from audits.models import Audit, AuditFinding, AuditItem, Register, Training, TrainingKind
-from audits.services.findings import add_finding, report_improvement
-from audits.services.planning import name_auditor, plan_audit
-from audits.services.results import Said, answer_audit, settle_audit
-from audits.services.trainings import record_training
-from files.forms import Upload
-from history.writing import SYSTEM, Actor
-from organization.models import Department
+from nerima_core.files.forms import Upload
+from nerima_core.history.writing import SYSTEM, Actor
+from nerima_core.organization.models import Department
+from oversight.audits.models import Audit, AuditFinding, AuditItem, Register, Training, TrainingKind
+from oversight.audits.services.findings import add_finding, report_improvement
+from oversight.audits.services.planning import name_auditor, plan_audit
+from oversight.audits.services.results import Said, answer_audit, settle_audit
+from oversight.audits.services.trainings import record_training
 from tests.councils.factories import ReferenceFactory
 from tests.organization.factories import DepartmentFactory
 

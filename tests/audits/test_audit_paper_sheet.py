@@ -8,10 +8,10 @@ import pytest
 from django.core.management import call_command
 from django.utils import timezone
 
-from audits import drafting
-from audits.models import Audit, AuditItem, AuditPaper
-from printing import output, sheets
-from printing.models import SheetLayout
+from nerima_core.printing import output, sheets
+from nerima_core.printing.models import SheetLayout
+from oversight.audits import drafting
+from oversight.audits.models import Audit, AuditItem, AuditPaper
 from tests.printing.papers import fold, fonts_of, pages_of, source, text_of
 from tests.wards import standing_ward
 

@@ -7,23 +7,23 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from audits.models import AuditPaper
-from audits.services.findings import add_finding
-from audits.services.papers import (
+from incidents.statements.checks import Unfilled, WrongPaperDay
+from incidents.statements.staff_names import NamesStaff
+from nerima_core.dispatches.errors import NoLongerDraft
+from nerima_core.dispatches.papers import PaperStatus
+from nerima_core.dispatches.services.issues import Particulars
+from nerima_core.history.errors import IssuedIsFrozen
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from oversight.audits.models import AuditPaper
+from oversight.audits.services.findings import add_finding
+from oversight.audits.services.papers import (
     NothingAudited,
     draft_audit_paper,
     drop_audit_paper,
     edit_audit_paper,
     issue_audit_paper,
 )
-from dispatches.errors import NoLongerDraft
-from dispatches.papers import PaperStatus
-from dispatches.services.issues import Particulars
-from history.errors import IssuedIsFrozen
-from history.writing import SYSTEM
-from incidents.statements.checks import Unfilled, WrongPaperDay
-from incidents.statements.staff_names import NamesStaff
-from organization.models import Role
 from tests.audits.factories import TODAY, AuditItemFactory, planned, settled
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, person

@@ -6,12 +6,12 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from audits.independence import OwnDepartment
-from audits.models import Auditor
-from audits.services.planning import GoneAuditor, NoCharge, name_auditor, remove_auditor
-from audits.services.results import settle_audit
-from history.writing import SYSTEM
-from organization.models import Role, Succession
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role, Succession
+from oversight.audits.independence import OwnDepartment
+from oversight.audits.models import Auditor
+from oversight.audits.services.planning import GoneAuditor, NoCharge, name_auditor, remove_auditor
+from oversight.audits.services.results import settle_audit
 from tests.audits.factories import TODAY, AuditItemFactory, answered, planned
 from tests.client import Client
 from tests.organization.factories import AssignmentFactory, DepartmentFactory, UserFactory, person

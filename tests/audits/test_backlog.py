@@ -7,11 +7,11 @@ import pytest
 from django.urls import reverse
 from django_tasks_db.models import DBTaskResult
 
-from audits.models import IndexedChange
-from audits.trail import backlog, evidence, indexing
-from notices import jobs
-from notices.models import Job
-from organization.models import Role
+from nerima_core.notices import jobs
+from nerima_core.notices.models import Job
+from nerima_core.organization.models import Role
+from oversight.audits.models import IndexedChange
+from oversight.audits.trail import backlog, evidence, indexing
 from tests.ending import end_transaction
 from tests.organization.factories import DepartmentFactory, person
 

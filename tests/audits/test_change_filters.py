@@ -11,13 +11,13 @@ from django.utils import timezone
 from hypothesis import HealthCheck, Phase, given, settings
 from hypothesis import strategies as st
 
-from audits.forms.changes import ChangeSearchForm
-from audits.models import TrainingKind
-from audits.trail import backlog, indexing, searching
-from history.links import Link
-from history.writing import SYSTEM
-from organization.models import Role
-from records.models import Partner
+from nerima_core.history.links import Link
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from oversight.audits.forms.changes import ChangeSearchForm
+from oversight.audits.models import TrainingKind
+from oversight.audits.trail import backlog, indexing, searching
+from registry.records.models import Partner
 from tests.ending import end_transaction
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory, person

@@ -8,25 +8,25 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from audits.change_search import paging
-from audits.change_search.field_changes import net_changes
-from audits.change_search.operations import Operation
-from audits.models import IndexedChange, TrainingKind
-from audits.services.trail_checks import check_trail
-from audits.sheet_history.action_kinds import KIND_BY_ACTION
-from audits.trail import backlog, grouping, indexing
-from bench.timing import statements
-from history import actions
-from history.writing import SYSTEM, request_id
-from organization.models import Role
-from organization.permissions import PARTS, RULES
-from organization.permissions.grants import READS
-from organization.row_history import readable_entries
-from records.contracts.services.partners import create_partner
-from records.proposals.services import drafting, settling, steps
-from records.register.services.amending import correct_record, revise_record
-from records.sheets.kinds import LINKAGE, OUTSOURCING
-from records.states import Route
+from nerima_core.history import actions
+from nerima_core.history.writing import SYSTEM, request_id
+from nerima_core.organization.models import Role
+from nerima_core.organization.permissions import PARTS, RULES
+from nerima_core.organization.permissions.grants import READS
+from nerima_core.organization.row_history import readable_entries
+from nerima_privacy.bench.timing import statements
+from oversight.audits.change_search import paging
+from oversight.audits.change_search.field_changes import net_changes
+from oversight.audits.change_search.operations import Operation
+from oversight.audits.models import IndexedChange, TrainingKind
+from oversight.audits.services.trail_checks import check_trail
+from oversight.audits.sheet_history.action_kinds import KIND_BY_ACTION
+from oversight.audits.trail import backlog, grouping, indexing
+from registry.records.contracts.services.partners import create_partner
+from registry.records.proposals.services import drafting, settling, steps
+from registry.records.register.services.amending import correct_record, revise_record
+from registry.records.sheets.kinds import LINKAGE, OUTSOURCING
+from registry.records.states import Route
 from tests.audits.change_search import listed
 from tests.ending import end_transaction
 from tests.forms.served import form_at

@@ -10,17 +10,17 @@ from django.db.models import JSONField
 from django.urls import reverse
 from django.utils import timezone
 
-from audits.models import IndexedChange, WatchPolicy
-from audits.trail import codes, display, registers
-from common.tables.reading import read_table
-from history.chain import tables
-from history.changes import UNREAD_FIELDS
-from history.links import Link
-from history.writing import SYSTEM
-from organization.models import Role
-from printing.layouts import read_seeds
-from printing.models import SheetLayout
-from printing.parts import PRINTED
+from nerima_core.common.tables.reading import read_table
+from nerima_core.history.chain import tables
+from nerima_core.history.changes import UNREAD_FIELDS
+from nerima_core.history.links import Link
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.printing.layouts import read_seeds
+from nerima_core.printing.models import SheetLayout
+from nerima_core.printing.parts import PRINTED
+from oversight.audits.models import IndexedChange, WatchPolicy
+from oversight.audits.trail import codes, display, registers
 from tests.audits.change_search import listed
 from tests.councils.factories import TermFactory, meeting_of
 from tests.disclosures.factories import PERSON, received

@@ -7,12 +7,12 @@ import sys
 import pytest
 from django.urls import reverse
 
-from audits.trail import evidence
-from audits.trail.indexing import complete
-from bench.timing import statements
-from common.tables.reading import read_table
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.common.tables.reading import read_table
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_privacy.bench.timing import statements
+from oversight.audits.trail import evidence
+from oversight.audits.trail.indexing import complete
 from tests.disclosures.factories import PERSON, received
 from tests.ending import end_transaction
 from tests.incidents.pages import signed_in

@@ -9,9 +9,13 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from django.utils import timezone
 
-from audits.independence import OwnDepartment
-from audits.models import AuditFinding, FindingStatus, Reply
-from audits.services.findings import (
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
+from oversight.audits.independence import OwnDepartment
+from oversight.audits.models import AuditFinding, FindingStatus, Reply
+from oversight.audits.services.findings import (
     ResultOpen,
     ResultStands,
     add_finding,
@@ -20,12 +24,8 @@ from audits.services.findings import (
     move_finding_due,
     withdraw_finding,
 )
-from audits.services.results import reopen_audit, settle_audit
-from audits.views.printouts import result_fragment
-from history.errors import DomainError
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization.models import Role
+from oversight.audits.services.results import reopen_audit, settle_audit
+from oversight.audits.views.printouts import result_fragment
 from tests.audits.factories import DUE_ON, HELD_ON, TODAY, AuditItemFactory, answered, found, picture, planned, reported
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, person

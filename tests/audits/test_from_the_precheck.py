@@ -8,13 +8,13 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from django.utils import timezone
 
-from audits.models import Audit, AuditFinding, AuditItem, FindingStatus, Reply
-from audits.services.results import Said, answer_audit
-from audits.standard_items import standard_items
-from common import fiscal_year
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization.models import Role
+from nerima_core.common import fiscal_year
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
+from oversight.audits.models import Audit, AuditFinding, AuditItem, FindingStatus, Reply
+from oversight.audits.services.results import Said, answer_audit
+from oversight.audits.standard_items import standard_items
 from tests.audits.factories import AuditItemFactory, planned
 from tests.files.conftest import pdf
 from tests.organization.factories import DepartmentFactory, person

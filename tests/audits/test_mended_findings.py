@@ -5,11 +5,11 @@ from uuid import uuid4
 
 import pytest
 
-from audits.models import AuditFinding
-from audits.services.findings import add_finding, confirm_improvement
-from audits.services.papers import draft_audit_paper, facts_of
-from common.wareki import format_date
-from history.writing import SYSTEM
+from nerima_core.common.wareki import format_date
+from nerima_core.history.writing import SYSTEM
+from oversight.audits.models import AuditFinding
+from oversight.audits.services.findings import add_finding, confirm_improvement
+from oversight.audits.services.papers import draft_audit_paper, facts_of
 from tests.audits.factories import TODAY, eight_items, planned, reported, settled
 from tests.seeds import seed_layouts
 

@@ -5,18 +5,18 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from audits.models import AuditItem, Register
-from audits.precheck import precheck
-from bench.timing import statements
-from history.writing import SYSTEM
-from organization.models import Department, Role, Succession
-from records.models import Partner
-from records.models.record_versions import GROUND_DOCUMENTS
-from records.proposals.services import settling
-from records.register.services import endings
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
-from records.states import Route
-from records.surveys.services import answering, surveying
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department, Role, Succession
+from nerima_privacy.bench.timing import statements
+from oversight.audits.models import AuditItem, Register
+from oversight.audits.precheck import precheck
+from registry.records.models import Partner
+from registry.records.models.record_versions import GROUND_DOCUMENTS
+from registry.records.proposals.services import settling
+from registry.records.register.services import endings
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
+from registry.records.states import Route
+from registry.records.surveys.services import answering, surveying
 from tests.audits.factories import AuditItemFactory, eight_items, trained
 from tests.file_register.factories import counted, published, registered_file
 from tests.incidents.factories import answered, known, reported

@@ -9,15 +9,15 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from django.utils import timezone
 
-from audits.independence import OwnDepartment
-from audits.models import Audit, AuditItem, AuditStatus, Register
-from audits.services.findings import add_finding
-from audits.services.results import NotSettled, settle_audit
-from common import fiscal_year
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization import rules
-from organization.models import Role
+from nerima_core.common import fiscal_year
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization import rules
+from nerima_core.organization.models import Role
+from oversight.audits.independence import OwnDepartment
+from oversight.audits.models import Audit, AuditItem, AuditStatus, Register
+from oversight.audits.services.findings import add_finding
+from oversight.audits.services.results import NotSettled, settle_audit
 from tests.audits.factories import HELD_ON, TODAY, AuditItemFactory, answered, eight_items, picture, planned, settled
 from tests.client import Client
 from tests.incidents.pages import boxes, signed_in

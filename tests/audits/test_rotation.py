@@ -6,19 +6,19 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from audits.rotation import concerns, services
-from audits.rotation.schedule import Schedule
-from audits.rotation.status import audit_status
-from history.errors import DomainError
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.reorganizing import NewDepartment, reorganize
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
+from nerima_core.web.figures import WARD
+from oversight.audits.rotation import concerns, services
+from oversight.audits.rotation.schedule import Schedule
+from oversight.audits.rotation.status import audit_status
 from tests.audits.factories import TODAY, found, planned
 from tests.incidents.factories import reported
 from tests.organization.factories import DepartmentFactory, person
 from tests.wards import shared
 from tests.writes import refused
-from web.figures import WARD
 
 pytestmark = pytest.mark.django_db
 

@@ -3,10 +3,10 @@
 import pytest
 from django.urls import reverse
 
-from audits.services.trainings import cancel_training
-from history.writing import SYSTEM
-from organization.models import Role
-from search import queries
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.search import queries
+from oversight.audits.services.trainings import cancel_training
 from tests.audits.factories import eight_items, found, reported, trained
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory, person

@@ -4,10 +4,10 @@ from datetime import date, timedelta
 
 import pytest
 
-from audits.models import AuditItem
-from audits.services.items import SAMPLE_NOTE, name_registers, replace_sample_items
-from audits.standard_items import standard_items
-from history.writing import SYSTEM
+from nerima_core.history.writing import SYSTEM
+from oversight.audits.models import AuditItem
+from oversight.audits.services.items import SAMPLE_NOTE, name_registers, replace_sample_items
+from oversight.audits.standard_items import standard_items
 from tests.audits.factories import HELD_ON, AuditItemFactory, settled
 
 pytestmark = pytest.mark.django_db

@@ -2,13 +2,13 @@
 
 import pytest
 
-from audits.services.findings import add_finding
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.web.steps import current
+from oversight.audits.services.findings import add_finding
 from tests.audits.factories import TODAY, AuditItemFactory, answered, planned, reported
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory
-from web.steps import current
 
 pytestmark = pytest.mark.django_db
 

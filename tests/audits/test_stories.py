@@ -7,16 +7,16 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from audits.trail import indexing, searching
-from history.links import Link
-from history.writing import SYSTEM
-from organization.models import Role
-from records.contracts.services.supervision import add_supervision
-from records.models import LinkageVersion
-from records.proposals.services import drafting, steps
-from records.register.services import amending
-from records.states import Status
-from registry.services import register_activity, request_activity_abolition
+from nerima_core.history.links import Link
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from oversight.audits.trail import indexing, searching
+from registry.activities.services import register_activity, request_activity_abolition
+from registry.records.contracts.services.supervision import add_supervision
+from registry.records.models import LinkageVersion
+from registry.records.proposals.services import drafting, steps
+from registry.records.register.services import amending
+from registry.records.states import Status
 from tests.audits.factories import picture
 from tests.audits.test_evidence import unpacked, verified
 from tests.ending import end_transaction

@@ -12,18 +12,18 @@ from django.urls import reverse
 from django.utils import timezone
 from django_tasks_db.models import DBTaskResult
 
-from audits.models import TrailCheck
-from audits.services import trail_checks
-from audits.services.papers import draft_audit_paper, edit_audit_paper, issue_audit_paper
-from files.services import content_of
-from history import anchors, verifying
-from history.anchors import Anchor
-from history.links import Link
-from history.writing import SYSTEM
-from notices import nightly
-from notices.models import Notice
-from organization.models import Department, Role
-from reports import sheets
+from nerima_core.files.services import content_of
+from nerima_core.history import anchors, verifying
+from nerima_core.history.anchors import Anchor
+from nerima_core.history.links import Link
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices import nightly
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Department, Role
+from nerima_privacy.reports import sheets
+from oversight.audits.models import TrailCheck
+from oversight.audits.services import trail_checks
+from oversight.audits.services.papers import draft_audit_paper, edit_audit_paper, issue_audit_paper
 from tests.audits.factories import TODAY, AuditItemFactory, settled
 from tests.history.test_chain import tamper
 from tests.incidents.pages import signed_in

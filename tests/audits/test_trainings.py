@@ -9,12 +9,12 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from django.utils import timezone
 
-from audits.models import Training
-from history.writing import SYSTEM
 from incidents.cases.services.measures import edit_measures
-from organization import rules
-from organization.models import Role
-from records.models import Partner
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization import rules
+from nerima_core.organization.models import Role
+from oversight.audits.models import Training
+from registry.records.models import Partner
 from tests.audits.factories import TODAY, TrainingKindFactory, picture, trained
 from tests.incidents.factories import reported
 from tests.incidents.pages import boxes, signed_in

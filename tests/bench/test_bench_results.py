@@ -7,10 +7,10 @@ import pytest
 from django.core.cache import caches
 from django.core.files.base import ContentFile
 
-from bench.database import own_files
-from bench.results import Result
-from bench.timing import Line, line
-from files.storage import store
+from nerima_core.files.storage import store
+from nerima_privacy.bench.database import own_files
+from nerima_privacy.bench.results import Result
+from nerima_privacy.bench.timing import Line, line
 
 NAME = "案件の一覧／素の管理画面"
 

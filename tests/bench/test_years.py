@@ -8,29 +8,29 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from bench.timing import statements
-from bench.visitors import Visitor
-from bench.years import ageing, cases, measurements, pages
-from common import fiscal_year
 from disclosures.models import DisclosureRequest, OutcomeKind, RequesterKind
-from dispatches.models import Dispatch, Status
-from history.memo import Memo
-from history.rechecks import comparisons
-from history.rechecks.results import RecheckResult
-from history.verifying import verify
-from history.writing import SYSTEM
 from incidents.models import Incident, Statement, StatementKind, YearlyTable
 from incidents.publication.sheets import as_it_stands
-from organization.models import Department, User
-from records.models import OutsourcingVersion
-from reports.models import AnnualReport
-from reports.rechecks import ISSUED_REPORTS
+from nerima_core.common import fiscal_year
+from nerima_core.dispatches.models import Dispatch, Status
+from nerima_core.history.memo import Memo
+from nerima_core.history.rechecks import comparisons
+from nerima_core.history.rechecks.results import RecheckResult
+from nerima_core.history.verifying import verify
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department, User
+from nerima_core.web.menu import PAGES
+from nerima_core.web.tasks import queries
+from nerima_core.web.tasks.alerts import alerts_of
+from nerima_privacy.bench.timing import statements
+from nerima_privacy.bench.visitors import Visitor
+from nerima_privacy.bench.years import ageing, cases, measurements, pages
+from nerima_privacy.reports.models import AnnualReport
+from nerima_privacy.reports.rechecks import ISSUED_REPORTS
+from registry.records.models import OutsourcingVersion
 from tests.ending import end_transaction
 from tests.wards import copy_ward, shared
 from tests.writes import rolled_back
-from web.menu import PAGES
-from web.tasks import queries
-from web.tasks.alerts import alerts_of
 
 pytestmark = pytest.mark.django_db
 FEW = ageing.Volumes(

@@ -6,8 +6,8 @@ from django.db.models import F, Q
 from django.test.utils import isolate_apps
 from simple_history.models import HistoricalRecords
 
-from common.fields import PartialDateField
-from history.models import Trail
+from nerima_core.common.fields import PartialDateField
+from nerima_core.history.models import Trail
 
 
 def _paper_model():

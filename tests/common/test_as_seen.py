@@ -4,12 +4,12 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from administration.moves.tables import read_file
-from common.tables.writing import csv_bytes, xlsx_bytes
-from common.text import as_seen, search_key
 from councils.minutes.importing.source import read_source
-from exchange.importing.checks import read_all
-from safeguards.imports import PERSON, read_lines
+from nerima_core.administration.moves.tables import read_file
+from nerima_core.common.tables.writing import csv_bytes, xlsx_bytes
+from nerima_core.common.text import as_seen, search_key
+from nerima_core.exchange.importing.checks import read_all
+from oversight.safeguards.imports import PERSON, read_lines
 
 INVISIBLE = "\u00ad\u034f\u180e\u200b\u200c\u200d\u200e\u202e\u2060\u2062\u3164\ufeff\uffa0\U000e0041"
 

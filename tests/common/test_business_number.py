@@ -5,9 +5,9 @@ from django.core.exceptions import ValidationError
 from hypothesis import given
 from hypothesis import strategies as st
 
-from common import business_number
-from common.business_number import BusinessNumberError
-from common.text import DASHES
+from nerima_core.common import business_number
+from nerima_core.common.business_number import BusinessNumberError
+from nerima_core.common.text import DASHES
 
 WIDE = str.maketrans("0123456789", "０１２３４５６７８９")
 numbers = st.from_regex(r"[0-9]{4}-[0-9]{2}", fullmatch=True)

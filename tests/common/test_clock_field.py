@@ -7,7 +7,7 @@ from django.core.exceptions import ValidationError
 from hypothesis import given
 from hypothesis import strategies as st
 
-from common.formfields import ClockField
+from nerima_core.common.formfields import ClockField
 
 MINUTES = st.times().map(lambda moment: moment.replace(second=0, microsecond=0))
 

@@ -5,7 +5,7 @@ from datetime import date, timedelta
 from django.template import Context, Template
 from django.utils.html import strip_tags
 
-from common.countdown import Countdown
+from nerima_core.common.countdown import Countdown
 
 NEW_YEAR = date(2028, 1, 2)  # 2027-12-27 is a Monday
 READINGS = [

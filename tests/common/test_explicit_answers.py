@@ -2,8 +2,8 @@
 
 from lxml import html
 
-from common.explicit_answers import question, yes_or_no
-from common.forms import WardForm
+from nerima_core.common.explicit_answers import question, yes_or_no
+from nerima_core.common.forms import WardForm
 
 
 class HandoverForm(WardForm):

@@ -5,8 +5,8 @@ from datetime import date
 from django.contrib.auth.models import AnonymousUser
 from django.test import RequestFactory
 
-from common import exporting
-from common.exporting import Column
+from nerima_core.common import exporting
+from nerima_core.common.exporting import Column
 
 
 def test_a_text_too_long_for_excel_is_told_with_its_place_and_csv_offered():

@@ -5,9 +5,9 @@ from urllib.parse import unquote
 import pytest
 from django.urls import reverse
 
-from common.views import download
-from organization.models import Role
-from printing.answering import answer_pdf
+from nerima_core.common.views import download
+from nerima_core.organization.models import Role
+from nerima_core.printing.answering import answer_pdf
 from tests.organization.factories import person
 from tests.records.factories import draft
 

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from common import fiscal_year, wareki
+from nerima_core.common import fiscal_year, wareki
 
 
 def test_march_belongs_to_the_year_before():

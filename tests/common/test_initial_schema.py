@@ -4,7 +4,7 @@ import pytest
 from django.db import connection, migrations
 from django.db.migrations.loader import MigrationLoader
 
-from common import initial_schema
+from nerima_core.common import initial_schema
 
 
 def replayed_with(operation):

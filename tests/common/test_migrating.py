@@ -4,7 +4,7 @@ from django.db import migrations
 from django.db.migrations.loader import MigrationLoader
 from django.db.migrations.state import ProjectState
 
-from common.migrating import Relabel
+from nerima_core.common.migrating import Relabel
 
 
 def column_of(field):

@@ -6,11 +6,11 @@ from django.db.models import F
 from django.test import RequestFactory
 from django.test.utils import CaptureQueriesContext
 
-from common import paging
-from common.keyset import behind
-from common.paging import page_of
-from history.writing import SYSTEM
-from registry.models import ActivityVersion
+from nerima_core.common import paging
+from nerima_core.common.keyset import behind
+from nerima_core.common.paging import page_of
+from nerima_core.history.writing import SYSTEM
+from registry.activities.models import ActivityVersion
 from tests.registry.factories import activity_draft
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]

@@ -12,9 +12,9 @@ from django.db.migrations.writer import MigrationWriter
 from django.db.models import F, Q
 from django.forms import modelform_factory
 
-from common.fields import PartialDateField, PartialDateFormField
-from common.wareki import BLANK, PartialDate, Precision, parse
-from history.writing import SYSTEM, Write, writing
+from nerima_core.common.fields import PartialDateField, PartialDateFormField
+from nerima_core.common.wareki import BLANK, PartialDate, Precision, parse
+from nerima_core.history.writing import SYSTEM, Write, writing
 
 pytestmark = [pytest.mark.both_engines, pytest.mark.quick]
 
@@ -185,7 +185,7 @@ def test_dumped_rows_load_again(shelf):
 
 def test_a_migration_writes_only_what_differs_from_the_default():
     written = MigrationWriter.serialize(PartialDateField("適用日", blank=True, as_printed=True))[0]
-    assert written == "common.fields.PartialDateField(as_printed=True, blank=True, verbose_name='適用日')"
+    assert written == "nerima_core.common.fields.PartialDateField(as_printed=True, blank=True, verbose_name='適用日')"
 
 
 def test_a_form_keeps_what_was_typed_and_names_the_fault(paper):

@@ -2,11 +2,11 @@
 
 import pytest
 
-from common.plausibility.kinds import Kind, doubt, normalised
-from common.plausibility.neighbours import is_page_mark, is_total, outliers
-from common.plausibility.twins import Twins
-from common.text import search_key
-from home.middleware import TypedTextMiddleware
+from nerima_core.common.plausibility.kinds import Kind, doubt, normalised
+from nerima_core.common.plausibility.neighbours import is_page_mark, is_total, outliers
+from nerima_core.common.plausibility.twins import Twins
+from nerima_core.common.text import search_key
+from nerima_privacy.home.middleware import TypedTextMiddleware
 
 
 @pytest.mark.parametrize(

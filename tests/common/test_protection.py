@@ -4,7 +4,7 @@ from itertools import product
 
 import pytest
 
-from common.protection import Level, duty
+from nerima_core.common.protection import Level, duty
 
 NONE, BASIC, PRIORITY, ALL = Level
 # persons → (few handlers and no accident, many handlers or an accident)

@@ -5,8 +5,8 @@ from itertools import pairwise
 
 import pytest
 
-from common import regime
-from common.regime import Body, Regime
+from nerima_core.common import regime
+from nerima_core.common.regime import Body, Regime
 
 
 @pytest.mark.parametrize(

@@ -2,7 +2,7 @@
 
 import pytest
 
-from common.text import row_number
+from nerima_core.common.text import row_number
 
 
 @pytest.mark.parametrize("key", [1, 10**18, 2**60 - 1, 2**63 - 1])

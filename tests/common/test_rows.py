@@ -6,7 +6,7 @@ from django.http import QueryDict
 from hypothesis import given
 from hypothesis import strategies as st
 
-from common.rows import MOST_ROWS, Column, RowsField, RowsFormField, checked, date_in
+from nerima_core.common.rows import MOST_ROWS, Column, RowsField, RowsFormField, checked, date_in
 
 COLUMNS = (
     Column("name", "名称", needed=True),

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 from django.core.files.uploadedfile import TemporaryUploadedFile
 
-from common import scratch
+from nerima_core.common import scratch
 
 FORKING = multiprocessing.get_context("fork")
 

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from common.text import _VARIANT_SETS, DASHES, fold_dashes, search_key
+from nerima_core.common.text import _VARIANT_SETS, DASHES, fold_dashes, search_key
 
 
 @pytest.mark.parametrize(

@@ -4,11 +4,11 @@ from datetime import date
 
 import pytest
 
-from common import wareki
-from common.values import dates, listed, names, ticks
-from common.values.dates import Around, Side
-from exchange.cells import Answer, Choices, Day, PartialDay
-from exchange.drafts import Draft
+from nerima_core.common import wareki
+from nerima_core.common.values import dates, listed, names, ticks
+from nerima_core.common.values.dates import Around, Side
+from nerima_core.exchange.cells import Answer, Choices, Day, PartialDay
+from nerima_core.exchange.drafts import Draft
 
 TODAY = date(2026, 12, 27)
 

@@ -6,8 +6,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from common.persons import MOST, PersonsTextError
-from common.volumes import UNITS, parse
+from nerima_core.common.persons import MOST, PersonsTextError
+from nerima_core.common.volumes import UNITS, parse
 
 
 @pytest.mark.parametrize(

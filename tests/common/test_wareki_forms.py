@@ -4,8 +4,8 @@ from datetime import date
 
 import pytest
 
-from common import wareki
-from common.wareki import PartialDate, Precision, parse
+from nerima_core.common import wareki
+from nerima_core.common.wareki import PartialDate, Precision, parse
 
 DAYS = {
     # the papers of January 2022

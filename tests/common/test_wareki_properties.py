@@ -7,9 +7,9 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from common import fiscal_year, wareki
-from common.wareki import DateTextError, PartialDate, Precision, format_date, parse
-from common.wareki.eras import ERAS
+from nerima_core.common import fiscal_year, wareki
+from nerima_core.common.wareki import DateTextError, PartialDate, Precision, format_date, parse
+from nerima_core.common.wareki.eras import ERAS
 
 BORDERS = [date.fromordinal(era.first.toordinal() + offset) for era in ERAS for offset in (-1, 0, 1)][1:]
 days = st.one_of(

@@ -5,8 +5,8 @@ from datetime import date
 import pytest
 from django.utils import timezone
 
-from common.wareki import BLANK, DateTextError, PartialDate, Precision, format_date, parse
-from common.wareki.errors import (
+from nerima_core.common.wareki import BLANK, DateTextError, PartialDate, Precision, format_date, parse
+from nerima_core.common.wareki.errors import (
     AmbiguousError,
     BeforeSolarCalendarError,
     NoSuchDayError,

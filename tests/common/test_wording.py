@@ -5,7 +5,7 @@ from datetime import UTC, date, datetime
 import pytest
 from django.template import engines
 
-from common.wareki import BLANK, parse
+from nerima_core.common.wareki import BLANK, parse
 
 
 def rendered(source, value):

@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from common.year_input import parse_year, requested_year
+from nerima_core.common.year_input import parse_year, requested_year
 
 
 def test_a_year_is_read_in_both_calendars():

@@ -3,8 +3,8 @@
 import uuid
 from datetime import date
 
-from complaints.services import receive_complaint
-from history.writing import SYSTEM
+from nerima_core.history.writing import SYSTEM
+from oversight.complaints.services import receive_complaint
 
 DAY = date(2025, 6, 2)
 PERSON = {"name": "豊玉 花子", "address": "練馬区豊玉北6-12-1", "phone": "03-5984-0000"}

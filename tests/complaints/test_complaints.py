@@ -8,20 +8,20 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
-from complaints import services
-from complaints.models import Complaint, ComplaintLook
-from disposal.models import KindRetention
-from disposal.services.deciding import decide_disposal, seal_of
-from disposal.services.extending import extend_retention
-from history import chain
-from history.casekeys import CaseKeyErased
-from history.errors import DomainError
-from history.links import Link
-from history.writing import SYSTEM
 from incidents.cases.services.reporting import cancel_incident
-from notices.models import Notice
-from organization.models import Role
-from records.proposals.services.documents import add_retention
+from nerima_core.history import chain
+from nerima_core.history.casekeys import CaseKeyErased
+from nerima_core.history.errors import DomainError
+from nerima_core.history.links import Link
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
+from oversight.complaints import services
+from oversight.complaints.models import Complaint, ComplaintLook
+from registry.disposal.models import KindRetention
+from registry.disposal.services.deciding import decide_disposal, seal_of
+from registry.disposal.services.extending import extend_retention
+from registry.records.proposals.services.documents import add_retention
 from tests.complaints.factories import DAY, PERSON, complaint
 from tests.disposal.lists import confirmed_list
 from tests.ending import end_transaction

@@ -10,7 +10,7 @@ from councils.letters.services.issues import issue_council_letter
 from councils.letters.services.publication import publish_opinion
 from councils.meetings.services.outcomes import record_outcome
 from councils.models import BlockKind, LetterKind, Result, Subject
-from history.writing import SYSTEM
+from nerima_core.history.writing import SYSTEM
 from tests.councils.sittings import adjourned
 from tests.dispatches.desk import has_left
 

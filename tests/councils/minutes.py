@@ -3,7 +3,7 @@
 from councils.minutes.services.minutes import begin_minutes, publish_minutes, send_minutes, settle_minutes
 from councils.minutes.services.minutes_corrections import correct_minutes
 from councils.minutes.services.utterances import add_utterance, edit_utterance
-from history.writing import SYSTEM
+from nerima_core.history.writing import SYSTEM
 from tests.councils.sittings import adjourned
 
 FIRST, SECOND = "住所の話です。", "電話番号の話です。"

@@ -7,9 +7,9 @@ from django.utils import timezone
 from councils.agenda.services.agenda import add_block, add_item, give_number
 from councils.meetings.services.attendance import call_members
 from councils.models import AgendaItem, BlockKind, Meeting, MeetingStatus, Presence, Subject, Term
-from history.writing import SYSTEM
-from records.models import Proposal
-from records.proposals.services.scheduling import schedule_proposal
+from nerima_core.history.writing import SYSTEM
+from registry.records.models import Proposal
+from registry.records.proposals.services.scheduling import schedule_proposal
 from tests.councils.factories import AppointmentFactory, TermFactory, meeting_of
 from tests.records.factories import COUNCIL_DATE
 

@@ -14,10 +14,10 @@ from councils.models import MeetingStatus, Result
 from councils.papers.packet import print_packet
 from councils.papers.packet_contents import contents_digest
 from councils.papers.services import NotDistributable, distribute, require_distributable
-from history.errors import DomainError
-from history.writing import SYSTEM
-from organization.models import Role
-from registry.models import ActivityVersion
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.activities.models import ActivityVersion
 from tests.councils.sittings import adjourned, sitting
 from tests.organization.factories import DepartmentFactory, person
 from tests.printing.papers import pages_of

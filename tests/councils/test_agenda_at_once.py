@@ -5,9 +5,9 @@ import pytest
 from councils.agenda import agenda, ordering
 from councils.agenda.services.agenda import StaleAgenda, add_block, add_item, arrange_agenda, put_on_agenda
 from councils.models import AgendaItem, BlockKind, Consultation, Meeting
-from history.writing import SYSTEM
-from records.models import Proposal
-from records.sheets.kinds import LINKAGE
+from nerima_core.history.writing import SYSTEM
+from registry.records.models import Proposal
+from registry.records.sheets.kinds import LINKAGE
 from tests.councils.factories import TermFactory, meeting_of
 from tests.records.factories import accepted
 from tests.records.test_at_once import WRITERS, all_at_once

@@ -15,11 +15,11 @@ from councils.meetings.waiting import proposal_key
 from councils.models import AgendaItem, Amendment, Answer, BlockKind, MeetingStatus
 from councils.papers.readiness import remarks, too_few_coming
 from councils.papers.services import add_paper
-from history.writing import SYSTEM
-from organization.models import Role
-from records.proposals.services import steps
-from records.sheets.kinds import LINKAGE
-from records.states import Status
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.records.proposals.services import steps
+from registry.records.sheets.kinds import LINKAGE
+from registry.records.states import Status
 from tests.client import Client
 from tests.councils.factories import AppointmentFactory, TermFactory, meeting_of
 from tests.organization.factories import person

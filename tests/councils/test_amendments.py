@@ -13,8 +13,8 @@ from councils.amendments.sheets import values as values_of
 from councils.models import Amendment, BlockKind, Subject
 from councils.papers.packet import print_paper
 from councils.papers.services import add_paper
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.councils.factories import TermFactory, an_amendment, meeting_of
 from tests.organization.factories import person
 from tests.printing.papers import text_of

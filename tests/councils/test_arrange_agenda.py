@@ -13,12 +13,12 @@ from councils.agenda.services import agenda as services
 from councils.agenda.services.agenda import add_block, add_item, arrange_agenda, give_number, put_on_agenda
 from councils.models import BlockKind, MeetingStatus, Restart, Subject
 from councils.papers.services import add_paper
-from history.errors import ReasonRequired
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.rules import NotPermitted
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
-from records.states import Status
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
+from registry.records.states import Status
 from tests.councils.factories import BodyRuleFactory, TermFactory, meeting_of
 from tests.organization.factories import person
 from tests.records.factories import FOR_COUNCIL, accepted, add_sheet, carry_on, draft, withdrawn

@@ -11,8 +11,8 @@ from councils.meetings.quorum import quorum_needed
 from councils.meetings.services import meetings as services
 from councils.meetings.services.attendance import OutsideAppointment, OutsideMeeting, call_members, record_presence
 from councils.models import Answer, BodyRule, MeetingStatus
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.councils.factories import AppointmentFactory, TermFactory, meeting_of
 from tests.councils.sittings import sitting
 from tests.organization.factories import person

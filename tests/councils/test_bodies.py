@@ -10,8 +10,8 @@ from councils.agenda.lawful import ground_of
 from councils.meetings.roster import AmbiguousTermError, roster_of
 from councils.members.services.members import appoint
 from councils.models import Appointment, Body, BodyRule, Meeting, Quorum, Restart
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.councils.factories import AppointmentFactory, TermFactory
 from tests.organization.factories import person
 from tests.wards import copy_ward

@@ -12,11 +12,11 @@ from councils.agenda.services.agenda import refresh_agenda
 from councils.agenda.services.matters import bring_matter
 from councils.meetings.services.outcomes import record_outcome
 from councils.models import Result
-from history.writing import SYSTEM
-from organization.models import Role
-from records.proposals.services.steps import withdraw_proposal
-from records.proposals.services.undoing import undo_withdrawal
-from registry.plans.services import accept_plan_change, submit_plan_change
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.activities.plans.services import accept_plan_change, submit_plan_change
+from registry.records.proposals.services.steps import withdraw_proposal
+from registry.records.proposals.services.undoing import undo_withdrawal
 from tests.councils.factories import meeting_of
 from tests.councils.sittings import adjourned, consulted, sitting
 from tests.dispatches.desk import TODAY

@@ -16,11 +16,11 @@ from councils.minutes.drafting import headings_of
 from councils.minutes.services.minutes import begin_minutes, publish_minutes, send_minutes
 from councils.minutes.services.utterances import MemberNamed, add_utterance
 from councils.models import Member, OfficeHolding, Term
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization.models import Assignment, Role
-from records.papers.services.papers import create_paper
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Assignment, Role
+from registry.records.papers.services.papers import create_paper
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from tests.councils.factories import AppointmentFactory, MemberFactory, TermFactory, meeting_of
 from tests.councils.minutes import settled
 from tests.councils.sittings import adjourned, consulted, sitting, told

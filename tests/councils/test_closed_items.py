@@ -14,12 +14,12 @@ from councils.minutes.services.minutes import begin_minutes, send_minutes
 from councils.minutes.services.utterances import add_utterance
 from councils.models import Member, MinutesStatus, Result
 from councils.upgrading import after_migrate
-from dispatches import kinds
-from history.writing import SYSTEM
-from organization.models import Role
-from search import queries, writing
-from search.documents import Document, Line, kind_of
-from search.places import Audience
+from nerima_core.dispatches import kinds
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.search import queries, writing
+from nerima_core.search.documents import Document, Line, kind_of
+from nerima_core.search.places import Audience
 from tests.councils import letters
 from tests.councils.factories import meeting_of
 from tests.councils.minutes import settled

@@ -25,9 +25,9 @@ from councils.models import (
     Term,
 )
 from councils.papers.packet import print_packet
-from organization.models import Role
-from printing import output, sheets
-from records.states import Status
+from nerima_core.organization.models import Role
+from nerima_core.printing import output, sheets
+from registry.records.states import Status
 from tests.councils.packets import outline_of
 from tests.councils.test_import_minutes import SOURCE
 from tests.councils.test_precedents import found, signed_in, titles

@@ -17,12 +17,12 @@ from councils.papers.filings import add_filing_papers
 from councils.papers.packet import print_packet
 from councils.papers.packet_contents import contents_digest, is_outdated
 from councils.papers.services import distribute
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization.models import Role
-from records.register.services.amending import revise_record
-from records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING
-from records.states import Status
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
+from registry.records.register.services.amending import revise_record
+from registry.records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING
+from registry.records.states import Status
 from tests.councils.sittings import adjourned, sitting
 from tests.organization.factories import person
 from tests.printing.papers import pages_of, poppler

@@ -18,9 +18,9 @@ from councils.meetings.services.outcomes import record_outcome
 from councils.minutes.services.minutes import begin_minutes
 from councils.minutes.services.utterances import add_utterance
 from councils.models import FollowUp, FollowUpKind, FollowUpStatus, Result
-from history.writing import SYSTEM
-from organization import rules
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization import rules
+from nerima_core.organization.models import Role
 from tests.client import Client
 from tests.councils.factories import meeting_of
 from tests.councils.sittings import consulted, sitting

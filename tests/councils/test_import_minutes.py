@@ -21,9 +21,9 @@ from councils.minutes.importing.minutes import parse, read_minutes
 from councils.minutes.importing.source import read_source
 from councils.minutes.services.importing import CannotImport, UnknownMembers, import_minutes, keep_file, refusals_of
 from councils.models import Chairing, Extent, Meeting, MeetingStatus, Member, Method, Minutes, Result
-from files.models import StoredFile
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.files.models import StoredFile
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.councils.factories import AppointmentFactory, BodyFactory, BodyRuleFactory, MemberFactory, TermFactory
 from tests.organization.factories import person
 from tests.records.factories import decided, draft

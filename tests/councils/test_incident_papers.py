@@ -8,12 +8,12 @@ from django.utils import timezone
 
 from councils.agenda.services.agenda import add_block, add_item
 from councils.models import BlockKind, Subject
-from history.writing import SYSTEM
 from incidents.models import StatementKind
 from incidents.statements.services import draft_statement, issue_statement
 from incidents.tasks import CouncilReportsOwed
-from organization.models import Role
-from printing.prose.filling import TO_FILL
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.printing.prose.filling import TO_FILL
 from tests.councils.factories import TermFactory, meeting_of
 from tests.incidents.factories import known
 from tests.organization.factories import person

@@ -11,8 +11,8 @@ from councils.meetings.services.meetings import EDITABLE, edit_meeting
 from councils.meetings.services.outcomes import record_outcome
 from councils.meetings.waiting import proposal_key
 from councils.models import BlockKind, Result, Subject
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.councils.factories import TermFactory, internal_meeting, meeting_of
 from tests.councils.sittings import sitting
 from tests.organization.factories import person

@@ -11,7 +11,6 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from lxml import html
 
-from common.wareki import format_date
 from councils.agenda.services.agenda import correct_consultation_number, remove_agenda_item
 from councils.agenda.services.carry_overs import add_carried_items
 from councils.letters.drafting import SECTIONS
@@ -21,16 +20,17 @@ from councils.letters.services.publication import publish_opinion, withhold_opin
 from councils.meetings.services.outcomes import record_outcome, undo_outcome
 from councils.members.services.members import hold_office
 from councils.models import Consultation, CouncilLetter, LetterKind, Result
-from dispatches.models import Mode
-from dispatches.services.afterwards import cancel_dispatch, correct_dispatch
-from dispatches.services.approvals import refresh_dispatch
-from files.forms import Upload
-from files.services import content_of, may_read
-from history.errors import DomainError
-from history.facts import FactsChanged
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization.models import Role
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.models import Mode
+from nerima_core.dispatches.services.afterwards import cancel_dispatch, correct_dispatch
+from nerima_core.dispatches.services.approvals import refresh_dispatch
+from nerima_core.files.forms import Upload
+from nerima_core.files.services import content_of, may_read
+from nerima_core.history.errors import DomainError
+from nerima_core.history.facts import FactsChanged
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
 from tests.client import Client
 from tests.councils import letters
 from tests.councils.factories import AppointmentFactory, MemberFactory, TermFactory

@@ -6,14 +6,14 @@ from datetime import date, time, timedelta
 import pytest
 from django.urls import reverse
 
-from bench.pages import rows_a_page
-from bench.timing import statements
-from bench.visitors import Visitor
 from councils.follow_ups.services import create_followup
 from councils.meetings.services.meetings import close_meeting
 from councils.models import Meeting
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_privacy.bench.pages import rows_a_page
+from nerima_privacy.bench.timing import statements
+from nerima_privacy.bench.visitors import Visitor
 from tests.councils.factories import TermFactory, an_amendment, meeting_of
 from tests.councils.sittings import sitting, told
 from tests.organization.factories import person

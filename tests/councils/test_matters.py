@@ -6,8 +6,6 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from assessments.models import Assessment
-from common import fiscal_year
 from councils.agenda import matters
 from councils.agenda.services.agenda import add_block, add_item
 from councils.agenda.services.matters import bring_matter
@@ -19,15 +17,17 @@ from councils.minutes.services.utterances import add_utterance
 from councils.models import FollowUp, FollowUpKind, FollowUpStatus, Result
 from councils.papers.forms import AddPaperForm
 from councils.papers.services import remove_paper
-from dispatches.models import Dispatch
-from files.kinds import FileType
-from files.services import content_of, store
-from history.errors import DomainError
-from history.writing import SYSTEM
 from incidents.models import Statement, StatementKind
-from organization.models import Role
-from organization.services import name_ward
-from reports.models import AnnualReport
+from nerima_core.common import fiscal_year
+from nerima_core.dispatches.models import Dispatch
+from nerima_core.files.kinds import FileType
+from nerima_core.files.services import content_of, store
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.services import name_ward
+from nerima_privacy.reports.models import AnnualReport
+from oversight.assessments.models import Assessment
 from tests.assessments import factories as works
 from tests.audits import factories as audits
 from tests.audits import test_audit_papers as audit_papers

@@ -7,17 +7,17 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from common.wareki import format_date
 from councils.agenda.services.agenda import add_block, add_item
 from councils.meetings.services.attendance import name_ward_side
 from councils.meetings.services.outcomes import settle_items
 from councils.members.services.members import hold_office
 from councils.models import Convocation, Meeting, MeetingStatus, Restart
 from councils.papers.services import distribute
-from files.services import content_of
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.services import name_ward
+from nerima_core.common.wareki import format_date
+from nerima_core.files.services import content_of
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.services import name_ward
 from tests.councils.factories import AppointmentFactory, BodyRuleFactory, TermFactory, meeting_of
 from tests.councils.sittings import consulted, post_previewed, sitting
 from tests.files.conftest import pdf

@@ -8,9 +8,9 @@ from django.urls import reverse
 
 from councils.members.services import members as services
 from councils.models import Category, OfficeHolding
-from history.errors import StaleEdit
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.history.errors import StaleEdit
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.councils.factories import AppointmentFactory, BodyRuleFactory, MemberFactory, TermFactory
 from tests.councils.sittings import sitting
 from tests.organization.factories import person

@@ -8,7 +8,7 @@ from tablib import Dataset
 from councils.members.member_table import MemberResource
 from councils.members.services.members import hold_office
 from councils.models import Appointment, Member, OfficeHolding, Term
-from history.writing import SYSTEM
+from nerima_core.history.writing import SYSTEM
 from tests.councils.factories import AppointmentFactory, BodyRuleFactory, MemberFactory, TermFactory
 from tests.councils.sittings import sitting
 

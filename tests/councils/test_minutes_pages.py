@@ -12,9 +12,9 @@ from councils.meetings.services.outcomes import settle_items
 from councils.minutes.services.minutes import begin_minutes, send_minutes, settle_minutes
 from councils.minutes.services.utterances import MemberNamed, add_utterance, remove_utterance
 from councils.models import Minutes, MinutesStatus, Utterance
-from history.writing import SYSTEM
-from organization import rules
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization import rules
+from nerima_core.organization.models import Role
 from tests.councils.factories import AppointmentFactory, MemberFactory, TermFactory
 from tests.councils.sittings import consulted, sitting, told
 from tests.organization.factories import person

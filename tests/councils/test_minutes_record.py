@@ -19,10 +19,10 @@ from councils.minutes.services.utterances import add_utterance
 from councils.minutes.services.ward_side import name_ward_speakers
 from councils.minutes.tasks import MinutesToWrite
 from councils.models import Meeting, Minutes, Result, Utterance
-from dispatches.steps import AS_OFFERED, SUBMIT
-from history.facts import FactsChanged
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.dispatches.steps import AS_OFFERED, SUBMIT
+from nerima_core.history.facts import FactsChanged
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.councils.minutes import corrected, published_minutes, settled
 from tests.councils.sittings import adjourned, sitting, told
 from tests.councils.test_minutes_editor import opened, save

@@ -11,8 +11,8 @@ from councils.minutes.importing import plan_of
 from councils.minutes.importing.shapes import Weight
 from councils.minutes.services.importing import CannotImport, import_minutes
 from councils.models import Member, Minutes
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.councils.test_import_minutes import NAME, SHORT, kept, roster, seventh_term
 from tests.organization.factories import person
 from tests.wards import shared

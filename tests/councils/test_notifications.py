@@ -8,9 +8,9 @@ from django.urls import reverse
 from councils.follow_ups.services import create_followup, edit_followup
 from councils.minutes.services.minutes import begin_minutes, return_minutes, send_minutes
 from councils.models import FollowUp
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
 from tests.councils.sittings import sitting, told
 from tests.organization.factories import person
 from tests.records.factories import section

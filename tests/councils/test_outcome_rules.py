@@ -20,8 +20,8 @@ from councils.meetings.services.outcomes import (
     undo_outcome,
 )
 from councils.models import BlockKind, Outcome, Result
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.councils.sittings import consulted, sitting, told
 from tests.organization.factories import person
 from tests.records.factories import accepted

@@ -22,13 +22,13 @@ from councils.meetings.services.outcomes import (
     undo_outcome,
 )
 from councils.models import Extent, Method, Outcome, Result, Vote
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.rules import NotPermitted
-from records.models import Proposal
-from records.proposals.services.steps import withdraw_proposal
-from records.sheets.kinds import OUTSOURCING
-from records.states import Status
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
+from registry.records.models import Proposal
+from registry.records.proposals.services.steps import withdraw_proposal
+from registry.records.sheets.kinds import OUTSOURCING
+from registry.records.states import Status
 from tests.councils.sittings import consulted, sitting, told
 from tests.organization.factories import person
 from tests.records import factories

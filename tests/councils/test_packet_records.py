@@ -7,11 +7,11 @@ from django.utils import timezone
 from councils.papers.packet import papers_of, print_packet
 from councils.papers.packet_records import remaining_records
 from councils.papers.services import NotDistributable, add_paper, number_file_papers, require_distributable
-from history.writing import SYSTEM
-from organization.models import Role
-from records.papers.services import supplements
-from records.sheets.kinds import OUTSOURCING
-from records.states import Status
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.records.papers.services import supplements
+from registry.records.sheets.kinds import OUTSOURCING
+from registry.records.states import Status
 from tests.councils.sittings import consulted, sitting
 from tests.organization.factories import person
 from tests.printing.papers import pages_of

@@ -15,21 +15,21 @@ from django.urls import reverse
 from django.utils import timezone
 from weasyprint.document import Document
 
-from audits.keeping import PAPER
-from audits.models import AuditPaper
 from councils.agenda import matters
 from councils.models import Distribution, MeetingAttachment, MeetingPaper
 from councils.papers.packet import print_packet
 from councils.papers.services import add_paper, attach, distribute
-from files.gate.services import inspect_file
-from files.models import StoredFile
-from files.services import content_of, store
-from history.writing import SYSTEM
 from incidents.statements.files import STATEMENT
-from notices import jobs
-from notices.models import Job
-from organization.models import Role
-from printing import pdf
+from nerima_core.files.gate.services import inspect_file
+from nerima_core.files.models import StoredFile
+from nerima_core.files.services import content_of, store
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices import jobs
+from nerima_core.notices.models import Job
+from nerima_core.organization.models import Role
+from nerima_core.printing import pdf
+from oversight.audits.keeping import PAPER
+from oversight.audits.models import AuditPaper
 from tests.councils.letters import asked
 from tests.councils.packets import outline_of
 from tests.councils.sittings import sitting, told

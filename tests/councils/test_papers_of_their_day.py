@@ -7,18 +7,18 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from common.wareki import format_date
 from councils.meetings.own_day import as_held
 from councils.models import MeetingStatus
 from councils.papers.services import number_file_papers
-from history.memo import Memo
-from history.writing import SYSTEM
-from organization.models import Role
-from records.models import Proposal
-from records.proposals.services.documents import add_retention
-from records.proposals.services.settling import accept_proposal
-from records.proposals.services.undoing import undo_acceptance
-from records.states import Route
+from nerima_core.common.wareki import format_date
+from nerima_core.history.memo import Memo
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.records.models import Proposal
+from registry.records.proposals.services.documents import add_retention
+from registry.records.proposals.services.settling import accept_proposal
+from registry.records.proposals.services.undoing import undo_acceptance
+from registry.records.states import Route
 from tests.councils.sittings import adjourned, sitting, told
 from tests.dispatches.desk import browser
 from tests.ending import end_transaction

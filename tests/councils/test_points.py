@@ -20,17 +20,17 @@ from councils.papers.filings import add_filing_papers
 from councils.papers.packet import print_packet
 from councils.papers.packet_contents import contents_digest
 from councils.papers.services import add_paper, distribute
-from dispatches.models import Dispatch, Way
-from dispatches.services.afterwards import record_sending, revoke_sending
-from history.errors import DomainError
-from history.writing import SYSTEM
-from notices import jobs
-from notices.models import Job, Notice
-from organization.models import Role
-from printing import output, sheets
-from records.models import Proposal
-from records.proposals.services.undoing import undo_decision
-from records.states import Status
+from nerima_core.dispatches.models import Dispatch, Way
+from nerima_core.dispatches.services.afterwards import record_sending, revoke_sending
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices import jobs
+from nerima_core.notices.models import Job, Notice
+from nerima_core.organization.models import Role
+from nerima_core.printing import output, sheets
+from registry.records.models import Proposal
+from registry.records.proposals.services.undoing import undo_decision
+from registry.records.states import Status
 from tests.councils import letters
 from tests.councils.packets import outline_of
 from tests.councils.sittings import adjourned, sitting, told

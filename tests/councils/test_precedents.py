@@ -10,10 +10,10 @@ from councils.agenda.views.precedents import GROUNDS
 from councils.meetings.services.outcomes import settle_items
 from councils.minutes.services.minutes import begin_minutes, send_minutes, settle_minutes
 from councils.minutes.services.utterances import add_utterance
-from history.writing import SYSTEM
-from organization.models import Role
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
-from search import writing
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.search import writing
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from tests.client import Client
 from tests.councils.sittings import consulted, sitting
 from tests.organization.factories import DepartmentFactory, person

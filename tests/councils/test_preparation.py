@@ -7,20 +7,20 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from django.utils import timezone
 
-from common.wareki import format_date
 from councils.agenda.services.agenda import add_block, add_item
 from councils.meetings.services.convening import convene_meeting
 from councils.meetings.services.outcomes import record_outcome
 from councils.models import Distribution, LetterKind, Result, Subject
 from councils.papers.packet_contents import contents_digest
 from councils.papers.services import add_paper, distribute
-from dispatches.models import Dispatch
-from dispatches.services.issues import Particulars
-from history.writing import SYSTEM
-from notices import jobs
-from notices.models import Job
-from organization.models import Role
-from records.sheets.kinds import LINKAGE, OUTSOURCING
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.models import Dispatch
+from nerima_core.dispatches.services.issues import Particulars
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices import jobs
+from nerima_core.notices.models import Job
+from nerima_core.organization.models import Role
+from registry.records.sheets.kinds import LINKAGE, OUTSOURCING
 from tests.councils.factories import TermFactory, meeting_of
 from tests.councils.letters import asked, drafted
 from tests.councils.sittings import adjourned, sitting, told

@@ -20,9 +20,9 @@ from councils.meetings.services.outcomes import MovedOn, NoQuorum, TimeNeeded, b
 from councils.minutes.services.minutes import begin_minutes, publish_minutes, send_minutes, settle_minutes
 from councils.models import BlockKind, Meeting, Outcome, Result, Vote
 from councils.papers.services import add_paper, attach
-from history.writing import SYSTEM
-from organization.models import Role
-from records.sheets.kinds import OUT_OF_PURPOSE
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.records.sheets.kinds import OUT_OF_PURPOSE
 from tests.councils.factories import meeting_of
 from tests.councils.sittings import consulted, sitting, told
 from tests.files.conftest import pdf

@@ -10,9 +10,9 @@ from councils.meetings.services.attendance import call_members
 from councils.meetings.services.outcomes import record_outcome
 from councils.minutes.services.minutes import begin_minutes
 from councils.models import Outcome, Result
-from history.writing import SYSTEM
-from organization.models import Role
-from records.models import Proposal
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.records.models import Proposal
 from tests.councils import letters
 from tests.councils.factories import AppointmentFactory, TermFactory, meeting_of
 from tests.councils.sittings import consulted, sitting, told

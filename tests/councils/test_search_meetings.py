@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from organization.models import Role
+from nerima_core.organization.models import Role
 from tests.councils.factories import meeting_of
 from tests.councils.sittings import sitting
 from tests.organization.factories import person

@@ -15,10 +15,10 @@ from councils.meetings.services.outcomes import settle_items
 from councils.models import Convocation, Distribution, Meeting
 from councils.papers.packet_contents import OUTDATED, contents_digest, is_outdated
 from councils.papers.services import add_paper, distribute, number_file_papers
-from dispatches.services.issues import Particulars
-from history.writing import SYSTEM
-from organization.models import Role
-from records.states import Status
+from nerima_core.dispatches.services.issues import Particulars
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.records.states import Status
 from tests.councils.factories import TermFactory, meeting_of
 from tests.councils.letters import asked
 from tests.councils.sittings import adjourned, consulted, post_previewed, sitting, told

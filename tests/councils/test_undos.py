@@ -26,15 +26,15 @@ from councils.minutes.services.minutes import (
 )
 from councils.models import Answer, BlockKind, Meeting, Outcome, Result, Vote
 from councils.papers.services import add_paper
-from history.errors import DomainError, ReasonRequired
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization.models import Role
-from records.models import Proposal
-from records.proposals.services import steps
-from records.proposals.services.settling import decide_proposal
-from records.proposals.services.undoing import undo_acceptance, undo_decision, undo_withdrawal
-from records.sheets.kinds import OUT_OF_PURPOSE
+from nerima_core.history.errors import DomainError, ReasonRequired
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
+from registry.records.models import Proposal
+from registry.records.proposals.services import steps
+from registry.records.proposals.services.settling import decide_proposal
+from registry.records.proposals.services.undoing import undo_acceptance, undo_decision, undo_withdrawal
+from registry.records.sheets.kinds import OUT_OF_PURPOSE
 from tests.councils.factories import AppointmentFactory, TermFactory, meeting_of
 from tests.councils.sittings import consulted, sitting, told
 from tests.home.dashboards import groups

@@ -28,11 +28,11 @@ from disclosures.letters.subjects import course_subjects
 from disclosures.models import LetterStatus, OutcomeKind, PartyRole, Ruling
 from disclosures.models.appeals import EventKind
 from disclosures.requesters.services import people, representation
-from dispatches.bundles import submitted_with
-from dispatches.models import Approval
-from dispatches.services import approvals
-from dispatches.services.issues import Particulars
-from printing.prose.filling import TO_FILL
+from nerima_core.dispatches.bundles import submitted_with
+from nerima_core.dispatches.models import Approval
+from nerima_core.dispatches.services import approvals
+from nerima_core.dispatches.services.issues import Particulars
+from nerima_core.printing.prose.filling import TO_FILL
 from tests.courses import Course, step, usually
 from tests.disclosures.factories import PERSON
 from tests.disclosures.steps import all_titles, answered, asked, decided, documented, executed, name_withheld

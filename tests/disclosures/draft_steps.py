@@ -10,7 +10,7 @@ from disclosures.letters.latest import offered_letter
 from disclosures.letters.services.decisions import draft_notice
 from disclosures.letters.subjects import letter_of
 from disclosures.models import LetterKind, LetterStatus, OutcomeKind, RequestStatus
-from dispatches.models import Approval
+from nerima_core.dispatches.models import Approval
 from tests.courses import step
 from tests.disclosures.course_steps import standing
 from tests.disclosures.steps import all_titles, documented, name_withheld

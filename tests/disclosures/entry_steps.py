@@ -4,7 +4,6 @@ from datetime import timedelta
 
 from django.db import transaction
 
-from common import fiscal_year
 from disclosures.appeals.services.parties import edit_address
 from disclosures.cases.services import receiving
 from disclosures.execution.remedies import OWED_BY_DEPARTMENT, OWED_BY_OFFICE, remedies_of
@@ -12,7 +11,8 @@ from disclosures.execution.services.recipients import record_remedy
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, OutcomeKind, RequestStatus
 from disclosures.requesters.services import deaths
-from history.errors import DomainError
+from nerima_core.common import fiscal_year
+from nerima_core.history.errors import DomainError
 from tests.courses import step
 from tests.disclosures.course_steps import standing
 from tests.disclosures.factories import RECEIVED_ON, SUBJECT

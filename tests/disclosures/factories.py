@@ -4,7 +4,6 @@ import uuid
 from datetime import date
 from typing import Any
 
-from common.regime import Regime
 from disclosures.cases.services.receiving import Received, receive_request
 from disclosures.kinds import RequestKind
 from disclosures.models import (
@@ -17,7 +16,8 @@ from disclosures.models import (
     TermPolicy,
 )
 from disclosures.requesters.services.people import Proof
-from history.writing import SYSTEM, Actor
+from nerima_core.common.regime import Regime
+from nerima_core.history.writing import SYSTEM, Actor
 
 RECEIVED_ON = date(2024, 6, 3)  # a Monday
 PERSON = {"name": "見本　花子", "address": "練馬区豊玉北九丁目99番99号", "phone": "03-0000-0000"}

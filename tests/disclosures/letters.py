@@ -28,10 +28,10 @@ from disclosures.models import (
     ThirdParty,
     Withholding,
 )
-from history.writing import SYSTEM
-from organization.models import Department, Role, Ward
-from printing.models import SheetLayout
-from printing.prose.filling import TO_FILL
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department, Role, Ward
+from nerima_core.printing.models import SheetLayout
+from nerima_core.printing.prose.filling import TO_FILL
 from tests.disclosures.factories import RECEIVED_ON, ground, terms, ticket
 from tests.disclosures.steps import remedied
 from tests.dispatches.desk import has_left

@@ -6,8 +6,8 @@ from disclosures.deadlines.services import corrections, extending
 from disclosures.deadlines.services.notices import reschedule_notice
 from disclosures.execution.services.third_parties import ask_third_party
 from disclosures.models import LetterKind
-from dispatches.models import UNDELIVERED
-from dispatches.services import afterwards
+from nerima_core.dispatches.models import UNDELIVERED
+from nerima_core.dispatches.services import afterwards
 from tests.courses import step
 from tests.dispatches.desk import dispatch_of
 from tests.dispatches.sending import WHY, dispatches

@@ -15,7 +15,7 @@ from disclosures.execution.services.recipients import record_remedy
 from disclosures.execution.services.third_parties import answer_third_party, ask_third_party
 from disclosures.kinds import RequestKind
 from disclosures.models import AT_THE_COUNTER, Outcome, OutcomeKind
-from history.writing import SYSTEM
+from nerima_core.history.writing import SYSTEM
 from tests.disclosures.factories import RECEIVED_ON, ground, received, terms
 from tests.organization.factories import DepartmentFactory
 

@@ -27,12 +27,13 @@ from disclosures.models import Letter, LetterKind, OutcomeKind, RequestStatus
 from disclosures.requesters.services.deaths import record_death
 from disclosures.requesters.services.people import edit_requester, person_of
 from disclosures.statistics.reading import bases_of
-from dispatches.errors import OtherStage
-from dispatches.services import issues
-from dispatches.services.afterwards import cancel_dispatch, record_return, record_sending, revoke_sending
-from history.errors import DomainError
-from history.writing import SYSTEM
-from organization.permissions import RULES
+from nerima_core.dispatches.errors import OtherStage
+from nerima_core.dispatches.services import issues
+from nerima_core.dispatches.services.afterwards import cancel_dispatch, record_return, record_sending, revoke_sending
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.permissions import RULES
+from nerima_core.web.steps import current
 from tests.disclosures.factories import received
 from tests.disclosures.letters import drafted, edited, text, ward
 from tests.disclosures.pages import whole_page
@@ -44,7 +45,6 @@ from tests.incidents.pages import boxes
 from tests.organization.factories import DepartmentFactory
 from tests.wards import shared
 from tests.writes import refused, rolled_back
-from web.steps import current
 
 pytestmark = pytest.mark.django_db
 

@@ -23,11 +23,11 @@ from disclosures.execution.services.recipients import NothingCorrected, list_rec
 from disclosures.execution.services.third_parties import NothingShown, tell_third_party
 from disclosures.models import OutcomeKind, Ruling
 from disclosures.redaction.copies import FitCopy
-from history.errors import ReasonRequired
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.rules import NotPermitted
-from records.sheets.kinds import PROVISION
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
+from registry.records.sheets.kinds import PROVISION
 from tests.disclosures.factories import received
 from tests.disclosures.steps import ON, answered, asked, correction, decided, executed, heard, notified, remedied
 from tests.organization.factories import DepartmentFactory, person

@@ -12,10 +12,10 @@ from disclosures.decisions.services.documents import Found, Held
 from disclosures.decisions.services.referring import return_referral
 from disclosures.models import Document, Original, Phrase, Referral
 from disclosures.redaction import storage
-from files import issued
-from files.models import StoredFile
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.files import issued
+from nerima_core.files.models import StoredFile
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.disclosures.factories import ground, received, reference
 from tests.disclosures.redaction.records import record
 from tests.disclosures.standing import again

@@ -7,7 +7,6 @@ import pytest
 from django.urls import reverse
 from lxml import html
 
-from common.wareki import format_date
 from disclosures.appeals import verdicts
 from disclosures.appeals.decisions import parts_after
 from disclosures.appeals.effect import effective_on
@@ -22,12 +21,13 @@ from disclosures.letters.services.companions import draft_companions
 from disclosures.letters.services.decisions import rule_with_letter
 from disclosures.letters.sources import changes_of
 from disclosures.models import EventKind, FeeSchedule, LetterKind, OutcomeKind, Ruling
-from dispatches.models import LAPSED, Mode
-from dispatches.services import afterwards, approvals
-from dispatches.services.issues import Particulars
-from history.errors import DomainError
-from history.writing import SYSTEM
-from home.inbox import inbox_of
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.models import LAPSED, Mode
+from nerima_core.dispatches.services import afterwards, approvals
+from nerima_core.dispatches.services.issues import Particulars
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_privacy.home.inbox import inbox_of
 from tests.disclosures.factories import received, reference
 from tests.disclosures.letters import drafted, edited, issued, text, ward
 from tests.disclosures.pages import desk_form

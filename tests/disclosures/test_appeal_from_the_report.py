@@ -23,13 +23,14 @@ from disclosures.letters.services.decisions import rule_with_letter
 from disclosures.models import LetterKind, OutcomeKind, RequestStatus, Ruling
 from disclosures.requesters.services.people import edit_requester
 from disclosures.upgrading import update_reference_data
-from dispatches.models import Mode
-from dispatches.services import afterwards, approvals
-from dispatches.services.issues import Particulars
-from history.errors import DomainError
-from history.writing import SYSTEM
-from organization.permissions import RULES
-from printing.prose.filling import TO_FILL
+from nerima_core.dispatches.models import Mode
+from nerima_core.dispatches.services import afterwards, approvals
+from nerima_core.dispatches.services.issues import Particulars
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.permissions import RULES
+from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.web.steps import current
 from tests.disclosures.factories import PERSON, received
 from tests.disclosures.letters import LATER, drafted, edited, issued, text, ward
 from tests.disclosures.pages import desk_form, tab
@@ -41,7 +42,6 @@ from tests.dispatches.desk import browser, dispatch_of, has_left, read_and_appro
 from tests.records.test_record_pages import text_of
 from tests.wards import shared
 from tests.writes import refused
-from web.steps import current
 
 pytestmark = pytest.mark.django_db
 

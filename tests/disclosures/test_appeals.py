@@ -8,7 +8,6 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from lxml import html
 
-from common.wareki import format_date
 from disclosures.appeals.decisions import Part, changes, in_force
 from disclosures.appeals.figures import results_after_appeal
 from disclosures.appeals.papers import doubts
@@ -28,10 +27,11 @@ from disclosures.execution.services.third_parties import tell_third_party
 from disclosures.letters import services as letters
 from disclosures.letters.gaps import gaps_of
 from disclosures.models import EventKind, LetterKind, Look, OutcomeKind, PartyRole, Ruling
-from files.services import raw_content
-from history.writing import SYSTEM
-from organization.models import Role, Ward
-from organization.services import assign
+from nerima_core.common.wareki import format_date
+from nerima_core.files.services import raw_content
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role, Ward
+from nerima_core.organization.services import assign
 from tests.disclosures.factories import PERSON, ground, received
 from tests.disclosures.letters import LATER, blank_pdf, drafted, edited, issued, text, ward
 from tests.disclosures.pages import tab

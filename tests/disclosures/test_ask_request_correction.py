@@ -13,10 +13,10 @@ from disclosures.deadlines.services.corrections import (
 )
 from disclosures.deadlines.terms import CorrectionOutOfOrder
 from disclosures.models import RequestCorrection, RequestStatus
-from history.errors import ReasonRequired
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.rules import NotPermitted
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
 from tests.disclosures.factories import RECEIVED_ON, received
 from tests.disclosures.standing import again, in_state
 from tests.organization.factories import DepartmentFactory, person

@@ -13,11 +13,12 @@ from disclosures.execution.services.executing import execute_disclosure
 from disclosures.letters import blanks, defaults
 from disclosures.models import ExecutionPolicy, Proves
 from disclosures.requesters.services.people import Proof
-from dispatches.services.issues import Particulars
-from history.casekeys import CaseKeyErased
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.permissions import RULES
+from nerima_core.dispatches.services.issues import Particulars
+from nerima_core.history.casekeys import CaseKeyErased
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.permissions import RULES
+from nerima_core.web.steps import current
 from tests.disclosures import letters, standing, steps
 from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import RECEIVED_ON, proof_kind, received, reference, requester_kind
@@ -28,7 +29,6 @@ from tests.dispatches.desk import dispatch_of
 from tests.incidents.pages import signed_in
 from tests.wards import shared
 from tests.writes import refused
-from web.steps import current
 
 pytestmark = pytest.mark.django_db
 SAID, NUMBER = "見本花子さんから、急ぎたいと電話。", "1234-5678-9012"

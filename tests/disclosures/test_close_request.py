@@ -19,10 +19,10 @@ from disclosures.models import (
     RequestCorrection,
     RequestStatus,
 )
-from history.errors import ReasonRequired
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.rules import NotPermitted
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
 from tests.disclosures.factories import RECEIVED_ON, received
 from tests.disclosures.standing import CLOSED_ON, DECIDED_ON, again, closed, decided, row_of
 from tests.organization.factories import DepartmentFactory, person

@@ -8,11 +8,11 @@ from django.urls import reverse
 
 from disclosures.cases.services.erasing import erase_request
 from disclosures.models import Document
-from files import issued
-from files.models import KeptPaper
-from history.writing import SYSTEM
-from organization.models import Role
-from printing import output, sheets
+from nerima_core.files import issued
+from nerima_core.files.models import KeptPaper
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.printing import output, sheets
 from tests.disclosures.factories import PERSON, SUBJECT, received
 from tests.disclosures.standing import again, closed, decided, row_of
 from tests.incidents.pages import boxes, signed_in

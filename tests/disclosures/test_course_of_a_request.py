@@ -24,11 +24,11 @@ from disclosures.models import (
 )
 from disclosures.requesters.services.people import Proof, person_of
 from disclosures.requesters.views.reading import documents_shown
-from dispatches.models import Dispatch, Status
-from history.errors import DomainError
-from history.writing import SYSTEM
-from organization.models import Role
-from printing.prose.filling import TO_FILL
+from nerima_core.dispatches.models import Dispatch, Status
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.printing.prose.filling import TO_FILL
 from tests.courses import every_write_refused
 from tests.disclosures.course_steps import RequestSteps, said, undated
 from tests.disclosures.draft_steps import DRAFT_ROUTES, DraftSteps

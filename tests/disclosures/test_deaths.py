@@ -14,11 +14,12 @@ from disclosures.requesters.services.deaths import record_death, revoke_death
 from disclosures.requesters.services.people import Proof
 from disclosures.statistics.checks import checks
 from disclosures.statistics.reading import figures_of
-from history.errors import DomainError
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.permissions.disclosures import DISCLOSURES
-from reports.requests import request_figures
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.permissions.disclosures import DISCLOSURES
+from nerima_core.web.steps import current
+from nerima_privacy.reports.requests import request_figures
 from tests.disclosures import letters
 from tests.disclosures.factories import RECEIVED_ON, proof_kind, received, reference, requester_kind
 from tests.disclosures.pages import whole_page
@@ -29,7 +30,6 @@ from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory, person
 from tests.wards import shared
 from tests.writes import refused
-from web.steps import current
 
 pytestmark = pytest.mark.django_db
 

@@ -6,7 +6,6 @@ from datetime import date, timedelta
 import pytest
 from django.core.exceptions import ValidationError
 
-from common.regime import Regime
 from disclosures.appeals.services.course import file_appeal
 from disclosures.cases.services.receiving import receive_request
 from disclosures.cases.services.rows import WrongDay
@@ -23,11 +22,12 @@ from disclosures.decisions.services.documents import Found, Held
 from disclosures.execution.services.third_parties import ask_third_party
 from disclosures.kinds import RequestKind
 from disclosures.models import Intake, Outcome, OutcomeKind, RequestCorrection, RequestStatus, TermPolicy
-from history.errors import ReasonRequired, StaleEdit
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization.models import Role
-from organization.rules import NotPermitted
+from nerima_core.common.regime import Regime
+from nerima_core.history.errors import ReasonRequired, StaleEdit
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
 from tests.disclosures.factories import RECEIVED_ON, received, reference, ticket
 from tests.disclosures.steps import ON, TITLE, answered, asked, correction, decided, documented, name_withheld, notified
 from tests.organization.factories import DepartmentFactory, person

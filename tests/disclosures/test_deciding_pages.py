@@ -11,17 +11,17 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
 
-from bench.timing import statements
-from bench.visitors import Visitor
 from disclosures.cases.services.erasing import erase_request
 from disclosures.decisions.services.deciding import withdraw_request
 from disclosures.decisions.services.documents import Found
 from disclosures.decisions.services.referring import answer_referral
 from disclosures.models import Execution, OutcomeKind, Phrase, Referral
-from files.models import StoredFile
-from files.storage import digest_of
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.files.models import StoredFile
+from nerima_core.files.storage import digest_of
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_privacy.bench.timing import statements
+from nerima_privacy.bench.visitors import Visitor
 from tests.disclosures.factories import PERSON, SUBJECT, ground, received, reference
 from tests.disclosures.pages import tab, whole_page
 from tests.disclosures.standing import again, closed

@@ -10,8 +10,6 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from common import fiscal_year
-from common.wareki import format_date
 from disclosures.appeals.decisions import in_force
 from disclosures.appeals.services.course import file_appeal
 from disclosures.cases.services.receiving import edit_request
@@ -26,12 +24,14 @@ from disclosures.letters.paper_kind import LETTERS
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import LetterKind, Ruling
 from disclosures.statistics.reading import bases_of
-from dispatches.models import Mode
-from dispatches.services.approvals import record_approval, return_dispatch
-from dispatches.services.issues import Particulars
-from history.writing import SYSTEM
-from organization.models import Department, Role
-from printing.prose.filling import TO_FILL
+from nerima_core.common import fiscal_year
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.models import Mode
+from nerima_core.dispatches.services.approvals import record_approval, return_dispatch
+from nerima_core.dispatches.services.issues import Particulars
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department, Role
+from nerima_core.printing.prose.filling import TO_FILL
 from tests.disclosures.factories import ground, received
 from tests.disclosures.letters import drafted, edited, text
 from tests.disclosures.pages import desk_form

@@ -17,10 +17,10 @@ from disclosures.letters.services import draft_letter, words_of
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import LetterKind, OutcomeKind, Phrase, Proves
 from disclosures.requesters.services.people import Proof
-from dispatches.omissions import plain_text
-from history.writing import SYSTEM
-from organization.models import Department, Role
-from printing.prose.filling import TO_FILL
+from nerima_core.dispatches.omissions import plain_text
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department, Role
+from nerima_core.printing.prose.filling import TO_FILL
 from tests.disclosures.factories import ground, proof_kind, received, reference, requester_kind
 from tests.disclosures.letters import drafted, text
 from tests.disclosures.pages import desk_form, title_keys

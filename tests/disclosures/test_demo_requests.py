@@ -7,12 +7,12 @@ from pathlib import Path
 import pytest
 from django.conf import settings
 
-from bench.timing import statements
-from common.working_days import is_closed
 from disclosures.models import DisclosureRequest, Outcome, RequesterIdentity, TermPolicy
 from disclosures.statistics.checks import checks
 from disclosures.statistics.printed import headings, lead, remark
 from disclosures.statistics.reading import figures_of, requests_by_year
+from nerima_core.common.working_days import is_closed
+from nerima_privacy.bench.timing import statements
 from tests.disclosures.test_term_policies import told
 from tests.wards import standing_ward
 

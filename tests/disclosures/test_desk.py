@@ -9,7 +9,6 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from common.wareki import format_date
 from disclosures.cases.steps import steps_of
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.deadlines.services.corrections import ask_request_correction
@@ -18,14 +17,16 @@ from disclosures.decisions.services.revisions import revise_outcome
 from disclosures.desk.bends import BENDS
 from disclosures.models import DisclosureRequest, ExecutionPolicy, FeeSchedule, Letter, LetterKind, OutcomeKind
 from disclosures.requesters.services.deaths import record_death
-from dispatches.models import Mode
-from dispatches.services.afterwards import record_sending
-from history.writing import SYSTEM
-from home.inbox import inbox_of
-from organization.models import Department, Role
-from organization.permissions import RULES
-from organization.reorganizing import NewDepartment, reorganize
-from printing.models import SheetLayout
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.models import Mode
+from nerima_core.dispatches.services.afterwards import record_sending
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department, Role
+from nerima_core.organization.permissions import RULES
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
+from nerima_core.printing.models import SheetLayout
+from nerima_core.web.steps import current
+from nerima_privacy.home.inbox import inbox_of
 from tests.disclosures.factories import PERSON, received, reference
 from tests.disclosures.letters import edited, on_the_way, text, ward
 from tests.disclosures.pages import desk_form, post_issued_letter, title_keys, usual_answers
@@ -38,7 +39,6 @@ from tests.organization.factories import person
 from tests.registry.factories import registered_activity
 from tests.wards import shared
 from tests.writes import nothing_written, rolled_back
-from web.steps import current
 
 pytestmark = pytest.mark.django_db
 PURPOSE = "健康相談に応じるため（見本）"

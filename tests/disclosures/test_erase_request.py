@@ -10,10 +10,10 @@ from disclosures.cases.services.erasing import StillKept, erasable_from, erase_r
 from disclosures.deadlines.services.deadlines import deadline_of
 from disclosures.models import Appeal, DisclosureRequest, RequestCorrection
 from disclosures.requesters.services.people import look_at_requester
-from history.casekeys import CaseKeyErased
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.rules import NotPermitted
+from nerima_core.history.casekeys import CaseKeyErased
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
 from tests.disclosures.factories import RECEIVED_ON
 from tests.disclosures.standing import again, closed, decided, row_of
 from tests.organization.factories import DepartmentFactory, person

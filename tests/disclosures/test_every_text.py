@@ -40,11 +40,11 @@ from disclosures.models import (
 from disclosures.redaction import storage
 from disclosures.requesters.services import names
 from disclosures.requesters.services.people import edit_requester, look_at_requester
-from disposal.models import Disposal, DisposalItem
-from history.models import Trail
-from history.sealed import SealedField
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.history.models import Trail
+from nerima_core.history.sealed import SealedField
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.disposal.models import Disposal, DisposalItem
 from tests.disclosures import letters, standing
 from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import PERSON, RECEIVED_ON, SUBJECT, received

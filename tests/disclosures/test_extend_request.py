@@ -10,10 +10,10 @@ from disclosures.deadlines.services.extending import NothingExtended, extend_req
 from disclosures.deadlines.terms import NoExtension, NoticeTooLate
 from disclosures.decisions.services.deciding import notify_outcome, remove_outcome
 from disclosures.models import RequestStatus
-from history.errors import ReasonRequired, StaleEdit
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.rules import NotPermitted
+from nerima_core.history.errors import ReasonRequired, StaleEdit
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
 from tests.disclosures.factories import received
 from tests.disclosures.standing import again, in_state
 from tests.disclosures.steps import decided

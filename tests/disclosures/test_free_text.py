@@ -17,7 +17,6 @@ from django.urls import resolve, reverse
 from django.utils import timezone
 from lxml import html
 
-from audits.trail import indexing
 from disclosures import urls
 from disclosures.appeals.services import course, parties
 from disclosures.appeals.services.parties import Person
@@ -29,11 +28,12 @@ from disclosures.execution.services import recipients, third_parties
 from disclosures.kinds import RequestKind
 from disclosures.models import LetterKind, OutcomeKind, Ruling
 from disclosures.requesters.services import deaths, representation
-from dispatches import urls as dispatch_urls
-from dispatches.models import Mode
-from dispatches.services.afterwards import record_return
-from history.casekeys import CaseKey
-from organization.models import Role
+from nerima_core.dispatches import urls as dispatch_urls
+from nerima_core.dispatches.models import Mode
+from nerima_core.dispatches.services.afterwards import record_return
+from nerima_core.history.casekeys import CaseKey
+from nerima_core.organization.models import Role
+from oversight.audits.trail import indexing
 from tests.disclosures import letters, steps
 from tests.disclosures.factories import received, terms
 from tests.disclosures.pages import title_keys

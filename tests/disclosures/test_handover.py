@@ -8,7 +8,6 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
-from common.wareki import format_date
 from disclosures.appeals.services.course import file_appeal
 from disclosures.appeals.services.hearing import redecide_appeal
 from disclosures.cases.open_points import with_waits
@@ -24,10 +23,11 @@ from disclosures.letters.services.issues import set_day
 from disclosures.letters.told import told_by
 from disclosures.models import DisclosureRequest, Execution, ExecutionPolicy, FeeSchedule
 from disclosures.statistics.breakdowns import breakdowns
-from dispatches.models import Mode
-from history.writing import SYSTEM
-from home.inbox import inbox_of
-from organization.models import Department, Role
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.models import Mode
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department, Role
+from nerima_privacy.home.inbox import inbox_of
 from tests.disclosures.factories import PERSON, received, reference
 from tests.disclosures.letters import drafted, edited, text
 from tests.disclosures.standing import again, row_of

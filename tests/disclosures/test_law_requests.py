@@ -32,13 +32,14 @@ from disclosures.models import Intake, LetterKind, LetterStatus, OutcomeKind, Pr
 from disclosures.requesters.services.people import Proof
 from disclosures.requesters.services.representation import report_authority_loss, revoke_authority_loss
 from disclosures.statistics.reading import figures_of
-from files import issued as kept
-from history.writing import SYSTEM
-from organization.models import User
-from printing import sheets
-from printing.errors import BrokenLayout
-from printing.models import SheetLayout
-from printing.prose.filling import TO_FILL
+from nerima_core.files import issued as kept
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import User
+from nerima_core.printing import sheets
+from nerima_core.printing.errors import BrokenLayout
+from nerima_core.printing.models import SheetLayout
+from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.web.sheets import sheet_html
 from tests.client import Client
 from tests.disclosures.factories import PERSON, RECEIVED_ON, proof_kind, received, requester_kind
 from tests.disclosures.letters import LATER, drafted, edited, issued, own_layout, text, unfilled_labels, ward
@@ -48,7 +49,6 @@ from tests.disclosures.steps import ON, asked, correction, decided, documented, 
 from tests.incidents.pages import boxes
 from tests.organization.factories import DepartmentFactory
 from tests.wards import shared
-from web.sheets import sheet_html
 
 pytestmark = pytest.mark.django_db
 

@@ -14,9 +14,9 @@ from disclosures.deadlines.terms import Correction, Facts, TooLongAfterDisclosur
 from disclosures.kinds import RequestKind
 from disclosures.models import Ground, Phrase, ProofKind, TermPolicy
 from disclosures.upgrading import after_migrate
-from history.writing import SYSTEM
-from organization.demo import read_fixture
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.demo import read_fixture
+from nerima_core.organization.models import Role
 from tests.disclosures.factories import ground, proof_kind, received, reference, terms
 from tests.incidents.pages import boxes, signed_in
 

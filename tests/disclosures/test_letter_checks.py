@@ -14,11 +14,11 @@ from disclosures.letters.services import words_of
 from disclosures.models import LetterStatus, Proves
 from disclosures.requesters.services.people import Proof
 from disclosures.requesters.services.representation import report_authority_loss, revoke_authority_loss
-from dispatches.errors import NoLongerDraft
-from history.writing import SYSTEM
-from organization.models import Role
-from printing.models import SheetLayout
-from printing.prose.filling import TO_FILL
+from nerima_core.dispatches.errors import NoLongerDraft
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.printing.models import SheetLayout
+from nerima_core.printing.prose.filling import TO_FILL
 from tests.disclosures.factories import RECEIVED_ON, proof_kind, received, requester_kind
 from tests.disclosures.letters import LATER, drafted, edited, issued, text, ward
 from tests.disclosures.standing import again

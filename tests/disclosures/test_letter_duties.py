@@ -7,7 +7,6 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
-from common.working_days import rolled
 from disclosures.appeals.proceedings import term_end
 from disclosures.cases.holders import Holders
 from disclosures.cases.services.closing import unfinished
@@ -27,9 +26,10 @@ from disclosures.letters.reasons import says_nothing, worded
 from disclosures.models import ClosedDay, FeeSchedule, LetterKind, OutcomeKind, Phrase, Proves
 from disclosures.requesters.services.people import NotProven, Proof
 from disclosures.upgrading import update_reference_data
-from history.writing import SYSTEM
-from organization.demo import read_fixture
-from printing.prose.filling import TO_FILL
+from nerima_core.common.working_days import rolled
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.demo import read_fixture
+from nerima_core.printing.prose.filling import TO_FILL
 from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import RECEIVED_ON, ground, proof_kind, received, reference, requester_kind, terms
 from tests.disclosures.letters import drafted, edited, text

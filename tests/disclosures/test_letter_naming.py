@@ -8,7 +8,7 @@ from django.urls import reverse
 from disclosures.letters.naming import telling
 from disclosures.letters.services import TellsWhoAsks
 from disclosures.models import LetterKind, LetterStatus
-from organization.models import Role
+from nerima_core.organization.models import Role
 from tests.disclosures.dump import whole_database
 from tests.disclosures.letters import drafted, edited, issued, on_the_way, ward
 from tests.incidents.pages import boxes, signed_in

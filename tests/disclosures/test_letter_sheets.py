@@ -17,9 +17,10 @@ from disclosures.letters.services import words_of
 from disclosures.letters.values import MARK
 from disclosures.models import Letter, LetterKind, OutcomeKind, Proves
 from disclosures.requesters.services.people import Proof
-from organization.models import Role
-from printing import output, pdf, sheets
-from printing.models import SheetLayout
+from nerima_core.organization.models import Role
+from nerima_core.printing import output, pdf, sheets
+from nerima_core.printing.models import SheetLayout
+from nerima_core.web.sheets import sheet_html
 from tests.disclosures.factories import PERSON, RECEIVED_ON, SUBJECT, proof_kind, requester_kind
 from tests.disclosures.letters import album, asked, decided, drafted, edited, on_the_way, settled
 from tests.disclosures.steps import ON, answered
@@ -27,7 +28,6 @@ from tests.incidents.pages import signed_in
 from tests.printing.papers import fold, fonts_of, pages_of, poppler, text_of
 from tests.wards import standing, standing_ward
 from tests.writes import rolled_back
-from web.sheets import sheet_html
 
 pytestmark = pytest.mark.django_db
 

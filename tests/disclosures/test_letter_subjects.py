@@ -12,9 +12,9 @@ from disclosures.kinds import RequestKind
 from disclosures.letters.services import words_of
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import Appeal, LetterKind, LetterStatus, OutcomeKind, ThirdParty
-from history.writing import SYSTEM
-from organization.models import Role
-from printing.prose.filling import TO_FILL
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.printing.prose.filling import TO_FILL
 from tests.disclosures.factories import RECEIVED_ON, terms
 from tests.disclosures.letters import (
     LATER,

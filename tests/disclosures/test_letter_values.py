@@ -16,12 +16,12 @@ from disclosures.letters.gaps import gaps_of
 from disclosures.letters.services import redraft_letter, words_of
 from disclosures.letters.told import told_by
 from disclosures.models import FeeSchedule, LetterKind
-from dispatches.services.approvals import Standing, submit_paper
-from history.writing import SYSTEM
-from organization.models import Role
-from printing import sheets as printed
-from printing.models import SheetLayout
-from printing.prose.filling import TO_FILL
+from nerima_core.dispatches.services.approvals import Standing, submit_paper
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.printing import sheets as printed
+from nerima_core.printing.models import SheetLayout
+from nerima_core.printing.prose.filling import TO_FILL
 from tests.disclosures.factories import received, reference
 from tests.disclosures.letters import drafted, edited, issued, text, ward
 from tests.disclosures.standing import again

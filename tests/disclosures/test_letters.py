@@ -13,12 +13,12 @@ from disclosures.letters import services
 from disclosures.letters.services import HEAD, words_of
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import Letter, LetterKind, LetterStatus, OutcomeKind
-from dispatches.errors import NoLongerDraft
-from history.errors import IssuedIsFrozen, StaleEdit
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.rules import NotPermitted
-from printing.prose.filling import TO_FILL
+from nerima_core.dispatches.errors import NoLongerDraft
+from nerima_core.history.errors import IssuedIsFrozen, StaleEdit
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
+from nerima_core.printing.prose.filling import TO_FILL
 from tests.client import Client
 from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import PERSON, RECEIVED_ON, SUBJECT, received, terms

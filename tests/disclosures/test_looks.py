@@ -6,7 +6,7 @@ import pytest
 from django.urls import reverse
 
 from disclosures.models import Look
-from organization.models import Role
+from nerima_core.organization.models import Role
 from tests.disclosures.factories import received
 from tests.disclosures.standing import closed, decided
 from tests.incidents.pages import signed_in

@@ -8,9 +8,9 @@ from django.urls import reverse
 
 from disclosures.cases.services.erasing import erase_request
 from disclosures.models import Look, NameSearch
-from history.writing import SYSTEM
-from organization.models import Role
-from signin.keeping import sent_fields
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.signin.keeping import sent_fields
 from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import received
 from tests.disclosures.standing import closed

@@ -9,17 +9,17 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
-from audits.trail import indexing
 from disclosures.cases.services.entries import remove_row
 from disclosures.cases.services.erasing import erase_request
 from disclosures.models import Look, RecipientNotice
 from disclosures.requesters.services.names import left_in_trail, names_somebody, pattern_of, refuse_names
 from disclosures.requesters.services.people import look_at_requester, unlock_requester
-from history import verifying
-from history.links import Link
-from history.writing import SYSTEM
-from organization.models import Role, SavedList
-from organization.saved_lists import save_list
+from nerima_core.history import verifying
+from nerima_core.history.links import Link
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role, SavedList
+from nerima_core.organization.saved_lists import save_list
+from oversight.audits.trail import indexing
 from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import PERSON, received
 from tests.disclosures.standing import closed, decided, row_of

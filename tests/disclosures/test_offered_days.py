@@ -9,9 +9,9 @@ from django.utils import timezone
 from disclosures.letters.gaps import gaps_of
 from disclosures.letters.services import words_of
 from disclosures.letters.told import told_by
-from dispatches.services.afterwards import record_sending
-from history.errors import DomainError
-from history.writing import SYSTEM
+from nerima_core.dispatches.services.afterwards import record_sending
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
 from tests.disclosures.pages import desk_form
 from tests.disclosures.test_desk import BLANKS, SUBMIT, answered_request, office, press
 from tests.dispatches.desk import TODAY, browser, dispatch_of

@@ -22,12 +22,12 @@ from disclosures.letters.sources import changes_of
 from disclosures.models import Appeal, DisclosureRequest, EventKind, FeeSchedule, LetterKind, OutcomeKind, Ruling
 from disclosures.redaction.parts import basis_of
 from disclosures.statistics.breakdowns import breakdowns
-from dispatches.models import Mode
-from history.errors import DomainError
-from history.writing import SYSTEM
-from home.inbox import inbox_of
-from organization.models import Department, Role
-from organization.rules import NotPermitted
+from nerima_core.dispatches.models import Mode
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department, Role
+from nerima_core.organization.rules import NotPermitted
+from nerima_privacy.home.inbox import inbox_of
 from tests.disclosures.factories import PERSON, ground, received, reference
 from tests.disclosures.letters import drafted, edited, issued, text, ward
 from tests.disclosures.standing import again

@@ -6,8 +6,6 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from audits.models import IndexedChange
-from audits.trail import evidence, indexing
 from disclosures.cases.services.entries import enter
 from disclosures.cases.services.erasing import erase_request
 from disclosures.cases.sheets import erasure
@@ -16,11 +14,13 @@ from disclosures.models import DisclosureRequest, Look, Outcome, OutcomeKind, Re
 from disclosures.models.requests import AboutRequest
 from disclosures.redaction.services.originals import attach_original
 from disclosures.requesters.services.people import look_at_requester
-from history import bulk, keyed_texts, verifying
-from history.links import Link
-from history.sealed import STAND_IN
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.history import bulk, keyed_texts, verifying
+from nerima_core.history.links import Link
+from nerima_core.history.sealed import STAND_IN
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from oversight.audits.models import IndexedChange
+from oversight.audits.trail import evidence, indexing
 from tests.audits.change_search import listed
 from tests.disclosures import steps
 from tests.disclosures.dump import whole_database

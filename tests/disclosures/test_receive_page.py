@@ -9,12 +9,12 @@ from django.contrib.sessions.models import Session
 from django.urls import reverse
 from django.utils import timezone
 
-from common.wareki import format_date
 from disclosures.decisions.services.deciding import notify_outcome
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, Proves
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.common.wareki import format_date
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import PERSON, SUBJECT, proof_kind, received, requester_kind, terms
 from tests.disclosures.standing import again

@@ -7,17 +7,17 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
-from common.regime import Regime
 from disclosures.cases.services.receiving import edit_request, receive_request
 from disclosures.deadlines.terms import TooLongAfterDisclosure
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, Intake, Proves, TermPolicy
 from disclosures.requesters.services.people import NotProven, Proof, look_at_requester, unlock_requester
-from history.casekeys import CaseKeyErased
-from history.errors import ReasonRequired
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.rules import NotPermitted
+from nerima_core.common.regime import Regime
+from nerima_core.history.casekeys import CaseKeyErased
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
 from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import (
     PERSON,

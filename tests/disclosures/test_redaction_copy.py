@@ -11,12 +11,12 @@ from django.utils import timezone
 
 from disclosures.redaction import copies
 from disclosures.redaction.services import redacting
-from files import private
-from files.errors import TooIntricate
-from files.storage import store
-from notices import jobs
-from notices.models import Job, Notice
-from organization.models import Role, User
+from nerima_core.files import private
+from nerima_core.files.errors import TooIntricate
+from nerima_core.files.storage import store
+from nerima_core.notices import jobs
+from nerima_core.notices.models import Job, Notice
+from nerima_core.organization.models import Role, User
 from tests.disclosures.test_redaction_page import send
 from tests.files.test_redaction import BLACK, kinds, written
 from tests.incidents.pages import signed_in

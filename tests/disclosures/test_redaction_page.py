@@ -8,8 +8,8 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from disclosures.redaction.views import redaction
-from files.models import StoredFile
-from organization.models import Role
+from nerima_core.files.models import StoredFile
+from nerima_core.organization.models import Role
 from tests.files.test_redaction import BLACK, NAME, written
 from tests.files.test_redaction_hiding import unjudged
 from tests.incidents.pages import signed_in

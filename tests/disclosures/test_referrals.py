@@ -16,13 +16,13 @@ from disclosures.decisions.services.referring import (
     return_referral,
 )
 from disclosures.models import DisclosureRequest, Referral
-from history.errors import ReasonRequired, StaleEdit
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization import rules
-from organization.models import Role
-from organization.rules import NotPermitted
-from records.surveys.services.campaigns import DuePassed
+from nerima_core.history.errors import ReasonRequired, StaleEdit
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization import rules
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
+from registry.records.surveys.services.campaigns import DuePassed
 from tests.disclosures.factories import PERSON, SUBJECT, ground, received
 from tests.disclosures.steps import ON, TITLE, answered, asked, decided, name_withheld
 from tests.organization.factories import DepartmentFactory, person

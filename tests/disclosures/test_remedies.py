@@ -13,9 +13,9 @@ from disclosures.execution.recipients import Recipient
 from disclosures.execution.services.recipients import list_recipients, record_remedy, tell_recipient
 from disclosures.kinds import RequestKind
 from disclosures.models import OutcomeKind
-from history.errors import DomainError
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.disclosures.factories import PERSON, RECEIVED_ON, received
 from tests.disclosures.standing import again
 from tests.disclosures.steps import ON, answered, asked, correction, notified

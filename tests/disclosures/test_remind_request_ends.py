@@ -8,10 +8,10 @@ from disclosures.deadlines.services.deadlines import policy_of
 from disclosures.deadlines.services.extending import extend_request, notify_mass
 from disclosures.deadlines.services.reminding import remind_request_ends
 from disclosures.models import RequestStatus
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization.models import Role
-from organization.rules import NotPermitted
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
 from tests.disclosures.factories import PERSON, SUBJECT, received
 from tests.disclosures.standing import decided, in_state
 from tests.organization.factories import person

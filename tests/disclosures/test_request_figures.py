@@ -6,8 +6,6 @@ from functools import partial
 import pytest
 from django.urls import reverse
 
-from bench.timing import statements
-from bench.visitors import Visitor
 from disclosures.kinds import RequestKind
 from disclosures.models import (
     BandKind,
@@ -22,8 +20,10 @@ from disclosures.models import (
 from disclosures.statistics.behind import Figure, requests_behind
 from disclosures.statistics.breakdowns import breakdowns
 from disclosures.statistics.comparing import Cell
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_privacy.bench.timing import statements
+from nerima_privacy.bench.visitors import Visitor
 from tests.disclosures.factories import received, reference, requester_kind
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory, person

@@ -7,11 +7,11 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from bench.timing import statements
-from bench.visitors import Visitor
 from disclosures.kinds import RequestKind
 from disclosures.models import Referral
-from organization.models import Role
+from nerima_core.organization.models import Role
+from nerima_privacy.bench.timing import statements
+from nerima_privacy.bench.visitors import Visitor
 from tests.disclosures.factories import PERSON, SUBJECT, received, terms
 from tests.disclosures.standing import closed, decided, row_of
 from tests.disclosures.steps import asked

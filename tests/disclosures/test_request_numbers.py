@@ -4,9 +4,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from common import fiscal_year
-from common.wareki.eras import era_of_fiscal_year
 from disclosures.cases.numbers import Number, read
+from nerima_core.common import fiscal_year
+from nerima_core.common.wareki.eras import era_of_fiscal_year
 
 years, serials = st.integers(1990, 2100), st.integers(1, 99_999)
 WIDE = str.maketrans("0123456789-", "０１２３４５６７８９－")

@@ -3,7 +3,7 @@
 import pytest
 from django.urls import reverse
 
-from organization.models import Role
+from nerima_core.organization.models import Role
 from tests.disclosures.factories import PERSON, received
 from tests.disclosures.pages import whole_page
 from tests.incidents.pages import signed_in

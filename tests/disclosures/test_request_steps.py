@@ -17,10 +17,11 @@ from disclosures.execution.recipients import Recipient
 from disclosures.execution.services.recipients import list_recipients, tell_recipient
 from disclosures.models import Intake, Letter, LetterKind, OutcomeKind, RequestStatus
 from disclosures.tasks import verb_of
-from history.writing import SYSTEM
-from organization import rules
-from organization.models import Role, User
-from organization.permissions.disclosures import DISCLOSURES
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization import rules
+from nerima_core.organization.models import Role, User
+from nerima_core.organization.permissions.disclosures import DISCLOSURES
+from nerima_core.web.steps import current
 from tests.disclosures.factories import received
 from tests.disclosures.letters import LATER, drafted, issued, text, ward
 from tests.disclosures.pages import whole_page
@@ -43,7 +44,6 @@ from tests.home.dashboards import groups
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, person
 from tests.wards import shared
-from web.steps import current
 
 pytestmark = pytest.mark.django_db
 

@@ -5,7 +5,7 @@ from functools import partial
 import pytest
 from django.urls import reverse
 
-from organization.models import Role
+from nerima_core.organization.models import Role
 from tests.disclosures.factories import PERSON, SUBJECT, received
 from tests.disclosures.standing import again
 from tests.incidents.pages import signed_in

@@ -7,7 +7,6 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from common.regime import Regime
 from disclosures.appeals.decisions import Part, changes, in_force
 from disclosures.appeals.figures import results_after_appeal
 from disclosures.appeals.proceedings import lateness
@@ -32,11 +31,12 @@ from disclosures.requesters.services.people import Proof
 from disclosures.requesters.services.representation import report_authority_loss
 from disclosures.statistics.breakdowns import breakdowns
 from disclosures.statistics.reading import figures_of
-from dispatches.services.afterwards import cancel_dispatch
-from history.errors import DomainError
-from history.writing import SYSTEM
-from organization.models import Department, Role
-from printing.prose.filling import TO_FILL
+from nerima_core.common.regime import Regime
+from nerima_core.dispatches.services.afterwards import cancel_dispatch
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department, Role
+from nerima_core.printing.prose.filling import TO_FILL
 from tests.disclosures import letters, steps
 from tests.disclosures.factories import RECEIVED_ON, ground, proof_kind, received, reference, requester_kind, terms
 from tests.disclosures.pages import tab, whole_page

@@ -6,18 +6,18 @@ from datetime import date, timedelta
 import pytest
 from django.urls import reverse
 
-from common.wareki import format_date
 from disclosures.appeals.services.parties import Person, add_party
 from disclosures.decisions.services.documents import Found
 from disclosures.execution.plans import Plan
 from disclosures.execution.services.executing import NotExecutable
 from disclosures.letters.services import issue_letter, set_day
 from disclosures.models import Appeal, FeeSchedule, LetterKind, PartyRole
-from history.errors import DomainError
-from history.writing import SYSTEM
-from organization.models import Role
-from printing import parts
-from printing.models import SheetLayout
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.printing import parts
+from nerima_core.printing.models import SheetLayout
 from tests.disclosures.factories import received, reference
 from tests.disclosures.letters import LATER, drafted, edited, issued, row, text, ward
 from tests.disclosures.standing import again

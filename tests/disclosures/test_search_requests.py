@@ -4,8 +4,8 @@ import pytest
 from django.urls import reverse
 
 from disclosures.search import KIND
-from organization.models import Role
-from search import queries
+from nerima_core.organization.models import Role
+from nerima_core.search import queries
 from tests.disclosures.factories import PERSON, SUBJECT, received
 from tests.ending import written_documents
 from tests.organization.factories import person

@@ -6,7 +6,6 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from common.regime import Regime
 from disclosures.deadlines.terms import Correction
 from disclosures.kinds import KINDS, RequestKind
 from disclosures.models import CountedBy, DayBand, OutcomeKind
@@ -14,6 +13,7 @@ from disclosures.statistics.checks import checks
 from disclosures.statistics.counting import Case, Decided, as_one, days_taken
 from disclosures.statistics.tables import figures
 from disclosures.statistics.words import kind_words, listed
+from nerima_core.common.regime import Regime
 
 ON = date(2024, 6, 3)
 FULL, PARTIAL, REFUSED, ABSENT, UNSAID, WITHDRAWN = (

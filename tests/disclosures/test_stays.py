@@ -16,10 +16,11 @@ from disclosures.decisions.services.revisions import revise_outcome
 from disclosures.execution.services.executing import NotExecutable, earliest
 from disclosures.execution.services.third_parties import tell_third_party
 from disclosures.models import LetterKind, PartyRole, Ruling
-from history.errors import DomainError
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.permissions import RULES
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.permissions import RULES
+from nerima_core.web.steps import current
 from tests.disclosures.factories import received
 from tests.disclosures.letters import LATER, drafted, issued, text, ward
 from tests.disclosures.pages import desk_form
@@ -29,7 +30,6 @@ from tests.disclosures.test_law_requests import page, ruled
 from tests.incidents.pages import signed_in
 from tests.wards import shared
 from tests.writes import refused
-from web.steps import current
 
 pytestmark = pytest.mark.django_db
 

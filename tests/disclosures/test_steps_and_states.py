@@ -13,9 +13,9 @@ from disclosures.decisions.services.documents import Found
 from disclosures.execution.recipients import Recipient
 from disclosures.execution.services import executing, recipients, third_parties
 from disclosures.models import OutcomeKind, RequestStatus
-from history.errors import DomainError
-from history.writing import SYSTEM
-from organization.rules import NotPermitted
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.rules import NotPermitted
 from tests.disclosures.factories import received
 from tests.disclosures.steps import ON, TITLE, answered, asked, decided, executed, heard, name_withheld, notified
 from tests.organization.factories import DepartmentFactory

@@ -6,9 +6,9 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from common.countdown import Countdown
-from common.wareki import format_date
-from organization.models import Role
+from nerima_core.common.countdown import Countdown
+from nerima_core.common.wareki import format_date
+from nerima_core.organization.models import Role
 from tests.disclosures.factories import received
 from tests.disclosures.pages import whole_page
 from tests.disclosures.standing import again

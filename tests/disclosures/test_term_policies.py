@@ -13,8 +13,8 @@ from disclosures.deadlines.services.extending import extend_request
 from disclosures.kinds import RequestKind
 from disclosures.models import TermPolicy
 from disclosures.models.policies import NoTermPolicy
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.disclosures.factories import received, terms
 from tests.disclosures.standing import again
 from tests.incidents.pages import signed_in

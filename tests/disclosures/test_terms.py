@@ -6,7 +6,6 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from common.working_days import is_closed
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.deadlines.terms import (
     Correction,
@@ -23,6 +22,7 @@ from disclosures.deadlines.terms import (
 )
 from disclosures.kinds import RequestKind, kinds_on
 from disclosures.models import ClosedDay, TermPolicy
+from nerima_core.common.working_days import is_closed
 
 OLD = TermPolicy(regime="ordinance", kind="disclosure", days=15, article="旧条例", basis="旧条例")
 OLD_STOP = TermPolicy(regime="ordinance", kind="stop_use", days=20, article="旧条例", basis="旧条例")

@@ -16,10 +16,11 @@ from disclosures.decisions.services.revisions import revise_outcome
 from disclosures.letters.defaults import earlier_purpose
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import LetterKind, OutcomeKind, Ruling
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization.models import Department, Role
-from organization.permissions import RULES
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Department, Role
+from nerima_core.organization.permissions import RULES
+from nerima_core.web.steps import current
 from tests.disclosures.factories import SUBJECT, ground, received
 from tests.disclosures.letters import LATER, drafted, edited, issued, text, ward
 from tests.disclosures.pages import whole_page
@@ -31,7 +32,6 @@ from tests.home.dashboards import tasks
 from tests.organization.factories import person
 from tests.wards import shared
 from tests.writes import refused, rolled_back
-from web.steps import current
 
 pytestmark = pytest.mark.django_db
 BY, DAY = {"on": LATER, "actor": SYSTEM}, timedelta(days=1)

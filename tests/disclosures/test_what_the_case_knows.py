@@ -16,10 +16,10 @@ from disclosures.letters import services as letters
 from disclosures.letters.paper_kind import LETTERS
 from disclosures.models import LetterKind, OutcomeKind, RequestStatus
 from disclosures.statistics.reading import bases_of
-from history.errors import DomainError
-from history.writing import SYSTEM
-from organization.models import Role
-from printing.prose.filling import TO_FILL
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.printing.prose.filling import TO_FILL
 from tests.disclosures.factories import RECEIVED_ON, received
 from tests.disclosures.letters import LATER, drafted, edited, issued, text, unfilled_labels, ward
 from tests.disclosures.pages import desk_form, whole_page

@@ -9,8 +9,6 @@ from django.db import connection
 from django.urls import reverse
 from django.utils import timezone
 
-from audits.models import IndexedChange
-from audits.trail import indexing
 from disclosures.appeals.services.course import file_appeal
 from disclosures.appeals.services.parties import Person, edit_address, join_appeal
 from disclosures.cases.services.receiving import correct_request_day, strike_out_request
@@ -24,19 +22,21 @@ from disclosures.models import DisclosureRequest, LetterKind, Mark, OriginalPage
 from disclosures.redaction import storage
 from disclosures.requesters.services.people import look_at_requester
 from disclosures.statistics.reading import figures_of
-from dispatches.models import Dispatch
-from dispatches.services.afterwards import cancel_dispatch
-from dispatches.services.issues import Particulars
-from files.models import StoredFile
-from history import verifying
-from history.casekeys import CaseKey
-from history.errors import DomainError
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization.models import Role, SavedList
-from organization.saved_lists import save_list
-from signin import buffering
-from signin.models import FormBuffer
+from nerima_core.dispatches.models import Dispatch
+from nerima_core.dispatches.services.afterwards import cancel_dispatch
+from nerima_core.dispatches.services.issues import Particulars
+from nerima_core.files.models import StoredFile
+from nerima_core.history import verifying
+from nerima_core.history.casekeys import CaseKey
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role, SavedList
+from nerima_core.organization.saved_lists import save_list
+from nerima_core.signin import buffering
+from nerima_core.signin.models import FormBuffer
+from oversight.audits.models import IndexedChange
+from oversight.audits.trail import indexing
 from tests.disclosures import letters
 from tests.disclosures.factories import PERSON, RECEIVED_ON, received
 from tests.disclosures.redaction import records

@@ -4,11 +4,11 @@ from types import SimpleNamespace
 
 from django.utils import timezone
 
-from dispatches.models import ApprovalPolicy, Dispatch, Mode
-from dispatches.services.approvals import approve_dispatch, bundle_digest, submit_paper
-from dispatches.services.issues import Particulars
-from history.writing import SYSTEM
-from organization.models import Department, Role
+from nerima_core.dispatches.models import ApprovalPolicy, Dispatch, Mode
+from nerima_core.dispatches.services.approvals import approve_dispatch, bundle_digest, submit_paper
+from nerima_core.dispatches.services.issues import Particulars
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department, Role
 from tests.client import Client
 from tests.home import dashboards
 from tests.organization.factories import DepartmentFactory, person

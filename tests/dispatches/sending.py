@@ -1,7 +1,7 @@
 """What follows the issue of a paper, as steps of any case's state machine."""
 
-from dispatches.models import Dispatch
-from dispatches.services import afterwards
+from nerima_core.dispatches.models import Dispatch
+from nerima_core.dispatches.services import afterwards
 from tests.courses import step
 
 WHY = "誤りのため"

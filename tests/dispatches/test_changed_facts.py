@@ -9,7 +9,6 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from audits.services.findings import add_finding
 from councils.agenda.services.agenda import add_block, add_item, put_on_agenda
 from councils.meetings.services.convening import convene_meeting
 from councils.members.services.members import hold_office
@@ -18,20 +17,22 @@ from councils.models import BlockKind
 from councils.papers.services import NotDistributable, require_distributable
 from disclosures.decisions.services.deciding import withdraw_request
 from disclosures.letters.services import issue_letter
-from dispatches import kinds
-from dispatches.errors import NotApproved
-from dispatches.models import Dispatch, Mode
-from dispatches.services.afterwards import correct_dispatch
-from dispatches.services.approvals import Standing, lapse_if_changed, submit_paper
-from history.facts import REFRESH, FactsChanged
-from history.writing import SYSTEM
-from home.inbox import inbox_of
 from incidents.models import StatementKind
 from incidents.statements.services import issue_statement
-from organization.models import Role, Succession
-from records.proposals.services.steps import withdraw_proposal
-from reports.models import AnnualReport
-from reports.services.annual import issue_annual_report
+from nerima_core.dispatches import kinds
+from nerima_core.dispatches.errors import NotApproved
+from nerima_core.dispatches.models import Dispatch, Mode
+from nerima_core.dispatches.services.afterwards import correct_dispatch
+from nerima_core.dispatches.services.approvals import Standing, lapse_if_changed, submit_paper
+from nerima_core.history.facts import REFRESH, FactsChanged
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role, Succession
+from nerima_core.web.page_versions import FIELD
+from nerima_privacy.home.inbox import inbox_of
+from nerima_privacy.reports.models import AnnualReport
+from nerima_privacy.reports.services.annual import issue_annual_report
+from oversight.audits.services.findings import add_finding
+from registry.records.proposals.services.steps import withdraw_proposal
 from tests.audits import test_audit_papers as audit_papers
 from tests.audits.factories import AuditItemFactory, planned
 from tests.audits.factories import settled as settled_audit
@@ -53,7 +54,6 @@ from tests.reports.factories import table_issued
 from tests.wards import shared
 from tests.web.test_page_versions import version_in
 from tests.writes import refused
-from web.page_versions import FIELD
 
 pytestmark = pytest.mark.django_db
 BY = {"on": TODAY, "actor": SYSTEM}
@@ -335,7 +335,7 @@ def test_an_agenda_follows_its_proposals_and_the_organization(desk):
 
 def test_a_statement_of_an_earlier_release_is_outdated_only_by_what_its_sections_prove(desk, monkeypatch):
     with monkeypatch.context() as earlier:
-        earlier.setattr("dispatches.services.approvals.note_facts", lambda *args, **kwargs: None)
+        earlier.setattr("nerima_core.dispatches.services.approvals.note_facts", lambda *args, **kwargs: None)
         report = statements.drafted()
     clerk, button = browser(desk.clerk), statements.page("redraft_section", report)
     assert (report.dispatch_key, button in clerk.get(report.get_absolute_url()).text) == (None, False)

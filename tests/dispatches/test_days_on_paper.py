@@ -6,16 +6,16 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from common.wareki import format_date
 from councils.meetings.services.convening import convene_meeting
 from councils.models import Minutes
-from dispatches import kinds
-from dispatches.models import Dispatch, Mode
-from dispatches.services.approvals import mark_recorded
-from dispatches.services.issues import Particulars
-from history.writing import SYSTEM
-from organization.models import Role
-from reports.models import AnnualReport
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches import kinds
+from nerima_core.dispatches.models import Dispatch, Mode
+from nerima_core.dispatches.services.approvals import mark_recorded
+from nerima_core.dispatches.services.issues import Particulars
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_privacy.reports.models import AnnualReport
 from tests.audits import test_audit_papers as audit_papers
 from tests.audits.factories import planned
 from tests.councils import letters as council_letters

@@ -11,17 +11,18 @@ from disclosures.cases.steps import steps_of
 from disclosures.decisions.services.deciding import remove_outcome
 from disclosures.letters.services import drop_letter, issue_letter, redraft_letter, words_of
 from disclosures.models import Letter, Look
-from dispatches.errors import NotApproved, NotApprover, OtherStage
-from dispatches.models import Dispatch, Mode
-from dispatches.services.afterwards import cancel_dispatch, correct_dispatch, record_sending, revoke_sending
-from dispatches.services.approvals import approve_dispatch, return_dispatch, withdraw_dispatch
-from history.errors import DomainError
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization.models import Role, User
-from organization.permissions import RULES
-from organization.rules import NotPermitted
-from organization.services import assign
+from nerima_core.dispatches.errors import NotApproved, NotApprover, OtherStage
+from nerima_core.dispatches.models import Dispatch, Mode
+from nerima_core.dispatches.services.afterwards import cancel_dispatch, correct_dispatch, record_sending, revoke_sending
+from nerima_core.dispatches.services.approvals import approve_dispatch, return_dispatch, withdraw_dispatch
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role, User
+from nerima_core.organization.permissions import RULES
+from nerima_core.organization.rules import NotPermitted
+from nerima_core.organization.services import assign
+from nerima_core.web.steps import current
 from tests.disclosures.dump import whole_database
 from tests.disclosures.letters import decided, drafted, edited, ward
 from tests.disclosures.steps import executed
@@ -42,7 +43,6 @@ from tests.organization.factories import DepartmentFactory, OrganFactory, UserFa
 from tests.pasted import as_opened
 from tests.wards import shared
 from tests.writes import refused, rolled_back
-from web.steps import current
 
 pytestmark = pytest.mark.django_db
 BY = {"on": TODAY, "actor": SYSTEM}

@@ -6,18 +6,18 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 
-from common.wareki import format_date
 from councils.minutes import sheets as minutes_sheet
 from disclosures.models import LetterKind
-from dispatches import kinds
-from dispatches.models import Dispatch
-from dispatches.omissions import left_out
-from history.writing import SYSTEM
 from incidents.models import StatementKind
 from incidents.publication.wording import public_title
-from organization.models import Role
-from printing.models import SheetLayout
-from reports.models import AnnualReport
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches import kinds
+from nerima_core.dispatches.models import Dispatch
+from nerima_core.dispatches.omissions import left_out
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.printing.models import SheetLayout
+from nerima_privacy.reports.models import AnnualReport
 from tests.audits import test_audit_papers as audit_papers
 from tests.audits.factories import AuditItemFactory, planned
 from tests.audits.factories import settled as settled_audit

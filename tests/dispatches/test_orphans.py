@@ -5,22 +5,22 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 
-from audits.services.planning import drop_audit
 from councils.meetings.services.meetings import cancel_meeting
 from disclosures.decisions.services.deciding import remove_outcome
 from disclosures.letters.services import issue_letter
 from disclosures.models import OutcomeKind
-from dispatches.errors import OtherStage
-from dispatches.models import Dispatch
-from dispatches.services import orphans, upgrade
-from dispatches.services.afterwards import cancel_dispatch, correct_dispatch
-from dispatches.services.approvals import return_dispatch, submit_paper
-from history.signals import rows_written
-from history.writing import SYSTEM
 from incidents.cases.services.reporting import cancel_incident
 from incidents.models import Statement, StatementKind
-from notices.models import Notice
-from organization.models import Role
+from nerima_core.dispatches.errors import OtherStage
+from nerima_core.dispatches.models import Dispatch
+from nerima_core.dispatches.services import orphans, upgrade
+from nerima_core.dispatches.services.afterwards import cancel_dispatch, correct_dispatch
+from nerima_core.dispatches.services.approvals import return_dispatch, submit_paper
+from nerima_core.history.signals import rows_written
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
+from oversight.audits.services.planning import drop_audit
 from tests.audits import test_audit_papers as audit_papers
 from tests.audits.factories import AuditItemFactory, planned
 from tests.councils.factories import TermFactory, meeting_of

@@ -8,29 +8,30 @@ from django.urls import reverse
 
 from councils.meetings.services.convening import convene_meeting
 from councils.minutes.services.minutes import publish_minutes
-from dispatches.errors import NotApproved, NotApprover
-from dispatches.models import Dispatch, Mode
-from dispatches.services.afterwards import cancel_dispatch, correct_dispatch, record_return, record_sending
-from dispatches.services.approvals import (
+from incidents.duties.facts import persons_of
+from incidents.duties.standing import duties_of
+from incidents.models import Incident, Statement, StatementKind
+from incidents.statements.services import issue_statement
+from nerima_core.dispatches.errors import NotApproved, NotApprover
+from nerima_core.dispatches.models import Dispatch, Mode
+from nerima_core.dispatches.services.afterwards import cancel_dispatch, correct_dispatch, record_return, record_sending
+from nerima_core.dispatches.services.approvals import (
     record_approval,
     return_dispatch,
     submit_dispatch,
     submit_paper,
 )
-from dispatches.services.issues import Particulars
-from files.services import content_of
-from history.facts import FactsChanged
-from history.writing import SYSTEM
-from incidents.duties.facts import persons_of
-from incidents.duties.standing import duties_of
-from incidents.models import Incident, Statement, StatementKind
-from incidents.statements.services import issue_statement
-from notices.models import Notice
-from organization.models import Role
-from organization.municipality import organ_name
-from organization.rules import NotPermitted
-from reports.models import AnnualReport
-from reports.services.annual import issue_annual_report
+from nerima_core.dispatches.services.issues import Particulars
+from nerima_core.files.services import content_of
+from nerima_core.history.facts import FactsChanged
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
+from nerima_core.organization.municipality import organ_name
+from nerima_core.organization.rules import NotPermitted
+from nerima_core.web.tasks.alerts import alerts_of
+from nerima_privacy.reports.models import AnnualReport
+from nerima_privacy.reports.services.annual import issue_annual_report
 from tests.audits import test_audit_papers as audit_papers
 from tests.audits.factories import AuditItemFactory, planned
 from tests.audits.factories import settled as settled_audit
@@ -59,7 +60,6 @@ from tests.reports.factories import table_issued
 from tests.seeds import seed_layouts
 from tests.wards import shared
 from tests.writes import refused, rolled_back
-from web.tasks.alerts import alerts_of
 
 pytestmark = pytest.mark.django_db
 AS_OFFERED = {"submit_for_approval": "as_offered"}

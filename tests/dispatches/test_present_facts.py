@@ -10,7 +10,6 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
 
-from common.wareki import format_date
 from disclosures.cases.services.closing import close_request
 from disclosures.cases.steps import steps_of
 from disclosures.deadlines.office_days import OfficeDays
@@ -22,16 +21,17 @@ from disclosures.letters.gaps import why_outdated
 from disclosures.letters.services import Incomplete, edit_letter, issue_letter, redraft_letter, words_of
 from disclosures.models import DisclosureRequest, Letter, LetterKind, OutcomeKind
 from disclosures.requesters.services.people import edit_requester, person_of
-from dispatches.errors import NotApproved
-from dispatches.models import Mode
-from dispatches.services.afterwards import correct_dispatch
-from dispatches.services.approvals import lapse_changed
-from history.errors import DomainError
-from history.facts import Fact, FactsChanged, changes, snapshot
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization.models import Ward
-from records.models import Partner
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.errors import NotApproved
+from nerima_core.dispatches.models import Mode
+from nerima_core.dispatches.services.afterwards import correct_dispatch
+from nerima_core.dispatches.services.approvals import lapse_changed
+from nerima_core.history.errors import DomainError
+from nerima_core.history.facts import Fact, FactsChanged, changes, snapshot
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Ward
+from registry.records.models import Partner
 from tests.disclosures import steps
 from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import received

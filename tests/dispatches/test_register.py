@@ -9,9 +9,9 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
 
-from dispatches.models import Dispatch, Mode, approval_mode
-from dispatches.services.upgrade import after_migrate
-from organization.models import Role
+from nerima_core.dispatches.models import Dispatch, Mode, approval_mode
+from nerima_core.dispatches.services.upgrade import after_migrate
+from nerima_core.organization.models import Role
 from tests.dispatches.desk import browser, groups, office
 from tests.incidents.factories import known, sent
 from tests.organization.factories import person

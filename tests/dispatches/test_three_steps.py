@@ -8,9 +8,9 @@ from django.test import RequestFactory
 from django.urls import reverse
 from lxml import html
 
-from common.wareki import format_date
-from dispatches.models import Dispatch, Mode
-from organization.models import Role
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.models import Dispatch, Mode
+from nerima_core.organization.models import Role
 from tests.councils.factories import TermFactory, meeting_of
 from tests.disclosures.letters import decided, drafted, edited, ward
 from tests.disclosures.pages import desk_form

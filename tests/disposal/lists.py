@@ -1,7 +1,7 @@
 """Lists for disposal that wait for nobody."""
 
-from disposal.services.deciding import confirm_disposal, part_of, seal_of
-from disposal.services.drawing_up import draw_up_disposal
+from registry.disposal.services.deciding import confirm_disposal, part_of, seal_of
+from registry.disposal.services.drawing_up import draw_up_disposal
 
 
 def confirmed_list(on, actor):

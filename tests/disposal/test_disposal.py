@@ -8,33 +8,33 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
 
-from common import fiscal_year
 from disclosures.cases.services.erasing import StillKept, erase_request
 from disclosures.models import Appeal, DisclosureRequest
-from disposal.models import Disposal, DisposalItem, ItemStatus, KindRetention
-from disposal.services.deciding import DepartmentsAwaited, InUseAgain, ListChanged, decide_disposal, seal_of
-from disposal.services.drawing_up import draw_up_disposal, refresh_disposal
-from disposal.services.extending import AlreadyDecided, extend_retention, take_back_retention
-from disposal.sheets import values as sheet_values
-from files.errors import Discarded
-from files.forms import Upload
-from files.models import StoredFile
-from files.services import content_of
-from files.storage import place_of, store
-from history import verifying
-from history.bulk import create_all_as
-from history.casekeys import CaseKeyErased
-from history.writing import SYSTEM
-from organization.models import Role, User
-from organization.paper_approvals import PaperApproval, PaperApprovalMissing
-from organization.rules import NotPermitted
-from organization.services import name_ward
-from records.models import Attachment
-from records.papers.services.paper_parts import edit_attachment
-from records.proposals.services.copying import copy_proposal
-from records.proposals.services.documents import add_retention, number_proposal
-from records.proposals.services.steps import withdraw_proposal
-from records.states import Status
+from nerima_core.common import fiscal_year
+from nerima_core.files.errors import Discarded
+from nerima_core.files.forms import Upload
+from nerima_core.files.models import StoredFile
+from nerima_core.files.services import content_of
+from nerima_core.files.storage import place_of, store
+from nerima_core.history import verifying
+from nerima_core.history.bulk import create_all_as
+from nerima_core.history.casekeys import CaseKeyErased
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role, User
+from nerima_core.organization.paper_approvals import PaperApproval, PaperApprovalMissing
+from nerima_core.organization.rules import NotPermitted
+from nerima_core.organization.services import name_ward
+from registry.disposal.models import Disposal, DisposalItem, ItemStatus, KindRetention
+from registry.disposal.services.deciding import DepartmentsAwaited, InUseAgain, ListChanged, decide_disposal, seal_of
+from registry.disposal.services.drawing_up import draw_up_disposal, refresh_disposal
+from registry.disposal.services.extending import AlreadyDecided, extend_retention, take_back_retention
+from registry.disposal.sheets import values as sheet_values
+from registry.records.models import Attachment
+from registry.records.papers.services.paper_parts import edit_attachment
+from registry.records.proposals.services.copying import copy_proposal
+from registry.records.proposals.services.documents import add_retention, number_proposal
+from registry.records.proposals.services.steps import withdraw_proposal
+from registry.records.states import Status
 from tests.audits.factories import settled
 from tests.disclosures.standing import again, closed, row_of
 from tests.disposal.lists import confirmed_list

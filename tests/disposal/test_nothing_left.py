@@ -14,21 +14,21 @@ from django.core.management import call_command
 from django.urls import reverse
 from django.utils import timezone
 
-from audits.trail import evidence, indexing
-from disposal.models import KindRetention
-from disposal.services.deciding import decide_disposal, seal_of
-from disposal.services.drawing_up import refresh_disposal
-from files.services import raw_content
-from history import verifying
-from history.links import Link
-from history.writing import SYSTEM
 from incidents.models import Statement, StatementKind
 from incidents.statements import services as statements
 from incidents.statements.notice_keys import IncidentDisposed
-from organization.models import Role, SavedList
-from records.proposals.services.documents import add_retention
-from signin import buffering
-from signin.models import FormBuffer
+from nerima_core.files.services import raw_content
+from nerima_core.history import verifying
+from nerima_core.history.links import Link
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role, SavedList
+from nerima_core.signin import buffering
+from nerima_core.signin.models import FormBuffer
+from oversight.audits.trail import evidence, indexing
+from registry.disposal.models import KindRetention
+from registry.disposal.services.deciding import decide_disposal, seal_of
+from registry.disposal.services.drawing_up import refresh_disposal
+from registry.records.proposals.services.documents import add_retention
 from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import received
 from tests.disclosures.standing import closed, decided

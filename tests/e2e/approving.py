@@ -2,8 +2,8 @@
 
 import pytest
 
-from dispatches.models import Dispatch
-from notices.models import Notice
+from nerima_core.dispatches.models import Dispatch
+from nerima_core.notices.models import Notice
 from tests.e2e.leading import Walk
 
 ADDED = 3  # page loads that an approval may add for a paper

@@ -4,11 +4,11 @@ from datetime import timedelta
 
 from django.utils import timezone
 
-from assessments.models import Occasion
-from assessments.services.keeping import look_at_assessment
-from common.protection import Level
-from history.writing import SYSTEM
-from organization.models import Assignment
+from nerima_core.common.protection import Level
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Assignment
+from oversight.assessments.models import Occasion
+from oversight.assessments.services.keeping import look_at_assessment
 from tests.assessments.factories import assessed, counted, started, with_sheet, work
 from tests.e2e.page import Page
 

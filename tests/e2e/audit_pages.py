@@ -4,18 +4,18 @@ import uuid
 
 from django.utils import timezone
 
-from audits.models import AuditItem, AuditPaper, TrailCheck, TrainingKind
-from audits.services.findings import add_finding, confirm_improvement, report_improvement
-from audits.services.papers import draft_audit_paper
-from audits.services.planning import name_auditor, plan_audit
-from audits.services.results import Said, answer_audit, settle_audit
-from audits.services.trail_checks import ask_for_check
-from audits.services.trainings import record_training
-from audits.trail import indexing
-from common import fiscal_year
-from history.verifying import CHANGED
-from records.models import LinkageVersion
-from records.sheets.kinds import LINKAGE
+from nerima_core.common import fiscal_year
+from nerima_core.history.verifying import CHANGED
+from oversight.audits.models import AuditItem, AuditPaper, TrailCheck, TrainingKind
+from oversight.audits.services.findings import add_finding, confirm_improvement, report_improvement
+from oversight.audits.services.papers import draft_audit_paper
+from oversight.audits.services.planning import name_auditor, plan_audit
+from oversight.audits.services.results import Said, answer_audit, settle_audit
+from oversight.audits.services.trail_checks import ask_for_check
+from oversight.audits.services.trainings import record_training
+from oversight.audits.trail import indexing
+from registry.records.models import LinkageVersion
+from registry.records.sheets.kinds import LINKAGE
 from tests.audits.factories import picture
 from tests.e2e.drafts import person
 from tests.e2e.page import Page

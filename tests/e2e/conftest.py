@@ -7,7 +7,7 @@ from django.db import connections
 from django_tasks_db.management.commands import db_worker
 from playwright.sync_api import Locator, Page, expect
 
-from organization.models import User
+from nerima_core.organization.models import User
 from tests import migrated
 from tests.client import Client
 from tests.e2e import access, keyboard, pictures

@@ -5,7 +5,6 @@ from datetime import date
 
 from django.utils import timezone
 
-from common.wareki import PartialDate
 from councils.agenda.services.agenda import add_block, add_item, give_number
 from councils.follow_ups.services import answer_followup, create_followup, drop_followup
 from councils.meetings.services.attendance import call_members
@@ -16,8 +15,6 @@ from councils.minutes.services.minutes_corrections import republish_minutes
 from councils.minutes.services.utterances import add_utterance
 from councils.models import Amendment, Appointment, FollowUp, Minutes
 from councils.papers.services import add_paper, attach
-from files.gate.exposures import list_exposures
-from history.writing import SYSTEM
 from incidents.cases.services.measures import edit_measures
 from incidents.cases.services.reporting import accept_incident, cancel_incident
 from incidents.duties.services.tellings import edit_tellings
@@ -29,9 +26,12 @@ from incidents.spreading.services.spreading import close_spread
 from incidents.statements.services import draft_statement
 from incidents.timeline.chronicle_reading import read
 from incidents.timeline.services import edit_timeline
-from organization.models import Department
-from records.proposals.services.conditions import fulfil_conditions
-from records.proposals.services.settling import decide_proposal
+from nerima_core.common.wareki import PartialDate
+from nerima_core.files.gate.exposures import list_exposures
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department
+from registry.records.proposals.services.conditions import fulfil_conditions
+from registry.records.proposals.services.settling import decide_proposal
 from tests.councils import letters as council_letters
 from tests.councils.factories import an_amendment, meeting_of
 from tests.councils.minutes import corrected, published_minutes

@@ -10,8 +10,8 @@ from disclosures.execution.services.applications import record_application
 from disclosures.execution.services.payments import record_payment
 from disclosures.execution.services.recipients import list_recipients
 from disclosures.models import OutcomeKind
-from history.writing import SYSTEM
-from organization.models import Department
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department
 from tests.disclosures.factories import received
 from tests.disclosures.steps import (
     ON,

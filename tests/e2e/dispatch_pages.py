@@ -1,10 +1,10 @@
 """決裁・発出 in every state that a page shows."""
 
 from disclosures.letters.services import issue_letter
-from dispatches.models import Mode
-from dispatches.services.approvals import submit_paper
-from dispatches.services.issues import Particulars
-from history.writing import SYSTEM
+from nerima_core.dispatches.models import Mode
+from nerima_core.dispatches.services.approvals import submit_paper
+from nerima_core.dispatches.services.issues import Particulars
+from nerima_core.history.writing import SYSTEM
 from tests.councils.sittings import sitting
 from tests.disclosures.letters import decided, drafted, edited
 from tests.dispatches.desk import TODAY, choose, dispatch_of

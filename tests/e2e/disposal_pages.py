@@ -2,11 +2,11 @@
 
 from django.utils import timezone
 
-from common import fiscal_year
-from disposal.models import ItemStatus
-from disposal.services.deciding import decide_disposal, seal_of
-from disposal.services.drawing_up import draw_up_disposal
-from disposal.services.extending import extend_retention
+from nerima_core.common import fiscal_year
+from registry.disposal.models import ItemStatus
+from registry.disposal.services.deciding import decide_disposal, seal_of
+from registry.disposal.services.drawing_up import draw_up_disposal
+from registry.disposal.services.extending import extend_retention
 from tests.disposal.lists import confirmed_list
 from tests.e2e.drafts import person
 from tests.e2e.page import Page

@@ -4,16 +4,16 @@ import uuid
 
 from django.utils import timezone
 
-from organization.models import Department, User
-from printing.models import SheetLayout
-from records.models import OutsourcingVersion, Paper
-from records.papers.services import papers
-from records.proposals.services import drafting, settling, steps
-from records.register.services import amending
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
-from records.states import Route
-from registry import services as registry
-from registry.models import ActivityVersion
+from nerima_core.organization.models import Department, User
+from nerima_core.printing.models import SheetLayout
+from registry.activities import services as registry
+from registry.activities.models import ActivityVersion
+from registry.records.models import OutsourcingVersion, Paper
+from registry.records.papers.services import papers
+from registry.records.proposals.services import drafting, settling, steps
+from registry.records.register.services import amending
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
+from registry.records.states import Route
 from tests.e2e.filing import COLLECTION_SHEETS, COLLECTION_TITLE, PURPOSE, SCHOOL_TITLE
 from tests.records.factories import OUTSOURCING_VALUES, PROVISION_VALUES, UNDER_THE_ACT
 

@@ -4,10 +4,10 @@ import re
 
 from playwright.sync_api import Locator, Page, expect
 
-from organization.demo import DEMO_PASSWORD
+from nerima_core.organization.demo import DEMO_PASSWORD
+from nerima_core.web.menu import MENU, PAGES
 from tests.councils.factories import internal_meeting
 from tests.printing.papers import fold, source, text_of
-from web.menu import MENU, PAGES
 
 COLLECTION_TITLE = "特別区民税・都民税、軽自動車税および国民健康保険料に関する業務に係る電子計算組織の結合について"
 COLLECTION_SHEETS = {  # business: name of its sheet's text in tests/sources

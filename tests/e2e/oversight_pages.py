@@ -4,16 +4,16 @@ import uuid
 
 from django.utils import timezone
 
-from audits.rotation.services import plan_rotation
-from common import fiscal_year
-from complaints import services as complaints
-from history.writing import SYSTEM
-from records.contracts.services.supervision import add_supervision
-from records.models import OutsourcingVersion
-from records.sheets.kinds import OUTSOURCING
-from registry.models import CollectingForm
-from reports.models import MatterKind
-from reports.visits import services as visits
+from nerima_core.common import fiscal_year
+from nerima_core.history.writing import SYSTEM
+from nerima_privacy.reports.models import MatterKind
+from nerima_privacy.reports.visits import services as visits
+from oversight.audits.rotation.services import plan_rotation
+from oversight.complaints import services as complaints
+from registry.activities.models import CollectingForm
+from registry.records.contracts.services.supervision import add_supervision
+from registry.records.models import OutsourcingVersion
+from registry.records.sheets.kinds import OUTSOURCING
 from tests.audits.factories import picture
 from tests.complaints.factories import complaint
 from tests.e2e.drafts import person

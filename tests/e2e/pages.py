@@ -14,26 +14,34 @@ from django.urls import URLPattern, get_resolver, reverse
 from django.utils import timezone
 from PIL import Image
 
-from administration.master_data.registry import all_masters
-from exchange import registers
-from exchange.applying import check_run
-from exchange.services import begin_import
-from file_register.interview.cells import AnswerSheet
-from file_register.scans import attach_file_scan
-from file_register.services import remove_file_entry, withdraw_personal_file
-from history.writing import SYSTEM
-from notices.models import Job
-from notices.services import tell
-from organization import rules
-from organization.models import Assignment, Department, OrganizationChange, User
-from organization.moves.plans import Line
-from organization.reorganizing import NewDepartment, reorganize
-from organization.saved_lists import save_list
-from organization.services import add_department
-from records.contracts.services.supervision import add_supervision
-from records.importing.businesses import Business
-from records.importing.services.completing import complete_record
-from records.models import (
+from nerima_core.administration.master_data.registry import all_masters
+from nerima_core.exchange import registers
+from nerima_core.exchange.applying import check_run
+from nerima_core.exchange.services import begin_import
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Job
+from nerima_core.notices.services import tell
+from nerima_core.organization import rules
+from nerima_core.organization.models import Assignment, Department, OrganizationChange, User
+from nerima_core.organization.moves.plans import Line
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
+from nerima_core.organization.saved_lists import save_list
+from nerima_core.organization.services import add_department
+from registry.activities.coming import Plan
+from registry.activities.copies import queries
+from registry.activities.copies.services import update_entries
+from registry.activities.models import ActivityVersion
+from registry.activities.plans import services as plans
+from registry.activities.scans import attach_activity_scan
+from registry.activities.services import withdraw_activity
+from registry.activities.transfers.services import transfer_activity
+from registry.file_register.interview.cells import AnswerSheet
+from registry.file_register.scans import attach_file_scan
+from registry.file_register.services import remove_file_entry, withdraw_personal_file
+from registry.records.contracts.services.supervision import add_supervision
+from registry.records.importing.businesses import Business
+from registry.records.importing.services.completing import complete_record
+from registry.records.models import (
     LinkageVersion,
     OutOfPurposeUseVersion,
     OutsourcingVersion,
@@ -44,21 +52,13 @@ from records.models import (
     Proposal,
     Survey,
 )
-from records.proposals.services import steps
-from records.proposals.services.drafting import remove_record
-from records.register.services import record_ends
-from records.review.services.inquiries import Participant, answer_inquiry, ask_inquiry
-from records.sheets import buffering
-from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
-from records.surveys.services import surveying
-from registry.coming import Plan
-from registry.copies import queries
-from registry.copies.services import update_entries
-from registry.models import ActivityVersion
-from registry.plans import services as plans
-from registry.scans import attach_activity_scan
-from registry.services import withdraw_activity
-from registry.transfers.services import transfer_activity
+from registry.records.proposals.services import steps
+from registry.records.proposals.services.drafting import remove_record
+from registry.records.register.services import record_ends
+from registry.records.review.services.inquiries import Participant, answer_inquiry, ask_inquiry
+from registry.records.sheets import buffering
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
+from registry.records.surveys.services import surveying
 from tests.e2e import (
     assessment_pages,
     audit_pages,

@@ -1,9 +1,9 @@
 """Every page of the yearly report and of the correspondence, in a state in which somebody can open it."""
 
-from history.conflicts import Difference
-from history.writing import SYSTEM
-from public.site.services import record_site_upload
-from reports.services.errata import publish_errata
+from nerima_core.history.conflicts import Difference
+from nerima_core.history.writing import SYSTEM
+from nerima_privacy.public.site.services import record_site_upload
+from nerima_privacy.reports.services.errata import publish_errata
 from tests.e2e.page import Page
 from tests.public.factories import listed_export
 from tests.reports.factories import TODAY, carried, issued, matter, table_issued

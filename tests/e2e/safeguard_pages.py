@@ -4,9 +4,9 @@ from datetime import timedelta
 
 from django.utils import timezone
 
-from history.writing import SYSTEM
-from safeguards.models import CourseAttendance, Designation
-from safeguards.services import self_checks
+from nerima_core.history.writing import SYSTEM
+from oversight.safeguards.models import CourseAttendance, Designation
+from oversight.safeguards.services import self_checks
 from tests.e2e.drafts import person
 from tests.e2e.page import Page
 from tests.safeguards import factories as made

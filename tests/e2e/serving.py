@@ -13,7 +13,7 @@ from django.core.servers.basehttp import ThreadedWSGIServer, WSGIRequestHandler
 from django.db import connections
 from django.test import override_settings
 
-from common.stack import call_on_large_stack
+from nerima_core.common.stack import call_on_large_stack
 
 A_DAY = 24 * 60 * 60  # seconds
 KEEPER = "/keeper-of-a-profile/"

@@ -3,11 +3,11 @@
 from allauth.mfa.models import Authenticator
 from allauth.mfa.recovery_codes.internal.auth import RecoveryCodes
 
-from history import casekeys
-from history.writing import SYSTEM
-from organization.access_changes import request_factor_removal
-from organization.models import Role
-from organization.services import add_user, assign
+from nerima_core.history import casekeys
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.access_changes import request_factor_removal
+from nerima_core.organization.models import Role
+from nerima_core.organization.services import add_user, assign
 from tests.e2e.drafts import person
 from tests.e2e.page import Page
 

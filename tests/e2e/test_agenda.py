@@ -6,8 +6,8 @@ import pytest
 from playwright.sync_api import expect
 
 from councils.agenda import agenda
-from history.writing import SYSTEM
-from records.sheets.kinds import LINKAGE, OUTSOURCING
+from nerima_core.history.writing import SYSTEM
+from registry.records.sheets.kinds import LINKAGE, OUTSOURCING
 from tests.e2e.councils import a_meeting
 from tests.records.factories import accepted
 

@@ -5,7 +5,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from reports.models import AnnualReport
+from nerima_privacy.reports.models import AnnualReport
 from tests.e2e.filing import field, heading
 
 pytestmark = pytest.mark.sweep

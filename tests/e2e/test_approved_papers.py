@@ -8,14 +8,14 @@ import pytest
 from django.urls import reverse
 from playwright.sync_api import expect
 
-from common.wareki import format_date
 from disclosures.models import DisclosureRequest
-from dispatches.models import Dispatch
-from history.writing import SYSTEM
 from incidents.models import Incident
-from notices.models import Notice
-from organization.models import Department, OrganHead
-from printing.prose.filling import TO_FILL
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.models import Dispatch
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Department, OrganHead
+from nerima_core.printing.prose.filling import TO_FILL
 from tests.dispatches.desk import TODAY, choose
 from tests.e2e import test_request_case as request
 from tests.e2e.filing import field, heading

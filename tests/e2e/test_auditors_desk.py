@@ -10,10 +10,10 @@ from django.urls import resolve, reverse
 from django.utils import timezone
 from playwright.sync_api import expect
 
-from audits.models import IndexedChange
-from audits.trail.indexing import told
-from history.links import Link
-from records.models import LinkageVersion
+from nerima_core.history.links import Link
+from oversight.audits.models import IndexedChange
+from oversight.audits.trail.indexing import told
+from registry.records.models import LinkageVersion
 from tests.e2e.drafts import person
 from tests.e2e.filing import field, heading, open_from_the_menu, sign_in, sign_out, task_row
 from tests.e2e.leading import Walk, follow

@@ -5,11 +5,11 @@ import uuid
 import pytest
 from django.db import transaction
 
-from bench.rows import add_sheets
-from organization.models import Department
-from records.filings.links import sheet_url
-from records.proposals.services import drafting
-from records.sheets.kinds import LINKAGE
+from nerima_core.organization.models import Department
+from nerima_privacy.bench.rows import add_sheets
+from registry.records.filings.links import sheet_url
+from registry.records.proposals.services import drafting
+from registry.records.sheets.kinds import LINKAGE
 from tests.e2e.drafts import person
 
 TITLE = ("W" * 90 + "👩‍👩‍👧‍👦🏳️‍🌈" * 4 + "שלום עולם（第26号）" + "長" * 200)[:200]

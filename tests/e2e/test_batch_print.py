@@ -6,10 +6,10 @@ import pytest
 from django.core.management import call_command
 from playwright.sync_api import expect
 
-from notices.models import Job
+from nerima_core.notices.models import Job
+from nerima_core.web import batches
 from tests.e2e.access import axe_findings
 from tests.e2e.test_every_page import too_wide
-from web import batches
 
 PRINT = "選択した票を印刷"
 

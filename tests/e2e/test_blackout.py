@@ -8,10 +8,10 @@ from disclosures.decisions.services.deciding import notify_outcome
 from disclosures.decisions.services.documents import Found
 from disclosures.models import Execution
 from disclosures.redaction.marks import MM, content_of, marks_of
-from files.storage import digest_of
-from history.writing import SYSTEM
-from home.demo.originals import sample_record
-from organization.models import Department, User
+from nerima_core.files.storage import digest_of
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department, User
+from nerima_privacy.home.demo.originals import sample_record
 from tests.disclosures.factories import PERSON, received
 from tests.disclosures.redaction.records import NAME, a_document, draft, fresh, url, with_original
 from tests.disclosures.steps import answered, asked, decided, name_withheld

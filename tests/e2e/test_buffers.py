@@ -7,8 +7,8 @@ from playwright.sync_api import expect
 
 from councils.agenda.services.agenda import put_on_agenda
 from councils.models import BodyKind, Meeting
-from history.writing import SYSTEM
-from signin.models import FormBuffer
+from nerima_core.history.writing import SYSTEM
+from nerima_core.signin.models import FormBuffer
 from tests.councils.sittings import sitting, told
 from tests.e2e.filing import field, heading
 from tests.e2e.test_incident_case import SUMMARY, TITLE, day, report

@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from records.models import CheckAnswer, Paper
+from registry.records.models import CheckAnswer, Paper
 from tests.e2e.filing import save
 
 WHY = "件数は、法務省が公表していないため"

@@ -4,7 +4,7 @@ import pytest
 from django.utils import timezone
 from playwright.sync_api import expect
 
-from common.wareki import format_date
+from nerima_core.common.wareki import format_date
 from tests.e2e.drafts import FILLED, collection_draft
 from tests.e2e.filing import (
     COLLECTION_SHEETS,

@@ -10,9 +10,9 @@ import pytest
 from django.utils import timezone
 from playwright.sync_api import expect
 
-from common.wareki import PartialDate
-from history.writing import SYSTEM
-from records.proposals.services import steps
+from nerima_core.common.wareki import PartialDate
+from nerima_core.history.writing import SYSTEM
+from registry.records.proposals.services import steps
 from tests.councils.sittings import told
 from tests.e2e import test_incident_case as incident
 from tests.e2e import test_request_case as request

@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 
-from common.tables.reading import read_table
-from organization.models import Department
+from nerima_core.common.tables.reading import read_table
+from nerima_core.organization.models import Department
 from tests.e2e.access import axe_findings
 from tests.registry.factories import registered_activity
 

@@ -9,10 +9,10 @@ from axe_playwright_python.base import AXE_SCRIPT
 from django.utils import timezone
 from playwright.sync_api import expect
 
-from history.writing import SYSTEM
-from home.demo import loading
-from public.models import PublicPolicy
-from public.site import services
+from nerima_core.history.writing import SYSTEM
+from nerima_privacy.home.demo import loading
+from nerima_privacy.public.models import PublicPolicy
+from nerima_privacy.public.site import services
 from tests.e2e.access import RULES, axe_findings
 from tests.e2e.leading import Walk
 from tests.public.factories import listed_export, publishing_by

@@ -5,7 +5,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from registry.models import ActivityVersion
+from registry.activities.models import ActivityVersion
 from tests.exchange.test_reading import book
 
 pytestmark = pytest.mark.sweep

@@ -7,8 +7,8 @@ import pytest
 from django.utils import timezone
 from playwright.sync_api import expect
 
-from common.wareki import format_date
 from incidents.models import Incident, Statement
+from nerima_core.common.wareki import format_date
 from tests.e2e.filing import field, heading
 
 TITLE = "講座の受講者あての一斉メールの誤送信"

@@ -15,8 +15,8 @@ from disclosures.decisions.services.deciding import Particulars
 from disclosures.decisions.services.documents import Found
 from disclosures.letters.services import issue_letter
 from disclosures.models import ExecutionPolicy, FeeSchedule, OutcomeKind
-from history.writing import SYSTEM
-from organization.models import Department
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department
 from tests.disclosures.factories import received, reference
 from tests.disclosures.letters import drafted, edited
 from tests.disclosures.standing import again

@@ -5,8 +5,8 @@ from django.urls import reverse
 from django.utils import timezone
 from playwright.sync_api import expect
 
-from file_register.models import PublishedState
-from registry.copies import queries
+from registry.activities.copies import queries
+from registry.file_register.models import PublishedState
 from tests.e2e.access import axe_findings
 from tests.e2e.leading import Walk, follow
 

@@ -5,11 +5,11 @@ import re
 from django.utils import timezone
 from playwright.sync_api import expect
 
-from common.wareki import format_date
 from councils.models import Meeting
-from files.services import content_of
-from history.writing import SYSTEM
-from records.sheets.kinds import LINKAGE, OUTSOURCING
+from nerima_core.common.wareki import format_date
+from nerima_core.files.services import content_of
+from nerima_core.history.writing import SYSTEM
+from registry.records.sheets.kinds import LINKAGE, OUTSOURCING
 from tests.dispatches.desk import choose
 from tests.e2e.approving import ADDED, WITH_APPROVAL, approve
 from tests.e2e.leading import Walk, follow

@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 
 from disclosures.decisions.services.documents import Found, Held
 from disclosures.models import DisclosureRequest, FeeSchedule
-from organization.models import Department
+from nerima_core.organization.models import Department
 from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import SUBJECT, ground, received, reference
 from tests.disclosures.steps import answered, asked, name_withheld

@@ -5,9 +5,9 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from history.writing import SYSTEM
-from organization.models import Department, Ward
-from registry.procedure import filings
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department, Ward
+from registry.activities.procedure import filings
 from tests.e2e.access import axe_findings
 from tests.e2e.filing import downloaded, field, fill
 from tests.e2e.leading import Walk, follow

@@ -6,9 +6,9 @@ import pytest
 from django.utils import timezone
 from playwright.sync_api import expect
 
-from common.wareki import format_date
-from files.services import content_of
 from incidents.models import Incident
+from nerima_core.common.wareki import format_date
+from nerima_core.files.services import content_of
 from tests.dispatches.desk import choose
 from tests.e2e.filing import field
 from tests.e2e.leading import Walk

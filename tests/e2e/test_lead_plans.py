@@ -6,9 +6,9 @@ import pytest
 from django.utils import timezone
 from playwright.sync_api import expect
 
-from common.wareki import format_date
-from organization.models import Department
-from records.sheets.kinds import OUTSOURCING
+from nerima_core.common.wareki import format_date
+from nerima_core.organization.models import Department
+from registry.records.sheets.kinds import OUTSOURCING
 from tests.e2e.access import axe_findings
 from tests.e2e.filing import field, fill
 from tests.e2e.leading import Walk, follow

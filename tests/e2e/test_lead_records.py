@@ -5,7 +5,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from records.models import Proposal
+from registry.records.models import Proposal
 from tests.e2e.filing import (
     CHOICES,
     accept_for_the_council,

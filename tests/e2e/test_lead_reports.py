@@ -3,9 +3,9 @@
 from django.utils import timezone
 from playwright.sync_api import expect
 
-from common import fiscal_year
 from incidents.models import YearlyTable
-from reports.models import AnnualReport
+from nerima_core.common import fiscal_year
+from nerima_privacy.reports.models import AnnualReport
 from tests.dispatches.desk import choose
 from tests.e2e.approving import ADDED, WITH_APPROVAL, approve
 from tests.e2e.filing import downloaded

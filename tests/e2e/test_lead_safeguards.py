@@ -6,8 +6,8 @@ import pytest
 from django.utils import timezone
 from playwright.sync_api import expect
 
-from common import fiscal_year
-from safeguards.models import SelfCheckAnswer
+from nerima_core.common import fiscal_year
+from oversight.safeguards.models import SelfCheckAnswer
 from tests.assessments.factories import work
 from tests.e2e.drafts import person
 from tests.e2e.leading import Walk

@@ -6,8 +6,8 @@ import pytest
 from django.utils import timezone
 from playwright.sync_api import expect
 
-from common.wareki import format_date
-from organization.models import Assignment, Department, Role
+from nerima_core.common.wareki import format_date
+from nerima_core.organization.models import Assignment, Department, Role
 from tests.e2e.access import axe_findings
 from tests.e2e.filing import field
 from tests.e2e.leading import Walk

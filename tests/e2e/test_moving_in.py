@@ -11,7 +11,7 @@ from django.utils import timezone
 from openpyxl import load_workbook
 from playwright.sync_api import expect
 
-from common.wareki import format_date
+from nerima_core.common.wareki import format_date
 from tests import migrated
 from tests.e2e import city_files, filing
 from tests.e2e import test_incident_case as incident

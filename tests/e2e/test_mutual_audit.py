@@ -6,9 +6,9 @@ import pytest
 from django.utils import timezone
 from playwright.sync_api import expect
 
-from audits.models import AuditFinding, AuditPaper
-from common.wareki import format_date
-from files.services import content_of
+from nerima_core.common.wareki import format_date
+from nerima_core.files.services import content_of
+from oversight.audits.models import AuditFinding, AuditPaper
 from tests.audits.factories import picture
 from tests.e2e.filing import field, heading
 from tests.e2e.leading import home_link

@@ -7,8 +7,8 @@ import pytest
 from django.utils import timezone
 from playwright.sync_api import expect
 
-from common.wareki import format_date
-from records.models import OutsourcingVersion, Paper
+from nerima_core.common.wareki import format_date
+from registry.records.models import OutsourcingVersion, Paper
 from tests.e2e.drafts import WINDOW_WORK, outsourcing_in_force
 from tests.e2e.filing import accept_for_the_council, fill, open_waiting, save, state, take_step
 from tests.printing.papers import fold, poppler, text_of

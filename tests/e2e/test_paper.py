@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from records.models import Paper, ProtectiveMeasure
+from registry.records.models import Paper, ProtectiveMeasure
 from tests.e2e.drafts import collection_draft, outsourcing_change
 from tests.e2e.filing import field, save
 from tests.e2e.keyboard import with_the_pointer

@@ -3,8 +3,8 @@
 from django.urls import reverse
 from playwright.sync_api import expect
 
-from records.filings.links import question_url
-from records.sheets.kinds import PROVISION
+from registry.records.filings.links import question_url
+from registry.records.sheets.kinds import PROVISION
 from tests.e2e.drafts import sheet_draft
 from tests.e2e.filing import unfolded
 from tests.e2e.rows import add_row

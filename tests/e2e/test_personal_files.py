@@ -5,7 +5,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from file_register.models import PersonalFile, PublicEntry
+from registry.file_register.models import PersonalFile, PublicEntry
 from tests.e2e.access import axe_findings
 from tests.e2e.filing import field, fill, heading, task_row
 from tests.e2e.leading import follow

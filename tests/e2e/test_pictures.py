@@ -5,7 +5,7 @@ from django.core.management import call_command
 from PIL import Image
 from playwright.sync_api import expect
 
-from records.models import LinkageVersion
+from registry.records.models import LinkageVersion
 from tests.e2e import pictures
 from tests.e2e.access import axe_findings
 from tests.printing.papers import poppler, text_of

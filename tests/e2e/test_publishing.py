@@ -6,7 +6,7 @@ from datetime import date
 import pytest
 from playwright.sync_api import expect
 
-from organization.models import Department
+from nerima_core.organization.models import Department
 from tests.e2e.access import axe_findings
 from tests.e2e.filing import field
 from tests.file_register.factories import counted, entry_of_old, registered_file

@@ -6,13 +6,13 @@ import pytest
 from django.utils import timezone
 from playwright.sync_api import expect
 
-from common import fiscal_year
-from file_register.models import PersonalFileVersion, PublicEntry
 from incidents.models import IncidentKind
-from organization.models import Department
-from records.contracts.inspections import next_inspections
-from records.models import OutsourcingVersion
-from records.sheets.kinds import OUTSOURCING
+from nerima_core.common import fiscal_year
+from nerima_core.organization.models import Department
+from registry.file_register.models import PersonalFileVersion, PublicEntry
+from registry.records.contracts.inspections import next_inspections
+from registry.records.models import OutsourcingVersion
+from registry.records.sheets.kinds import OUTSOURCING
 from tests.e2e import access
 from tests.e2e.filing import open_from_the_menu
 from tests.e2e.leading import Walk, follow

@@ -2,8 +2,8 @@
 
 from playwright.sync_api import expect
 
-from notices import jobs
-from notices.models import Job
+from nerima_core.notices import jobs
+from nerima_core.notices.models import Job
 from tests.e2e.access import axe_findings
 from tests.files.test_redaction import BLACK, kinds, written
 

@@ -3,8 +3,8 @@
 import pytest
 from playwright.sync_api import expect
 
-from notices.models import Notice
-from records.models import OutsourcingVersion
+from nerima_core.notices.models import Notice
+from registry.records.models import OutsourcingVersion
 from tests.e2e.drafts import person
 from tests.e2e.filing import state
 from tests.e2e.leading import Walk

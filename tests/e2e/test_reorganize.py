@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from organization.models import Department
+from nerima_core.organization.models import Department
 from tests.e2e.access import axe_findings
 from tests.e2e.filing import field
 from tests.e2e.rows import add_row

@@ -6,8 +6,8 @@ import pytest
 from django.utils import timezone
 from playwright.sync_api import expect
 
-from common.wareki import format_date
-from records.models import OutOfPurposeUseVersion
+from nerima_core.common.wareki import format_date
+from registry.records.models import OutOfPurposeUseVersion
 from tests.e2e.drafts import filled_use
 from tests.e2e.filing import (
     BOXES,

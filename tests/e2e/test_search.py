@@ -7,9 +7,9 @@ from urllib.parse import quote
 import pytest
 from playwright.sync_api import expect
 
-from history.writing import SYSTEM
-from organization.models import Department
-from registry.services import register_activity
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department
+from registry.activities.services import register_activity
 from tests.registry.factories import registered_activity, submitted_change_of
 
 RETRY = 5000  # milliseconds, as in static/js/retry.js

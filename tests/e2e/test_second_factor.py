@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from organization.demo import DEMO_PASSWORD
+from nerima_core.organization.demo import DEMO_PASSWORD
 from tests.signin.conftest import code_of
 
 pytestmark = pytest.mark.main_flow

@@ -4,7 +4,7 @@ from django.urls import reverse
 from django.utils import timezone
 from playwright.sync_api import expect
 
-from organization.models import Department
+from nerima_core.organization.models import Department
 from tests.disclosures.factories import received
 from tests.disclosures.steps import asked
 from tests.e2e.rows import add_row

@@ -3,8 +3,8 @@
 import pytest
 from playwright.sync_api import expect
 
-from records.filings.links import question_url
-from records.models import Paper
+from registry.records.filings.links import question_url
+from registry.records.models import Paper
 from tests.e2e.drafts import FILLED, collection_draft
 from tests.e2e.filing import field, unfolded
 

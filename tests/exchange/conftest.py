@@ -4,8 +4,8 @@ from collections.abc import Callable, Sequence
 
 import pytest
 
-from common.tables.writing import csv_bytes
-from organization.models import Department, User
+from nerima_core.common.tables.writing import csv_bytes
+from nerima_core.organization.models import Department, User
 from tests.client import Client
 from tests.organization.factories import DepartmentFactory
 

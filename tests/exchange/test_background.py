@@ -11,17 +11,17 @@ from django.core.exceptions import ValidationError
 from django.db import IntegrityError, connection
 from django.urls import reverse
 
-from exchange import applying, holding, services
-from exchange.applying import apply_run, check_run
-from exchange.errors import ImportUnderWay, NotConfirmed, NotImported, RegisterChanged, Unreadable
-from exchange.models import ImportRun, RunState
-from exchange.registers import get
-from history.bulk import create_all_as
-from history.writing import SYSTEM
-from notices import progress
-from notices.models import Job, JobState, Notice
-from organization.models import Role
-from registry.models import Activity, ActivityVersion
+from nerima_core.exchange import applying, holding, services
+from nerima_core.exchange.applying import apply_run, check_run
+from nerima_core.exchange.errors import ImportUnderWay, NotConfirmed, NotImported, RegisterChanged, Unreadable
+from nerima_core.exchange.models import ImportRun, RunState
+from nerima_core.exchange.registers import get
+from nerima_core.history.bulk import create_all_as
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices import progress
+from nerima_core.notices.models import Job, JobState, Notice
+from nerima_core.organization.models import Role
+from registry.activities.models import Activity, ActivityVersion
 from tests.common.tables.books import ods, ods_row
 from tests.exchange.conftest import HEADER, table
 from tests.exchange.test_import_register import TODAY, upload
@@ -109,7 +109,7 @@ def test_what_breaks_off_leaves_nothing_and_frees_the_register(office, monkeypat
     def breaks(*args, **kwargs):
         raise OSError("the disk is full")
 
-    monkeypatch.setattr("registry.migrating.ActivityWriter.attach", breaks)
+    monkeypatch.setattr("registry.activities.migrating.ActivityWriter.attach", breaks)
     with pytest.raises(OSError, match="disk"):
         apply_run(run, actor=office)
     run.refresh_from_db()
@@ -123,7 +123,7 @@ def test_a_refusal_while_writing_keeps_its_own_words(office, monkeypatch):
     def refuses(*args, **kwargs):
         raise ValidationError("帳票の名称がありません。")
 
-    monkeypatch.setattr("registry.migrating.ActivityWriter.attach", refuses)
+    monkeypatch.setattr("registry.activities.migrating.ActivityWriter.attach", refuses)
     with pytest.raises(NotImported, match="帳票の名称がありません。"):
         apply_run(run, actor=office)
     run.refresh_from_db()
@@ -135,14 +135,14 @@ def test_only_a_number_taken_in_this_moment_means_that_the_register_has_changed(
     def takes(self, lives, **kwargs):
         create_all_as([Activity(number=ROWS[0][0], token=uuid4())], SYSTEM, action="import_register", reason="x")
 
-    monkeypatch.setattr("registry.migrating.ActivityWriter.attach", takes)
+    monkeypatch.setattr("registry.activities.migrating.ActivityWriter.attach", takes)
     with pytest.raises(RegisterChanged):
         apply_run(services.claim(ready(office, ROWS[0]), actor=office), actor=office)
 
     def breaks(self, lives, **kwargs):
         create_all_as([Activity(number="9999-99", token=None)], SYSTEM, action="import_register", reason="x")
 
-    monkeypatch.setattr("registry.migrating.ActivityWriter.attach", breaks)
+    monkeypatch.setattr("registry.activities.migrating.ActivityWriter.attach", breaks)
     with pytest.raises(IntegrityError):
         apply_run(services.claim(ready(office, ROWS[1]), actor=office), actor=office)
 

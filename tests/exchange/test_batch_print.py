@@ -11,14 +11,14 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
-from exchange import batches
-from files.models import StoredFile
-from history.writing import SYSTEM
-from notices.models import Job
-from notices.progress import Progress
-from organization.models import Role
-from printing.models import SheetLayout
-from registry.sheets import BATCH
+from nerima_core.exchange import batches
+from nerima_core.files.models import StoredFile
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Job
+from nerima_core.notices.progress import Progress
+from nerima_core.organization.models import Role
+from nerima_core.printing.models import SheetLayout
+from registry.activities.sheets import BATCH
 from tests.client import Client
 from tests.file_register.factories import file_draft, registered_file
 from tests.organization.factories import DepartmentFactory, person
@@ -159,8 +159,8 @@ def test_when_no_sheet_is_left_the_page_says_so(department, clerk):
 @pytest.fixture
 def at_once(monkeypatch):
     """More than two rows are printed in the background, three to a chunk."""
-    monkeypatch.setattr("web.batches.AT_ONCE", 2)
-    monkeypatch.setattr("exchange.batches.CHUNK", 3)
+    monkeypatch.setattr("nerima_core.web.batches.AT_ONCE", 2)
+    monkeypatch.setattr("nerima_core.exchange.batches.CHUNK", 3)
 
 
 @pytest.mark.sweep
@@ -261,7 +261,7 @@ def test_a_sheet_of_the_volume_says_what_the_same_sheet_says_alone(department, c
 
 @with_worker
 def test_a_job_that_is_called_off_between_two_chunks_leaves_no_file(department, clerk, monkeypatch):
-    monkeypatch.setattr("exchange.batches.CHUNK", 1)
+    monkeypatch.setattr("nerima_core.exchange.batches.CHUNK", 1)
     (row,) = businesses(department, 1)
     job = batches.start(BATCH, [row.pk, 10**12], missing="geta", owner=clerk, today=TODAY)
     step, steps = Progress.step, []

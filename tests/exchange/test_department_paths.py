@@ -2,7 +2,7 @@
 
 import pytest
 
-from organization.models import Department
+from nerima_core.organization.models import Department
 from tests.exchange.test_damaged_codes import report_of
 from tests.exchange.test_plausible_values import checked, store
 

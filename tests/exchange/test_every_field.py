@@ -14,22 +14,22 @@ import pytest
 from django import forms
 from django.db import transaction
 
-from common.fields import PartialDateFormField
-from common.rows import RowsFormField
-from common.tables.writing import csv_bytes
-from common.wareki import format_date
-from exchange import importing, registers
-from exchange.exports import whole
-from exchange.versioned import ID
-from file_register import services as file_services
-from file_register.forms import EditPersonalFileForm
-from history.writing import SYSTEM
-from organization.models import Role
-from records.proposals.services import drafting
-from records.sheets.forms.by_kind import FORMS
-from records.sheets.kinds import KINDS, OUTSOURCING
-from registry import services as activity_services
-from registry.forms import EditActivityForm
+from nerima_core.common.fields import PartialDateFormField
+from nerima_core.common.rows import RowsFormField
+from nerima_core.common.tables.writing import csv_bytes
+from nerima_core.common.wareki import format_date
+from nerima_core.exchange import importing, registers
+from nerima_core.exchange.exports import whole
+from nerima_core.exchange.versioned import ID
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.activities import services as activity_services
+from registry.activities.forms import EditActivityForm
+from registry.file_register import services as file_services
+from registry.file_register.forms import EditPersonalFileForm
+from registry.records.proposals.services import drafting
+from registry.records.sheets.forms.by_kind import FORMS
+from registry.records.sheets.kinds import KINDS, OUTSOURCING
 from tests.file_register.factories import file_draft
 from tests.organization.factories import DepartmentFactory, person
 from tests.records import factories as records

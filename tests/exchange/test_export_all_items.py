@@ -7,10 +7,10 @@ import pytest
 from django.urls import reverse
 from tablib import Dataset
 
-from common.tables.reading import read_table
-from exchange import registers
-from exchange.drafts import Outcome
-from organization.models import Role
+from nerima_core.common.tables.reading import read_table
+from nerima_core.exchange import registers
+from nerima_core.exchange.drafts import Outcome
+from nerima_core.organization.models import Role
 from tests.ending import end_transaction
 from tests.file_register.factories import changed_file, counted, registered_file
 from tests.organization.factories import person

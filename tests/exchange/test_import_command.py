@@ -7,10 +7,10 @@ from pathlib import Path
 import pytest
 from django.core.management import CommandError, call_command
 
-from common.tables.writing import xlsx_bytes
-from exchange.models import ImportRun, RunState
-from organization.models import Role
-from registry.models import Activity, ActivityVersion
+from nerima_core.common.tables.writing import xlsx_bytes
+from nerima_core.exchange.models import ImportRun, RunState
+from nerima_core.organization.models import Role
+from registry.activities.models import Activity, ActivityVersion
 from tests.exchange.conftest import HEADER, table
 from tests.organization.factories import DepartmentFactory, person
 from tests.wards import shared

@@ -9,13 +9,13 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from openpyxl import load_workbook
 
-from common.tables.limits import MAX_BYTES
-from common.tables.writing import xlsx_bytes
-from exchange.models import ImportRun, RunState
-from history.writing import SYSTEM
-from notices.life import signs
-from organization.models import Role
-from registry.models import Activity, ActivityVersion
+from nerima_core.common.tables.limits import MAX_BYTES
+from nerima_core.common.tables.writing import xlsx_bytes
+from nerima_core.exchange.models import ImportRun, RunState
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.life import signs
+from nerima_core.organization.models import Role
+from registry.activities.models import Activity, ActivityVersion
 from tests.exchange.conftest import HEADER, table
 from tests.organization.factories import DepartmentFactory, person
 from tests.registry.factories import registered_activity

@@ -2,8 +2,8 @@
 
 import pytest
 
-from exchange.importing import matchings
-from exchange.importing.operations import Operation, Range
+from nerima_core.exchange.importing import matchings
+from nerima_core.exchange.importing.operations import Operation, Range
 from tests.exchange.test_reading import CLEAN, HEAD, ROWS, book, cells, text, understood
 
 pytestmark = [pytest.mark.django_db, pytest.mark.quick]  # a register's columns include its custom fields

@@ -8,9 +8,9 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.core.management import CommandError, call_command
 from django.urls import reverse
 
-from exchange.models import ImportRun, RunState
-from organization.models import Department, Role
-from registry.models import ActivityVersion
+from nerima_core.exchange.models import ImportRun, RunState
+from nerima_core.organization.models import Department, Role
+from registry.activities.models import ActivityVersion
 from tests.exchange.conftest import table
 from tests.organization.factories import DepartmentFactory, person
 from tests.wards import shared

@@ -12,7 +12,7 @@ import pytest
 from django.core.management import call_command
 from django.urls import reverse
 
-from common.text import name_key
+from nerima_core.common.text import name_key
 from tests.wards import standing_ward
 
 FILES = Path(__file__).parent / "files"

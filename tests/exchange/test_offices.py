@@ -8,9 +8,9 @@ import pytest
 from django.core.management import call_command
 from django.urls import reverse
 
-from exchange.cells import UnknownValueError
-from exchange.user_table import ROLES, RoleName
-from organization.models import Department, Role
+from nerima_core.exchange.cells import UnknownValueError
+from nerima_core.exchange.user_table import ROLES, RoleName
+from nerima_core.organization.models import Department, Role
 from tests.exchange.conftest import table
 from tests.organization.factories import DepartmentFactory, person
 

@@ -9,14 +9,14 @@ from django.urls import reverse
 from django.utils import timezone
 from tablib import Dataset
 
-from common.wareki import format_date
-from exchange import importing, registers, services
-from exchange.applying import apply_run, check_run
-from exchange.drafts import Outcome
-from exchange.models import RunState
-from history.writing import SYSTEM
-from organization.errors import LastAdministrator
-from organization.models import Assignment, Department, Role, User
+from nerima_core.common.wareki import format_date
+from nerima_core.exchange import importing, registers, services
+from nerima_core.exchange.applying import apply_run, check_run
+from nerima_core.exchange.drafts import Outcome
+from nerima_core.exchange.models import RunState
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.errors import LastAdministrator
+from nerima_core.organization.models import Assignment, Department, Role, User
 from tests.exchange.test_reading import book
 from tests.organization.factories import DepartmentFactory, UserFactory, person
 from tests.writes import rolled_back

@@ -9,17 +9,17 @@ from django.urls import reverse
 from django.utils import timezone
 from openpyxl.comments import Comment
 
-from exchange import password_files, registers, services
-from exchange.applying import check_run
-from exchange.errors import HoldsPasswords
-from exchange.importing import passwords
-from exchange.models import RunState
-from exchange.options import Options
-from files.services import content_of
-from files.storage import place_of, store
-from history.writing import SYSTEM
-from operations import upgrade
-from organization.models import Role, User
+from nerima_core.exchange import password_files, registers, services
+from nerima_core.exchange.applying import check_run
+from nerima_core.exchange.errors import HoldsPasswords
+from nerima_core.exchange.importing import passwords
+from nerima_core.exchange.models import RunState
+from nerima_core.exchange.options import Options
+from nerima_core.files.services import content_of
+from nerima_core.files.storage import place_of, store
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role, User
+from nerima_privacy.operations import upgrade
 from tests.common.tables import books
 from tests.exchange.test_import_register import upload
 from tests.exchange.test_reading import NAME, book, text

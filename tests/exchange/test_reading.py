@@ -7,11 +7,11 @@ import docx
 import pytest
 from openpyxl import Workbook
 
-from common.tables import limits
-from exchange import importing, registers
-from exchange.errors import Unreadable
-from exchange.importing import report
-from exchange.options import Options
+from nerima_core.common.tables import limits
+from nerima_core.exchange import importing, registers
+from nerima_core.exchange.errors import Unreadable
+from nerima_core.exchange.importing import report
+from nerima_core.exchange.options import Options
 
 pytestmark = [pytest.mark.django_db, pytest.mark.quick]  # a register's columns include its custom fields
 

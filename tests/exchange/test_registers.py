@@ -4,10 +4,10 @@ from datetime import date
 
 import pytest
 
-from exchange import registers
-from exchange.drafts import Outcome
-from file_register.kinds import EXCLUSION_CHOICES
-from organization.models import Role
+from nerima_core.exchange import registers
+from nerima_core.exchange.drafts import Outcome
+from nerima_core.organization.models import Role
+from registry.file_register.kinds import EXCLUSION_CHOICES
 from tests.councils.factories import AppointmentFactory
 from tests.file_register.factories import changed_file, counted, file_draft, registered_file
 from tests.incidents.factories import reported

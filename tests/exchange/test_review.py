@@ -9,9 +9,9 @@ from django.conf import settings
 from django.urls import reverse
 from lxml import html
 
-from exchange.models import ImportReading, ImportRow, ImportRun, ImportSheetPart, RunState
-from organization.models import Department, Role
-from registry.models import ActivityVersion
+from nerima_core.exchange.models import ImportReading, ImportRow, ImportRun, ImportSheetPart, RunState
+from nerima_core.organization.models import Department, Role
+from registry.activities.models import ActivityVersion
 from tests.exchange.test_import_command import run as command
 from tests.exchange.test_import_register import upload
 from tests.exchange.test_reading import HEAD, book

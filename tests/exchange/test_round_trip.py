@@ -8,16 +8,16 @@ from django.db import transaction
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from common.tables.writing import csv_bytes, xlsx_bytes
-from exchange import importing, registers
-from exchange.drafts import Outcome
-from exchange.lives import Life
-from file_register.kinds import EXCLUSIONS, FileKind, WithheldPart
-from file_register.migrating import migrate_files
-from history.writing import SYSTEM
-from organization.models import Department, Role
-from registry.kinds import ItemKind
-from registry.migrating import migrate_activities
+from nerima_core.common.tables.writing import csv_bytes, xlsx_bytes
+from nerima_core.exchange import importing, registers
+from nerima_core.exchange.drafts import Outcome
+from nerima_core.exchange.lives import Life
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department, Role
+from registry.activities.kinds import ItemKind
+from registry.activities.migrating import migrate_activities
+from registry.file_register.kinds import EXCLUSIONS, FileKind, WithheldPart
+from registry.file_register.migrating import migrate_files
 from tests.organization.factories import DepartmentFactory, UserFactory, person
 from tests.writes import rolled_back
 

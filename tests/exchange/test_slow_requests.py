@@ -4,10 +4,10 @@ import pytest
 from django.core.management import call_command
 from django.urls import reverse
 
-from files import private
-from history.writing import SYSTEM
-from notices.models import Job, JobState
-from organization.models import Role
+from nerima_core.files import private
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Job, JobState
+from nerima_core.organization.models import Role
 from tests.client import Client
 from tests.organization.factories import person
 from tests.registry.factories import registered_activity

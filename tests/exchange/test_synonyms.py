@@ -5,10 +5,10 @@ import io
 import docx
 import pytest
 
-from exchange import registers
-from exchange.importing import report
-from exchange.importing.headings import Headings
-from exchange.options import Options
+from nerima_core.exchange import registers
+from nerima_core.exchange.importing import report
+from nerima_core.exchange.importing.headings import Headings
+from nerima_core.exchange.options import Options
 from tests.exchange.test_reading import NAME, book, cells, text, understood
 
 pytestmark = [pytest.mark.django_db, pytest.mark.quick]  # a register's columns include its custom fields

@@ -8,7 +8,7 @@ from urllib.parse import urlencode
 from django.conf import settings
 from django.urls import reverse
 
-from history import page_tokens
+from nerima_core.history import page_tokens
 
 CSRF = "c" * 32
 

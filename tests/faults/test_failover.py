@@ -22,12 +22,12 @@ from django.conf import settings
 from django.db import connection
 from django.urls import reverse_lazy
 
-from audits.models import TrailCheck
-from audits.services import trail_checks
-from history.verifying import verify
-from notices.models import Job, JobState
-from organization.models import Role
-from records.models import Partner
+from nerima_core.history.verifying import verify
+from nerima_core.notices.models import Job, JobState
+from nerima_core.organization.models import Role
+from oversight.audits.models import TrailCheck
+from oversight.audits.services import trail_checks
+from registry.records.models import Partner
 from tests.client import Client
 from tests.faults.clients import NONE, ask, save
 from tests.faults.clusters import PROMOTE, alone, pair

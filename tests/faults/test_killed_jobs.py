@@ -5,20 +5,20 @@ from django.db import connection
 from django.urls import reverse
 
 from disclosures.models import Appeal, Erasure
-from disposal import views as disposal_views
-from disposal.models import DisposalItem, DisposalStatus, ItemStatus
-from disposal.running_out import is_run_out
-from disposal.services import jobs as disposal_jobs
-from disposal.services.deciding import seal_of
-from disposal.services.extending import AlreadyDecided, extend_retention
-from disposal.sheets import values
-from file_register.models import PublicEntry
-from files.models import KeptPaper
-from history import verifying
-from notices import jobs
-from notices.models import Job, JobState, Notice
-from registry.copies import views as update_views
-from registry.models import EntryUpdate, EntryUpdateStep
+from nerima_core.files.models import KeptPaper
+from nerima_core.history import verifying
+from nerima_core.notices import jobs
+from nerima_core.notices.models import Job, JobState, Notice
+from registry.activities.copies import views as update_views
+from registry.activities.models import EntryUpdate, EntryUpdateStep
+from registry.disposal import views as disposal_views
+from registry.disposal.models import DisposalItem, DisposalStatus, ItemStatus
+from registry.disposal.running_out import is_run_out
+from registry.disposal.services import jobs as disposal_jobs
+from registry.disposal.services.deciding import seal_of
+from registry.disposal.services.extending import AlreadyDecided, extend_retention
+from registry.disposal.sheets import values
+from registry.file_register.models import PublicEntry
 from tests.disclosures.standing import again, closed, row_of
 from tests.disposal.lists import confirmed_list
 from tests.disposal.test_disposal import ON, one_ran_out

@@ -12,10 +12,10 @@ import pytest
 from django.conf import settings
 from django.db import connection
 
-from history.links import Link
-from history.verifying import verify
-from organization.models import Role
-from records.models import Partner
+from nerima_core.history.links import Link
+from nerima_core.history.verifying import verify
+from nerima_core.organization.models import Role
+from registry.records.models import Partner
 from tests.client import Client
 from tests.elsewhere import address_of
 from tests.faults.clients import save

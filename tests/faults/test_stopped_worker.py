@@ -15,11 +15,11 @@ import pytest
 from django.conf import settings
 from django.urls import reverse
 
-from common import scratch
 from disclosures.redaction.services.redacting import flatten_copy
-from files.private import PrivateFolder
-from notices.models import JobState
-from organization.models import Role
+from nerima_core.common import scratch
+from nerima_core.files.private import PrivateFolder
+from nerima_core.notices.models import JobState
+from nerima_core.organization.models import Role
 from tests.client import Client
 from tests.faults.test_killed_server import environment, served
 from tests.organization.factories import person
@@ -40,7 +40,7 @@ def lying(pattern):
 @pytest.fixture
 def copy_job(settings, tmp_path):
     """交付用の写し of more pages than can be drawn in some seconds, and its original."""
-    on_disk = {"BACKEND": "files.storage.DigestStorage", "OPTIONS": {"location": tmp_path / "files"}}
+    on_disk = {"BACKEND": "nerima_core.files.storage.DigestStorage", "OPTIONS": {"location": tmp_path / "files"}}
     settings.STORAGES = {**settings.STORAGES, "files": on_disk}
     original, office = BytesIO(), person(Role.OFFICE)
     with pikepdf.new() as pdf:

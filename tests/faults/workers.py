@@ -8,8 +8,8 @@ from itertools import count
 from django.core.management import call_command
 from django.db import connection
 
-from history.signals import rows_written
-from notices import jobs
+from nerima_core.history.signals import rows_written
+from nerima_core.notices import jobs
 from tests.waiting import eventually
 
 

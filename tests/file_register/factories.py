@@ -5,12 +5,12 @@ import uuid
 from datetime import date
 from typing import Any
 
-from file_register import services
-from file_register.kinds import FileStatus, PublicRegister
-from file_register.models import FilePolicy, PersonalFileVersion, PublicEntry, PublishedState
-from history.writing import SYSTEM
-from organization.models import Department, Role
-from registry.procedure import filings
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department, Role
+from registry.activities.procedure import filings
+from registry.file_register import services
+from registry.file_register.kinds import FileStatus, PublicRegister
+from registry.file_register.models import FilePolicy, PersonalFileVersion, PublicEntry, PublishedState
 from tests.organization.factories import DepartmentFactory, person
 
 STARTS = date(2023, 4, 1)

@@ -5,8 +5,8 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from file_register import services
-from file_register.models import PersonalFileVersion
+from registry.file_register import services
+from registry.file_register.models import PersonalFileVersion
 
 REASON = "記入もれのため"
 

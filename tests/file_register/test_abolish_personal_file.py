@@ -7,16 +7,16 @@ from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 from django.urls import reverse
 
-from file_register.models import PersonalFile, PersonalFileVersion
-from file_register.services import (
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.writing import SYSTEM
+from registry.file_register.models import PersonalFile, PersonalFileVersion
+from registry.file_register.services import (
     Abolished,
     AlreadyChanged,
     ChangeUnderWay,
     abolish_personal_file,
     revise_personal_file,
 )
-from history.errors import ReasonRequired
-from history.writing import SYSTEM
 from tests.file_register.factories import STARTS, change_of, changed_file, file_in, token
 from tests.registry.small_ward import SmallWard
 from tests.wards import shared

@@ -7,7 +7,10 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
-from file_register.services import (
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.rules import NotPermitted
+from registry.file_register.services import (
     MustNotBePublished,
     NothingToCorrect,
     NotInForce,
@@ -15,9 +18,6 @@ from file_register.services import (
     correct_entry_days,
     correct_file_entry,
 )
-from history.errors import ReasonRequired
-from history.writing import SYSTEM
-from organization.rules import NotPermitted
 from tests.file_register.factories import (
     STARTS,
     changed_file,

@@ -7,11 +7,11 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
-from file_register import duties, services
-from file_register.duties import DutyKind
-from history.writing import SYSTEM
-from organization.models import Role
-from registry.procedure.effects import BuiltUpon
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.activities.procedure.effects import BuiltUpon
+from registry.file_register import duties, services
+from registry.file_register.duties import DutyKind
 from tests.audits.sheet_history.pages import history_of
 from tests.file_register.factories import STARTS, changed_file, counted, published, registered_file
 from tests.home.dashboards import tasks

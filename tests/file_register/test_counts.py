@@ -8,11 +8,11 @@ from django.db import IntegrityError, transaction
 from django.urls import reverse
 from django.utils import timezone
 
-from file_register.models import FileCount
-from file_register.services import correct_file_count, count_personal_file
-from history.errors import ReasonRequired
-from history.writing import SYSTEM
-from organization.rules import NotPermitted
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.rules import NotPermitted
+from registry.file_register.models import FileCount
+from registry.file_register.services import correct_file_count, count_personal_file
 from tests.file_register.factories import file_in, registered_file
 from tests.records.cast import all_but
 from tests.registry.small_ward import SmallWard

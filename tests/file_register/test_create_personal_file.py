@@ -3,11 +3,11 @@
 import pytest
 from django.urls import reverse
 
-from file_register.models import PersonalFile
-from file_register.services import create_personal_file
-from history.writing import SYSTEM
-from organization.models import Role, Ward
-from organization.rules import NotPermitted
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role, Ward
+from nerima_core.organization.rules import NotPermitted
+from registry.file_register.models import PersonalFile
+from registry.file_register.services import create_personal_file
 from tests.file_register.factories import VALUES, policy, token
 from tests.organization.factories import DepartmentFactory, person
 from tests.records.cast import all_but

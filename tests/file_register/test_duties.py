@@ -5,12 +5,12 @@ from datetime import date
 
 import pytest
 
-from file_register import duties
-from file_register.duties import DutyKind
-from file_register.kinds import FileStatus
-from file_register.models import PersonalFileVersion, PublishedState
-from file_register.services import abolish_personal_file, correct_file_entry, remove_file_entry
-from history.writing import SYSTEM
+from nerima_core.history.writing import SYSTEM
+from registry.file_register import duties
+from registry.file_register.duties import DutyKind
+from registry.file_register.kinds import FileStatus
+from registry.file_register.models import PersonalFileVersion, PublishedState
+from registry.file_register.services import abolish_personal_file, correct_file_entry, remove_file_entry
 from tests.file_register.factories import changed_file, counted, entry_of_old, policy, published, registered_file
 from tests.organization.factories import DepartmentFactory, DivisionFactory, OrganFactory
 from tests.wards import shared

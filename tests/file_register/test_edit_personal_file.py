@@ -3,10 +3,10 @@
 import pytest
 from django.urls import reverse
 
-from file_register.services import edit_personal_file
-from history.errors import StaleEdit
-from history.writing import SYSTEM
-from organization.rules import NotPermitted
+from nerima_core.history.errors import StaleEdit
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.rules import NotPermitted
+from registry.file_register.services import edit_personal_file
 from tests.file_register.factories import file_draft, file_in, form_data
 from tests.records.cast import all_but
 from tests.registry.factories import registered_activity

@@ -11,19 +11,19 @@ import pytest
 from django.core.management import call_command
 from django.urls import reverse
 
-from exchange import importing, registers
-from exchange.options import Options
-from file_register import sheets as file_entry
-from file_register.models import PersonalFileVersion
-from file_register.services import abolish_personal_file
-from history.writing import SYSTEM
-from printing import sheets
+from nerima_core.exchange import importing, registers
+from nerima_core.exchange.options import Options
+from nerima_core.history.writing import SYSTEM
+from nerima_core.printing import sheets
+from nerima_core.web.sheets import sheet_html
+from registry.file_register import sheets as file_entry
+from registry.file_register.models import PersonalFileVersion
+from registry.file_register.services import abolish_personal_file
 from tests.file_register.factories import VALUES, file_draft, registered_file
 from tests.printing.forms import LAYOUTS, fragment
 from tests.printing.papers import text_of
 from tests.registry.small_ward import SmallWard
 from tests.wards import shared
-from web.sheets import sheet_html
 
 pytestmark = pytest.mark.django_db
 # domain §3.2: the standard form's items 1–12 with 8', then 13–18.

@@ -8,19 +8,19 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
-from file_register import services as files
-from file_register.models import PersonalFileVersion
-from history.errors import DomainError
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization.models import Role, User
-from organization.paper_approvals import SKIPPED, PaperApproval, PaperApprovalMissing
-from organization.rules import NotPermitted
-from organization.services import choose_modules
-from registry import corrections, links
-from registry import services as activities
-from registry.numbering import next_number
-from registry.procedure import filings
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role, User
+from nerima_core.organization.paper_approvals import SKIPPED, PaperApproval, PaperApprovalMissing
+from nerima_core.organization.rules import NotPermitted
+from nerima_core.organization.services import choose_modules
+from registry.activities import corrections, links
+from registry.activities import services as activities
+from registry.activities.numbering import next_number
+from registry.activities.procedure import filings
+from registry.file_register import services as files
+from registry.file_register.models import PersonalFileVersion
 from tests.dispatches.desk import browser
 from tests.file_register.factories import VALUES, counted, published, registered_file, submitted_file, token
 from tests.home.dashboards import groups, tasks

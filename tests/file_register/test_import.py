@@ -5,13 +5,13 @@ from datetime import date
 import pytest
 from tablib import Dataset
 
-from exchange import registers
-from exchange.drafts import Outcome
-from exchange.lives import Life
-from file_register.migrating import PUBLISHED, migrate_files
-from file_register.models import FileCount, PersonalFile, PersonalFileVersion
-from history.writing import SYSTEM
-from organization.services import name_ward
+from nerima_core.exchange import registers
+from nerima_core.exchange.drafts import Outcome
+from nerima_core.exchange.lives import Life
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.services import name_ward
+from registry.file_register.migrating import PUBLISHED, migrate_files
+from registry.file_register.models import FileCount, PersonalFile, PersonalFileVersion
 from tests.file_register.factories import counted, published, registered_file
 from tests.organization.factories import DepartmentFactory, OrganFactory
 from tests.registry.factories import registered_activity

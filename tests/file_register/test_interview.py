@@ -8,19 +8,19 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from file_register.interview.steps import ACTIVITY, FILE, kind_of, url_for
-from file_register.models import PersonalFileVersion
-from file_register.services import count_personal_file
-from history.writing import SYSTEM
 from incidents.models import LeakPolicy
-from organization.models import Role
-from organization.services import choose_modules, name_ward
-from registry.coming import Plan
-from registry.forms import FilingRegistrationForm
-from registry.models import ActivityVersion
-from registry.plans.services import accept_plan_change
-from registry.procedure import filings
-from registry.services import request_activity_abolition
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.services import choose_modules, name_ward
+from registry.activities.coming import Plan
+from registry.activities.forms import FilingRegistrationForm
+from registry.activities.models import ActivityVersion
+from registry.activities.plans.services import accept_plan_change
+from registry.activities.procedure import filings
+from registry.activities.services import request_activity_abolition
+from registry.file_register.interview.steps import ACTIVITY, FILE, kind_of, url_for
+from registry.file_register.models import PersonalFileVersion
+from registry.file_register.services import count_personal_file
 from tests.file_register.factories import file_draft, registered_file
 from tests.interviews import drawn_questions
 from tests.organization.factories import person

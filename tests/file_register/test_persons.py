@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from common.persons import PersonsTextError, parse
+from nerima_core.common.persons import PersonsTextError, parse
 
 
 @pytest.mark.parametrize(

@@ -6,8 +6,8 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from file_register.models import FilePolicy
-from organization.models import Role
+from nerima_core.organization.models import Role
+from registry.file_register.models import FilePolicy
 from tests.file_register.factories import policy
 from tests.organization.factories import person
 from tests.writes import rolled_back

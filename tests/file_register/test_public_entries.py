@@ -9,8 +9,12 @@ from django.db import IntegrityError, transaction
 from django.urls import reverse
 from django.utils import timezone
 
-from file_register.models import PublicEntry
-from file_register.services import (
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
+from nerima_core.organization.rules import NotPermitted
+from registry.file_register.models import PublicEntry
+from registry.file_register.services import (
     AgainstRule,
     MustNotBePublished,
     NothingToCorrect,
@@ -23,10 +27,6 @@ from file_register.services import (
     remove_file_entry,
     rename_file_section,
 )
-from history.errors import ReasonRequired
-from history.writing import SYSTEM
-from organization.reorganizing import NewDepartment, reorganize
-from organization.rules import NotPermitted
 from tests.file_register.factories import (
     STARTS,
     changed_file,

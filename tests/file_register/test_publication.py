@@ -6,10 +6,10 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from common import regime
-from common.regime import Body
-from file_register.kinds import EXCLUSIONS
-from file_register.publication import Facts, Outcome, decide
+from nerima_core.common import regime
+from nerima_core.common.regime import Body
+from registry.file_register.kinds import EXCLUSIONS
+from registry.file_register.publication import Facts, Outcome, decide
 
 DAY = date(2026, 11, 1)
 days = st.dates(date(2000, 1, 1), date(2040, 12, 31))

@@ -5,9 +5,9 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from file_register.models import PublicEntry, PublishedState
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.file_register.models import PublicEntry, PublishedState
 from tests.file_register.factories import counted, published, registered_file
 from tests.organization.factories import DepartmentFactory, person
 

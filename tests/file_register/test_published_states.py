@@ -4,9 +4,9 @@ from datetime import date
 
 import pytest
 
-from file_register.models import PublishedState
-from file_register.services import CorrectedLater, correct_file_entry, remove_file_entry
-from history.writing import SYSTEM
+from nerima_core.history.writing import SYSTEM
+from registry.file_register.models import PublishedState
+from registry.file_register.services import CorrectedLater, correct_file_entry, remove_file_entry
 from tests.file_register.factories import STARTS, changed_file, published, registered_file
 from tests.writes import refused
 

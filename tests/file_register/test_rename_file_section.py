@@ -6,11 +6,17 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from file_register import duties
-from file_register.defaults import organ_name
-from file_register.duties import DutyKind
-from file_register.models import PersonalFileVersion
-from file_register.services import (
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization import reassignment
+from nerima_core.organization.models import Assignment, Role
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
+from nerima_core.organization.rules import NotPermitted
+from registry.file_register import duties
+from registry.file_register.defaults import organ_name
+from registry.file_register.duties import DutyKind
+from registry.file_register.models import PersonalFileVersion
+from registry.file_register.services import (
     AlreadyChanged,
     ChangeUnderWay,
     NoSuccessor,
@@ -18,12 +24,6 @@ from file_register.services import (
     rename_file_section,
     revise_personal_file,
 )
-from history.errors import ReasonRequired
-from history.writing import SYSTEM
-from organization import reassignment
-from organization.models import Assignment, Role
-from organization.reorganizing import NewDepartment, reorganize
-from organization.rules import NotPermitted
 from tests.file_register.factories import change_of, changed_file, counted, file_in, published, registered_file
 from tests.organization.factories import DepartmentFactory, DivisionFactory, OrganFactory, person
 from tests.records.cast import all_but

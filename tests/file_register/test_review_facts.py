@@ -7,17 +7,17 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from common.wareki import format_date
-from file_register import services as files
-from history.writing import SYSTEM
-from organization.models import Role, Ward
-from organization.services import name_ward
-from records.proposals.services import steps
-from records.register.services.record_ends import end_record
-from records.sheets.kinds import OUTSOURCING
-from records.states import Route
-from registry import services as activities
-from registry.procedure import filings
+from nerima_core.common.wareki import format_date
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role, Ward
+from nerima_core.organization.services import name_ward
+from registry.activities import services as activities
+from registry.activities.procedure import filings
+from registry.file_register import services as files
+from registry.records.proposals.services import steps
+from registry.records.register.services.record_ends import end_record
+from registry.records.sheets.kinds import OUTSOURCING
+from registry.records.states import Route
 from tests.file_register.factories import changed_file, registered_file
 from tests.organization.factories import person
 from tests.records import factories as made

@@ -4,9 +4,9 @@ from datetime import date
 
 import pytest
 
-from file_register.services import AlreadyChanged, ChangeUnderWay, revise_personal_file
-from file_register.services.drafting import EDITABLE
-from organization.models import Role
+from nerima_core.organization.models import Role
+from registry.file_register.services import AlreadyChanged, ChangeUnderWay, revise_personal_file
+from registry.file_register.services.drafting import EDITABLE
 from tests.file_register.factories import changed_file, registered_file
 from tests.organization.factories import person
 from tests.registry.factories import registered_activity

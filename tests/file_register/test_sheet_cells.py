@@ -7,15 +7,15 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from file_register.interview.cells import AnswerSheet, placed_comments
-from file_register.interview.steps import QUESTIONS, kind_of, tab_of, url_for
-from file_register.kinds import EXCLUSIONS
-from file_register.models import PersonalFileVersion
-from history.writing import SYSTEM
-from organization.models import Role
-from registry import links
-from registry.models import ActivityVersion
-from registry.procedure import filings
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.activities import links
+from registry.activities.models import ActivityVersion
+from registry.activities.procedure import filings
+from registry.file_register.interview.cells import AnswerSheet, placed_comments
+from registry.file_register.interview.steps import QUESTIONS, kind_of, tab_of, url_for
+from registry.file_register.kinds import EXCLUSIONS
+from registry.file_register.models import PersonalFileVersion
 from tests.file_register.factories import file_draft, registered_file
 from tests.file_register.test_interview import (
     CATEGORIES,

@@ -5,8 +5,8 @@ from itertools import product
 import pytest
 from django.urls import reverse
 
-from file_register.kinds import FileStatus
-from organization.rules import NotPermitted
+from nerima_core.organization.rules import NotPermitted
+from registry.file_register.kinds import FileStatus
 from tests.file_register.factories import file_in
 from tests.file_register.steps import STEPS
 from tests.records.cast import all_but

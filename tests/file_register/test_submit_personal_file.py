@@ -5,9 +5,9 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from file_register.services import FileIncomplete, return_personal_file, submit_personal_file
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.file_register.services import FileIncomplete, return_personal_file, submit_personal_file
 from tests.file_register.factories import file_draft, submitted_file
 from tests.organization.factories import DepartmentFactory, person
 from tests.wards import shared

@@ -5,18 +5,18 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from file_register.models import PersonalFileVersion
-from file_register.services import (
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.reorganizing import reorganize
+from nerima_core.organization.rules import NotPermitted
+from registry.file_register.models import PersonalFileVersion
+from registry.file_register.services import (
     abolish_personal_file,
     register_personal_file,
     revise_personal_file,
     submit_personal_file,
     withdraw_personal_file,
 )
-from history.errors import ReasonRequired
-from history.writing import SYSTEM
-from organization.reorganizing import reorganize
-from organization.rules import NotPermitted
 from tests.file_register.factories import STARTS, change_of, file_draft, registered_file, withdrawn_file
 from tests.registry.small_ward import SmallWard
 from tests.wards import shared

@@ -8,9 +8,9 @@ import pikepdf
 import pytest
 from PIL import Image
 
-from files import purposes
-from files.kinds import FileType
-from files.purposes import Purpose
+from nerima_core.files import purposes
+from nerima_core.files.kinds import FileType
+from nerima_core.files.purposes import Purpose
 
 LIMIT = 200_000
 

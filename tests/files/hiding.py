@@ -9,7 +9,7 @@ import pikepdf
 from pikepdf import Dictionary, Name
 from PIL import Image, ImageChops, ImageDraw, ImageFilter, ImageFont
 
-from files.redaction.examination import findings_in
+from nerima_core.files.redaction.examination import findings_in
 
 SAMPLES = Path(__file__).parent / "redaction"
 SHEET = [40, 660, 260, 750]

@@ -6,14 +6,14 @@ import boto3
 import pytest
 from django.utils import timezone
 
-from files import services
-from files.bucket import BucketStorage
-from files.errors import ContentChanged, StoreAway
-from files.kinds import FileType
-from files.storage import place_of
-from history.writing import SYSTEM
-from operations.health.parts import parts
-from organization.models import Role
+from nerima_core.files import services
+from nerima_core.files.bucket import BucketStorage
+from nerima_core.files.errors import ContentChanged, StoreAway
+from nerima_core.files.kinds import FileType
+from nerima_core.files.storage import place_of
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_privacy.operations.health.parts import parts
 from tests import buckets
 from tests.files.conftest import SAMPLES, pdf
 from tests.organization.factories import person
@@ -22,7 +22,7 @@ pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def test_files_are_kept_in_a_bucket_and_a_store_that_is_away_is_told_in_words(settings, client, purpose):
-    in_bucket = {"BACKEND": "files.bucket.BucketStorage", "OPTIONS": {"bucket_name": "ward"}}
+    in_bucket = {"BACKEND": "nerima_core.files.bucket.BucketStorage", "OPTIONS": {"bucket_name": "ward"}}
     settings.STORAGES = {**settings.STORAGES, "files": in_bucket}
     clerk = person(Role.CLERK)
     code = purpose(readers=[clerk], keep_days=30).code

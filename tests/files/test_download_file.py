@@ -8,11 +8,11 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from files import services
-from files.kinds import MEGABYTE, FileType
-from files.storage import place_of, store
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.files import services
+from nerima_core.files.kinds import MEGABYTE, FileType
+from nerima_core.files.storage import place_of, store
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.client import Client
 from tests.files.conftest import SAMPLES, pdf
 from tests.organization.factories import person

@@ -9,7 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 from PIL import Image
 
-from files.errors import (
+from nerima_core.files.errors import (
     BrokenFile,
     EmptyFile,
     FileRefused,
@@ -20,9 +20,9 @@ from files.errors import (
     TooMuchContent,
     WrongType,
 )
-from files.examining import Examined, detect, examine
-from files.kinds import SCANS, TABLES, TEXTS, FileType
-from files.purposes import Purpose
+from nerima_core.files.examining import Examined, detect, examine
+from nerima_core.files.kinds import SCANS, TABLES, TEXTS, FileType
+from nerima_core.files.purposes import Purpose
 from tests.files.conftest import LIMIT, SAMPLES, archive, pdf, picture
 
 
@@ -88,7 +88,7 @@ def test_a_pdf_that_was_cut_off_is_refused(purpose, content):
 def test_a_pdf_without_pages_is_broken_and_one_with_too_many_is_to_be_parted(purpose, monkeypatch):
     with pytest.raises(BrokenFile):
         examine("票.pdf", pdf(lambda made: made.pages.__delitem__(0)), purpose())
-    monkeypatch.setattr("files.examining.MAX_PAGES", 1)
+    monkeypatch.setattr("nerima_core.files.examining.MAX_PAGES", 1)
     with pytest.raises(TooManyPages, match="2ページあります"):
         examine("票.pdf", pdf(lambda made: made.add_blank_page()), purpose())
 
@@ -135,7 +135,7 @@ def test_a_pdf_that_is_a_page_too_may_not_be_called_one(purpose):
 
 
 def test_a_picture_of_too_many_points_is_refused(purpose, monkeypatch):
-    monkeypatch.setattr("files.examining.MAX_PIXELS", 100)
+    monkeypatch.setattr("nerima_core.files.examining.MAX_PIXELS", 100)
     with pytest.raises(BrokenFile):
         examine("票.png", picture("PNG"), purpose())
 
@@ -144,7 +144,7 @@ def test_a_picture_of_too_many_points_is_refused(purpose, monkeypatch):
     ("mode", "options"), [("RGBA", {"format": "PNG"}), ("RGB", {"format": "JPEG", "progressive": True})]
 )
 def test_a_picture_that_takes_twice_the_memory_may_have_half_the_pixels(mode, options, purpose, monkeypatch):
-    monkeypatch.setattr("files.examining.MAX_PIXELS", 300)
+    monkeypatch.setattr("nerima_core.files.examining.MAX_PIXELS", 300)
     out = BytesIO()
     Image.new(mode, (20, 10)).save(out, **options)
     assert examine("票", picture(options["format"]), purpose())
@@ -155,10 +155,10 @@ def test_a_picture_that_takes_twice_the_memory_may_have_half_the_pixels(mode, op
 @pytest.mark.parametrize(
     ("limit", "kind"),
     [
-        ("files.examining.MAX_READS", FileType.PNG),
-        ("files.examining.MAX_SCANNED", FileType.JPEG),
-        ("files.examining.MAX_VALUES", FileType.PDF),
-        ("common.tables.limits.MAX_ENTRIES", FileType.DOCX),
+        ("nerima_core.files.examining.MAX_READS", FileType.PNG),
+        ("nerima_core.files.examining.MAX_SCANNED", FileType.JPEG),
+        ("nerima_core.files.examining.MAX_VALUES", FileType.PDF),
+        ("nerima_core.common.tables.limits.MAX_ENTRIES", FileType.DOCX),
     ],
 )
 def test_what_a_file_holds_is_counted(limit, kind, purpose, monkeypatch):

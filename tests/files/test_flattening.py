@@ -6,9 +6,9 @@ import pikepdf
 import pytest
 from django.core.management import CommandError, call_command
 
-from files.errors import TooIntricate
-from files.redaction import examine
-from files.redaction.translucency import see_through_pages
+from nerima_core.files.errors import TooIntricate
+from nerima_core.files.redaction import examine
+from nerima_core.files.redaction.translucency import see_through_pages
 from tests.files.test_redaction import BLACK, NAME, WORDS, annotated, changed, kinds, pdf, written
 from tests.printing.papers import text_of
 

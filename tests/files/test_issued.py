@@ -10,15 +10,15 @@ from cryptography.fernet import Fernet
 from django.core.management import CommandError, call_command
 from django.utils import timezone
 
-from files import issued, sealing
-from files.errors import ContentChanged, Discarded, StoreAway
-from files.models import KeptPaper, StoredFile
-from files.storage import DigestStorage, place_of, store
-from history.casekeys import CaseKey, CaseKeyErased
-from history.writing import SYSTEM
-from organization.models import Department
-from printing import catalog, output, pdf
-from printing.errors import MissingGlyphs
+from nerima_core.files import issued, sealing
+from nerima_core.files.errors import ContentChanged, Discarded, StoreAway
+from nerima_core.files.models import KeptPaper, StoredFile
+from nerima_core.files.storage import DigestStorage, place_of, store
+from nerima_core.history.casekeys import CaseKey, CaseKeyErased
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department
+from nerima_core.printing import catalog, output, pdf
+from nerima_core.printing.errors import MissingGlyphs
 from tests.organization.factories import DepartmentFactory
 from tests.printing.papers import pages_of, poppler, text_of
 

@@ -6,13 +6,13 @@ from pathlib import Path
 
 import pytest
 
-from common.tables.archives import OLE
-from common.tables.reading import read_book
-from common.tables.shapes import TableError
-from files import purposes
-from files.errors import FileRefused
-from files.examining import examine
-from files.kinds import FileType
+from nerima_core.common.tables.archives import OLE
+from nerima_core.common.tables.reading import read_book
+from nerima_core.common.tables.shapes import TableError
+from nerima_core.files import purposes
+from nerima_core.files.errors import FileRefused
+from nerima_core.files.examining import examine
+from nerima_core.files.kinds import FileType
 from tests.files.conftest import SAMPLES, archive, picture
 
 WORD = (Path(__file__).parent / "given" / "procedure.docx").read_bytes()

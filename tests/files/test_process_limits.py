@@ -2,7 +2,7 @@
 
 import mmap
 
-from files.redaction.apart import apart
+from nerima_core.files.redaction.apart import apart
 
 GIGABYTE = 1024**3
 

@@ -13,10 +13,10 @@ from hypothesis import strategies as st
 from PIL import Image
 from weasyprint import HTML
 
-from files.errors import BrokenFile, LockedFile
-from files.redaction import examine
-from files.redaction.findings import Hidden
-from printing.pdf import fonts
+from nerima_core.files.errors import BrokenFile, LockedFile
+from nerima_core.files.redaction import examine
+from nerima_core.files.redaction.findings import Hidden
+from nerima_core.printing.pdf import fonts
 
 NAME = "見本 太郎"
 BLACK = "position: absolute; left: 20mm; top: 38mm; width: 60mm; height: 12mm; background: #000"

@@ -10,8 +10,8 @@ import pytest
 from pikepdf import Array, Dictionary, Name
 from PIL import Image
 
-from files.redaction.examination import findings_in
-from files.redaction.findings import Hidden
+from nerima_core.files.redaction.examination import findings_in
+from nerima_core.files.redaction.findings import Hidden
 from tests.files.test_redaction import BLACK, NAME, WORDS, changed, pdf, written
 
 

@@ -10,8 +10,8 @@ import pikepdf
 import pytest
 from pikepdf import Dictionary, Name
 
-from common import scratch
-from files.redaction.findings import Hidden
+from nerima_core.common import scratch
+from nerima_core.files.redaction.findings import Hidden
 from tests.files.hiding import (
     BOX,
     NAME,

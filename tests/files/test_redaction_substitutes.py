@@ -5,8 +5,8 @@ import zlib
 import pikepdf
 from PIL import Image, ImageDraw, ImageFont
 
-from files.redaction.findings import Hidden
-from printing.glyphs import find_font
+from nerima_core.files.redaction.findings import Hidden
+from nerima_core.printing.glyphs import find_font
 from tests.files.test_redaction import changed, pdf
 from tests.files.test_redaction_accounting import kinds
 

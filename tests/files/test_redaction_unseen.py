@@ -6,11 +6,11 @@ import pikepdf
 import pytest
 from PIL import Image, ImageDraw
 
-from files.errors import TooIntricate
-from files.redaction import examine
-from files.redaction.findings import Hidden
-from printing import imprint
-from printing import pdf as printing
+from nerima_core.files.errors import TooIntricate
+from nerima_core.files.redaction import examine
+from nerima_core.files.redaction.findings import Hidden
+from nerima_core.printing import imprint
+from nerima_core.printing import pdf as printing
 from tests.files.test_redaction import BLACK, NAME, WORDS, annotated, changed, kinds, pdf, picture, written
 from tests.printing.test_pdf import two_forms
 
@@ -214,6 +214,6 @@ def _swollen(opened):
 
 @pytest.mark.parametrize("hostile", [_nested, _swollen])
 def test_a_file_that_would_never_be_read_to_its_end_is_refused_in_words(hostile, monkeypatch):
-    monkeypatch.setattr("files.redaction.examination._SECONDS", 1)
+    monkeypatch.setattr("nerima_core.files.redaction.examination._SECONDS", 1)
     with pytest.raises(TooIntricate, match="構成が複雑"):
         examine("写し.pdf", changed(written(), hostile))

@@ -9,19 +9,19 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
-from file_register.models import PersonalFileScan
-from file_register.scans import attach_file_scan, remove_file_scan
-from files.errors import FileRefused
-from files.kinds import FileType
-from files.models import StoredFile
-from history.errors import ReasonRequired
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.permissions import RULES
-from organization.rules import NotPermitted
-from registry.models import ActivityScan
-from registry.moving import move_activity
-from registry.scans import attach_activity_scan, remove_activity_scan
+from nerima_core.files.errors import FileRefused
+from nerima_core.files.kinds import FileType
+from nerima_core.files.models import StoredFile
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.permissions import RULES
+from nerima_core.organization.rules import NotPermitted
+from registry.activities.models import ActivityScan
+from registry.activities.moving import move_activity
+from registry.activities.scans import attach_activity_scan, remove_activity_scan
+from registry.file_register.models import PersonalFileScan
+from registry.file_register.scans import attach_file_scan, remove_file_scan
 from tests.client import Client
 from tests.file_register import factories as files
 from tests.files.conftest import SAMPLES

@@ -8,15 +8,15 @@ import pytest
 from django.conf import settings
 from django.utils import timezone
 
-from files import services
-from files.errors import ContentChanged, Discarded, StoreAway, WrongType
-from files.kinds import FileType
-from files.models import StoredFile
-from files.storage import digest_of, place_of
-from files.storage import store as storage
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.rules import NotPermitted
+from nerima_core.files import services
+from nerima_core.files.errors import ContentChanged, Discarded, StoreAway, WrongType
+from nerima_core.files.kinds import FileType
+from nerima_core.files.models import StoredFile
+from nerima_core.files.storage import digest_of, place_of
+from nerima_core.files.storage import store as storage
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
 from tests.files.conftest import SAMPLES, pdf
 from tests.organization.factories import UserFactory, person
 

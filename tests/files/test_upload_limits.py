@@ -12,12 +12,12 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.http import QueryDict
 from django.urls import reverse
 
-from common.forms import WardForm
-from common.rows import Column, RowsFormField
-from common.tables import budget
-from files.errors import TooLarge
-from files.kinds import MEGABYTE
-from organization.models import Role
+from nerima_core.common.forms import WardForm
+from nerima_core.common.rows import Column, RowsFormField
+from nerima_core.common.tables import budget
+from nerima_core.files.errors import TooLarge
+from nerima_core.files.kinds import MEGABYTE
+from nerima_core.organization.models import Role
 from tests.client import Client
 from tests.layers import own_apps
 from tests.organization.factories import person
@@ -109,7 +109,10 @@ def test_each_limit_of_what_a_file_holds_is_named(kind):
 
 def test_no_refusal_says_too_large_without_a_number():
     """A text that says so has a figure or a placeholder. Those excused are completed elsewhere."""
-    excused = {"common/tables/budget.py", "records/models/surveys.py"}  # `too_large`; behind the form's own message
+    excused = {
+        "nerima_core/common/tables/budget.py",
+        "registry/records/models/surveys.py",
+    }  # `too_large`; behind the form's own message
     bare = set()
     for path in (path for app in own_apps() for path in Path(app.path).rglob("*.py") if "migrations" not in path.parts):
         if re.search("(?:大き|多|長)すぎ(?:ます|るため)", source := path.read_text(encoding="utf-8")):

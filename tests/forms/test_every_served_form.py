@@ -13,8 +13,8 @@ from django.http import QueryDict
 from django.utils import timezone
 from simple_history.signals import post_create_historical_record
 
-from history.memo import Memo
-from organization.models import User
+from nerima_core.history.memo import Memo
+from nerima_core.organization.models import User
 from tests.e2e import pages
 from tests.ending import end_transaction
 from tests.forms.served import forms_on, is_taken, is_text

@@ -5,9 +5,10 @@ from django.urls import reverse
 
 from disclosures.letters.paper_kind import LETTERS
 from disclosures.models import Phrase
-from dispatches.omissions import plain_text
-from organization.models import Role
-from printing.prose.filling import TO_FILL
+from nerima_core.dispatches.omissions import plain_text
+from nerima_core.organization.models import Role
+from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.web.conditional import ConditionalForm
 from tests.disclosures.factories import ground, reference
 from tests.disclosures.test_desk import BLANKS, SUBMIT, office, press
 from tests.forms.served import Served, form_at, is_text
@@ -15,7 +16,6 @@ from tests.organization.factories import person
 from tests.visiting import Page, Visitor, _choices
 from tests.wards import shared
 from tests.writes import rolled_back
-from web.conditional import ConditionalForm
 
 pytestmark = pytest.mark.django_db
 UNASKED = "で選択した内容には使わない欄です"

@@ -4,11 +4,11 @@ import pytest
 from django.apps import apps
 from django.urls import reverse
 
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.permissions import RULES
-from records.models import RenewalBatch
-from registry import services as activities
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.permissions import RULES
+from registry.activities import services as activities
+from registry.records.models import RenewalBatch
 from tests.forms.served import form_at
 from tests.incidents.desk_user import officer_with_policy
 from tests.incidents.test_plain_incident import plain

@@ -7,11 +7,11 @@ import pytest
 from django.contrib import admin
 from django.urls import NoReverseMatch, get_resolver, reverse
 
-from organization.models import Role
-from organization.permissions import PUBLIC_PAGES, RULES
-from public.registers import KINDS as PUBLIC_KINDS
-from public.registers import REGISTERS
-from records.sheets.kinds import KINDS
+from nerima_core.organization.models import Role
+from nerima_core.organization.permissions import PUBLIC_PAGES, RULES
+from nerima_privacy.public.registers import KINDS as PUBLIC_KINDS
+from nerima_privacy.public.registers import REGISTERS
+from registry.records.sheets.kinds import KINDS
 from tests.client import Client
 from tests.organization.factories import person
 from tests.organization.test_permission_walk import page_names

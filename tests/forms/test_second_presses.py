@@ -10,10 +10,10 @@ from django.db.models.signals import pre_save
 from django.urls import reverse
 
 from councils.papers.services import add_paper
-from history.writing import SYSTEM
 from incidents.models import Incident
-from notices.models import Job
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Job
+from nerima_core.organization.models import Role
 from tests.councils.sittings import sitting, told
 from tests.forms.served import form_at
 from tests.incidents.desk_user import officer_with_policy

@@ -10,8 +10,8 @@ from councils.minutes.drafting import ward_side_of
 from councils.minutes.services.minutes import begin_minutes
 from councils.models import Consultation
 from disclosures.models import Phrase
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.councils.test_points import POINT, reported_filing
 from tests.disclosures.factories import ground, reference
 from tests.forms.served import Served, form_at

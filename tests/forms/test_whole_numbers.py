@@ -4,9 +4,9 @@ import pytest
 from django import forms
 from django.core.exceptions import ValidationError
 
-from common.forms import WardForm
 from disclosures.decisions.forms.documents import sheet_count
 from incidents.cases.forms.counts import CountField
+from nerima_core.common.forms import WardForm
 
 
 class NumbersForm(WardForm):

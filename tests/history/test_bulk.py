@@ -3,11 +3,11 @@
 import pytest
 from django.db import IntegrityError
 
-from history import bulk
-from history.errors import ReasonRequired
-from history.signals import rows_written
-from history.writing import SYSTEM, request_id
-from organization.models import Department, DepartmentKind
+from nerima_core.history import bulk
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.signals import rows_written
+from nerima_core.history.writing import SYSTEM, request_id
+from nerima_core.organization.models import Department, DepartmentKind
 from tests.organization.factories import OrganFactory, UserFactory
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_engines, pytest.mark.quick]

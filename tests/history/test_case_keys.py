@@ -11,9 +11,9 @@ from django.core.management import CommandError, call_command
 from django.db import IntegrityError, connection, models, transaction
 from django.test.utils import isolate_apps
 
-from history.casekeys import CaseKey, CaseKeyErased, WardKeyMissing
-from history.models import TrackedModel
-from history.writing import SYSTEM
+from nerima_core.history.casekeys import CaseKey, CaseKeyErased, WardKeyMissing
+from nerima_core.history.models import TrackedModel
+from nerima_core.history.writing import SYSTEM
 
 pytestmark = [pytest.mark.both_engines, pytest.mark.quick]
 
@@ -29,7 +29,7 @@ def requests_table(transactional_db):
         isolated.register_model("history", CaseKey)
 
         class ResidentRequest(TrackedModel):
-            __module__ = "history.models"  # where its history model looks for its app
+            __module__ = "nerima_core.history.models"  # where its history model looks for its app
             key = models.ForeignKey(CaseKey, models.PROTECT, related_name="+", verbose_name="鍵")
             requester = models.TextField("請求者")
             status = models.CharField("状態", max_length=20)
@@ -172,7 +172,7 @@ ERASE_AND_LOOK = """
 from django.core.management import call_command
 from django.db import connection
 from django.utils import timezone
-from history.casekeys import CaseKey, purge_erased
+from nerima_core.history.casekeys import CaseKey, purge_erased
 
 call_command("migrate", "history", verbosity=0)
 cursor = connection.cursor()

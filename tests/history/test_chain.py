@@ -12,14 +12,14 @@ from django.conf import settings
 from django.core.management import call_command
 from django.db import DatabaseError, OperationalError, connection, transaction
 
-from common.wareki import parse
-from history import chain, signing, triggers, verifying
-from history.anchors import Anchor, NotAnAnchor, is_in_chain
-from history.bulk import create_all_as
-from history.links import Link
-from history.verifying import verify
-from history.writing import SYSTEM
-from organization.models import Department
+from nerima_core.common.wareki import parse
+from nerima_core.history import chain, signing, triggers, verifying
+from nerima_core.history.anchors import Anchor, NotAnAnchor, is_in_chain
+from nerima_core.history.bulk import create_all_as
+from nerima_core.history.links import Link
+from nerima_core.history.verifying import verify
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department
 from tests.ending import end_transaction
 from tests.organization.factories import DivisionFactory, OrganFactory
 

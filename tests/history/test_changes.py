@@ -2,12 +2,12 @@
 
 import pytest
 
-from history.changes import Change, entries
-from history.writing import SYSTEM
-from organization.models import Role
-from records.proposals.services.drafting import edit_record
-from records.proposals.services.steps import request_approval, return_proposal
-from records.sheets.kinds import OUT_OF_PURPOSE
+from nerima_core.history.changes import Change, entries
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.records.proposals.services.drafting import edit_record
+from registry.records.proposals.services.steps import request_approval, return_proposal
+from registry.records.sheets.kinds import OUT_OF_PURPOSE
 from tests.organization.factories import DepartmentFactory, DivisionFactory, person
 from tests.records.cast import REASON
 from tests.records.factories import draft, section, submitted, the_record

@@ -5,9 +5,9 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
-from history.changes import entries
-from history.verifying import verify
-from history.writing import SYSTEM
+from nerima_core.history.changes import entries
+from nerima_core.history.verifying import verify
+from nerima_core.history.writing import SYSTEM
 from tests.organization.factories import OrganFactory
 
 pytestmark = pytest.mark.both_engines

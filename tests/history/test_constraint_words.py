@@ -3,9 +3,9 @@
 import pytest
 from django.db import IntegrityError
 
-from history.errors import in_words
-from history.writing import SYSTEM
-from records.sheets.kinds import OUT_OF_PURPOSE
+from nerima_core.history.errors import in_words
+from nerima_core.history.writing import SYSTEM
+from registry.records.sheets.kinds import OUT_OF_PURPOSE
 from tests.records.factories import draft, the_record
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]

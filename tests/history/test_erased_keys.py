@@ -10,9 +10,9 @@ from django.db import connection
 from django.utils import timezone
 from django_tasks_db.models import DBTaskResult
 
-from history.casekeys import CaseKey, purge_erased
-from history.errors import DomainError
-from notices import nightly
+from nerima_core.history.casekeys import CaseKey, purge_erased
+from nerima_core.history.errors import DomainError
+from nerima_core.notices import nightly
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.only_on("sqlite")]
 

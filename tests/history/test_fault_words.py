@@ -1,6 +1,6 @@
 """Stored checks of the trail hold a fault's first words, and pages show today's."""
 
-from history import verifying
+from nerima_core.history import verifying
 
 
 def test_a_stored_fault_is_still_known_and_is_shown_in_todays_words():

@@ -8,10 +8,10 @@ from django.core.management import CommandError, call_command
 from django.db import connection, transaction
 from django.urls import reverse
 
-from history import casekeys, chain, keys, signing, triggers, verifying
-from history.casekeys import CaseKey
-from history.links import Link
-from organization.models import Department, Role
+from nerima_core.history import casekeys, chain, keys, signing, triggers, verifying
+from nerima_core.history.casekeys import CaseKey
+from nerima_core.history.links import Link
+from nerima_core.organization.models import Department, Role
 from tests.elsewhere import manage
 from tests.organization.factories import OrganFactory, person
 
@@ -136,7 +136,10 @@ def test_links_whose_rows_were_changed_are_not_adopted(stray_key):
 def test_without_the_services_variables_a_command_makes_no_key_and_the_server_does_not_start(ward, tmp_path):
     service = {"VAR_DIR": str(tmp_path), "DATABASE_URL": f"sqlite:///{connection.settings_dict['NAME']}"}
     bare = service | {"DJANGO_SETTINGS_MODULE": "nerima_privacy.settings.dev"}
-    write = "from organization.services import *; from history.writing import SYSTEM; name_ward('区', actor=SYSTEM)"
+    write = (
+        "from nerima_core.organization.services import *; from nerima_core.history.writing import SYSTEM; "
+        "name_ward('区', actor=SYSTEM)"
+    )
     status, _, complaint = manage(bare, "shell", "-c", write)
     assert (status, "サービスと同じ環境変数" in complaint, "Traceback" in complaint) == (1, True, False), complaint
     status, _, complaint = manage(bare, "shell", "-c", "from nerima_privacy.serve import *; prepare()")

@@ -7,12 +7,12 @@ from django.db import transaction
 from django.db.models import Exists, OuterRef
 from django.db.models.functions import ExtractYear
 
-from history.memo import Memo, Probes
-from history.writing import SYSTEM
-from notices.models import Notice
-from notices.services import tell
-from organization.department_names import full_name_of
-from organization.models import Assignment, Department, Role, User
+from nerima_core.history.memo import Memo, Probes
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.notices.services import tell
+from nerima_core.organization.department_names import full_name_of
+from nerima_core.organization.models import Assignment, Department, Role, User
 from tests.organization.factories import DepartmentFactory, person
 
 

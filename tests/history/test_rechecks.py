@@ -5,9 +5,9 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
-from history.rechecks.comparisons import Recheck, through
-from history.writing import SYSTEM
-from records.models import ReminderDay
+from nerima_core.history.rechecks.comparisons import Recheck, through
+from nerima_core.history.writing import SYSTEM
+from registry.records.models import ReminderDay
 from tests.ending import end_transaction
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]

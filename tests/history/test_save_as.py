@@ -5,10 +5,10 @@ from django.contrib.auth.hashers import make_password
 from django.db import connection
 from simple_history.signals import post_create_historical_record
 
-from history.errors import NothingIsDeleted, ReasonRequired, WriteWithoutActor
-from history.writing import SYSTEM, request_id
-from organization.models import Department, DepartmentKind, Role, User
-from records.models import Proposal
+from nerima_core.history.errors import NothingIsDeleted, ReasonRequired, WriteWithoutActor
+from nerima_core.history.writing import SYSTEM, request_id
+from nerima_core.organization.models import Department, DepartmentKind, Role, User
+from registry.records.models import Proposal
 from tests.organization.factories import DepartmentFactory, OrganFactory, UserFactory, person
 from tests.records.cast import REASON
 from tests.records.factories import submitted

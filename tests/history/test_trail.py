@@ -7,9 +7,9 @@ from django.apps import apps
 from django.conf import settings
 from simple_history.manager import HistoryDescriptor
 
-from history.errors import TrailIsAppendOnly
-from history.models import TrackedWrites, Trail
-from organization.models import Department
+from nerima_core.history.errors import TrailIsAppendOnly
+from nerima_core.history.models import TrackedWrites, Trail
+from nerima_core.organization.models import Department
 from tests.layers import own_apps
 from tests.organization.factories import OrganFactory
 from tests.upgrade.sources import modules
@@ -44,21 +44,23 @@ WRITES_WITHOUT_HISTORY = re.compile(
 )
 # Each file that may write without a history row, and what.
 ALLOWED_WRITES = {
-    "signin/caching.py": {"bulk_create"},  # SharedNote is not tracked; one upsert instead of an UPDATE and an INSERT
-    "audits/trail/indexing.py": {"bulk_create"},  # IndexedChange, exempt above
-    "audits/trail/erasures.py": {"bulk_update"},  # the same
-    "audits/trail/grouping.py": {"bulk_update"},  # the same
-    "exchange/applying.py": {"bulk_create", "update"},  # ImportRow and ImportSheetPart, exempt above
-    "history/bulk.py": {"bulk_create"},  # leaves the history rows itself
-    "notices/services.py": {"update"},  # Notice, exempt above
-    "web/tasks/reminders.py": {"bulk_create"},  # Reminder, exempt above
-    "registry/copies/services.py": {"update"},  # Job, exempt above
-    "registry/copies/steps.py": {"bulk_create"},  # EntryUpdateStep, exempt above
-    "home/demo/loading.py": {"update"},  # Notice, exempt above
-    "bench/imports.py": {"bulk_create"},  # the baseline, in a database that is thrown away
-    "organization/saved_lists.py": {"update_or_create"},  # SavedList, exempt above
-    "records/sheets/buffering.py": {"update_or_create"},  # EditBuffer, exempt above
-    "signin/buffering.py": {"update_or_create"},  # FormBuffer, exempt above
+    "nerima_core/signin/caching.py": {
+        "bulk_create"
+    },  # SharedNote is not tracked; one upsert instead of an UPDATE and an INSERT
+    "oversight/audits/trail/indexing.py": {"bulk_create"},  # IndexedChange, exempt above
+    "oversight/audits/trail/erasures.py": {"bulk_update"},  # the same
+    "oversight/audits/trail/grouping.py": {"bulk_update"},  # the same
+    "nerima_core/exchange/applying.py": {"bulk_create", "update"},  # ImportRow and ImportSheetPart, exempt above
+    "nerima_core/history/bulk.py": {"bulk_create"},  # leaves the history rows itself
+    "nerima_core/notices/services.py": {"update"},  # Notice, exempt above
+    "nerima_core/web/tasks/reminders.py": {"bulk_create"},  # Reminder, exempt above
+    "registry/activities/copies/services.py": {"update"},  # Job, exempt above
+    "registry/activities/copies/steps.py": {"bulk_create"},  # EntryUpdateStep, exempt above
+    "nerima_privacy/home/demo/loading.py": {"update"},  # Notice, exempt above
+    "nerima_privacy/bench/imports.py": {"bulk_create"},  # the baseline, in a database that is thrown away
+    "nerima_core/organization/saved_lists.py": {"update_or_create"},  # SavedList, exempt above
+    "registry/records/sheets/buffering.py": {"update_or_create"},  # EditBuffer, exempt above
+    "nerima_core/signin/buffering.py": {"update_or_create"},  # FormBuffer, exempt above
 }
 
 
@@ -135,7 +137,7 @@ def test_no_file_outside_history_writes_past_the_trail():
     found = {}
     for name, text in sources():
         calls = set(_queryset_writes(text)) - ALLOWED_WRITES.get(name, set())
-        if calls and not name.startswith("history/"):
+        if calls and not name.startswith("nerima_core/history/"):
             found[name] = calls
     assert found == {}
 

@@ -4,11 +4,11 @@ import uuid
 
 import pytest
 
-from history import bulk, unchanged
-from history.actions import Effect
-from history.writing import SYSTEM
-from organization.permissions import RULES, saves
-from records.models import Partner
+from nerima_core.history import bulk, unchanged
+from nerima_core.history.actions import Effect
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.permissions import RULES, saves
+from registry.records.models import Partner
 from tests.writes import nothing_written
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_engines, pytest.mark.quick]

@@ -7,10 +7,10 @@ import pytest
 from django.db import connection, migrations, models
 from django.db.migrations.state import ModelState, ProjectState
 
-from history import chain, triggers, verifying
-from history.verifying import verify
-from history.writing import SYSTEM
 from incidents.models import LeakPolicy
+from nerima_core.history import chain, triggers, verifying
+from nerima_core.history.verifying import verify
+from nerima_core.history.writing import SYSTEM
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.both_engines]
 APP, LIVE, TRAIL = "incidents", "leakpolicy", "historicalleakpolicy"

@@ -6,10 +6,10 @@ from itertools import pairwise
 import pytest
 from django.db import connection, transaction
 
-from history.links import Link
-from history.verifying import verify
-from history.writing import SYSTEM
-from organization.models import Department
+from nerima_core.history.links import Link
+from nerima_core.history.verifying import verify
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department
 from tests.organization.factories import OrganFactory
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.both_engines]

@@ -4,8 +4,8 @@ from dataclasses import dataclass, field
 
 from django.utils import timezone
 
-from home.worklist.piles import ROWS
-from web.tasks import TaskSource, queries
+from nerima_core.web.tasks import TaskSource, queries
+from nerima_privacy.home.worklist.piles import ROWS
 
 
 @dataclass

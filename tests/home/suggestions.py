@@ -8,15 +8,15 @@ from django.db import connection
 from django.urls import reverse
 from django.utils import timezone
 
-from audits.models import IndexedChange
 from councils.models import Meeting, MeetingStatus
-from organization.models import User
-from printing import sheets
-from records.models import Proposal
-from records.states import Status
-from registry.demo import MARK
-from registry.models import ActivityVersion
-from signin.demo import demo_tour
+from nerima_core.organization.models import User
+from nerima_core.printing import sheets
+from nerima_core.signin.demo import demo_tour
+from oversight.audits.models import IndexedChange
+from registry.activities.demo import MARK
+from registry.activities.models import ActivityVersion
+from registry.records.models import Proposal
+from registry.records.states import Status
 from tests.visiting import Visitor, words_of
 from tests.writes import rolled_back
 

@@ -4,9 +4,9 @@ from datetime import timedelta
 
 import pytest
 
-from audits.services.findings import confirm_improvement
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from oversight.audits.services.findings import confirm_improvement
 from tests.audits.factories import DUE_ON, HELD_ON, TODAY, AuditItemFactory, found, planned, reported
 from tests.home import dashboards
 from tests.home.dashboards import days_left

@@ -7,16 +7,16 @@ from django.urls import reverse
 from django.utils import timezone
 from icalendar import Calendar
 
-from bench.visitors import Visitor
 from councils.meetings.services.meetings import cancel_meeting
-from history.writing import SYSTEM
-from home.due import views
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.web.tasks import Calendar as Category
+from nerima_core.web.tasks import Due
+from nerima_privacy.bench.visitors import Visitor
+from nerima_privacy.home.due import views
 from tests.councils.factories import TermFactory, meeting_of
 from tests.ending import end_transaction
 from tests.organization.factories import person
-from web.tasks import Calendar as Category
-from web.tasks import Due
 
 pytestmark = pytest.mark.django_db
 

@@ -10,9 +10,9 @@ from councils.meetings.services.meetings import close_meeting
 from councils.minutes.services.minutes import begin_minutes, publish_minutes, send_minutes, settle_minutes
 from councils.minutes.services.utterances import add_utterance
 from councils.models import MeetingStatus
-from history.writing import SYSTEM
-from organization.models import Role
-from records.proposals.services.steps import approve_proposal
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.records.proposals.services.steps import approve_proposal
 from tests.client import Client
 from tests.councils.factories import TermFactory, meeting_of
 from tests.councils.sittings import sitting

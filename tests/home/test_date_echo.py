@@ -9,15 +9,15 @@ from django.http import HttpResponseRedirect
 from django.urls import reverse
 from django.utils import timezone
 
-from common.formfields import WholeDateField
-from common.forms import WardForm
-from common.middleware import DateEchoMiddleware
-from home.views import date_echo
 from incidents.cases.forms.facts import OccurrenceField
-from organization.models import Role
+from nerima_core.common.formfields import WholeDateField
+from nerima_core.common.forms import WardForm
+from nerima_core.common.middleware import DateEchoMiddleware
+from nerima_core.organization.models import Role
+from nerima_core.web.forms import ECHO
+from nerima_privacy.home.views import date_echo
 from tests.client import Client
 from tests.organization.factories import person
-from web.forms import ECHO
 
 pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 

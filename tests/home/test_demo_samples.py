@@ -13,43 +13,43 @@ from django.utils import timezone
 from django.utils.html import strip_tags
 from lxml import html
 
-from assessments.models import Assessment
-from audits.models import Audit, AuditStatus, IndexedChange, TrailCheck
-from audits.trail import indexing
-from common import fiscal_year
 from councils.models import Appointment, Meeting
 from disclosures.letters.services import draft_letter, words_of
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import DisclosureRequest, Referral, RequestStatus
-from history.links import Link
-from history.writing import SYSTEM
-from home.demo.loading import finish
-from home.first_run.open_settings import SETTINGS
-from home.inbox import by_department, inbox_of
 from incidents.models import Incident, IncidentStatus
-from organization.models import User
-from printing import sheets
-from printing.models import SheetLayout
-from records.contracts.yearly_contracts import contracts_of
-from records.demo.demo import load_ward
-from records.models import Proposal, Survey, SurveyStatus
-from records.papers.sheets import PAPER
-from records.sheets.kinds import KINDS
-from records.states import UNDECIDED
-from registry.copies.queries import outdated
-from registry.demo import MARK
-from registry.misfits import queries as misfit_queries
-from reports.annual import annual_report
-from reports.corrections import corrections
-from reports.facts import stocks_on
-from reports.models import AnnualReport
-from safeguards.board.rows import read_board
+from nerima_core.common import fiscal_year
+from nerima_core.history.links import Link
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import User
+from nerima_core.printing import sheets
+from nerima_core.printing.models import SheetLayout
+from nerima_core.web.tasks import TaskSource
+from nerima_core.web.tasks.queries import dues
+from nerima_privacy.home.demo.loading import finish
+from nerima_privacy.home.first_run.open_settings import SETTINGS
+from nerima_privacy.home.inbox import by_department, inbox_of
+from nerima_privacy.reports.annual import annual_report
+from nerima_privacy.reports.corrections import corrections
+from nerima_privacy.reports.facts import stocks_on
+from nerima_privacy.reports.models import AnnualReport
+from oversight.assessments.models import Assessment
+from oversight.audits.models import Audit, AuditStatus, IndexedChange, TrailCheck
+from oversight.audits.trail import indexing
+from oversight.safeguards.board.rows import read_board
+from registry.activities.copies.queries import outdated
+from registry.activities.demo import MARK
+from registry.activities.misfits import queries as misfit_queries
+from registry.records.contracts.yearly_contracts import contracts_of
+from registry.records.demo.demo import load_ward
+from registry.records.models import Proposal, Survey, SurveyStatus
+from registry.records.papers.sheets import PAPER
+from registry.records.sheets.kinds import KINDS
+from registry.records.states import UNDECIDED
 from tests.client import Client
 from tests.ending import end_transaction
 from tests.home.suggestions import follow_the_suggestions
 from tests.wards import add_samples, copy_ward
-from web.tasks import TaskSource
-from web.tasks.queries import dues
 
 pytestmark = pytest.mark.django_db
 ROLES = [

@@ -8,14 +8,17 @@ from django.urls import reverse
 from django.utils import timezone
 from icalendar import Calendar
 
-from bench.timing import statements
-from bench.visitors import Visitor
-from common.wareki import format_date
 from disclosures.models import Referral
-from home.due import views
-from home.due.feed import calendar_file
-from home.due.views import IN_A_BOX
-from organization.models import Role
+from nerima_core.common.wareki import format_date
+from nerima_core.organization.models import Role
+from nerima_core.web.tasks import Calendar as Category
+from nerima_core.web.tasks import Due
+from nerima_core.web.tasks.queries import dues
+from nerima_privacy.bench.timing import statements
+from nerima_privacy.bench.visitors import Visitor
+from nerima_privacy.home.due import views
+from nerima_privacy.home.due.feed import calendar_file
+from nerima_privacy.home.due.views import IN_A_BOX
 from tests.assessments.factories import assessed, work
 from tests.audits.factories import found
 from tests.councils.factories import TermFactory, meeting_of
@@ -23,9 +26,6 @@ from tests.disclosures.factories import received
 from tests.disclosures.standing import decided, row_of
 from tests.incidents.factories import answered, known
 from tests.organization.factories import DepartmentFactory, person
-from web.tasks import Calendar as Category
-from web.tasks import Due
-from web.tasks.queries import dues
 
 pytestmark = pytest.mark.django_db
 PAGE, FILE = "due_calendar", "due_calendar_file"
@@ -154,7 +154,7 @@ def test_many_ask_for_no_more_than_one_does():
 
 
 def test_many_overdue_of_one_sort_are_counted_and_listed_whole_under_its_filter(monkeypatch):
-    monkeypatch.setattr("home.due.views.LATE_OF_A_SORT", 2)
+    monkeypatch.setattr("nerima_privacy.home.due.views.LATE_OF_A_SORT", 2)
     for _ in range(3):
         received(days_ago(90))
     office = Visitor(person(Role.OFFICE))

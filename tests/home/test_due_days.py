@@ -5,11 +5,11 @@ from datetime import date
 
 from django.db import models
 
-from common.fields import PartialDateField
-from organization.models import User
+from nerima_core.common.fields import PartialDateField
+from nerima_core.organization.models import User
+from nerima_core.web.tasks.registry import sources_for
 from tests.home.date_fields import COMPUTED, NO_TASK, PAST
 from tests.layers import own_apps
-from web.tasks.registry import sources_for
 
 # Bookkeeping of every table, and the half-open period in which a row is in force.
 EVERYWHERE = {"created_at", "updated_at", "valid_from", "valid_to"}

@@ -8,7 +8,7 @@ from django import forms
 from django.db import transaction
 from lxml import html
 
-from organization.models import User
+from nerima_core.organization.models import User
 from tests.client import Client
 from tests.e2e import pages
 from tests.home.test_text_limits import unlimited

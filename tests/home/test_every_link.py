@@ -14,15 +14,15 @@ import pytest
 from django.urls import Resolver404, resolve
 from django.utils import timezone
 
-from dispatches.models import Mode
-from history.memo import Memo
-from history.writing import SYSTEM
-from home.first_run.answers import DUTIES, Answers
-from home.first_run.services import start_municipality
-from organization import modules, rules
-from organization.models import Department, Role, User, Ward
-from organization.permissions import RULES
-from records.contracts.services.partners import create_partner
+from nerima_core.dispatches.models import Mode
+from nerima_core.history.memo import Memo
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization import modules, rules
+from nerima_core.organization.models import Department, Role, User, Ward
+from nerima_core.organization.permissions import RULES
+from nerima_privacy.home.first_run.answers import DUTIES, Answers
+from nerima_privacy.home.first_run.services import start_municipality
+from registry.records.contracts.services.partners import create_partner
 from tests.ending import end_transaction
 from tests.file_register.factories import published
 from tests.organization.factories import DepartmentFactory, person

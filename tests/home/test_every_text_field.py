@@ -11,10 +11,10 @@ from django.db import transaction
 from django.urls import resolve
 from lxml import html
 
-from history import actions
-from history.signals import rows_written
-from organization.permissions import RULES
-from organization.permissions.grants import EDITS
+from nerima_core.history import actions
+from nerima_core.history.signals import rows_written
+from nerima_core.organization.permissions import RULES
+from nerima_core.organization.permissions.grants import EDITS
 from tests.e2e import pages
 from tests.home.test_every_form import _ward, forms_of  # noqa: F401
 from tests.pasted import untouched

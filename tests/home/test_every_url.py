@@ -7,9 +7,9 @@ from urllib.parse import urlencode
 import pytest
 from django.urls import URLResolver, get_resolver, resolve
 
-from organization import rules
-from organization.models import User
-from organization.permissions import PUBLISHED, RULES
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
+from nerima_core.organization.permissions import PUBLISHED, RULES
 from tests.e2e import pages
 from tests.home.test_every_form import _ward, signed_in  # noqa: F401
 

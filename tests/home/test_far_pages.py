@@ -3,12 +3,12 @@
 import pytest
 from django.urls import reverse
 
-from bench import rows
-from bench.pages import rows_a_page
-from bench.visitors import Visitor
-from common import paging
 from disclosures.models import DisclosureRequest
-from organization.models import User
+from nerima_core.common import paging
+from nerima_core.organization.models import User
+from nerima_privacy.bench import rows
+from nerima_privacy.bench.pages import rows_a_page
+from nerima_privacy.bench.visitors import Visitor
 from tests.wards import copy_ward
 
 pytestmark = pytest.mark.django_db

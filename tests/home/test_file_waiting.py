@@ -7,10 +7,10 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
-from file_register.services import abolish_personal_file, remove_file_entry, return_personal_file
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.reorganizing import NewDepartment, reorganize
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
+from registry.file_register.services import abolish_personal_file, remove_file_entry, return_personal_file
 from tests.client import Client
 from tests.file_register.factories import counted, file_draft, published, registered_file, submitted_file
 from tests.home.dashboards import groups

@@ -7,22 +7,22 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from administration.layouts.services import edit_layout
-from history.writing import SYSTEM
-from home import finder
-from home.blank_forms import RECORDS
-from home.destinations import Kind, destinations
-from organization import rules
-from organization.models import Role
-from organization.permissions import RULES
-from organization.services import name_ward
-from printing.layouts import seed_layouts
-from printing.models import SheetLayout
-from records.sheets.kinds import KINDS
+from nerima_core.administration.layouts.services import edit_layout
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization import rules
+from nerima_core.organization.models import Role
+from nerima_core.organization.permissions import RULES
+from nerima_core.organization.services import name_ward
+from nerima_core.printing.layouts import seed_layouts
+from nerima_core.printing.models import SheetLayout
+from nerima_core.web.menu import PAGES
+from nerima_privacy.home import finder
+from nerima_privacy.home.blank_forms import RECORDS
+from nerima_privacy.home.destinations import Kind, destinations
+from registry.records.sheets.kinds import KINDS
 from tests.organization.factories import DepartmentFactory, person
 from tests.printing.papers import pages_of, text_of
 from tests.registry.factories import registered_activity
-from web.menu import PAGES
 
 pytestmark = pytest.mark.django_db
 SEARCH = reverse("search")

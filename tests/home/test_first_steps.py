@@ -7,13 +7,13 @@ from django.urls import reverse
 from lxml import html
 
 from disclosures.models import Ground, TermPolicy
-from dispatches.models import ApprovalPolicy
-from history.writing import SYSTEM
 from incidents.models import CauseCode, IncidentKind
-from operations.backups import archives
-from organization.models import Assignment, Department, DepartmentKind, Role, Ward
-from printing.models import SheetLayout
-from public.models import PublicPolicy
+from nerima_core.dispatches.models import ApprovalPolicy
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Assignment, Department, DepartmentKind, Role, Ward
+from nerima_core.printing.models import SheetLayout
+from nerima_privacy.operations.backups import archives
+from nerima_privacy.public.models import PublicPolicy
 from tests.home.dashboards import listed
 from tests.incidents.factories import IncidentKindFactory
 from tests.organization.factories import OrganFactory, person

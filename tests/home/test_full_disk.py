@@ -9,12 +9,12 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import OperationalError, connection
 from django.urls import reverse
 
-from exchange.models import ImportRun
-from files.models import StoredFile
-from home.errors import is_full
-from organization.models import Role
-from printing import caching
-from records.models import Partner
+from nerima_core.exchange.models import ImportRun
+from nerima_core.files.models import StoredFile
+from nerima_core.organization.models import Role
+from nerima_core.printing import caching
+from nerima_privacy.home.errors import is_full
+from registry.records.models import Partner
 from tests.client import Client
 from tests.organization.factories import person
 

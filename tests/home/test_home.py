@@ -9,16 +9,16 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from audits.models import TrailCheck
-from common.wareki import format_date
-from history.writing import SYSTEM
-from organization.models import Role
-from records.models import ReminderDay
-from records.proposals.services import steps
-from records.proposals.services.drafting import edit_proposal
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
-from records.states import Status
-from registry.services import return_activity
+from nerima_core.common.wareki import format_date
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from oversight.audits.models import TrailCheck
+from registry.activities.services import return_activity
+from registry.records.models import ReminderDay
+from registry.records.proposals.services import steps
+from registry.records.proposals.services.drafting import edit_proposal
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
+from registry.records.states import Status
 from tests.client import Client
 from tests.ending import end_transaction
 from tests.home.dashboards import days_left, groups, listed

@@ -6,15 +6,15 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from bench.timing import statements
-from bench.visitors import Visitor
-from common.wareki import PartialDate, format_date
-from history.writing import SYSTEM
 from incidents.cases.services.reporting import cancel_incident
 from incidents.duties.standing import duties_of
 from incidents.timeline.chronicle_reading import Line
 from incidents.timeline.services import edit_timeline, send_new_facts
-from organization.models import Role
+from nerima_core.common.wareki import PartialDate, format_date
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_privacy.bench.timing import statements
+from nerima_privacy.bench.visitors import Visitor
 from tests.client import Client
 from tests.home import dashboards
 from tests.home.dashboards import days_left

@@ -10,13 +10,13 @@ from django.core.management import call_command
 from django.urls import reverse
 from django.utils import timezone
 
-from common.municipality import Municipality
-from history.writing import SYSTEM
-from organization.models import Department, Role
-from printing.layouts import read_seeds, reword_layouts
-from printing.models import SheetLayout
-from printing.rewording import worded
-from records.papers.layouts import offered
+from nerima_core.common.municipality import Municipality
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department, Role
+from nerima_core.printing.layouts import read_seeds, reword_layouts
+from nerima_core.printing.models import SheetLayout
+from nerima_core.printing.rewording import worded
+from registry.records.papers.layouts import offered
 from tests.organization.factories import OrganFactory, person
 
 LEFT = re.compile(r"練馬|豊玉|条例第\d|条関係|(?<![{宿])区(?! ?分)")

@@ -11,11 +11,11 @@ from django.db import OperationalError, connection
 from django.test import RequestFactory
 from django.urls import reverse
 
-from common import write_lock
-from exchange.models import ImportRun
-from home import errors
-from organization.models import Role
-from records.models import Partner
+from nerima_core.common import write_lock
+from nerima_core.exchange.models import ImportRun
+from nerima_core.organization.models import Role
+from nerima_privacy.home import errors
+from registry.records.models import Partner
 from tests.client import Client
 from tests.organization.factories import person
 

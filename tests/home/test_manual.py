@@ -7,14 +7,14 @@ import pytest
 from django.conf import settings
 from django.urls import reverse
 
-from common import municipality
-from home.manual import GROUPS, task_of, tasks, text_without
-from organization import modules
-from organization.models import Role
-from organization.permissions import RULES
+from nerima_core.common import municipality
+from nerima_core.organization import modules
+from nerima_core.organization.models import Role
+from nerima_core.organization.permissions import RULES
+from nerima_core.web.menu import PAGES
+from nerima_privacy.home.manual import GROUPS, task_of, tasks, text_without
 from tests.organization.factories import person
 from tests.test_wording import files
-from web.menu import PAGES
 
 FILE = settings.BASE_DIR / "docs" / "manual.md"
 MARK = re.compile(r"<!--only ([a-z -]+)-->|<!--if ([a-z -]+)-->(?:(?!<!--).)+<!--end-->")

@@ -5,8 +5,8 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import transaction
 from django.utils import timezone
 
-from common.forms import WardBoundField
-from files.kinds import FileType
+from nerima_core.common.forms import WardBoundField
+from nerima_core.files.kinds import FileType
 from tests.e2e import pages
 from tests.files.conftest import SAMPLES
 from tests.home.test_every_form import _ward, choices_of, fields_of, forms_of  # noqa: F401

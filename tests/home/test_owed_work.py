@@ -11,14 +11,14 @@ from councils.amendments.services import enact_amendment, file_amendment
 from councils.follow_ups.services import answer_followup, create_followup, report_followup
 from councils.members.services.members import begin_term
 from disclosures.deadlines.services.corrections import ask_request_correction
-from history.writing import SYSTEM
-from organization.models import Role
-from records.planning.services.linking import link_activity
-from records.register.services.record_ends import end_record
-from records.sheets.kinds import OUT_OF_PURPOSE, PROVISION
-from records.states import Status
-from records.surveys.services.answering import submit_survey
-from registry.corrections import correct_activity
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.activities.corrections import correct_activity
+from registry.records.planning.services.linking import link_activity
+from registry.records.register.services.record_ends import end_record
+from registry.records.sheets.kinds import OUT_OF_PURPOSE, PROVISION
+from registry.records.states import Status
+from registry.records.surveys.services.answering import submit_survey
 from tests.councils.factories import TermFactory, an_amendment, meeting_of
 from tests.councils.sittings import sitting
 from tests.disclosures.factories import RECEIVED_ON, received

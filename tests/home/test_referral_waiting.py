@@ -5,10 +5,10 @@ from datetime import timedelta
 import pytest
 
 from disclosures.decisions.services.deciding import withdraw_request
-from history.writing import SYSTEM
-from home.inbox import inbox_of
-from home.worklist.week import sections
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_privacy.home.inbox import inbox_of
+from nerima_privacy.home.worklist.week import sections
 from tests.disclosures.factories import SUBJECT, received
 from tests.disclosures.steps import ON, answered, asked, decided
 from tests.home import dashboards

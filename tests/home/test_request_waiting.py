@@ -7,9 +7,9 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from bench.timing import statements
-from bench.visitors import Visitor
-from organization.models import Role
+from nerima_core.organization.models import Role
+from nerima_privacy.bench.timing import statements
+from nerima_privacy.bench.visitors import Visitor
 from tests.disclosures.factories import PERSON, received
 from tests.disclosures.standing import closed
 from tests.home import dashboards

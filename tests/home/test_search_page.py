@@ -7,13 +7,13 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from common.wareki import format_date
-from history.writing import SYSTEM
-from home import searching
-from organization.models import Role, Succession
-from registry.models import ActivityStatus, ActivityVersion
-from registry.services import register_activity
-from search import queries
+from nerima_core.common.wareki import format_date
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role, Succession
+from nerima_core.search import queries
+from nerima_privacy.home import searching
+from registry.activities.models import ActivityStatus, ActivityVersion
+from registry.activities.services import register_activity
 from tests.file_register.factories import changed_file, registered_file
 from tests.organization.factories import DepartmentFactory, person
 from tests.registry.factories import activity_draft, registered_activity, submitted_change_of

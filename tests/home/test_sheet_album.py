@@ -8,8 +8,8 @@ from django.conf import settings
 from django.utils import timezone
 from PIL import Image
 
-from organization.models import Department
-from printing import output, sheets
+from nerima_core.organization.models import Department
+from nerima_core.printing import output, sheets
 from tests.disclosures import letters
 from tests.incidents import test_statements as statements
 from tests.printing.papers import poppler

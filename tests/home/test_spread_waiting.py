@@ -5,10 +5,10 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
-from history.writing import SYSTEM
 from incidents.spreading.services.spread_answers import answer_spread
 from incidents.spreading.services.spreading import close_spread
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.home import dashboards
 from tests.incidents.factories import known, spread
 from tests.organization.factories import DepartmentFactory, person

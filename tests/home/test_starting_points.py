@@ -7,10 +7,10 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from audits.models import TrailCheck
-from history.writing import SYSTEM
-from home.inbox import inbox_of
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_privacy.home.inbox import inbox_of
+from oversight.audits.models import TrailCheck
 from tests.councils.factories import TermFactory, meeting_of
 from tests.disclosures.factories import PERSON, received
 from tests.ending import end_transaction

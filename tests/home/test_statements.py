@@ -12,21 +12,21 @@ from django.urls import reverse
 from django.utils import timezone
 from pytest_django import DjangoDbBlocker
 
-from bench import incidents, requests, rows
-from bench.pages import rows_a_page
-from bench.rows import BenchWard
-from bench.timing import sql_kilobytes, statements
-from bench.visitors import Visitor
-from common.paging import PER_PAGE
-from history.dependencies import named_in
-from history.writing import SYSTEM
-from organization.models import Role, User
-from records.filings.links import question_url
-from records.models import LinkageVersion, OutOfPurposeUseVersion, Proposal
-from records.proposals.services import steps
-from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
-from records.states import Status
-from search.writing import renew_waiting
+from nerima_core.common.paging import PER_PAGE
+from nerima_core.history.dependencies import named_in
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role, User
+from nerima_core.search.writing import renew_waiting
+from nerima_privacy.bench import incidents, requests, rows
+from nerima_privacy.bench.pages import rows_a_page
+from nerima_privacy.bench.rows import BenchWard
+from nerima_privacy.bench.timing import sql_kilobytes, statements
+from nerima_privacy.bench.visitors import Visitor
+from registry.records.filings.links import question_url
+from registry.records.models import LinkageVersion, OutOfPurposeUseVersion, Proposal
+from registry.records.proposals.services import steps
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
+from registry.records.states import Status
 from tests.ending import end_transaction
 from tests.file_register.factories import registered_file
 from tests.wards import standing_ward

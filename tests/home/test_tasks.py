@@ -9,21 +9,21 @@ import pytest
 from django.core.exceptions import ImproperlyConfigured
 from django.urls import reverse
 
-from common.countdown import Countdown
-from home import shortcuts
-from home.inbox import _arranged, _read
-from home.worklist.week import folds, sections
-from organization.models import Role, User
-from registry.services import return_activity
+from nerima_core.common.countdown import Countdown
+from nerima_core.organization.models import Role, User
+from nerima_core.web.menu_counts import MAX_AGE
+from nerima_core.web.tasks import Task, TaskSource, queries, register
+from nerima_core.web.tasks.queries import Found
+from nerima_core.web.tasks.registry import sources_for
+from nerima_privacy.home import shortcuts
+from nerima_privacy.home.inbox import _arranged, _read
+from nerima_privacy.home.worklist.week import folds, sections
+from registry.activities.services import return_activity
 from tests.client import Client
 from tests.incidents.factories import reported
 from tests.organization.factories import AssignmentFactory, person
 from tests.records import factories as files
 from tests.registry.factories import activity_draft, registered_activity, submitted_activity
-from web.menu_counts import MAX_AGE
-from web.tasks import Task, TaskSource, queries, register
-from web.tasks.queries import Found
-from web.tasks.registry import sources_for
 
 TODAY = date(2026, 6, 1)  # a Monday
 

@@ -8,12 +8,12 @@ from django.contrib import admin
 from django.core.management import call_command
 from django.urls import reverse
 
-from common.forms import WardFormMixin
-from common.limits import MAX_TEXT, has_limit
-from history.writing import SYSTEM
-from notices import jobs
-from notices.models import Job
-from organization.models import Role
+from nerima_core.common.forms import WardFormMixin
+from nerima_core.common.limits import MAX_TEXT, has_limit
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices import jobs
+from nerima_core.notices.models import Job
+from nerima_core.organization.models import Role
 from tests.incidents.pages import signed_in
 from tests.organization.factories import person
 from tests.registry.factories import registered_activity

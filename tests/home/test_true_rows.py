@@ -6,21 +6,21 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from common.fields import typed_date
 from disclosures.demo.demo_samples import write_appeals
 from disclosures.models import Appeal, Outcome
 from disclosures.upgrading import update_reference_data
-from history.writing import SYSTEM
-from home.inbox import inbox_of
 from incidents.duties.services.duties import answer_duties
 from incidents.models import DutyReply
-from organization.models import Role, User
-from records.contracts import yearly_contracts
-from records.contracts.services import renewals
-from records.models import LeadTime
-from records.planning.deadlines import submission_deadline
-from records.proposals.services.steps import request_approval
-from records.sheets.kinds import LINKAGE
+from nerima_core.common.fields import typed_date
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role, User
+from nerima_privacy.home.inbox import inbox_of
+from registry.records.contracts import yearly_contracts
+from registry.records.contracts.services import renewals
+from registry.records.models import LeadTime
+from registry.records.planning.deadlines import submission_deadline
+from registry.records.proposals.services.steps import request_approval
+from registry.records.sheets.kinds import LINKAGE
 from tests.audits.factories import eight_items, found, planned
 from tests.disclosures import standing
 from tests.file_register import factories as files

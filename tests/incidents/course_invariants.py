@@ -11,10 +11,6 @@ from datetime import timedelta
 from django.urls import reverse
 from lxml import html
 
-from common.leaks import BY_CODE
-from common.working_days import rolled
-from dispatches.models import Approval
-from history.memo import Memo
 from incidents.duties.standing import duties_of
 from incidents.models import (
     ActorKind,
@@ -27,6 +23,10 @@ from incidents.models import (
     StatementStatus,
 )
 from incidents.models.choices import NoticeExemption
+from nerima_core.common.leaks import BY_CODE
+from nerima_core.common.working_days import rolled
+from nerima_core.dispatches.models import Approval
+from nerima_core.history.memo import Memo
 from tests.dispatches import desk as papers
 from tests.home.dashboards import tasks
 from tests.incidents.course_steps import CAUSES, DEPARTMENT_KNEW, ITEMS, NOTICED, IncidentSteps, is_withdrawal

@@ -11,11 +11,6 @@ from django.db import transaction
 from django.urls import resolve
 from django.utils import timezone
 
-from common.wareki import PartialDate
-from dispatches.errors import NotApproved
-from dispatches.models import Dispatch
-from history.errors import DomainError
-from history.writing import SYSTEM
 from incidents import occurrence
 from incidents.cases import figures
 from incidents.cases.services import measures, reporting, reversals
@@ -43,6 +38,11 @@ from incidents.statements.completion import complete_statement
 from incidents.statements.telling_lines import offered_line
 from incidents.timeline import services as timeline
 from incidents.timeline.chronicle_reading import Line
+from nerima_core.common.wareki import PartialDate
+from nerima_core.dispatches.errors import NotApproved
+from nerima_core.dispatches.models import Dispatch
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
 from tests.courses import Course, step, usually
 from tests.dispatches import desk as papers
 from tests.dispatches.sending import WHY, Sending

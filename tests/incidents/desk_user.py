@@ -4,9 +4,9 @@ from datetime import timedelta
 
 from django.utils import timezone
 
-from history.writing import SYSTEM
 from incidents.models import PublicationPolicy
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.organization.factories import person
 from tests.public.factories import ward
 from tests.seeds import seed_layouts

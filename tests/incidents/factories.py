@@ -7,8 +7,6 @@ from typing import Any
 import factory
 from django.utils import timezone
 
-from files.models import StoredFile
-from history.writing import SYSTEM, Actor
 from incidents.audiences.services import record_paper
 from incidents.cases import sharing
 from incidents.cases.figures import parse
@@ -19,7 +17,9 @@ from incidents.duties.standing import duties_of
 from incidents.models import DutyReply, Incident, IncidentKind, Spread, Statement, StatementStatus
 from incidents.spreading.addressees import Whom
 from incidents.spreading.services.spreading import open_spread
-from organization.models import Department
+from nerima_core.files.models import StoredFile
+from nerima_core.history.writing import SYSTEM, Actor
+from nerima_core.organization.models import Department
 from tests.councils.factories import ReferenceFactory
 from tests.organization.factories import DepartmentFactory
 

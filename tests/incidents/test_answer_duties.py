@@ -8,18 +8,18 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
-from bench.timing import statements
-from bench.visitors import Visitor
-from history.errors import StaleEdit
-from history.writing import SYSTEM
 from incidents.cases.services import reporting
 from incidents.cases.step_parts import tab_url
 from incidents.duties import found_heads
 from incidents.duties.services.duties import NotAsked, answer_duties
 from incidents.duties.standing import duties_of
 from incidents.models import DutyAnswer, DutyReply, LeakPolicy
-from organization.models import Role
-from organization.rules import NotPermitted
+from nerima_core.history.errors import StaleEdit
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
+from nerima_privacy.bench.timing import statements
+from nerima_privacy.bench.visitors import Visitor
 from tests.incidents.factories import answered, edited, known, reported, sent
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, person

@@ -6,9 +6,6 @@ from datetime import date, timedelta
 import pytest
 from django.core.exceptions import ValidationError
 
-from history.errors import DomainError, StaleEdit
-from history.once import AlreadySent
-from history.writing import SYSTEM
 from incidents.cases.figures import parse
 from incidents.cases.services.reporting import cancel_incident
 from incidents.models import Incident, IncidentKind, IncidentStatus, SpreadAnswer
@@ -22,9 +19,12 @@ from incidents.spreading.services.spread_answers import (
     report_found,
 )
 from incidents.spreading.services.spreading import close_spread, reopen_spread
-from organization.models import Role
-from organization.reorganizing import NewDepartment, reorganize
-from organization.rules import NotPermitted
+from nerima_core.history.errors import DomainError, StaleEdit
+from nerima_core.history.once import AlreadySent
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
+from nerima_core.organization.rules import NotPermitted
 from tests.incidents.factories import IncidentKindFactory, known, spread
 from tests.organization.factories import DepartmentFactory, DivisionFactory, OrganFactory, person
 from tests.wards import shared

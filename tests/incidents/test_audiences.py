@@ -5,15 +5,15 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 
-from dispatches.services.afterwards import correct_dispatch
-from history.writing import SYSTEM
 from incidents import occurrence
 from incidents.audiences.updates import updates_of
 from incidents.cases.services.reporting import close_incident
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, JointIncident, Statement, StatementKind
-from notices.models import Notice
-from organization.models import Role
+from nerima_core.dispatches.services.afterwards import correct_dispatch
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
 from tests.dispatches.desk import dispatch_of
 from tests.home.dashboards import tasks
 from tests.incidents.factories import answered, edited, known, sent

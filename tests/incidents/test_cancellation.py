@@ -2,9 +2,9 @@
 
 import pytest
 
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
 from tests.incidents.factories import sent
 from tests.incidents.pages import signed_in
 from tests.incidents.test_audiences import LETTER, owed, record_call, submit, told_to_all

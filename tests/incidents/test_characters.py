@@ -7,7 +7,7 @@ from django.urls import reverse
 
 from incidents.cases.step_parts import tab_url
 from incidents.models import Incident
-from organization.models import Role
+from nerima_core.organization.models import Role
 from tests.incidents.factories import reported
 from tests.incidents.pages import boxes, signed_in
 from tests.wards import shared

@@ -6,8 +6,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from common.wareki import PartialDate, format_date, parse
 from incidents.timeline.chronicle_reading import read
+from nerima_core.common.wareki import PartialDate, format_date, parse
 
 
 def told(text, after="令和3年11月30日"):

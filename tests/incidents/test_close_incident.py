@@ -6,12 +6,12 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from history.writing import SYSTEM
 from incidents.cases.services.reporting import StillOpen, close_incident, reopen_incident
 from incidents.duties.services.duties import answer_duties, exempt_notice
 from incidents.models import DutyReply, Incident, IncidentStatus
-from organization.models import Role
-from organization.rules import NotPermitted
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
 from tests.incidents.factories import answered, edited, known, reported, sent
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import person

@@ -3,12 +3,12 @@
 import pytest
 from django.db import DEFAULT_DB_ALIAS
 
-from dispatches.services.approvals import Standing
-from history.writing import SYSTEM
 from incidents.duties.standing import duties_of
 from incidents.models import FactRecord, Incident, ReleasePosting, Statement, Telling
 from incidents.statements.paper_kind import STATEMENTS
 from incidents.upgrading import after_migrate
+from nerima_core.dispatches.services.approvals import Standing
+from nerima_core.history.writing import SYSTEM
 from tests.dispatches import desk as approval
 from tests.incidents.factories import sent_by_earlier_release
 from tests.incidents.test_audiences import FACTS, FINAL, LETTER, RELEASE, change, owed

@@ -4,7 +4,6 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from history.writing import SYSTEM
 from incidents.desk.paper_form import completed
 from incidents.duties.services.duties import exempt_notice
 from incidents.duties.standing import duties_of
@@ -15,8 +14,9 @@ from incidents.publication import sheets
 from incidents.publication.corrections import present_facts
 from incidents.publication.services.publishing import decide_publication, publish_incident
 from incidents.statements.forms import CompleteStatementForm
-from organization.models import Role
-from reports import incident_table
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_privacy.reports import incident_table
 from tests.incidents.desk_user import DeskUser, officer_with_policy
 from tests.incidents.factories import IncidentKindFactory, answered, edited, known, reported
 from tests.incidents.pages import boxes, signed_in

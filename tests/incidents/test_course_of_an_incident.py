@@ -2,11 +2,11 @@
 
 import pytest
 
-from history.writing import SYSTEM
 from incidents.models import Incident, IncidentStatus, Publication
 from incidents.models.choices import NoticeExemption
 from incidents.models.statements import DUTY_PAPERS
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.courses import every_write_refused
 from tests.dispatches import desk as papers
 from tests.incidents.course_invariants import IncidentInvariants

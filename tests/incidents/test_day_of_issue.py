@@ -5,13 +5,13 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 
-from dispatches.models import Approval
-from dispatches.previews import dated_preview
-from dispatches.services.approvals import Standing
-from history.writing import SYSTEM
 from incidents.models import Measure, Statement, StatementKind
 from incidents.statements.composition import DONE
 from incidents.statements.paper_kind import STATEMENTS
+from nerima_core.dispatches.models import Approval
+from nerima_core.dispatches.previews import dated_preview
+from nerima_core.dispatches.services.approvals import Standing
+from nerima_core.history.writing import SYSTEM
 from tests.dispatches import desk as approval
 from tests.incidents.pages import boxes
 from tests.incidents.test_desk import TODAY, _people, leak, opened, press

@@ -4,8 +4,8 @@ from datetime import date
 
 import pytest
 
-from history.periods import in_force
 from incidents.models import Incident, IncidentKind, LeakPolicy
+from nerima_core.history.periods import in_force
 from tests.wards import copy_ward
 
 pytestmark = pytest.mark.django_db

@@ -4,9 +4,9 @@ import uuid
 
 import pytest
 
-from history.writing import SYSTEM
 from incidents.models import Statement
 from incidents.statements.departures import begin_left_report
+from nerima_core.history.writing import SYSTEM
 from tests.incidents.test_desk import TODAY, leak
 from tests.records.test_at_once import all_at_once
 from tests.seeds import seed_layouts

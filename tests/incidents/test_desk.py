@@ -9,8 +9,6 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from files.services import content_of
-from history.writing import SYSTEM
 from incidents.cases.services.measures import edit_measures
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, JointIncident, PublicationPolicy, Statement, StatementKind, YearlyTable
@@ -18,7 +16,9 @@ from incidents.publication.sheets import as_it_stands
 from incidents.publication.wording import public_words
 from incidents.statements.services import draft_correction, refresh_statement
 from incidents.upgrading import after_migrate
-from organization.models import Role
+from nerima_core.files.services import content_of
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.client import Client
 from tests.dispatches import desk as approval
 from tests.ending import end_transaction

@@ -6,10 +6,10 @@ import pytest
 from django.urls import reverse
 from lxml import html
 
-from history.writing import SYSTEM
-from home.inbox import inbox_of
 from incidents.cases.services.reporting import cancel_incident, close_incident
 from incidents.models import Incident, Measure, StatementKind
+from nerima_core.history.writing import SYSTEM
+from nerima_privacy.home.inbox import inbox_of
 from tests.dispatches import desk as approval
 from tests.incidents.factories import answered, known, sent
 from tests.incidents.test_audiences import FACTS, FINAL, LETTER, change, record_call, told_to_all

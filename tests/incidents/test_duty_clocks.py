@@ -7,10 +7,10 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from common.leaks import BY_CODE, Law, clocks, counted
-from common.working_days import is_closed
 from incidents.duties.clocks import deadlines
 from incidents.models import Statement, StatementKind
+from nerima_core.common.leaks import BY_CODE, Law, clocks, counted
+from nerima_core.common.working_days import is_closed
 
 PROMPT, FINAL = StatementKind.PROMPT, StatementKind.FINAL
 KNOWN = st.dates(min_value=date(2023, 4, 1), max_value=date(2030, 12, 31))

@@ -4,10 +4,10 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from common.leaks import BY_CODE, HEADS
 from incidents.duties.asking import QUESTIONS
 from incidents.duties.facts import persons_of, suggest
 from incidents.models import Certainty, Counted, DutyReply, Incident, Quantity
+from nerima_core.common.leaks import BY_CODE, HEADS
 
 YES, NO, UNKNOWN = DutyReply.YES, DutyReply.NO, DutyReply.UNKNOWN
 

@@ -7,7 +7,7 @@ from django.utils import timezone
 from incidents.duties.standing import duties_of
 from incidents.models import Incident
 from incidents.timeline.services import send_new_facts
-from organization.models import Role
+from nerima_core.organization.models import Role
 from tests.complaints.factories import complaint
 from tests.home.dashboards import tasks
 from tests.incidents.desk_user import DeskUser, officer_with_policy

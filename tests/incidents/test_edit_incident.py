@@ -7,15 +7,15 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from bench.timing import statements
-from bench.visitors import Visitor
-from common.wareki import parse
-from history.writing import SYSTEM
 from incidents.cases.step_parts import tab_url
 from incidents.models import CauseCode, Counted, Incident, Part
-from organization.models import Role
-from records.models import Partner
-from records.sheets.kinds import OUTSOURCING, PROVISION
+from nerima_core.common.wareki import parse
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_privacy.bench.timing import statements
+from nerima_privacy.bench.visitors import Visitor
+from registry.records.models import Partner
+from registry.records.sheets.kinds import OUTSOURCING, PROVISION
 from tests.councils.factories import ReferenceFactory
 from tests.file_register.factories import registered_file
 from tests.incidents.factories import reported

@@ -7,16 +7,16 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from history.errors import StaleEdit
-from history.writing import SYSTEM
 from incidents.cases.services import reporting
 from incidents.cases.services.measures import edit_measure, edit_measures, remove_measure
 from incidents.cases.services.rows import RowGone
 from incidents.cases.stamps import stamp
 from incidents.cases.step_parts import tab_url
 from incidents.models import Measure
-from organization.models import Role
-from organization.rules import NotPermitted
+from nerima_core.history.errors import StaleEdit
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
 from tests.incidents.factories import edited, reported
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, person

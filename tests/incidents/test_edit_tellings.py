@@ -8,19 +8,19 @@ from django.core.exceptions import ValidationError
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
-from common.wareki import parse
-from files.forms import Upload
-from files.kinds import FileType
-from history.errors import ReasonRequired, StaleEdit
-from history.writing import SYSTEM
 from incidents.cases.services import reporting
 from incidents.cases.services.rows import RowGone
 from incidents.cases.stamps import stamp
 from incidents.cases.step_parts import tab_url
 from incidents.duties.services.tellings import TELLING_FIELDS, edit_telling, edit_tellings, remove_telling
 from incidents.models import Telling
-from organization.models import Role
-from organization.rules import NotPermitted
+from nerima_core.common.wareki import parse
+from nerima_core.files.forms import Upload
+from nerima_core.files.kinds import FileType
+from nerima_core.history.errors import ReasonRequired, StaleEdit
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
 from tests.files.conftest import SAMPLES
 from tests.incidents.desk_user import DeskUser
 from tests.incidents.factories import reported

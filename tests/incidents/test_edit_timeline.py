@@ -6,10 +6,6 @@ import pytest
 from django.urls import reverse
 from lxml import html
 
-from bench.timing import statements
-from bench.visitors import Visitor
-from common.wareki import BLANK, parse
-from history.writing import SYSTEM
 from incidents.cases.services import reporting
 from incidents.cases.services.rows import RowGone
 from incidents.cases.stamps import stamp
@@ -18,8 +14,12 @@ from incidents.models import TimelineEvent
 from incidents.statements.completion import event_lines
 from incidents.timeline.chronicle_reading import read
 from incidents.timeline.services import edit_event, edit_timeline, move_event, remove_event
-from organization.models import Role
-from organization.rules import NotPermitted
+from nerima_core.common.wareki import BLANK, parse
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
+from nerima_privacy.bench.timing import statements
+from nerima_privacy.bench.visitors import Visitor
 from tests.incidents.factories import reported
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, person

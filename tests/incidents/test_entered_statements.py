@@ -7,10 +7,6 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from lxml import html
 
-from common.wareki import format_date
-from dispatches.models import Dispatch
-from dispatches.services.approvals import Standing
-from history.writing import SYSTEM
 from incidents import occurrence
 from incidents.cases.services.measures import edit_measures, report_measure
 from incidents.duties.services.tellings import edit_tellings
@@ -19,6 +15,10 @@ from incidents.statements.cautions import cautions_of
 from incidents.statements.checks import behind_the_facts, finished_page
 from incidents.statements.paper_kind import STATEMENTS
 from incidents.statements.wording_baselines import adopt_wording
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.models import Dispatch
+from nerima_core.dispatches.services.approvals import Standing
+from nerima_core.history.writing import SYSTEM
 from tests.dispatches import desk as approval
 from tests.incidents.factories import answered, edited, known
 from tests.incidents.test_desk import TODAY, _people, leak, opened

@@ -2,12 +2,12 @@
 
 import pytest
 
-from history.errors import DomainError
-from history.writing import SYSTEM
 from incidents.publication.corrections import require_present_figures
 from incidents.publication.wording import built_summary
-from organization.models import Role
-from records.sheets.kinds import OUTSOURCING
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.records.sheets.kinds import OUTSOURCING
 from tests.incidents.factories import edited, known
 from tests.incidents.pages import signed_in
 from tests.incidents.test_steps import listed

@@ -7,15 +7,15 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from history.errors import StaleEdit
-from history.writing import SYSTEM
 from incidents.cases.services.reporting import cancel_incident
 from incidents.cases.step_parts import tab_url
 from incidents.duties.services.duties import NoticeNotOwed, exempt_notice
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, NoticeExemption, StatementKind
-from organization.models import Role
-from organization.rules import NotPermitted
+from nerima_core.history.errors import StaleEdit
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
 from tests.incidents.factories import answered, known, sent
 from tests.incidents.pages import boxes, signed_in
 from tests.incidents.test_statements import drafted, texts

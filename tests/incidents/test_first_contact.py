@@ -4,13 +4,13 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from common.wareki import parse
-from history.writing import SYSTEM
 from incidents.cases.services.reporting import accept_incident
 from incidents.duties.services.tellings import edit_tellings
 from incidents.duties.standing import duties_of
 from incidents.models import Audience, DutyReply, Incident, Means, Reach, Recovery
-from organization.models import Role
+from nerima_core.common.wareki import parse
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.incidents.factories import IncidentKindFactory, answered
 from tests.incidents.pages import boxes, signed_in
 from tests.incidents.test_steps import CLEAR

@@ -5,13 +5,13 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 
-from common.wareki import format_date
-from history.writing import SYSTEM
 from incidents.cases.services.measures import edit_measures
 from incidents.models import Incident, Measure, Statement, StatementKind
 from incidents.statements.sheets import values
-from notices.models import Notice
-from organization.models import Role
+from nerima_core.common.wareki import format_date
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
 from tests.dispatches import desk as approval
 from tests.home.dashboards import tasks
 from tests.incidents.factories import edited, known, reported

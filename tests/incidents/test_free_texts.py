@@ -5,8 +5,6 @@ from typing import NamedTuple
 
 import pytest
 
-from common.wareki import PartialDate
-from history.writing import SYSTEM
 from incidents.cases.services.measures import edit_measures
 from incidents.cases.services.reporting import close_incident
 from incidents.duties.services.tellings import edit_tellings
@@ -16,6 +14,8 @@ from incidents.models.quantities import totals_told
 from incidents.publication.services.publishing import decide_publication, publish_incident
 from incidents.timeline.chronicle_reading import Line
 from incidents.timeline.services import edit_timeline
+from nerima_core.common.wareki import PartialDate
+from nerima_core.history.writing import SYSTEM
 from tests.home.dashboards import groups
 from tests.incidents.desk_user import officer_with_policy
 from tests.incidents.factories import answered, edited, known

@@ -6,15 +6,15 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from common.wareki import PartialDate
-from dispatches.services.afterwards import correct_dispatch
-from history.writing import SYSTEM
 from incidents.cases.services.reporting import StillOpen, close_incident
 from incidents.duties.coverage import Coverage
 from incidents.duties.groups import groups_of
 from incidents.duties.services.duties import exempt_notice
 from incidents.duties.services.tellings import edit_tellings, remove_telling
 from incidents.models import Telling
+from nerima_core.common.wareki import PartialDate
+from nerima_core.dispatches.services.afterwards import correct_dispatch
+from nerima_core.history.writing import SYSTEM
 from tests.dispatches.desk import dispatch_of
 from tests.incidents.factories import answered, known, sent
 from tests.incidents.pages import boxes

@@ -6,8 +6,8 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from history.errors import DomainError
 from incidents.models import StatementKind
+from nerima_core.history.errors import DomainError
 from tests.dispatches.desk import dispatch_of
 from tests.home.dashboards import tasks
 from tests.incidents.desk_user import DeskUser, officer_with_policy

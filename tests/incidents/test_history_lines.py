@@ -6,17 +6,17 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 
-from common import leaks
-from common.wareki import PartialDate
-from dispatches.services.afterwards import correct_dispatch
-from history.writing import SYSTEM, request_id
 from incidents.duties.services.duties import settle_duties
 from incidents.models import Statement, StatementKind, Telling
 from incidents.statements.choices import Choices
 from incidents.statements.completion import complete_statement, write_statement
 from incidents.statements.services import draft_statement
 from incidents.timeline.chronicle_reading import Line
-from organization.models import Role
+from nerima_core.common import leaks
+from nerima_core.common.wareki import PartialDate
+from nerima_core.dispatches.services.afterwards import correct_dispatch
+from nerima_core.history.writing import SYSTEM, request_id
+from nerima_core.organization.models import Role
 from tests.dispatches.desk import dispatch_of
 from tests.incidents.factories import edited
 from tests.incidents.test_desk import TODAY, leak

@@ -5,12 +5,12 @@ from datetime import date
 
 import pytest
 
-from common.tables.writing import csv_bytes
-from history.writing import SYSTEM
 from incidents.cases.repeats import repeats
 from incidents.cases.services.reporting import close_incident
 from incidents.models import CauseCode, Incident, IncidentDepartment
-from organization.models import Role
+from nerima_core.common.tables.writing import csv_bytes
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.incidents.factories import answered, known
 from tests.incidents.pages import signed_in
 from tests.incidents.tables import HEADER, RESTORED, figures, ward_kinds

@@ -12,12 +12,12 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
-from common.tables.writing import csv_bytes
-from history.writing import SYSTEM
 from incidents.cases.services.reporting import cancel_incident
 from incidents.models import Incident, IncidentStatus, Publication, Quantity
 from incidents.models.quantities import totals
-from organization.models import Role
+from nerima_core.common.tables.writing import csv_bytes
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.incidents.factories import reported
 from tests.incidents.pages import signed_in
 from tests.incidents.tables import HEADER, KINDS, RESTORED, TABLE, figures, ward_kinds

@@ -2,9 +2,9 @@
 
 import pytest
 
-from common.tables.writing import csv_bytes
 from incidents.importing.case_book import state_of, with_parts
 from incidents.models import Incident
+from nerima_core.common.tables.writing import csv_bytes
 from tests.incidents.tables import figures, ward_kinds
 from tests.organization.factories import DepartmentFactory
 from tests.wards import shared

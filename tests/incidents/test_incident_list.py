@@ -5,13 +5,13 @@ from functools import partial
 import pytest
 from django.urls import reverse
 
-from bench.incidents import add
-from bench.timing import statements
-from bench.visitors import Visitor
-from history.writing import SYSTEM
 from incidents.cases.services.reporting import accept_incident, cancel_incident
 from incidents.models import CauseCode, Incident, IncidentDepartment
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_privacy.bench.incidents import add
+from nerima_privacy.bench.timing import statements
+from nerima_privacy.bench.visitors import Visitor
 from tests.ending import end_transaction
 from tests.incidents.factories import IncidentKindFactory, reported
 from tests.incidents.pages import as_released, signed_in

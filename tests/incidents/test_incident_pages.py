@@ -8,15 +8,15 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
-from common.wareki import format_date
-from history.errors import ReasonRequired
-from history.writing import SYSTEM
 from incidents.cases.services import reporting
 from incidents.models import Incident, IncidentStatus
-from notices.models import Notice
-from organization.models import Role
-from organization.reorganizing import NewDepartment, reorganize
-from organization.rules import NotPermitted
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
+from nerima_core.organization.rules import NotPermitted
 from tests.incidents.factories import IncidentKindFactory, edited, reported
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, DivisionFactory, OrganFactory, person

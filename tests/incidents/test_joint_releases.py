@@ -6,16 +6,16 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from dispatches.services.issues import Particulars
-from history.writing import SYSTEM
 from incidents.cases.services.reporting import cancel_incident
 from incidents.cases.step_parts import tab_url
 from incidents.models import Publication, Statement, StatementKind
 from incidents.publication.services.publishing import PressReleaseIsOut, decide_publication
 from incidents.statements import services
 from incidents.statements.checks import NotJoinable, behind_the_facts
-from notices.models import Notice
-from organization.models import Role
+from nerima_core.dispatches.services.issues import Particulars
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
 from tests.incidents.factories import edited, known
 from tests.incidents.pages import signed_in
 from tests.organization.factories import person

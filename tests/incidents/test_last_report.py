@@ -3,13 +3,13 @@
 import pytest
 from django.urls import reverse
 
-from dispatches.services.afterwards import cancel_dispatch, correct_dispatch
-from history.errors import DomainError
-from history.writing import SYSTEM
 from incidents.cases.services.reporting import StillOpen, cancel_incident, close_incident, reopen_incident
 from incidents.cases.services.reversals import undo_incident_cancellation
 from incidents.models import Incident, Statement
-from organization.models import Role
+from nerima_core.dispatches.services.afterwards import cancel_dispatch, correct_dispatch
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.dispatches.desk import dispatch_of
 from tests.home.test_incident_waiting import groups
 from tests.incidents.factories import answered, known, sent

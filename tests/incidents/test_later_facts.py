@@ -4,9 +4,9 @@ from datetime import timedelta
 
 import pytest
 
-from history.writing import SYSTEM
 from incidents.publication.corrections import require_present_figures
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.home.dashboards import tasks
 from tests.incidents.factories import answered, known
 from tests.incidents.pages import signed_in

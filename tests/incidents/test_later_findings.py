@@ -4,15 +4,15 @@ from datetime import timedelta
 
 import pytest
 
-from common.wareki import month_day
-from dispatches.services.approvals import Standing
-from history.writing import SYSTEM
 from incidents.cases.step_parts import paper_url, tab_url
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, Measure, Statement, StatementKind, Telling
 from incidents.statements.completion import store_facts
 from incidents.statements.paper_kind import STATEMENTS
-from organization.models import Role
+from nerima_core.common.wareki import month_day
+from nerima_core.dispatches.services.approvals import Standing
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.dispatches import desk as approval
 from tests.incidents.desk_user import DeskUser, officer_with_policy
 from tests.incidents.factories import answered, sent

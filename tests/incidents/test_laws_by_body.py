@@ -4,9 +4,6 @@ from datetime import date
 
 import pytest
 
-from common.leaks import NOTICE_ARTICLES, Law
-from common.wareki import format_date
-from history.writing import SYSTEM
 from incidents.cases.services.reporting import StillOpen, close_incident, reopen_incident
 from incidents.cases.step_parts import tab_url
 from incidents.duties import owed_laws
@@ -15,7 +12,10 @@ from incidents.duties.services.duties import exempt_notice
 from incidents.duties.standing import duties_of
 from incidents.models import DutyAnswer, IncidentStatus, Publication, PublicationPolicy
 from incidents.publication import publishing
-from organization.models import Role
+from nerima_core.common.leaks import NOTICE_ARTICLES, Law
+from nerima_core.common.wareki import format_date
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.home.dashboards import groups
 from tests.incidents.factories import answered, edited, known, sent
 from tests.incidents.pages import signed_in

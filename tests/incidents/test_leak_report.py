@@ -9,9 +9,9 @@ from django.core.management import CommandError, call_command
 from hypothesis import given
 from hypothesis import strategies as st
 
-from common import leaks
-from common.leaks import BY_CODE, Law, clocks
-from common.working_days import is_closed, rolled
+from nerima_core.common import leaks
+from nerima_core.common.leaks import BY_CODE, Law, clocks
+from nerima_core.common.working_days import is_closed, rolled
 
 # known on, heads → the last day of the final report; what falls on a day off is told beside it.
 FINAL = [

@@ -7,11 +7,11 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from history.writing import SYSTEM
 from incidents.models import StatementKind
 from incidents.statements.services import draft_statement
-from organization.models import Role
-from organization.services import name_ward
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.services import name_ward
 from tests.client import Client
 from tests.incidents.factories import known
 from tests.organization.factories import DepartmentFactory, OrganFactory, person

@@ -3,11 +3,11 @@
 import pytest
 from django.db import DEFAULT_DB_ALIAS
 
-from history.writing import SYSTEM
 from incidents.cases.services.reporting import close_incident, reopen_incident
 from incidents.models import FactRecord, Incident
 from incidents.upgrading import after_migrate
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.home.dashboards import tasks
 from tests.incidents.factories import answered, known, sent
 from tests.incidents.test_audiences import FACTS, FINAL, LETTER, change, owed, record_call, submit

@@ -11,8 +11,8 @@ from incidents.models import Incident, YearlyTable
 from incidents.publication import yearly
 from incidents.publication.counts import by_years
 from incidents.publication.sheets import month_words
-from organization.models import Role
-from reports import incident_table
+from nerima_core.organization.models import Role
+from nerima_privacy.reports import incident_table
 from tests.incidents.factories import IncidentKindFactory, edited, reported
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory

@@ -8,9 +8,6 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from bench.timing import statements
-from history.errors import ReasonRequired
-from history.writing import SYSTEM
 from incidents.cases.services.reporting import StillAsked, cancel_incident
 from incidents.models import Incident, IncidentStatus, Spread, SpreadAnswer, SpreadStatus
 from incidents.spreading.addressees import SharedName, Whom, addressees, sections_on, units_of
@@ -24,13 +21,16 @@ from incidents.spreading.services.spreading import (
     reopen_spread,
 )
 from incidents.spreading.spread_drafts import draft
-from notices.models import Notice
-from organization.models import Department, Role
-from organization.reorganizing import NewDepartment, reorganize
-from organization.rules import NotPermitted
-from records.contracts.services.partners import create_partner
-from records.sheets.kinds import OUTSOURCING
-from records.surveys.services.campaigns import DuePassed, NobodyToRemind
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Department, Role
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
+from nerima_core.organization.rules import NotPermitted
+from nerima_privacy.bench.timing import statements
+from registry.records.contracts.services.partners import create_partner
+from registry.records.sheets.kinds import OUTSOURCING
+from registry.records.surveys.services.campaigns import DuePassed, NobodyToRemind
 from tests.incidents.factories import IncidentKindFactory, known, reported, spread
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, DivisionFactory, OrganFactory, person

@@ -8,16 +8,17 @@ import docx
 import pytest
 from django.utils.html import strip_tags
 
-from common import municipality
-from files.services import content_of
-from history.writing import SYSTEM
 from incidents.models import StatementKind
 from incidents.statements import checks, services
 from incidents.statements.sheets import code_of
-from organization.models import OrganHead, Role, Ward
-from organization.services import name_ward
-from printing import output, sheets
-from printing.models import SheetLayout
+from nerima_core.common import municipality
+from nerima_core.files.services import content_of
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import OrganHead, Role, Ward
+from nerima_core.organization.services import name_ward
+from nerima_core.printing import output, sheets
+from nerima_core.printing.models import SheetLayout
+from nerima_core.web.sheets import sheet_html
 from tests.incidents import pages
 from tests.incidents.factories import answered, known
 from tests.incidents.test_laws_by_body import clinic
@@ -39,7 +40,6 @@ from tests.printing.papers import fold, pages_of
 from tests.seeds import seed_layouts
 from tests.wards import shared
 from tests.writes import rolled_back
-from web.sheets import sheet_html
 
 pytestmark = pytest.mark.django_db
 

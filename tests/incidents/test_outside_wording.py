@@ -5,8 +5,6 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 
-from dispatches.services.approvals import Standing
-from history.writing import SYSTEM
 from incidents.cases.services.measures import edit_measures
 from incidents.models import Incident, Statement, StatementKind
 from incidents.publication.wording import proposed_summary
@@ -14,7 +12,9 @@ from incidents.statements import sheets
 from incidents.statements.paper_kind import STATEMENTS
 from incidents.statements.wording_baselines import adopt_wording
 from incidents.timeline.services import edit_event
-from organization.reorganizing import NewDepartment, reorganize
+from nerima_core.dispatches.services.approvals import Standing
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from tests.dispatches import desk as approval
 from tests.incidents.factories import edited
 from tests.incidents.pages import boxes

@@ -6,10 +6,10 @@ from functools import partial
 import pytest
 from django.urls import reverse
 
-from history.writing import SYSTEM
 from incidents.models import Incident, Part
-from organization.models import Role
-from records.models import Partner
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.records.models import Partner
 from tests.incidents.factories import reported
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory

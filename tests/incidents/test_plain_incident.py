@@ -6,14 +6,14 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from history.writing import SYSTEM
 from incidents.cases.services.measures import edit_measures
 from incidents.cases.services.reporting import accept_incident, reopen_incident
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, PublicationPolicy
 from incidents.plain.services import NotPlain, OtherPolicy, settle_incident
 from incidents.publication.corrections import present_facts
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.ending import end_transaction
 from tests.incidents.desk_user import DeskUser, officer_with_policy
 from tests.incidents.factories import IncidentKindFactory, answered, edited, reported

@@ -5,9 +5,6 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from common.wareki import format_date
-from history.errors import DomainError
-from history.writing import SYSTEM
 from incidents.cases.figures import parse
 from incidents.cases.services.reporting import StillOpen, close_incident
 from incidents.cases.services.rows import count
@@ -17,8 +14,11 @@ from incidents.duties.standing import duties_of
 from incidents.models import Counted, Incident, Publication, Statement, StatementKind
 from incidents.statements import checks
 from incidents.statements.merging import CONFLICT, merged
-from organization.models import Role
-from printing.models import SheetLayout
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.printing.models import SheetLayout
 from tests.home.test_incident_waiting import groups
 from tests.incidents.factories import IncidentKindFactory, answered, edited, known, sent
 from tests.incidents.pages import boxes, signed_in

@@ -7,9 +7,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from common import wareki
-from common.wareki import BLANK, PartialDate, Precision
 from incidents.timeline.printed_rows import Entry, Row, by_column, by_day_lines, in_order, read, written
+from nerima_core.common import wareki
+from nerima_core.common.wareki import BLANK, PartialDate, Precision
 
 DAYS = st.dates(date(2012, 1, 1), date(2030, 12, 31))
 WORDS = st.text(st.characters(categories=["Lo", "Nd"]), min_size=1, max_size=12)

@@ -6,7 +6,6 @@ import pytest
 from django.db import connection
 from django.urls import reverse
 
-from history.writing import SYSTEM
 from incidents.cases.promises import unknown_items
 from incidents.cases.services import measures, reporting
 from incidents.duties.services.duties import exempt_notice
@@ -14,7 +13,8 @@ from incidents.models import Incident, Measure, StatementKind
 from incidents.publication.services.publishing import decide_publication, publish_incident
 from incidents.statements.completeness import states_a_fact
 from incidents.upgrading import after_migrate
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.home.dashboards import tasks
 from tests.incidents.factories import answered, known, sent
 from tests.incidents.pages import boxes, signed_in

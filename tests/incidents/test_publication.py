@@ -11,18 +11,18 @@ from django.utils import timezone
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bench.timing import statements
-from bench.visitors import Visitor
-from history.errors import ReasonRequired, StaleEdit
-from history.writing import SYSTEM
 from incidents.cases.services.reporting import PublishedWords, accept_incident, cancel_incident
 from incidents.cases.step_parts import tab_url
 from incidents.models import DutyAnswer, Incident, Publication, PublicationPolicy, StatementKind
 from incidents.publication import publishing
 from incidents.publication.services import publishing as services
 from incidents.statements.staff_names import NamesStaff
-from organization.models import Role
-from organization.rules import NotPermitted
+from nerima_core.history.errors import ReasonRequired, StaleEdit
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
+from nerima_privacy.bench.timing import statements
+from nerima_privacy.bench.visitors import Visitor
 from tests.incidents.factories import IncidentKindFactory, answered, edited, reported, sent
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, person

@@ -5,14 +5,14 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 
-from history.writing import SYSTEM
 from incidents.cases.services.reporting import close_incident
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, PublicationPolicy, StatementKind
 from incidents.publication.services.publishing import decide_publication, publish_incident
 from incidents.upgrading import after_migrate
-from organization.models import Role
-from public.site.services import record_site_upload
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_privacy.public.site.services import record_site_upload
 from tests.ending import end_transaction
 from tests.home.dashboards import listed, tasks
 from tests.incidents.factories import answered, edited, known, reported, sent

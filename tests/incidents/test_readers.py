@@ -3,12 +3,12 @@
 import pytest
 from django.urls import reverse
 
-from dispatches.services.approvals import return_dispatch
-from history.writing import SYSTEM
 from incidents.cases.services.reporting import cancel_incident
 from incidents.models import Incident, StatementKind
-from notices.models import Notice
-from organization.models import Assignment, Role
+from nerima_core.dispatches.services.approvals import return_dispatch
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Assignment, Role
 from tests.dispatches import desk as approval
 from tests.dispatches.desk import read_and_approve
 from tests.incidents.factories import answered, known

@@ -5,11 +5,11 @@ from datetime import date
 import pytest
 from django.utils import timezone
 
-from history.writing import SYSTEM
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, StatementKind
 from incidents.spreading.services.spread_answers import answer_spread
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.complaints.factories import complaint
 from tests.home.dashboards import tasks
 from tests.incidents.desk_user import DeskUser, officer_with_policy

@@ -6,13 +6,13 @@ from datetime import date, timedelta
 import pytest
 from django.urls import reverse
 
-from common import fiscal_year
-from history.writing import SYSTEM
 from incidents.cases.services.measures import edit_measures
 from incidents.models import Incident, Statement, StatementKind, StatementSection, Telling
 from incidents.publication.services.yearly_tables import obstacles
 from incidents.statements.checks import drafted_now
 from incidents.statements.services import draft_statement
+from nerima_core.common import fiscal_year
+from nerima_core.history.writing import SYSTEM
 from tests.incidents.factories import edited
 from tests.incidents.pages import boxes
 from tests.incidents.test_desk import TODAY, _people, leak, opened, send

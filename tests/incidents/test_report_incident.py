@@ -6,18 +6,18 @@ import pytest
 from django.urls import reverse
 from lxml import html
 
-from common.leaks import BY_CODE
-from history.writing import SYSTEM
 from incidents import models
 from incidents.cases.services.reporting import cancel_incident
 from incidents.duties.asking import likely
 from incidents.models import CauseCode, Incident, IncidentKind
 from incidents.publication import yearly
-from notices.models import Notice
-from organization.models import Role
-from records.models import Partner
-from records.register.impact import partner_slug
-from records.sheets.kinds import OUTSOURCING
+from nerima_core.common.leaks import BY_CODE
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
+from registry.records.models import Partner
+from registry.records.register.impact import partner_slug
+from registry.records.sheets.kinds import OUTSOURCING
 from tests.incidents.desk_user import DeskUser
 from tests.incidents.factories import IncidentKindFactory, reported
 from tests.incidents.pages import boxes, signed_in

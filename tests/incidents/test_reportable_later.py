@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from incidents.duties.standing import duties_of
 from incidents.models import Incident
-from organization.models import Role
+from nerima_core.organization.models import Role
 from tests.incidents.factories import answered, edited, known
 from tests.incidents.pages import boxes, signed_in
 from tests.incidents.test_steps import CLEAR

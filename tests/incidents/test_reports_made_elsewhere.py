@@ -6,13 +6,13 @@ import pytest
 from django.urls import reverse
 from lxml import html
 
-from common.leaks import Law
-from dispatches.models import Approval, Mode
-from dispatches.services.approvals import record_approval
-from history.writing import SYSTEM
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, Statement, StatementKind
-from organization.models import Role
+from nerima_core.common.leaks import Law
+from nerima_core.dispatches.models import Approval, Mode
+from nerima_core.dispatches.services.approvals import record_approval
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.dispatches import desk as approval
 from tests.incidents.factories import sent
 from tests.incidents.pages import boxes, signed_in

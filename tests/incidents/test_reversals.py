@@ -4,12 +4,12 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from history.errors import ReasonRequired
-from history.writing import SYSTEM
 from incidents.cases.services.reporting import accept_incident, cancel_incident
 from incidents.cases.services.reversals import NotUndoable, undo_incident_acceptance, undo_incident_cancellation
 from incidents.models import Incident, StatementKind
-from organization.models import Role
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.incidents.factories import known, reported, sent
 from tests.incidents.pages import signed_in
 from tests.writes import refused

@@ -9,17 +9,17 @@ import pytest
 from django.core.management import call_command
 from django.urls import reverse
 
-from common.wareki import PartialDate
-from history.writing import SYSTEM
 from incidents.cases.services.measures import edit_measures
 from incidents.cases.services.reporting import cancel_incident
 from incidents.duties.services.tellings import edit_tellings, remove_telling
 from incidents.models import CauseCode, IncidentKind
 from incidents.timeline.chronicle_reading import read
 from incidents.timeline.services import edit_timeline
-from organization.models import Role
-from records.models import Partner
-from search import queries, writing
+from nerima_core.common.wareki import PartialDate
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.search import queries, writing
+from registry.records.models import Partner
 from tests.ending import end_transaction, written_documents
 from tests.incidents.factories import IncidentKindFactory, reported
 from tests.incidents.pages import signed_in

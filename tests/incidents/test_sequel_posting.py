@@ -5,12 +5,12 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 
-from dispatches.services.afterwards import record_sending
-from history.writing import SYSTEM
 from incidents.cases.services.measures import edit_measures
 from incidents.duties.services.duties import exempt_notice
 from incidents.models import Incident, ReleasePosting, Statement
 from incidents.publication.services.postings import post_release, take_down_release
+from nerima_core.dispatches.services.afterwards import record_sending
+from nerima_core.history.writing import SYSTEM
 from tests.client import Client
 from tests.dispatches.desk import dispatch_of
 from tests.ending import end_transaction

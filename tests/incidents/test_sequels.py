@@ -6,14 +6,14 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 
-from common.wareki import format_date, month_day
-from history.writing import SYSTEM
 from incidents.models import Incident, Statement, StatementKind, Telling
 from incidents.publication.wording import OPEN_ADDRESSES
 from incidents.statements.cautions import cautions_of
 from incidents.statements.particulars import HARMS
 from incidents.statements.recipients import notice_recipients
 from incidents.statements.telling_lines import offered_line
+from nerima_core.common.wareki import format_date, month_day
+from nerima_core.history.writing import SYSTEM
 from tests.incidents.factories import answered, edited, sent
 from tests.incidents.test_audiences import FACTS, owed
 from tests.incidents.test_desk import TODAY, _people, leak

@@ -8,19 +8,19 @@ from django.urls import reverse
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bench.incidents import add
-from bench.timing import statements
-from bench.visitors import Visitor
-from common.paging import PER_PAGE
-from common.wareki import parse
-from history.writing import SYSTEM
 from incidents.cases.repeats import months_before, repeats
 from incidents.cases.services.reporting import cancel_incident
 from incidents.cases.similar import similar_to
 from incidents.cases.views.answering import with_parts
 from incidents.models import CauseCode
-from organization.models import Role
-from records.models import Partner
+from nerima_core.common.paging import PER_PAGE
+from nerima_core.common.wareki import parse
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_privacy.bench.incidents import add
+from nerima_privacy.bench.timing import statements
+from nerima_privacy.bench.visitors import Visitor
+from registry.records.models import Partner
 from tests.ending import end_transaction
 from tests.incidents.factories import IncidentKindFactory, edited, reported
 from tests.incidents.pages import as_released, signed_in

@@ -5,13 +5,13 @@ from datetime import date
 
 import pytest
 
-from history.errors import StaleEdit
-from history.writing import SYSTEM
 from incidents.cases.figures import parse
 from incidents.models import Incident, IncidentKind, Spread, SpreadAnswer
 from incidents.spreading.addressees import Whom
 from incidents.spreading.services.spread_answers import answer_spread, report_found
-from organization.models import Department
+from nerima_core.history.errors import StaleEdit
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department
 from tests.incidents.factories import known, spread
 from tests.organization.factories import DepartmentFactory
 from tests.records.test_at_once import WRITERS, all_at_once

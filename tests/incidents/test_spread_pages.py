@@ -6,17 +6,17 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from bench.pages import rows_a_page
-from bench.timing import statements
-from bench.visitors import Visitor
-from history import bulk
-from history.writing import SYSTEM
 from incidents.cases.step_parts import tab_url
 from incidents.models import Incident, Spread, SpreadAnswer
 from incidents.spreading.addressees import Whom
 from incidents.spreading.services.spread_answers import answer_spread
 from incidents.spreading.services.spreading import close_spread
-from organization.models import Role
+from nerima_core.history import bulk
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_privacy.bench.pages import rows_a_page
+from nerima_privacy.bench.timing import statements
+from nerima_privacy.bench.visitors import Visitor
 from tests.incidents.factories import IncidentKindFactory, known, spread
 from tests.incidents.pages import as_released, boxes, signed_in
 from tests.organization.factories import DepartmentFactory, DivisionFactory, person

@@ -6,7 +6,7 @@ from hypothesis import strategies as st
 
 from incidents.statements import staff_names as module
 from incidents.statements.staff_names import NameFound, NamesStaff, require_no_staff_names, staff_names
-from organization.models import Role
+from nerima_core.organization.models import Role
 from tests.organization.factories import DepartmentFactory, person
 from tests.wards import shared
 

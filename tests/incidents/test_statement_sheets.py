@@ -15,9 +15,9 @@ from incidents.models import Incident, Statement
 from incidents.statements.comparison import compare
 from incidents.statements.facts import facts_of
 from incidents.statements.services import drafted_now
-from organization.models import User
-from printing import output, sheets
-from printing.models import SheetLayout
+from nerima_core.organization.models import User
+from nerima_core.printing import output, sheets
+from nerima_core.printing.models import SheetLayout
 from tests.client import Client
 from tests.printing.papers import fold, fonts_of, source, text_of
 from tests.wards import standing_ward

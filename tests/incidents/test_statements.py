@@ -10,16 +10,6 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
-from bench.timing import statements as asked
-from bench.visitors import Visitor
-from dispatches.errors import NoLongerDraft
-from dispatches.services.afterwards import record_sending
-from dispatches.services.issues import Particulars
-from files.services import content_of
-from history.errors import IssuedIsFrozen, ReasonRequired, StaleEdit
-from history.facts import FactsChanged
-from history.once import AlreadySent
-from history.writing import SYSTEM
 from incidents.cases.figures import parse
 from incidents.cases.services.reporting import accept_incident
 from incidents.cases.services.rows import count
@@ -43,9 +33,19 @@ from incidents.statements.completeness import LEAK_ITEMS
 from incidents.statements.recipients import notice_recipients
 from incidents.statements.services import Words
 from incidents.statements.staff_names import NamesStaff
-from organization.models import Role
-from organization.rules import NotPermitted
-from printing.errors import MissingGlyphs
+from nerima_core.dispatches.errors import NoLongerDraft
+from nerima_core.dispatches.services.afterwards import record_sending
+from nerima_core.dispatches.services.issues import Particulars
+from nerima_core.files.services import content_of
+from nerima_core.history.errors import IssuedIsFrozen, ReasonRequired, StaleEdit
+from nerima_core.history.facts import FactsChanged
+from nerima_core.history.once import AlreadySent
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
+from nerima_core.printing.errors import MissingGlyphs
+from nerima_privacy.bench.timing import statements as asked
+from nerima_privacy.bench.visitors import Visitor
 from tests.dispatches.desk import dispatch_of
 from tests.ending import end_transaction
 from tests.incidents.factories import known, reported

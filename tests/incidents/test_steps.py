@@ -6,11 +6,12 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from history.writing import SYSTEM
 from incidents.cases.step_parts import tab_url
 from incidents.models import Incident, Publication, PublicationPolicy, Statement, StatementKind
 from incidents.statements import checks, services
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.web.steps import current
 from tests.incidents.factories import answered, edited, known, reported, sent
 from tests.incidents.pages import boxes, signed_in
 from tests.incidents.test_laws_by_body import assembly
@@ -19,7 +20,6 @@ from tests.printing.papers import fold
 from tests.seeds import seed_layouts
 from tests.wards import shared
 from tests.web.test_exports import exported
-from web.steps import current
 
 pytestmark = pytest.mark.django_db
 

@@ -4,7 +4,6 @@ import pytest
 from hypothesis import assume, given
 from hypothesis import strategies as st
 
-from common.fields import typed_date
 from incidents import occurrence
 from incidents.cases.figures import UNITS, Figure, parse, unknown
 from incidents.ditto import DITTO, contract, expand, is_ditto
@@ -14,6 +13,7 @@ from incidents.models import ActorKind, Certainty
 from incidents.publication import headings, told
 from incidents.publication.headings import Headed
 from incidents.publication.told import Told
+from nerima_core.common.fields import typed_date
 
 CAUSES = st.lists(st.sampled_from(["", "確認不足", "管理不足", "周知不足"]) | st.text(max_size=8), max_size=12)
 WORDS = st.text(st.sampled_from("同報者のメールを一齐送信（）()【】、。 BCC2名分件"), min_size=1, max_size=20).map(

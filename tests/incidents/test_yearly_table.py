@@ -10,14 +10,14 @@ from docx import Document
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bench.visitors import Visitor
-from common import wareki
-from history.writing import SYSTEM
 from incidents.models import Incident, IncidentStatus, YearlyTable
 from incidents.publication import sheets as yearly_table
 from incidents.publication import yearly
-from organization.models import Role, User
-from printing.layouts import read_seeds
+from nerima_core.common import wareki
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role, User
+from nerima_core.printing.layouts import read_seeds
+from nerima_privacy.bench.visitors import Visitor
 from tests.incidents.tables import RESTORED, figures
 from tests.printing.papers import fold, pages_of, source, text_of
 from tests.wards import standing_ward

@@ -8,19 +8,19 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
-from bench.timing import statements
-from bench.visitors import Visitor
-from common import charts, fiscal_year
-from common.wareki import format_date
-from history.errors import ReasonRequired, StaleEdit
-from history.writing import SYSTEM
 from incidents.cases.services.reporting import accept_incident, cancel_incident
 from incidents.models import CauseCode, Incident, YearlyTable
 from incidents.publication import counts
 from incidents.publication.services.yearly_tables import NotReady, edit_yearly_table
 from incidents.statements.staff_names import NamesStaff
-from organization.models import Role
-from organization.rules import NotPermitted
+from nerima_core.common import charts, fiscal_year
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import ReasonRequired, StaleEdit
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
+from nerima_privacy.bench.timing import statements
+from nerima_privacy.bench.visitors import Visitor
 from tests.client import Client
 from tests.home.dashboards import groups
 from tests.incidents.factories import IncidentKindFactory, edited, reported

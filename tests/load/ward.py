@@ -7,12 +7,12 @@ from django.contrib.auth.hashers import make_password
 from django.core.management import call_command
 from django.utils import timezone
 
-from bench import redaction, rows
-from bench.database import settle
 from disclosures.models import DisclosureRequest, ExecutionPolicy
-from history import bulk
-from history.writing import SYSTEM
-from organization.models import Assignment, Department, Role, User
+from nerima_core.history import bulk
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Assignment, Department, Role, User
+from nerima_privacy.bench import redaction, rows
+from nerima_privacy.bench.database import settle
 from tests.disclosures.factories import received, reference
 from tests.disclosures.steps import answered, asked
 from tests.load import PAPER, PASSWORD, REQUESTS, username

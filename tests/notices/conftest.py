@@ -3,8 +3,8 @@
 import pytest
 from django.core.management import call_command
 
-from notices import jobs
-from organization.models import Role
+from nerima_core.notices import jobs
+from nerima_core.organization.models import Role
 from tests.client import Client
 from tests.organization.factories import OrganFactory, person
 

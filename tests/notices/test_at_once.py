@@ -6,9 +6,9 @@ import pytest
 from django.core.management import call_command
 from django.db import connections, transaction
 
-from notices import jobs
-from notices.models import Job, JobState, Notice
-from notices.services import tell
+from nerima_core.notices import jobs
+from nerima_core.notices.models import Job, JobState, Notice
+from nerima_core.notices.services import tell
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.both_engines]
 

@@ -14,14 +14,14 @@ from django.db import connection
 from django.utils import timezone
 from django_tasks_db.models import DBTaskResult
 
-from audits.models import TrailCheck
-from common import failures, shutdown
-from files import private, storage
-from files.errors import StoreAway
-from history.writing import SYSTEM
-from notices import chores, housekeeping, nightly, queue, services
-from notices.tasks import run_nightly
-from organization.models import MailTiming, Role
+from nerima_core.common import failures, shutdown
+from nerima_core.files import private, storage
+from nerima_core.files.errors import StoreAway
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices import chores, housekeeping, nightly, queue, services
+from nerima_core.notices.tasks import run_nightly
+from nerima_core.organization.models import MailTiming, Role
+from oversight.audits.models import TrailCheck
 from tests import buckets
 from tests.notices.test_jobs import due_now
 from tests.organization.factories import person
@@ -51,7 +51,7 @@ def mailed(role, timing):
 
 @commits
 def test_while_the_bucket_answers_503_the_worker_starts_mails_and_verifies(settings, worker, monkeypatch):
-    in_bucket = {"BACKEND": "files.bucket.BucketStorage", "OPTIONS": {"bucket_name": "ward"}}
+    in_bucket = {"BACKEND": "nerima_core.files.bucket.BucketStorage", "OPTIONS": {"bucket_name": "ward"}}
     settings.STORAGES = {**settings.STORAGES, "files": in_bucket}
     people = [mailed(Role.CLERK, timing) for timing in (MailTiming.AT_ONCE, MailTiming.DAILY)]
     with buckets.served("ward"):
@@ -84,7 +84,7 @@ def test_a_chore_is_tried_again_soon_then_each_hour_and_never_given_up(register,
     register(done.append, "先の処理")
     nightly.run(timezone.now())
     assert (len(done), TrailCheck.objects.count(), failing()) == (1, 1, ["試しの処理"])
-    entries, pauses = DBTaskResult.objects.filter(task_path="notices.tasks.run_chore"), []
+    entries, pauses = DBTaskResult.objects.filter(task_path="nerima_core.notices.tasks.run_chore"), []
     for _ in range(8):
         pauses.append(round((entries.get(status="READY").run_after - timezone.now()) / timedelta(minutes=1)))
         chores.run(["試しの処理"], timezone.now())
@@ -151,7 +151,7 @@ def test_a_bad_row_is_raised_after_the_others_and_a_store_that_is_away_is_not_as
 
 @pytest.mark.django_db
 def test_the_sweeps_of_the_store_go_past_what_they_cannot_read(true_clock, settings, tmp_path):
-    on_disk = {"BACKEND": "files.storage.DigestStorage", "OPTIONS": {"location": tmp_path}}
+    on_disk = {"BACKEND": "nerima_core.files.storage.DigestStorage", "OPTIONS": {"location": tmp_path}}
     settings.STORAGES = {**settings.STORAGES, "files": on_disk}
     owner, later = person(Role.OFFICE), timezone.now() + timedelta(hours=3)
     folders = [private.PrivateFolder.create(owner) for _ in range(4)]

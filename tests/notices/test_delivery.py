@@ -15,12 +15,12 @@ from django.urls import reverse
 from django.utils import timezone
 from django_tasks_db.models import DBTaskResult
 
-from history.writing import SYSTEM
-from notices import delivery, queue
-from notices.services import tell
-from operations.diagnosis.mail import check_mail
-from operations.diagnosis.report import left_after_upgrade
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices import delivery, queue
+from nerima_core.notices.services import tell
+from nerima_core.organization.models import Role
+from nerima_privacy.operations.diagnosis.mail import check_mail
+from nerima_privacy.operations.diagnosis.report import left_after_upgrade
 from tests.configuring import configure
 from tests.notices.test_notices import mailed
 from tests.organization.factories import person

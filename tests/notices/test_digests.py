@@ -5,10 +5,10 @@ from django.core import mail
 from django.urls import reverse
 from django.utils import timezone
 
-from history.writing import SYSTEM
-from notices import nightly, services
-from notices.models import Notice
-from organization.models import MailTiming, Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices import nightly, services
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import MailTiming, Role
 from tests.organization.factories import person
 
 pytestmark = pytest.mark.django_db(transaction=True)

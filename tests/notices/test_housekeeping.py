@@ -6,9 +6,9 @@ import pytest
 from django.utils import timezone
 from django_tasks_db.models import DBTaskResult
 
-from notices import housekeeping, jobs
-from notices.models import Job, JobState, Notice
-from notices.services import tell
+from nerima_core.notices import housekeeping, jobs
+from nerima_core.notices.models import Job, JobState, Notice
+from nerima_core.notices.services import tell
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -8,10 +8,10 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
 
-from notices import jobs, progress
-from notices.models import Job, JobState
-from notices.services import tell
-from organization.models import Role
+from nerima_core.notices import jobs, progress
+from nerima_core.notices.models import Job, JobState
+from nerima_core.notices.services import tell
+from nerima_core.organization.models import Role
 from tests.organization.factories import person
 
 pytestmark = [pytest.mark.django_db, pytest.mark.quick]

@@ -12,14 +12,14 @@ from django.urls import reverse
 from django.utils import timezone
 from django_tasks_db.models import DBTaskResult
 
-from files.errors import StoreAway
-from history.errors import DomainError
-from notices import jobs, progress
-from notices.errors import NotRepeatable
-from notices.models import Job, JobState, Notice
-from operations.health.parts import parts
-from organization.models import Department, Role
-from organization.rules import NotPermitted
+from nerima_core.files.errors import StoreAway
+from nerima_core.history.errors import DomainError
+from nerima_core.notices import jobs, progress
+from nerima_core.notices.errors import NotRepeatable
+from nerima_core.notices.models import Job, JobState, Notice
+from nerima_core.organization.models import Department, Role
+from nerima_core.organization.rules import NotPermitted
+from nerima_privacy.operations.health.parts import parts
 from tests.organization.factories import OrganFactory, person
 from tests.waiting import eventually
 

@@ -12,13 +12,13 @@ from django.urls import reverse
 from django.utils import timezone
 from django_tasks_db.models import DBTaskResult
 
-from history.writing import SYSTEM
-from notices import jobs
-from notices.models import Notice
-from notices.queue import LOST
-from notices.services import read_notice, tell
-from organization.models import Role
-from organization.rules import NotPermitted
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices import jobs
+from nerima_core.notices.models import Notice
+from nerima_core.notices.queue import LOST
+from nerima_core.notices.services import read_notice, tell
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
 from tests.organization.factories import person
 
 pytestmark = pytest.mark.django_db

@@ -11,20 +11,20 @@ import pytest
 from django.apps import apps
 from django.urls import reverse
 
-from audits.services.planning import drop_audit, plan_audit
 from disclosures.decisions.services import referring
-from file_register.services import create_personal_file
-from history.writing import request_id
 from incidents.cases.services.reporting import accept_incident
-from notices.models import Notice
-from organization.models import Role
-from organization.permissions import RULES
-from organization.permissions.outcomes import OUTCOMES
-from records.proposals.services.steps import withdraw_proposal
-from records.sheets.kinds import OUT_OF_PURPOSE
-from registry.procedure import filings
-from registry.services import register_activity, request_activity_abolition, return_activity, submit_activity
-from safeguards.services.plans import send_self_checks
+from nerima_core.history.writing import request_id
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
+from nerima_core.organization.permissions import RULES
+from nerima_core.organization.permissions.outcomes import OUTCOMES
+from oversight.audits.services.planning import drop_audit, plan_audit
+from oversight.safeguards.services.plans import send_self_checks
+from registry.activities.procedure import filings
+from registry.activities.services import register_activity, request_activity_abolition, return_activity, submit_activity
+from registry.file_register.services import create_personal_file
+from registry.records.proposals.services.steps import withdraw_proposal
+from registry.records.sheets.kinds import OUT_OF_PURPOSE
 from tests.disclosures.factories import RECEIVED_ON, received
 from tests.file_register.factories import VALUES
 from tests.incidents.factories import reported

@@ -12,9 +12,9 @@ from django.core.management import call_command
 from django.db import connection
 from django_tasks_db.models import DBTaskResult
 
-from notices import housekeeping, jobs
-from notices.models import Job, JobState
-from notices.tasks import run_hourly, send_text
+from nerima_core.notices import housekeeping, jobs
+from nerima_core.notices.models import Job, JobState
+from nerima_core.notices.tasks import run_hourly, send_text
 from tests.faults.workers import forked
 from tests.waiting import eventually
 

@@ -10,13 +10,15 @@ from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
 from django_tasks_db.models import DBTaskResult
 
-from common.wareki import format_date
-from home.inbox import inbox_of
-from notices import hourly
-from notices.models import Notice, Reminder
-from notices.tasks import run_hourly, send_text
-from organization.models import Role, User
-from registry.services import return_activity, submit_activity
+from nerima_core.common.wareki import format_date
+from nerima_core.notices import hourly
+from nerima_core.notices.models import Notice, Reminder
+from nerima_core.notices.tasks import run_hourly, send_text
+from nerima_core.organization.models import Role, User
+from nerima_core.web.tasks import reminders
+from nerima_core.web.tasks.queries import dues
+from nerima_privacy.home.inbox import inbox_of
+from registry.activities.services import return_activity, submit_activity
 from tests.audits.factories import found, reported
 from tests.complaints.factories import complaint
 from tests.disclosures.factories import received
@@ -26,8 +28,6 @@ from tests.organization.factories import DepartmentFactory, person
 from tests.registry.factories import activity_draft, submitted_activity
 from tests.safeguards import factories as safeguards
 from tests.wards import add_samples, copy_ward
-from web.tasks import reminders
-from web.tasks.queries import dues
 
 pytestmark = pytest.mark.django_db
 MONDAY = date(2026, 6, 1)

@@ -9,21 +9,21 @@ from django.db import transaction
 from django.urls import reverse
 from django.utils import timezone
 
-from history.writing import SYSTEM, request_id
-from notices.models import Notice
-from notices.services import tell
-from organization.models import Role, User
-from organization.permissions.outcomes import OUTCOMES
-from records.proposals.services.steps import request_approval
-from registry.services import return_activity, submit_activity
+from nerima_core.history.writing import SYSTEM, request_id
+from nerima_core.notices.models import Notice
+from nerima_core.notices.services import tell
+from nerima_core.organization.models import Role, User
+from nerima_core.organization.permissions.outcomes import OUTCOMES
+from nerima_core.web.tasks import reminders
+from nerima_core.web.tasks.notices import read_done
+from nerima_core.web.tasks.registry import sources_for
+from registry.activities.services import return_activity, submit_activity
+from registry.records.proposals.services.steps import request_approval
 from tests.layers import own_apps
 from tests.organization.factories import DepartmentFactory, person
 from tests.records.factories import draft
 from tests.registry.factories import activity_draft
 from tests.seeds import seed_layouts
-from web.tasks import reminders
-from web.tasks.notices import read_done
-from web.tasks.registry import sources_for
 
 pytestmark = pytest.mark.django_db
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from notices.subjects import subject_of
+from nerima_core.notices.subjects import subject_of
 
 FACT = "バックアップが一度も実施されていません。"
 NAME = "住民基本台帳事務" * 8

@@ -4,8 +4,8 @@ import pytest
 from django.core.management import call_command
 from django_tasks_db.management.commands.db_worker import Worker
 
-from audits.models import IndexedChange
-from notices.workers import ticker
+from nerima_core.notices.workers import ticker
+from oversight.audits.models import IndexedChange
 from tests.organization.factories import DepartmentFactory
 from tests.waiting import eventually
 

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from operations.deployment import commands, variables
+from nerima_privacy.operations.deployment import commands, variables
 
 
 @pytest.mark.parametrize(

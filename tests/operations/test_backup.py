@@ -22,20 +22,20 @@ from django.db.migrations.recorder import MigrationRecorder
 from django.test import override_settings
 from django.utils import timezone
 
-from files.kinds import FileType
-from files.models import StoredFile
-from files.services import discard, store
-from files.storage import place_of
-from files.storage import store as storage
-from history import signing, triggers
-from history.anchors import Anchor
-from history.casekeys import CaseKey
-from history.links import Link
-from history.writing import SYSTEM
+from nerima_core.files.kinds import FileType
+from nerima_core.files.models import StoredFile
+from nerima_core.files.services import discard, store
+from nerima_core.files.storage import place_of
+from nerima_core.files.storage import store as storage
+from nerima_core.history import signing, triggers
+from nerima_core.history.anchors import Anchor
+from nerima_core.history.casekeys import CaseKey
+from nerima_core.history.links import Link
+from nerima_core.history.writing import SYSTEM
+from nerima_privacy.operations.backups import archives, databases
+from nerima_privacy.operations.backups.errors import Damaged
 from nerima_privacy.settings import checks
-from operations.backups import archives, databases
-from operations.backups.errors import Damaged
-from records.papers import attaching
+from registry.records.papers import attaching
 from tests import buckets
 from tests.elsewhere import DATABASE, another_machine, manage
 from tests.files.conftest import SAMPLES
@@ -70,7 +70,7 @@ def elsewhere(tmp_path):
 def at(place):
     """This process works on the database and in the folder of that machine."""
     folder, own = Path(place["VAR_DIR"]), connection.settings_dict["NAME"]
-    files = {"BACKEND": "files.storage.DigestStorage", "OPTIONS": {"location": folder / "files"}}
+    files = {"BACKEND": "nerima_core.files.storage.DigestStorage", "OPTIONS": {"location": folder / "files"}}
     connection.close()
     connection.settings_dict["NAME"] = DATABASE if connection.vendor == "postgresql" else folder / "test.sqlite3"
     try:
@@ -136,7 +136,7 @@ def test_a_missing_folder_is_named(key, tmp_path):
 @pytest.mark.sweep
 def test_files_in_a_bucket_are_backed_up_and_come_back_in_another(settings, key, elsewhere, tmp_path):
     private, public = key
-    in_bucket = {"BACKEND": "files.bucket.BucketStorage", "OPTIONS": {"bucket_name": "ward"}}
+    in_bucket = {"BACKEND": "nerima_core.files.bucket.BucketStorage", "OPTIONS": {"bucket_name": "ward"}}
     settings.STORAGES = {**settings.STORAGES, "files": in_bucket}
     with buckets.served("ward", "restored") as variables:
         kept = store("はじめの画面.png", PICTURE, purpose=attaching.PURPOSE, actor=SYSTEM)
@@ -320,7 +320,7 @@ def test_after_the_clock_was_set_back_the_backup_just_made_is_the_one_that_stays
 @pytest.mark.only_on("sqlite")
 def test_a_restore_that_ran_out_of_room_can_be_made_again(ward, key, settings, monkeypatch, tmp_path):
     made = archives.write(tmp_path, [key[1]], timezone.localtime())
-    empty = {"BACKEND": "files.storage.DigestStorage", "OPTIONS": {"location": tmp_path / "files"}}
+    empty = {"BACKEND": "nerima_core.files.storage.DigestStorage", "OPTIONS": {"location": tmp_path / "files"}}
     settings.STORAGES = {**settings.STORAGES, "files": empty}
     monkeypatch.setattr(databases, "require_empty", lambda: None)
     monkeypatch.setattr(databases, "_file", lambda: str(tmp_path / "restored"))

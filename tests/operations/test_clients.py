@@ -10,10 +10,10 @@ import pytest
 from django.conf import settings
 from django.core.management import CommandError, call_command
 
-from operations.backups import clients, databases
-from operations.backups.errors import NewerDump
-from operations.backups.rehearsing import Rehearsal
-from operations.diagnosis.database import check_clients
+from nerima_privacy.operations.backups import clients, databases
+from nerima_privacy.operations.backups.errors import NewerDump
+from nerima_privacy.operations.backups.rehearsing import Rehearsal
+from nerima_privacy.operations.diagnosis.database import check_clients
 from tests.operations.test_backup import key
 
 __all__ = ["key"]

@@ -8,11 +8,11 @@ from django.db import OperationalError, connection
 from django.urls import reverse
 from django.utils import timezone
 
-from audits.models import TrailCheck
-from history.writing import SYSTEM
-from notices.models import Job
-from operations.backups import archives
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Job
+from nerima_core.organization.models import Role
+from nerima_privacy.operations.backups import archives
+from oversight.audits.models import TrailCheck
 from tests.organization.factories import person
 from tests.registry.factories import registered_activity
 

@@ -17,10 +17,10 @@ from django.core.management import call_command
 from django.db import connection
 
 from nerima_privacy import cli
+from nerima_privacy.operations.deployment import system_files, variables
+from nerima_privacy.operations.deployment.system_files import NGINX, SystemFiles
+from nerima_privacy.operations.diagnosis import connections, database, machine, report
 from nerima_privacy.settings import checks
-from operations.deployment import system_files, variables
-from operations.deployment.system_files import NGINX, SystemFiles
-from operations.diagnosis import connections, database, machine, report
 from tests.setup.ports import free_port
 
 FILES = SystemFiles(configured.BASE_DIR, is_installed=False)

@@ -12,16 +12,16 @@ from django.apps import apps
 from django.core.management import CommandError, call_command
 from django.db.models import JSONField, QuerySet
 
-from common.tables.guards import unguard
-from files.kinds import FileType
-from files.services import store
-from files.storage import place_of
-from files.storage import store as storage
-from history.links import Link
-from history.sealed import SealedField
-from history.writing import SYSTEM
-from operations.leaving.tables import LEFT_OUT
-from records.papers import attaching
+from nerima_core.common.tables.guards import unguard
+from nerima_core.files.kinds import FileType
+from nerima_core.files.services import store
+from nerima_core.files.storage import place_of
+from nerima_core.files.storage import store as storage
+from nerima_core.history.links import Link
+from nerima_core.history.sealed import SealedField
+from nerima_core.history.writing import SYSTEM
+from nerima_privacy.operations.leaving.tables import LEFT_OUT
+from registry.records.papers import attaching
 from tests.disclosures.factories import PERSON, SUBJECT, received
 from tests.files.conftest import SAMPLES
 from tests.layers import own_apps

@@ -4,9 +4,9 @@ import pytest
 from django.db import OperationalError, connection
 from django.db.migrations.recorder import MigrationRecorder
 
-from files.storage import store
-from notices.life import signs
-from organization.models import Role
+from nerima_core.files.storage import store
+from nerima_core.notices.life import signs
+from nerima_core.organization.models import Role
 from tests.client import Client
 from tests.organization.factories import person
 

@@ -6,25 +6,25 @@ import pytest
 from django.utils import timezone
 from lxml import html
 
-from audits.models import AuditItem
-from audits.standard_items import standard_items
 from disclosures.models import Reading
 from disclosures.redaction.marks import pages_of
 from disclosures.redaction.services.originals import read_originals
-from files.blackout.characters import PageText
-from history.writing import SYSTEM
 from incidents.models import IncidentKind
-from operations import earlier_scans
-from operations.deployment import system_files
-from operations.diagnosis import report
-from organization.models import Role
+from nerima_core.files.blackout.characters import PageText
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.web.tasks.alerts import alerts_of
+from nerima_privacy.operations import earlier_scans
+from nerima_privacy.operations.deployment import system_files
+from nerima_privacy.operations.diagnosis import report
+from oversight.audits.models import AuditItem
+from oversight.audits.standard_items import standard_items
 from tests.client import Client
 from tests.disclosures.redaction import records
 from tests.home.dashboards import tasks
 from tests.organization.factories import person
 from tests.setup.ports import free_port
 from tests.writes import nothing_written
-from web.tasks.alerts import alerts_of
 
 pytestmark = pytest.mark.django_db
 CODES = ("attack_kinds", "items_without_register")

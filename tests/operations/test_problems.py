@@ -17,17 +17,17 @@ from django.urls import reverse
 from django.utils import timezone
 from django_tasks_db.models import DBTaskResult
 
-from audits.models import TrailCheck
-from common import attempts
-from history.writing import SYSTEM
-from notices import services
-from notices.life import signs
-from notices.models import Notice
-from operations.backups import archives
-from operations.health import backups, notifications
-from operations.health.problems import problems
-from organization import demo
-from organization.models import MailTiming, Role, Ward
+from nerima_core.common import attempts
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices import services
+from nerima_core.notices.life import signs
+from nerima_core.notices.models import Notice
+from nerima_core.organization import demo
+from nerima_core.organization.models import MailTiming, Role, Ward
+from nerima_privacy.operations.backups import archives
+from nerima_privacy.operations.health import backups, notifications
+from nerima_privacy.operations.health.problems import problems
+from oversight.audits.models import TrailCheck
 from tests.home.dashboards import groups, listed
 from tests.notices.conftest import worker
 from tests.notices.test_chores import mailed
@@ -121,7 +121,10 @@ def test_a_backup_that_ends_on_its_arguments_or_settings_has_failed(tmp_path):
 
 def test_a_backup_that_runs_is_no_problem_until_it_is_killed(tmp_path):
     os.utime(tmp_path / "last-backup", (time.time() - 60,) * 2)
-    begin = "import sys, pathlib, common.attempts as a; a.begin(pathlib.Path(sys.argv[1])); print(flush=True); input()"
+    begin = (
+        "import sys, pathlib, nerima_core.common.attempts as a; "
+        "a.begin(pathlib.Path(sys.argv[1])); print(flush=True); input()"
+    )
     call = [sys.executable, "-c", begin, tmp_path / attempts.BACKUP]
     with subprocess.Popen(call, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
         process.stdout.readline()

@@ -1,6 +1,6 @@
 """A long stage is never silent."""
 
-from operations import progress
+from nerima_privacy.operations import progress
 from tests.waiting import eventually
 
 

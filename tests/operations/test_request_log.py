@@ -8,9 +8,9 @@ import pytest
 from django.db import IntegrityError, connection
 from django.urls import reverse
 
-from operations.health.log_lines import JsonLine
-from organization.models import Role
-from signin.log_lines import WhoAsked
+from nerima_core.organization.models import Role
+from nerima_core.signin.log_lines import WhoAsked
+from nerima_privacy.operations.health.log_lines import JsonLine
 from tests.organization.factories import person
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
@@ -65,7 +65,7 @@ def test_a_fault_is_found_by_the_number_on_its_page_and_quotes_nothing_that_was_
     (fault,) = [line for line in lines() if "errors" in line]
     assert fault["request"] == number
     assert [error["sort"] for error in fault["errors"]] == ["django.db.utils.IntegrityError", "builtins.ValueError"]
-    assert any("public/views.py" in place for place in fault["errors"][0]["places"])
+    assert any("nerima_privacy/public/views.py" in place for place in fault["errors"][0]["places"])
     assert "練馬太郎" not in json.dumps(lines(), ensure_ascii=False)
 
 

@@ -8,8 +8,8 @@ import pytest
 from django.core.management import call_command
 from django.db import connection
 
-from history.casekeys import CaseKey
-from operations.backups import databases
+from nerima_core.history.casekeys import CaseKey
+from nerima_privacy.operations.backups import databases
 from tests.organization.factories import DepartmentFactory
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.only_on("sqlite")]

@@ -1,6 +1,6 @@
 """A start collects the static files only when that would change something."""
 
-from operations import static_files
+from nerima_privacy.operations import static_files
 
 
 def test_files_are_current_until_a_source_or_a_collected_file_changes(settings, tmp_path):

@@ -2,13 +2,13 @@
 
 from django.apps import apps
 
-from administration.master_data.registry import all_masters
-from exchange import registers
-from exchange.models import ImportRun
-from files.models import StoredFile
-from files.services import may_read
-from organization import rules
-from organization.permissions import PUBLIC_PAGES
+from nerima_core.administration.master_data.registry import all_masters
+from nerima_core.exchange import registers
+from nerima_core.exchange.models import ImportRun
+from nerima_core.files.models import StoredFile
+from nerima_core.files.services import may_read
+from nerima_core.organization import rules
+from nerima_core.organization.permissions import PUBLIC_PAGES
 
 # The beginning of an address, its numbers written as #, → the table whose row the last number names; where another
 # row decides, how to come to it. An address stands on the longest beginning that fits.

@@ -4,8 +4,8 @@ from typing import Any
 
 import factory
 
-from history.writing import SYSTEM
-from organization.models import Assignment, Department, DepartmentKind, Role, User
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Assignment, Department, DepartmentKind, Role, User
 
 
 class TrackedFactory(factory.django.DjangoModelFactory):

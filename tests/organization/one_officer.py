@@ -1,8 +1,8 @@
 """The setting of a municipality with one officer."""
 
-from history.writing import SYSTEM
-from organization.models import Ward
-from organization.services import save_ward
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Ward
+from nerima_core.organization.services import save_ward
 
 
 def choose_one_officer(**values):

@@ -9,14 +9,14 @@ from django.core.management import call_command
 from django.urls import reverse
 from django.utils import timezone
 
-from history import actions
-from history.errors import ReasonRequired
-from history.models import Link
-from organization.access_changes import ApprovalRequired
-from organization.admin import OrganizationAdmin
-from organization.models import AccessChange, Assignment, Role, User
-from organization.services import assign
-from organization.staffing import hand_over
+from nerima_core.history import actions
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.models import Link
+from nerima_core.organization.access_changes import ApprovalRequired
+from nerima_core.organization.admin import OrganizationAdmin
+from nerima_core.organization.models import AccessChange, Assignment, Role, User
+from nerima_core.organization.services import assign
+from nerima_core.organization.staffing import hand_over
 from tests.client import Client
 from tests.ending import end_transaction
 from tests.organization.factories import DepartmentFactory, UserFactory, person

@@ -15,13 +15,13 @@ from django.contrib import auth
 from django.template.backends.django import Template
 from django.urls import get_resolver, resolve, reverse
 
-from history.models import Link
-from notices.auth import NoticeBackend
-from notices.models import Job
-from organization import rules
-from organization.models import Role, User
-from organization.permissions import PUBLIC_PAGES, SIGN_IN
-from records.sheets.kinds import KINDS
+from nerima_core.history.models import Link
+from nerima_core.notices.auth import NoticeBackend
+from nerima_core.notices.models import Job
+from nerima_core.organization import rules
+from nerima_core.organization.models import Role, User
+from nerima_core.organization.permissions import PUBLIC_PAGES, SIGN_IN
+from registry.records.sheets.kinds import KINDS
 from tests.client import Client
 from tests.e2e import pages
 from tests.organization.addresses import row_of, status_for

@@ -7,12 +7,12 @@ from django.apps import apps
 from django.core.exceptions import FieldError
 from django.db.models import Q
 
-from history.writing import SYSTEM
-from organization import rules
-from organization.models import Role, User
-from organization.row_conditions import holds
-from records.models import LinkageVersion, Proposal
-from records.proposals.services.steps import request_approval
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization import rules
+from nerima_core.organization.models import Role, User
+from nerima_core.organization.row_conditions import holds
+from registry.records.models import LinkageVersion, Proposal
+from registry.records.proposals.services.steps import request_approval
 from tests.e2e.drafts import FILLED, collection_draft
 from tests.organization.one_officer import choose_one_officer
 from tests.wards import standing_ward

@@ -12,20 +12,20 @@ import pytest
 from django.urls import Resolver404, get_resolver, resolve, reverse
 from django.utils import timezone
 
-from audits.models import AuditItem
-from audits.services.findings import add_finding, move_finding_due, withdraw_finding
-from audits.services.papers import draft_audit_paper
-from audits.services.results import Said, answer_audit, attach_audit_evidence
-from common import fiscal_year
 from councils.follow_ups.services import create_followup
 from councils.meetings.services.outcomes import record_outcome, settle_items
 from councils.minutes.services.minutes import begin_minutes, publish_minutes
 from councils.minutes.services.utterances import add_utterance
 from councils.models import FollowUpKind, Result
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization.models import Assignment, Role, User
-from search import queries
+from nerima_core.common import fiscal_year
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Assignment, Role, User
+from nerima_core.search import queries
+from oversight.audits.models import AuditItem
+from oversight.audits.services.findings import add_finding, move_finding_due, withdraw_finding
+from oversight.audits.services.papers import draft_audit_paper
+from oversight.audits.services.results import Said, answer_audit, attach_audit_evidence
 from tests.audits import factories as audits
 from tests.client import Client
 from tests.complaints.factories import complaint

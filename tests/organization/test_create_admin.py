@@ -5,9 +5,9 @@ import getpass
 import pytest
 from django.core.management import CommandError, call_command
 
+from nerima_core.organization import rules
+from nerima_core.organization.models import Department, Role, User
 from nerima_privacy.serve import make_administrator
-from organization import rules
-from organization.models import Department, Role, User
 from tests.organization.factories import DepartmentFactory
 
 pytestmark = pytest.mark.django_db

@@ -6,13 +6,13 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, connection, transaction
 
-from common.regime import Regime
-from history.errors import ReasonRequired
-from history.writing import SYSTEM
-from organization.models import Department, DepartmentKind, Role, Ward
-from organization.models.departments import with_predecessors
-from organization.rules import NotPermitted
-from organization.services import add_department, name_ward, succeed
+from nerima_core.common.regime import Regime
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department, DepartmentKind, Role, Ward
+from nerima_core.organization.models.departments import with_predecessors
+from nerima_core.organization.rules import NotPermitted
+from nerima_core.organization.services import add_department, name_ward, succeed
 from tests.organization.factories import DepartmentFactory, DivisionFactory, OrganFactory, UserFactory, person
 
 pytestmark = [pytest.mark.django_db, pytest.mark.quick]

@@ -7,9 +7,9 @@ from django.urls import reverse
 from django.utils import timezone
 from openpyxl import load_workbook
 
-from notices import jobs
-from notices.models import Job, Notice
-from organization.models import AccessChange, Role, User
+from nerima_core.notices import jobs
+from nerima_core.notices.models import Job, Notice
+from nerima_core.organization.models import AccessChange, Role, User
 from tests.organization.factories import person
 
 pytestmark = pytest.mark.django_db

@@ -6,12 +6,12 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from history.errors import ReasonRequired
-from history.writing import SYSTEM
-from organization.errors import LastAdministrator, NothingToHandOver
-from organization.models import Assignment, HandOver, Role, User
-from organization.rules import NotPermitted
-from organization.staffing import hand_over, stand_in
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.errors import LastAdministrator, NothingToHandOver
+from nerima_core.organization.models import Assignment, HandOver, Role, User
+from nerima_core.organization.rules import NotPermitted
+from nerima_core.organization.staffing import hand_over, stand_in
 from tests.organization.factories import AssignmentFactory, DepartmentFactory, UserFactory, person
 from tests.records.cast import all_but, somebody
 from tests.writes import refused, rolled_back, trail_breaks

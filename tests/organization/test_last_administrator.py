@@ -7,16 +7,16 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from common.wareki import format_date
-from history.writing import SYSTEM
-from organization import accounts
-from organization.errors import LastAdministrator
-from organization.models import AccessChange, Assignment, OrganizationChange, Role, User
-from organization.moves.cancellations import cancel_change
-from organization.moves.plans import Line, Plan
-from organization.reorganizing import reorganize
-from organization.staffing import hand_over
-from signin.approvals import approve_access_change
+from nerima_core.common.wareki import format_date
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization import accounts
+from nerima_core.organization.errors import LastAdministrator
+from nerima_core.organization.models import AccessChange, Assignment, OrganizationChange, Role, User
+from nerima_core.organization.moves.cancellations import cancel_change
+from nerima_core.organization.moves.plans import Line, Plan
+from nerima_core.organization.reorganizing import reorganize
+from nerima_core.organization.staffing import hand_over
+from nerima_core.signin.approvals import approve_access_change
 from tests.exchange.test_organization_tables import charge, messages
 from tests.organization.factories import AssignmentFactory, DepartmentFactory, UserFactory, person
 from tests.writes import nothing_written, refused

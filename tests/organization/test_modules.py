@@ -7,13 +7,13 @@ from django.urls import resolve, reverse
 from django.utils import timezone
 from lxml import html
 
-from common import fiscal_year, municipality
-from history.writing import SYSTEM
-from home import manual
-from organization import modules, rules, services
-from organization.models import Role, User, Ward
-from records.proposals.services.routes import offered_routes
-from records.states import Route
+from nerima_core.common import fiscal_year, municipality
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization import modules, rules, services
+from nerima_core.organization.models import Role, User, Ward
+from nerima_privacy.home import manual
+from registry.records.proposals.services.routes import offered_routes
+from registry.records.states import Route
 from tests.organization.factories import person
 from tests.records import factories as files
 from tests.registry.factories import registered_activity

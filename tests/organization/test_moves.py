@@ -7,20 +7,20 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
-from history.errors import ReasonRequired
-from history.writing import SYSTEM
-from organization.models import Assignment, Department, HandOver, OrganizationChange, Role, Succession, User
-from organization.moves import followers
-from organization.moves.cancellations import NotCancellable, cancel_change
-from organization.moves.plans import Line, Plan
-from organization.moves.services import PlanChanged, move_staff
-from organization.reassignment import key_of_row, shares
-from organization.reorganizing import NewDepartment, reorganize
-from organization.rules import NotPermitted
-from organization.staffing import hand_over, stand_in
-from registry.models import ActivityVersion
-from registry.services import abolish_activity, register_activity
-from registry.transfers.services import transfer_activity, undo_activity_transfer
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Assignment, Department, HandOver, OrganizationChange, Role, Succession, User
+from nerima_core.organization.moves import followers
+from nerima_core.organization.moves.cancellations import NotCancellable, cancel_change
+from nerima_core.organization.moves.plans import Line, Plan
+from nerima_core.organization.moves.services import PlanChanged, move_staff
+from nerima_core.organization.reassignment import key_of_row, shares
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
+from nerima_core.organization.rules import NotPermitted
+from nerima_core.organization.staffing import hand_over, stand_in
+from registry.activities.models import ActivityVersion
+from registry.activities.services import abolish_activity, register_activity
+from registry.activities.transfers.services import transfer_activity, undo_activity_transfer
 from tests.organization.factories import AssignmentFactory, DepartmentFactory, UserFactory, person
 from tests.organization.moving import preview_and_move
 from tests.registry.factories import registered_activity, submitted_change_of

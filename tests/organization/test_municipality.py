@@ -6,12 +6,12 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.template import Context, Engine
 
-from common import municipality
-from common.municipality import Municipality
-from history.writing import SYSTEM
-from organization import services
-from organization.models import OrganHead, Role, User
-from organization.municipality import organ_name, signature
+from nerima_core.common import municipality
+from nerima_core.common.municipality import Municipality
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization import services
+from nerima_core.organization.models import OrganHead, Role, User
+from nerima_core.organization.municipality import organ_name, signature
 
 TEXT = "練馬区長と区長、区民、区議会、練馬区役所、区の区分、地区、市区町村、情報公開課長"
 
@@ -46,7 +46,7 @@ def test_the_words_come_with_the_assignments_of_a_request(django_assert_num_quer
     services.assign(user, services.add_department(kind="organ", name="市長", actor=SYSTEM), Role.CLERK, actor=SYSTEM)
     user = User.objects.get()
     municipality.remember(Municipality())  # another process wrote it
-    template = Engine(builtins=["common.templatetags.wording"]).from_string(
+    template = Engine(builtins=["nerima_core.common.templatetags.wording"]).from_string(
         '{% municipality as town %}{{ town.name }}の{{ "区民"|ours }}'
     )
 

@@ -7,20 +7,20 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from common.wareki import format_date
-from dispatches.models import Mode, approval_mode
-from file_register.services import register_personal_file, submit_personal_file
-from history.writing import SYSTEM
-from organization import rules
-from organization.models import Role, User
-from organization.paper_approvals import SKIPPED, PaperApproval, PaperApprovalMissing
-from records.proposals.services.conditions import fulfil_conditions
-from records.proposals.services.errors import ImplausibleDate
-from records.proposals.services.settling import accept_proposal, decide_proposal
-from records.proposals.services.steps import submit_proposal
-from records.states import Route
-from registry.services import register_activity, submit_activity
-from safeguards.services import self_checks
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.models import Mode, approval_mode
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization import rules
+from nerima_core.organization.models import Role, User
+from nerima_core.organization.paper_approvals import SKIPPED, PaperApproval, PaperApprovalMissing
+from oversight.safeguards.services import self_checks
+from registry.activities.services import register_activity, submit_activity
+from registry.file_register.services import register_personal_file, submit_personal_file
+from registry.records.proposals.services.conditions import fulfil_conditions
+from registry.records.proposals.services.errors import ImplausibleDate
+from registry.records.proposals.services.settling import accept_proposal, decide_proposal
+from registry.records.proposals.services.steps import submit_proposal
+from registry.records.states import Route
 from tests.dispatches.desk import choose
 from tests.file_register.factories import file_draft
 from tests.organization.factories import person

@@ -7,9 +7,9 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.reorganizing import NewDepartment, reorganize
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from tests.organization.factories import DepartmentFactory, person
 from tests.registry.factories import registered_activity
 

@@ -8,13 +8,13 @@ import pytest
 from django.template.backends.django import Template
 from django.urls import reverse
 
-from history.writing import SYSTEM
-from organization.models import Role
-from records.proposals.services import steps
-from records.review.services.comments import Place, comment_on_proposal
-from records.sheets.kinds import LINKAGE
-from records.states import Status
-from registry import services as activities
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.activities import services as activities
+from registry.records.proposals.services import steps
+from registry.records.review.services.comments import Place, comment_on_proposal
+from registry.records.sheets.kinds import LINKAGE
+from registry.records.states import Status
 from tests.client import Client
 from tests.disclosures.factories import received
 from tests.disclosures.steps import asked

@@ -3,7 +3,7 @@
 import pytest
 from django.urls import reverse
 
-from organization.models import Role, User
+from nerima_core.organization.models import Role, User
 from tests.client import Client
 from tests.organization.factories import person
 

@@ -8,9 +8,9 @@ from django.core.management import call_command
 from django.urls import reverse
 from lxml import html
 
-from organization import permission_matrix
-from organization.permissions import PARTS, RULES
-from organization.roles import Role
+from nerima_core.organization import permission_matrix
+from nerima_core.organization.permissions import PARTS, RULES
+from nerima_core.organization.roles import Role
 from tests.organization.factories import person
 
 

@@ -5,8 +5,8 @@ from collections.abc import Iterator
 import pytest
 from django.urls import NoReverseMatch, URLPattern, URLResolver, get_resolver, reverse
 
-from organization.models import Role
-from organization.permissions import (
+from nerima_core.organization.models import Role
+from nerima_core.organization.permissions import (
     FILES,
     NOTICES,
     ORGANIZATION,
@@ -17,7 +17,7 @@ from organization.permissions import (
     RULES,
     SURVEYS,
 )
-from organization.permissions.councils import COUNCILS
+from nerima_core.organization.permissions.councils import COUNCILS
 from tests.client import Client
 from tests.organization.factories import DepartmentFactory, UserFactory, person
 from tests.web.menus import assert_menu_leads_to_every_list

@@ -2,10 +2,10 @@
 
 from django.apps import apps
 
-from history.models import Trail
-from organization import reassignment
-from organization.models import Department
-from organization.reassignment import Way
+from nerima_core.history.models import Trail
+from nerima_core.organization import reassignment
+from nerima_core.organization.models import Department
+from nerima_core.organization.reassignment import Way
 
 
 def foreign_keys():

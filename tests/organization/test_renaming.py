@@ -6,11 +6,11 @@ import pytest
 from django.utils import timezone
 
 from councils.models import Body
-from history.writing import SYSTEM
-from organization.models import OrganHead, Ward
-from organization.municipality import renewed_signature, signature
-from organization.renaming import with_name
-from organization.services import add_department, save_ward
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import OrganHead, Ward
+from nerima_core.organization.municipality import renewed_signature, signature
+from nerima_core.organization.renaming import with_name
+from nerima_core.organization.services import add_department, save_ward
 
 pytestmark = pytest.mark.django_db
 

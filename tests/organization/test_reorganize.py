@@ -6,11 +6,11 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from history import changes
-from history.errors import ReasonRequired
-from history.writing import SYSTEM
-from organization import reassignment
-from organization.errors import (
+from nerima_core.history import changes
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization import reassignment
+from nerima_core.organization.errors import (
     HasSections,
     KindsDiffer,
     LastAdministrator,
@@ -21,12 +21,12 @@ from organization.errors import (
     SuccessorNotChosen,
     WorkWithoutKeeper,
 )
-from organization.models import Assignment, Department, Role, Succession, User
-from organization.reorganizing import NewDepartment, reorganize
-from organization.rules import NotPermitted
-from organization.services import add_department
-from registry.models import ActivityVersion
-from registry.services import register_activity
+from nerima_core.organization.models import Assignment, Department, Role, Succession, User
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
+from nerima_core.organization.rules import NotPermitted
+from nerima_core.organization.services import add_department
+from registry.activities.models import ActivityVersion
+from registry.activities.services import register_activity
 from tests.file_register.factories import changed_file, file_draft, registered_file
 from tests.organization.factories import AssignmentFactory, DepartmentFactory, DivisionFactory, person
 from tests.records.cast import all_but, somebody

@@ -8,9 +8,9 @@ from dataclasses import replace
 import pytest
 from django.urls import URLResolver, get_resolver
 
-from organization.permissions import RULES, Rule, finals
-from organization.permissions.grants import EDITS, READS, page
-from organization.roles import Role
+from nerima_core.organization.permissions import RULES, Rule, finals
+from nerima_core.organization.permissions.grants import EDITS, READS, page
+from nerima_core.organization.roles import Role
 from tests.organization.test_permission_walk import WITHOUT_PAGE
 from tests.test_wording import JAPANESE, ROOT, files
 

@@ -6,21 +6,21 @@ import pytest
 from django.http import Http404
 from django.utils import timezone
 
-from audits.models import AuditStatus
 from councils.models import AmendmentStage, FollowUpStatus, MeetingStatus, MinutesStatus
 from disclosures.models import RequestStatus
-from dispatches.papers import PaperStatus
-from disposal.models import ItemStatus
-from exchange.models import RunState
-from history import actions
-from history.writing import SYSTEM
-from organization import rules
-from organization.models import AccessChangeStatus, Role, User
-from organization.permissions import PARTS, PUBLIC_PAGES, RULES, Scope
-from organization.services import succeed
-from records.models import Party, Proposal, SurveyStatus
-from records.proposals.services import steps
-from records.states import Status
+from nerima_core.dispatches.papers import PaperStatus
+from nerima_core.exchange.models import RunState
+from nerima_core.history import actions
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization import rules
+from nerima_core.organization.models import AccessChangeStatus, Role, User
+from nerima_core.organization.permissions import PARTS, PUBLIC_PAGES, RULES, Scope
+from nerima_core.organization.services import succeed
+from oversight.audits.models import AuditStatus
+from registry.disposal.models import ItemStatus
+from registry.records.models import Party, Proposal, SurveyStatus
+from registry.records.proposals.services import steps
+from registry.records.states import Status
 from tests.organization.factories import AssignmentFactory, DepartmentFactory, UserFactory, person
 from tests.records.factories import awaiting_head, draft, submitted
 

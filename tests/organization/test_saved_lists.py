@@ -3,8 +3,8 @@
 import pytest
 from django.urls import reverse
 
-from organization.models import Role, SavedList
-from organization.saved_lists import MOST, TooManySaved, save_list
+from nerima_core.organization.models import Role, SavedList
+from nerima_core.organization.saved_lists import MOST, TooManySaved, save_list
 from tests.organization.factories import person
 
 pytestmark = pytest.mark.django_db

@@ -7,8 +7,6 @@ import pytest
 from django.db import connection
 from django.urls import reverse
 
-from administration.layouts.services import adopt_layout, edit_layout, undo_adoption
-from audits.models import IndexedChange
 from councils import strike_outs as kinds
 from councils.agenda.services import agenda
 from councils.amendments.services import enact_amendment, undo_enactment
@@ -20,23 +18,25 @@ from councils.members.services.members import hold_office
 from councils.minutes.services.minutes import publish_minutes, send_minutes, settle_minutes
 from councils.minutes.services.minutes_corrections import unpublish_minutes
 from councils.models import AgendaItem, Appointment, Attendance, Consultation, Meeting, Member, Minutes
-from files.models import KeptPaper
-from history import deleted, verifying
-from history.dependants import dependants, with_parts
-from history.errors import DomainError, ReasonRequired
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.rules import NotPermitted
-from organization.strike_outs import strike_out
-from printing.models import SheetLayout
-from printing.parts import PRINTED
-from records.contracts.services.partners import PARTNER, create_partner
-from records.models import Partner, Party
-from records.review.services.inquiries import Participant, ask_inquiry, close_inquiry, reopen_inquiry
-from reports.models import MatterKind
-from reports.strike_outs import MATTER
-from reports.visits.services import add_visit_finding
-from search.models import SearchDocument
+from nerima_core.administration.layouts.services import adopt_layout, edit_layout, undo_adoption
+from nerima_core.files.models import KeptPaper
+from nerima_core.history import deleted, verifying
+from nerima_core.history.dependants import dependants, with_parts
+from nerima_core.history.errors import DomainError, ReasonRequired
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
+from nerima_core.organization.strike_outs import strike_out
+from nerima_core.printing.models import SheetLayout
+from nerima_core.printing.parts import PRINTED
+from nerima_core.search.models import SearchDocument
+from nerima_privacy.reports.models import MatterKind
+from nerima_privacy.reports.strike_outs import MATTER
+from nerima_privacy.reports.visits.services import add_visit_finding
+from oversight.audits.models import IndexedChange
+from registry.records.contracts.services.partners import PARTNER, create_partner
+from registry.records.models import Partner, Party
+from registry.records.review.services.inquiries import Participant, ask_inquiry, close_inquiry, reopen_inquiry
 from tests.client import Client
 from tests.councils.factories import AppointmentFactory, TermFactory, an_amendment
 from tests.councils.minutes import settled

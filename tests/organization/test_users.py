@@ -5,10 +5,10 @@ from django.core.exceptions import ValidationError
 from django.db import IntegrityError, connection, transaction
 from django.urls import reverse
 
-from history.writing import SYSTEM
-from organization.models import Assignment, Role, User
-from organization.rules import NotPermitted
-from organization.services import add_user, assign
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Assignment, Role, User
+from nerima_core.organization.rules import NotPermitted
+from nerima_core.organization.services import add_user, assign
 from tests.organization.factories import AssignmentFactory, DepartmentFactory, UserFactory, person
 
 pytestmark = [pytest.mark.django_db, pytest.mark.quick]

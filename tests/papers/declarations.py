@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from django.urls import reverse
 from django.utils import timezone
 
-from printing import sheets
+from nerima_core.printing import sheets
 from tests.client import Client
 
 

@@ -13,11 +13,11 @@ from itertools import count
 from django.db import connection, models
 from django.utils import timezone
 
-from common import wareki
-from common.fields import PartialDateField
-from common.rows import RowsField
-from history.sealed import SealedField
-from history.writing import SYSTEM
+from nerima_core.common import wareki
+from nerima_core.common.fields import PartialDateField
+from nerima_core.common.rows import RowsField
+from nerima_core.history.sealed import SealedField
+from nerima_core.history.writing import SYSTEM
 from tests.papers.declarations import names_in
 from tests.writes import rolled_back
 

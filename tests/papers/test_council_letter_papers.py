@@ -3,9 +3,10 @@
 import pytest
 from django.utils import timezone
 
-from common.wareki import format_date
-from files.forms import Upload
-from history.writing import SYSTEM
+from nerima_core.common.wareki import format_date
+from nerima_core.files.forms import Upload
+from nerima_core.history.writing import SYSTEM
+from nerima_core.web.sheets import sheet_html
 from tests.councils import letters
 from tests.councils.sittings import sitting
 from tests.files.conftest import pdf
@@ -14,7 +15,6 @@ from tests.papers.markers import check
 from tests.public.factories import ward
 from tests.seeds import seed_layouts
 from tests.wards import shared
-from web.sheets import sheet_html
 
 
 def build():

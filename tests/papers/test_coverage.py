@@ -5,10 +5,10 @@ from pathlib import Path
 
 from django.conf import settings
 
-from dispatches import kinds
-from printing import sheets
-from printing.layouts import read_seeds
-from public.urls import urlpatterns
+from nerima_core.dispatches import kinds
+from nerima_core.printing import sheets
+from nerima_core.printing.layouts import read_seeds
+from nerima_privacy.public.urls import urlpatterns
 
 
 def declared():

@@ -4,8 +4,6 @@ from datetime import date
 
 import pytest
 
-from common.repeated_reads import reading_once
-from history.writing import SYSTEM
 from incidents import occurrence
 from incidents.cases.figures import parse
 from incidents.cases.services.rows import count
@@ -13,6 +11,8 @@ from incidents.models import Counted, Measure, PublicationPolicy, StatementKind,
 from incidents.publication import sheets as tables
 from incidents.statements.checks import finished_page, sections_to_edit
 from incidents.statements.services import compose_statement
+from nerima_core.common.repeated_reads import reading_once
+from nerima_core.history.writing import SYSTEM
 from tests.incidents.factories import answered, known
 from tests.incidents.test_statements import drafted, event
 from tests.incidents.test_steps import CLEAR

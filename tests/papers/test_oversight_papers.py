@@ -5,18 +5,18 @@ from uuid import uuid4
 
 import pytest
 
-from audits.models import AuditPaper
-from audits.views.printouts import improvement_fragment, result_fragment
-from disposal.models import Disposal, DisposalItem, DisposalStatus, ItemStatus
-from history.writing import SYSTEM
-from organization.models import Role
-from records.models import SupervisionEntry
-from records.models.supervision import REPORT, UNMET
-from records.sheets.kinds import OUTSOURCING
-from reports.models import VisitFinding
-from safeguards.board import papers
-from safeguards.board.rows import read_board
-from safeguards.models import Designation, SelfCheckItem
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_privacy.reports.models import VisitFinding
+from oversight.audits.models import AuditPaper
+from oversight.audits.views.printouts import improvement_fragment, result_fragment
+from oversight.safeguards.board import papers
+from oversight.safeguards.board.rows import read_board
+from oversight.safeguards.models import Designation, SelfCheckItem
+from registry.disposal.models import Disposal, DisposalItem, DisposalStatus, ItemStatus
+from registry.records.models import SupervisionEntry
+from registry.records.models.supervision import REPORT, UNMET
+from registry.records.sheets.kinds import OUTSOURCING
 from tests.audits import factories as audits
 from tests.organization.factories import person
 from tests.papers.declarations import Fields, Variant, sheet_of

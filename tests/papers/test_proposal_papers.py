@@ -5,12 +5,12 @@ from functools import partial
 import pytest
 from django.utils import timezone
 
-from history.writing import SYSTEM
-from printing.layouts import read_seeds
-from records.models import Attachment, ChecklistAnswer, PaperAttachment
-from records.papers.layouts import checklists_of
-from records.papers.packet import packet_parts
-from records.papers.services.papers import create_paper
+from nerima_core.history.writing import SYSTEM
+from nerima_core.printing.layouts import read_seeds
+from registry.records.models import Attachment, ChecklistAnswer, PaperAttachment
+from registry.records.papers.layouts import checklists_of
+from registry.records.papers.packet import packet_parts
+from registry.records.papers.services.papers import create_paper
 from tests.papers.declarations import Fields, Variant, sheet_of
 from tests.papers.markers import check
 from tests.papers.rows import stored

@@ -7,16 +7,16 @@ from functools import partial
 import pytest
 from django.utils import timezone
 
-from assessments.models.assessments import STEPS
-from assessments.services.public_entries import show_assessment
-from common.protection import Level
 from disclosures.models import FeeSchedule
-from history.writing import SYSTEM
-from public import setting
-from public.site.attachments import assessment_notice
-from reports import sheets
-from reports.models import AnnualReport, Erratum
-from reports.texts import BLOCKS
+from nerima_core.common.protection import Level
+from nerima_core.history.writing import SYSTEM
+from nerima_privacy.public import setting
+from nerima_privacy.public.site.attachments import assessment_notice
+from nerima_privacy.reports import sheets
+from nerima_privacy.reports.models import AnnualReport, Erratum
+from nerima_privacy.reports.texts import BLOCKS
+from oversight.assessments.models.assessments import STEPS
+from oversight.assessments.services.public_entries import show_assessment
 from tests.assessments import factories as assessments
 from tests.papers.declarations import Fields, Variant, public_page
 from tests.papers.markers import check

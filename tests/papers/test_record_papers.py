@@ -3,13 +3,13 @@
 import pytest
 from django.utils import timezone
 
-from history.writing import SYSTEM
-from organization.models import Role
-from records.models import Ground
-from records.models.grounds import MedicalGround, NumberData
-from records.proposals.accepted_filing import filing_of
-from records.proposals.services.documents import add_retention
-from records.sheets.kinds import KINDS
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.records.models import Ground
+from registry.records.models.grounds import MedicalGround, NumberData
+from registry.records.proposals.accepted_filing import filing_of
+from registry.records.proposals.services.documents import add_retention
+from registry.records.sheets.kinds import KINDS
 from tests.organization.factories import person
 from tests.papers.declarations import Fields, Variant, sheet_of
 from tests.papers.markers import check

@@ -5,12 +5,12 @@ from itertools import product
 import pytest
 from django.utils import timezone
 
-from file_register.kinds import WithheldPart
-from history.writing import SYSTEM
-from public import papers, setting
-from public.fields import ACTIVITY_FIELDS
-from public.registers import REGISTERS
-from registry.models import ActivityVersion, CustomField
+from nerima_core.history.writing import SYSTEM
+from nerima_privacy.public import papers, setting
+from nerima_privacy.public.fields import ACTIVITY_FIELDS
+from nerima_privacy.public.registers import REGISTERS
+from registry.activities.models import ActivityVersion, CustomField
+from registry.file_register.kinds import WithheldPart
 from tests.papers.declarations import Fields, Variant, public_page, sheet_of
 from tests.papers.markers import check
 from tests.papers.rows import each_alone, with_values

@@ -5,11 +5,11 @@ from datetime import date
 
 import pytest
 
-from common.regime import Regime
 from disclosures.letters.services import words_of
 from disclosures.letters.sheets.enclosures import enclosure_html
 from disclosures.models import Erasure, FeeSchedule, Outcome, RecipientNotice, RequestCorrection, TermPolicy, ThirdParty
-from history.writing import SYSTEM
+from nerima_core.common.regime import Regime
+from nerima_core.history.writing import SYSTEM
 from tests.disclosures.factories import reference
 from tests.disclosures.letters import own_layout, row
 from tests.disclosures.steps import remedied

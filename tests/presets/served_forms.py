@@ -7,10 +7,10 @@ from urllib.parse import parse_qs, urljoin
 
 from django.utils import timezone
 
-from history.signals import rows_written
+from nerima_core.history.signals import rows_written
+from nerima_core.web.routes import Route
 from tests.visiting import _value, words_of
 from tests.writes import rolled_back
-from web.routes import Route
 
 _INPUTS = ".//input[not(@type='hidden')] | .//select | .//textarea"
 

@@ -3,8 +3,8 @@
 import pytest
 from django.utils import timezone
 
-from history.memo import Memo
-from organization.models import Role
+from nerima_core.history.memo import Memo
+from nerima_core.organization.models import Role
 from tests.disclosures import test_course_of_a_request as requests
 from tests.incidents import test_course_of_an_incident as incidents
 from tests.organization.factories import person

@@ -2,7 +2,7 @@
 
 import pytest
 
-from organization.models import User
+from nerima_core.organization.models import User
 from tests.e2e import pages
 from tests.home.test_every_form import _ward  # noqa: F401
 from tests.presets.inspector import Inspector

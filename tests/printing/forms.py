@@ -1,9 +1,9 @@
 """The six 記録票 of January 2022 as plain values, and the layouts that they print in."""
 
-from file_register import sheets as file_entry
-from printing import layouts, sheets
-from records.sheets import linkage, out_of_purpose
-from registry import sheets as activity
+from nerima_core.printing import layouts, sheets
+from registry.activities import sheets as activity
+from registry.file_register import sheets as file_entry
+from registry.records.sheets import linkage, out_of_purpose
 
 COLLECTION = {
     "activity_number": "",

@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from printing.batch import CHUNK, Entry, Volume, chunks
+from nerima_core.printing.batch import CHUNK, Entry, Volume, chunks
 from tests.printing.papers import fold, fonts_of, pages_of
 
 

@@ -2,7 +2,7 @@
 
 import os
 
-from printing import caching
+from nerima_core.printing import caching
 
 
 def test_a_print_that_nobody_asks_for_again_goes_with_the_first_new_one_after_its_time(settings, tmp_path):

@@ -2,7 +2,7 @@
 
 import pytest
 
-from printing import cells
+from nerima_core.printing import cells
 from tests.printing.forms import COLLECTION, LAYOUTS, SCHOOL, fragment
 
 

@@ -4,7 +4,7 @@ import pytest
 from django.core.management import call_command
 from django.core.management.base import SystemCheckError
 
-from printing import checks, glyphs
+from nerima_core.printing import checks, glyphs
 
 
 def test_this_machine_has_the_library_and_the_fonts():

@@ -2,8 +2,8 @@
 
 import pytest
 
-from printing import checks, glyphs, output, pdf
-from printing.errors import MissingGlyphs
+from nerima_core.printing import checks, glyphs, output, pdf
+from nerima_core.printing.errors import MissingGlyphs
 from tests.files.blackout.pages import drawn
 from tests.pasted import PASTED
 from tests.printing.forms import COLLECTION, PAPERS, fragment

@@ -10,8 +10,8 @@ from django.conf import settings
 from weasyprint import HTML
 from weasyprint.urls import FatalURLFetchingError
 
-from printing import caching, imprint, pdf
-from printing.fetcher import StaticOnly
+from nerima_core.printing import caching, imprint, pdf
+from nerima_core.printing.fetcher import StaticOnly
 from tests.printing.forms import COLLECTION, SCHOOL, fragment
 from tests.printing.papers import fold, pages_of, poppler, text_of
 

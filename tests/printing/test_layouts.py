@@ -8,10 +8,10 @@ from django.core.exceptions import ValidationError
 from django.core.management import call_command
 from django.db import IntegrityError, transaction
 
-from history.writing import SYSTEM
-from printing import layouts, sheets
-from printing.errors import NoLayout, UnknownSheet
-from printing.models import SheetLayout
+from nerima_core.history.writing import SYSTEM
+from nerima_core.printing import layouts, sheets
+from nerima_core.printing.errors import NoLayout, UnknownSheet
+from nerima_core.printing.models import SheetLayout
 from tests.printing.forms import COLLECTION, LAYOUTS, fragment, sheet_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.quick]

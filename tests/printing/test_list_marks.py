@@ -4,8 +4,8 @@ import random
 
 import pytest
 
-from audits.sheet_history.words import changed_words
-from printing import marks
+from nerima_core.printing import marks
+from oversight.audits.sheet_history.words import changed_words
 
 PERSONS = ("本人", "配偶者", "同居している親族", "子", "緊急時の連絡先となる者", "世帯主")
 FACTS = ("氏名", "住所", "生年月日", "性別", "電話番号", "続柄", "所得額", "口座番号", "勤務先", "職業", "組")

@@ -2,8 +2,8 @@
 
 import pytest
 
-from printing import pdf
-from printing.cells import LONG_LINES, VALUE_EM, line_count
+from nerima_core.printing import pdf
+from nerima_core.printing.cells import LONG_LINES, VALUE_EM, line_count
 from tests.printing.forms import COLLECTION, NURSERY, SCHOOL, fragment
 from tests.printing.papers import fold, text_of
 

@@ -6,8 +6,8 @@ import subprocess
 import pikepdf
 import pytest
 
-from printing import batch, claims, pdf
-from printing.long_volumes import volume
+from nerima_core.printing import batch, claims, pdf
+from nerima_core.printing.long_volumes import volume
 
 TEXTS = [
     "あいう",

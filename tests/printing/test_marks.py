@@ -4,7 +4,7 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from printing import marks
+from nerima_core.printing import marks
 
 ALPHABET = "氏名住所生年月日性別、。（）〔〕\n 　・令和4年12フリガナをのに<&"
 

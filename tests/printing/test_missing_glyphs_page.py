@@ -4,7 +4,7 @@ from html.parser import HTMLParser
 
 from django.template.loader import render_to_string
 
-from printing import glyphs
+from nerima_core.printing import glyphs
 
 TEXT = "外字\ue000と\u202eと<b>𪛞</b>"
 

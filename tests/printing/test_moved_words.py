@@ -2,8 +2,8 @@
 
 import pytest
 
-from audits.sheet_history.words import changed_words
-from printing import marks
+from nerima_core.printing import marks
+from oversight.audits.sheet_history.words import changed_words
 
 LAYOUTS = {
     "brackets": lambda groups: "、".join(f"{name}（{'、'.join(items)}）" for name, items in groups),

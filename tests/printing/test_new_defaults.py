@@ -5,10 +5,10 @@ from datetime import date
 
 import pytest
 
-from common.municipality import Municipality
-from history.writing import SYSTEM
-from printing import layouts
-from printing.models import SheetLayout
+from nerima_core.common.municipality import Municipality
+from nerima_core.history.writing import SYSTEM
+from nerima_core.printing import layouts
+from nerima_core.printing.models import SheetLayout
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
 ACT, OWN = date(2023, 4, 1), date(2025, 4, 1)

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 from django.conf import settings
 
-from printing import pdf
+from nerima_core.printing import pdf
 from tests.printing.forms import COLLECTION, NURSERY, SCHOOL, fragment
 from tests.printing.papers import fold, fonts_of, pages_of, poppler
 
@@ -75,7 +75,7 @@ def test_gives_the_same_bytes_twice(printed):
 def test_gives_the_same_bytes_in_another_process(printed):
     script = (
         "import django, gc, sys; gc.disable(); django.setup();"
-        "from printing import pdf; from tests.printing.test_pdf import TITLE, two_forms;"
+        "from nerima_core.printing import pdf; from tests.printing.test_pdf import TITLE, two_forms;"
         "sys.stdout.buffer.write(pdf.render(two_forms(), title=TITLE))"
     )
     other = subprocess.run(

@@ -6,8 +6,8 @@ import signal
 import pytest
 from django.core.cache import caches
 
-from printing import caching, pdf, press
-from printing.batch import CHUNK, Volume, chunks
+from nerima_core.printing import caching, pdf, press
+from nerima_core.printing.batch import CHUNK, Volume, chunks
 from tests.printing.papers import fold, pages_of
 from tests.printing.test_batch import entry, volume
 

@@ -7,9 +7,9 @@ from datetime import date
 import pytest
 from django.core.management import CommandError, call_command
 
-from history.writing import SYSTEM
-from printing import layouts, sheets
-from printing.models import SheetLayout
+from nerima_core.history.writing import SYSTEM
+from nerima_core.printing import layouts, sheets
+from nerima_core.printing.models import SheetLayout
 from tests.printing.forms import COLLECTION, LAYOUTS, sheet_of
 from tests.printing.papers import text_of
 from tests.seeds import seed_layouts
@@ -23,7 +23,7 @@ def forms(monkeypatch):
     """Sheets whose rows are the stored layouts: each prints the values in `filled`."""
     seed_layouts(SYSTEM)
     filled = dict(COLLECTION)
-    monkeypatch.setattr("printing.catalog._SHEETS", {})
+    monkeypatch.setattr("nerima_core.printing.catalog._SHEETS", {})
     for code in LAYOUTS:
         fields = {
             "queryset": lambda code=code: SheetLayout.objects.filter(code=code).exclude(code=CODE, valid_to=None),

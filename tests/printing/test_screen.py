@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from csp.utils import build_policy
 
-from printing import pdf
+from nerima_core.printing import pdf
 from tests.conftest import VIEWPORT
 from tests.printing.forms import COLLECTION, NURSERY, PAPERS, fragment
 from tests.printing.papers import fold, pages_of, text_of

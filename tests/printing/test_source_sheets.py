@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from printing import imprint, pdf
+from nerima_core.printing import imprint, pdf
 from tests.printing.forms import COLLECTION, MATERNAL_HEALTH, NURSERY, PAPERS, SCHOOL, fragment
 from tests.printing.papers import fold, fonts_of, pages_of, source, text_of
 

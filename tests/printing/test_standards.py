@@ -6,9 +6,9 @@ from io import BytesIO
 import pikepdf
 import pytest
 
-from printing import caching, imprint, pdf, titles
-from printing.binding import Section, bind
-from printing.joining import Part
+from nerima_core.printing import caching, imprint, pdf, titles
+from nerima_core.printing.binding import Section, bind
+from nerima_core.printing.joining import Part
 from tests.printing.papers import fold, pages_of, poppler
 
 NEXT = '<p style="break-before: page">つづき</p>'

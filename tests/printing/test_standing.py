@@ -5,19 +5,19 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from exchange import batches
-from file_register.models import PersonalFileVersion
-from history.writing import SYSTEM
-from notices.models import Job
-from organization.models import Role
-from printing import sheets
-from records.models import LinkageVersion
-from records.proposals.services.undoing import undo_decision
-from records.sheets.kinds import LINKAGE
-from records.states import Status
-from registry.models import ActivityVersion
-from registry.services import abolish_activity
-from registry.sheets import BATCH
+from nerima_core.exchange import batches
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Job
+from nerima_core.organization.models import Role
+from nerima_core.printing import sheets
+from registry.activities.models import ActivityVersion
+from registry.activities.services import abolish_activity
+from registry.activities.sheets import BATCH
+from registry.file_register.models import PersonalFileVersion
+from registry.records.models import LinkageVersion
+from registry.records.proposals.services.undoing import undo_decision
+from registry.records.sheets.kinds import LINKAGE
+from registry.records.states import Status
 from tests.organization.factories import person
 from tests.printing.papers import fold, pages_of
 from tests.records.factories import accepted, carry_on, the_record, withdrawn
@@ -81,6 +81,6 @@ def test_a_volume_marks_only_the_sheet_that_is_not_in_force_on_its_day(client, m
     past = f"{reverse('print_activities')}?as_of=R6.3.31"
     _, page = pages_of(client.post(past, {"row": ended.pk}).content)
     assert "失効" not in fold(page)
-    monkeypatch.setattr("web.batches.AT_ONCE", 0)
+    monkeypatch.setattr("nerima_core.web.batches.AT_ONCE", 0)
     client.post(past, {"row": ended.pk, "missing": "geta"})
     assert Job.objects.get().arguments["as_of"] == "2024-03-31"

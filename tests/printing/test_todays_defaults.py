@@ -6,10 +6,10 @@ from datetime import date
 
 import pytest
 
-from common.municipality import Municipality
-from printing.parts import PRINTED
-from printing.rewording import worded
-from printing.seeds import read_seeds
+from nerima_core.common.municipality import Municipality
+from nerima_core.printing.parts import PRINTED
+from nerima_core.printing.rewording import worded
+from nerima_core.printing.seeds import read_seeds
 
 ACT = date(2023, 4, 1)
 WRONG = "仮|個人情報保護条例|条例第\\d|条関係|同条例|自己情報|新宿"

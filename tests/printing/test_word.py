@@ -10,7 +10,7 @@ from docx import Document
 from docx.enum.text import WD_ALIGN_PARAGRAPH
 from docx.shared import RGBColor
 
-from printing.word.files import as_docx
+from nerima_core.printing.word.files import as_docx
 from tests.printing.forms import PAPERS, fragment
 
 DAY = date(2026, 12, 1)

@@ -7,14 +7,14 @@ from typing import Any
 from django.db import models
 from django.utils import timezone
 
-from file_register.kinds import FileStatus, PublicRegister
-from file_register.models import FileCount, PersonalFile, PersonalFileVersion, PublicEntry, PublishedState
-from history.writing import SYSTEM
-from organization.models import Ward
-from public import setting
-from public.models import PublicPolicy, SiteExport
-from public.site import catalog, services
-from registry.models import Activity, ActivityStatus, ActivityVersion, CollectingForm
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Ward
+from nerima_privacy.public import setting
+from nerima_privacy.public.models import PublicPolicy, SiteExport
+from nerima_privacy.public.site import catalog, services
+from registry.activities.models import Activity, ActivityStatus, ActivityVersion, CollectingForm
+from registry.file_register.kinds import FileStatus, PublicRegister
+from registry.file_register.models import FileCount, PersonalFile, PersonalFileVersion, PublicEntry, PublishedState
 from tests.file_register.factories import token
 
 STARTS = date(2023, 4, 1)

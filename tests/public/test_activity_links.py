@@ -3,7 +3,7 @@
 import pytest
 from django.urls import reverse
 
-from public import activities, setting
+from nerima_privacy.public import activities, setting
 from tests.public.factories import public_policy
 from tests.registry.test_plans import FEBRUARY, TODAY, build, end, entry
 

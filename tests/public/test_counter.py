@@ -10,10 +10,10 @@ from disclosures.letters import defaults
 from disclosures.letters.blanks import Blank
 from disclosures.letters.offer import hours_in
 from disclosures.models import ExecutionPolicy
-from file_register.defaults import starting_values, typed_counter
-from history.writing import SYSTEM
-from organization.models import Role
-from public.models import PublicPolicy
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_privacy.public.models import PublicPolicy
+from registry.file_register.defaults import starting_values, typed_counter
 from tests.disclosures import letters, steps
 from tests.disclosures.factories import received
 from tests.file_register.factories import published, registered_file

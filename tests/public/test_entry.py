@@ -6,15 +6,15 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from file_register.kinds import PublicRegister
-from file_register.models import PublishedState
-from file_register.services import correct_file_entry, remove_file_entry
-from history.writing import SYSTEM
-from printing import sheets
-from public.searching import find
-from public.setting import read
-from registry.services import abolish_activity, register_activity
-from registry.sheets import CODE
+from nerima_core.history.writing import SYSTEM
+from nerima_core.printing import sheets
+from nerima_privacy.public.searching import find
+from nerima_privacy.public.setting import read
+from registry.activities.services import abolish_activity, register_activity
+from registry.activities.sheets import CODE
+from registry.file_register.kinds import PublicRegister
+from registry.file_register.models import PublishedState
+from registry.file_register.services import correct_file_entry, remove_file_entry
 from tests.ending import end_transaction
 from tests.file_register.factories import changed_file, entry_of_old, policy, published, registered_file
 from tests.organization.factories import DepartmentFactory

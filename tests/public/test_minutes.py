@@ -7,7 +7,6 @@ from django.db.models.signals import post_init
 from django.urls import reverse
 from lxml import html
 
-from bench.timing import statements
 from councils.agenda.services.agenda import edit_agenda_item
 from councils.minutes.services.minutes import (
     ClosedMeeting,
@@ -19,11 +18,12 @@ from councils.minutes.services.minutes import (
 )
 from councils.minutes.services.utterances import add_utterance
 from councils.models import Minutes, Utterance
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.services import choose_modules, name_ward
-from public import searching
-from search import writing
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.services import choose_modules, name_ward
+from nerima_core.search import writing
+from nerima_privacy.bench.timing import statements
+from nerima_privacy.public import searching
 from tests.councils.sittings import adjourned, sitting, told
 from tests.ending import end_transaction
 from tests.organization.factories import person

@@ -7,7 +7,6 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
-from common.wareki import format_date
 from councils.minutes import editions
 from councils.minutes.services.minutes import (
     edit_minutes,
@@ -24,12 +23,13 @@ from councils.minutes.services.minutes_corrections import (
 )
 from councils.minutes.services.utterances import add_utterance, move_utterance, remove_utterance
 from councils.models import Minutes, MinutesCorrection
-from history.errors import DomainError, ReasonRequired
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization import rules
-from organization.models import Role
-from printing.models import SheetLayout
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError, ReasonRequired
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization import rules
+from nerima_core.organization.models import Role
+from nerima_core.printing.models import SheetLayout
 from tests.client import Client
 from tests.councils.minutes import FIRST, SECOND, corrected, published_minutes, reworded, settled
 from tests.councils.sittings import sitting, told

@@ -6,8 +6,8 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from file_register import services
-from history.writing import SYSTEM
+from nerima_core.history.writing import SYSTEM
+from registry.file_register import services
 from tests.file_register.factories import changed_file, counted, published, registered_file
 from tests.organization.factories import DepartmentFactory
 

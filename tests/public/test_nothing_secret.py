@@ -13,30 +13,30 @@ from django.http import HttpResponse
 from django.urls import resolve, reverse
 from django.utils import timezone
 
-from assessments.services.public_entries import show_assessment
-from assessments.services.sheets import attach_assessment_sheet
-from common.wareki import PartialDate
 from councils.letters.services.publication import withhold_opinion
 from councils.minutes.services.minutes import edit_minutes
 from councils.minutes.services.minutes_corrections import correct_minutes
 from councils.minutes.services.utterances import add_utterance
 from councils.models import Minutes, Utterance
 from councils.models.minutes import HEADINGS
-from file_register.kinds import PublicRegister
-from file_register.models import FileCount, FilePolicy, PersonalFileVersion
-from files.forms import Upload
-from history.writing import SYSTEM
 from incidents.models import Incident, IncidentDepartment, IncidentKind, PublicationPolicy, Quantity, YearlyTable
-from organization.models import Department, Role
-from organization.permissions import PUBLISHED
-from public import searching, setting
-from public.fields import ACTIVITY_FIELDS, FILE_FIELDS
-from public.models import PublicPolicy
-from public.site import services as site
-from public.site.middleware import ASSETS
-from registry.models import ActivityStatus, ActivityVersion, CollectingForm
-from reports import sheets
-from reports.models import AnnualReport, Erratum
+from nerima_core.common.wareki import PartialDate
+from nerima_core.files.forms import Upload
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department, Role
+from nerima_core.organization.permissions import PUBLISHED
+from nerima_privacy.public import searching, setting
+from nerima_privacy.public.fields import ACTIVITY_FIELDS, FILE_FIELDS
+from nerima_privacy.public.models import PublicPolicy
+from nerima_privacy.public.site import services as site
+from nerima_privacy.public.site.middleware import ASSETS
+from nerima_privacy.reports import sheets
+from nerima_privacy.reports.models import AnnualReport, Erratum
+from oversight.assessments.services.public_entries import show_assessment
+from oversight.assessments.services.sheets import attach_assessment_sheet
+from registry.activities.models import ActivityStatus, ActivityVersion, CollectingForm
+from registry.file_register.kinds import PublicRegister
+from registry.file_register.models import FileCount, FilePolicy, PersonalFileVersion
 from tests.assessments import factories as works
 from tests.client import Client
 from tests.councils import letters as council_letters

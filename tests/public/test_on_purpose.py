@@ -15,25 +15,25 @@ from django.db import models
 from django.urls import resolve, reverse
 from django.utils import timezone
 
-from administration.master_data.registry import all_masters
-from assessments.services.public_entries import show_assessment
 from councils.letters.services.publication import withhold_opinion
 from councils.meetings.services.meetings import EDITABLE, edit_meeting
 from councils.minutes.services import minutes as minutes_services
 from councils.minutes.services.minutes_corrections import correct_minutes, republish_minutes
 from councils.models import Meeting
-from file_register.services import correct_file_entry
-from history.writing import SYSTEM
 from incidents.cases.services.reporting import accept_incident
 from incidents.models import Incident, IncidentKind
 from incidents.publication.services.publishing import decide_publication
-from organization.models import Role
-from public import setting
-from public.models import PublicPolicy
-from public.site import catalog
-from registry.services import register_activity
-from reports.corrections import corrections
-from reports.services.errata import publish_errata
+from nerima_core.administration.master_data.registry import all_masters
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_privacy.public import setting
+from nerima_privacy.public.models import PublicPolicy
+from nerima_privacy.public.site import catalog
+from nerima_privacy.reports.corrections import corrections
+from nerima_privacy.reports.services.errata import publish_errata
+from oversight.assessments.services.public_entries import show_assessment
+from registry.activities.services import register_activity
+from registry.file_register.services import correct_file_entry
 from tests.assessments import factories as works
 from tests.client import Client
 from tests.councils import letters as council_letters

@@ -8,8 +8,8 @@ import pytest
 from django.conf import settings
 from django.urls import reverse
 
-from public import open_data
-from public.fields import ACTIVITY_FIELDS, FILE_FIELDS
+from nerima_privacy.public import open_data
+from nerima_privacy.public.fields import ACTIVITY_FIELDS, FILE_FIELDS
 from tests.file_register.factories import published, registered_file
 from tests.organization.factories import DepartmentFactory
 from tests.public.factories import public_policy, ward

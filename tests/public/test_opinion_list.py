@@ -6,9 +6,9 @@ from django.utils import timezone
 from lxml import html
 
 from councils.letters.services.publication import publish_opinion
-from history.writing import SYSTEM
-from public import councils, setting
-from public.framing import EXPORTED
+from nerima_core.history.writing import SYSTEM
+from nerima_privacy.public import councils, setting
+from nerima_privacy.public.framing import EXPORTED
 from tests.councils import letters
 from tests.councils.factories import TermFactory
 from tests.councils.sittings import adjourned, sitting

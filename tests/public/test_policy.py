@@ -6,8 +6,8 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from organization.models import Role
-from public.models import PublicPolicy
+from nerima_core.organization.models import Role
+from nerima_privacy.public.models import PublicPolicy
 from tests.organization.factories import person
 from tests.public.factories import public_policy
 from tests.registry.factories import registered_activity

@@ -6,11 +6,11 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from file_register.kinds import PublicRegister
-from history.writing import SYSTEM
-from public import setting
-from public.registers import REGISTERS
-from registry.services import abolish_activity
+from nerima_core.history.writing import SYSTEM
+from nerima_privacy.public import setting
+from nerima_privacy.public.registers import REGISTERS
+from registry.activities.services import abolish_activity
+from registry.file_register.kinds import PublicRegister
 from tests.file_register.factories import STARTS as LAW
 from tests.file_register.factories import entry_of_old, policy, published, registered_file
 from tests.organization.factories import DepartmentFactory

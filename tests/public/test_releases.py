@@ -4,20 +4,20 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from dispatches.models import Dispatch
-from dispatches.services.afterwards import cancel_dispatch, correct_dispatch, record_sending, revoke_sending
-from history.errors import DomainError
-from history.writing import SYSTEM
 from incidents.cases.services.reporting import cancel_incident
 from incidents.cases.services.reversals import undo_incident_cancellation
 from incidents.models import JointIncident, ReleasePosting, StatementKind, StatementSection
 from incidents.publication.services.postings import post_release, take_down_release
 from incidents.publication.services.publishing import decide_publication
-from organization.models import Role
-from printing import caching
-from public import setting
-from public.registers import REGISTERS
-from public.site import volumes
+from nerima_core.dispatches.models import Dispatch
+from nerima_core.dispatches.services.afterwards import cancel_dispatch, correct_dispatch, record_sending, revoke_sending
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.printing import caching
+from nerima_privacy.public import setting
+from nerima_privacy.public.registers import REGISTERS
+from nerima_privacy.public.site import volumes
 from tests.client import Client
 from tests.ending import end_transaction
 from tests.incidents.factories import edited, reported, sent

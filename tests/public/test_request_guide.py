@@ -10,8 +10,8 @@ from django.urls import reverse
 from lxml import html
 
 from disclosures.models import FeeSchedule, TermPolicy
-from history.writing import SYSTEM
-from public.models import PublicPolicy
+from nerima_core.history.writing import SYSTEM
+from nerima_privacy.public.models import PublicPolicy
 from tests.disclosures.factories import reference
 from tests.file_register.factories import published, registered_file
 from tests.printing.papers import fold, pages_of

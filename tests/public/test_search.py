@@ -7,10 +7,10 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from file_register.services import abolish_personal_file, correct_file_entry, remove_file_entry
-from history.writing import SYSTEM
-from organization.models import Role
-from registry.services import abolish_activity, register_activity
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.activities.services import abolish_activity, register_activity
+from registry.file_register.services import abolish_personal_file, correct_file_entry, remove_file_entry
 from tests.file_register.factories import changed_file, entry_of_old, published, registered_file
 from tests.markup import unindented
 from tests.organization.factories import person

@@ -19,17 +19,17 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from common import paging
-from common.tables.reading import read_table
-from file_register.services import correct_file_entry, remove_file_entry
-from files import services as files_services
-from files.storage import DigestStorage, place_of, store
-from history.writing import SYSTEM
-from notices import jobs
-from notices.models import Job
-from organization.models import Role
-from public.models import SiteExport
-from public.site import services
+from nerima_core.common import paging
+from nerima_core.common.tables.reading import read_table
+from nerima_core.files import services as files_services
+from nerima_core.files.storage import DigestStorage, place_of, store
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices import jobs
+from nerima_core.notices.models import Job
+from nerima_core.organization.models import Role
+from nerima_privacy.public.models import SiteExport
+from nerima_privacy.public.site import services
+from registry.file_register.services import correct_file_entry, remove_file_entry
 from tests.ending import end_transaction
 from tests.file_register.factories import changed_file, published, registered_file
 from tests.organization.factories import DepartmentFactory, person

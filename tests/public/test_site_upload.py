@@ -6,18 +6,18 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from common import publication
 from councils.minutes.services.minutes_corrections import republish_minutes
-from file_register.services import correct_file_entry, correct_personal_file, remove_file_entry
-from history.errors import DomainError
-from history.writing import SYSTEM
-from organization.models import Role, Ward
-from organization.permissions import RULES
-from organization.permissions.public import AFFECTING_THE_SITE
-from public.models import PublicPolicy
-from public.site import changes, services
-from registry.corrections import correct_activity
-from reports.facts import facts_of
+from nerima_core.common import publication
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role, Ward
+from nerima_core.organization.permissions import RULES
+from nerima_core.organization.permissions.public import AFFECTING_THE_SITE
+from nerima_privacy.public.models import PublicPolicy
+from nerima_privacy.public.site import changes, services
+from nerima_privacy.reports.facts import facts_of
+from registry.activities.corrections import correct_activity
+from registry.file_register.services import correct_file_entry, correct_personal_file, remove_file_entry
 from tests.councils.minutes import FIRST, corrected, published_minutes
 from tests.councils.sittings import sitting
 from tests.ending import end_transaction

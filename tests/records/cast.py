@@ -1,7 +1,7 @@
 """Who may try an action."""
 
-from organization.models import Department, Role, User
-from records.states import Status
+from nerima_core.organization.models import Department, Role, User
+from registry.records.states import Status
 from tests.organization.factories import UserFactory, person
 from tests.records.factories import section
 

@@ -2,7 +2,7 @@
 
 from lxml import html
 
-from records.filings.links import question_url
+from registry.records.filings.links import question_url
 
 
 def served(response):

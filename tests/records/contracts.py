@@ -4,11 +4,17 @@ from datetime import timedelta
 
 from django.utils import timezone
 
-from common.wareki import PartialDate
-from organization.models.departments import heir_for
-from records.contracts.services import renewals
-from records.contracts.yearly_contracts import contracts_of, marked_lines, note_exclusions, open_batch, version_of
-from records.sheets.kinds import OUTSOURCING
+from nerima_core.common.wareki import PartialDate
+from nerima_core.organization.models.departments import heir_for
+from registry.records.contracts.services import renewals
+from registry.records.contracts.yearly_contracts import (
+    contracts_of,
+    marked_lines,
+    note_exclusions,
+    open_batch,
+    version_of,
+)
+from registry.records.sheets.kinds import OUTSOURCING
 from tests.records.factories import CONFIRMED, migrated, the_record
 
 TODAY = timezone.localdate()

@@ -6,16 +6,16 @@ from collections.abc import Callable, Collection
 from datetime import date
 from typing import Any
 
-from common.fields import typed_date
-from history.writing import SYSTEM
-from organization.models import Department, Role
-from records.importing.businesses import Business
-from records.importing.services import migrating
-from records.models import Criterion, CriterionScope, Proposal, RecordVersion
-from records.proposals.services import criteria, drafting, scheduling, settling, steps
-from records.register.services import amending
-from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind, kind_of
-from records.states import Route, Status
+from nerima_core.common.fields import typed_date
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department, Role
+from registry.records.importing.businesses import Business
+from registry.records.importing.services import migrating
+from registry.records.models import Criterion, CriterionScope, Proposal, RecordVersion
+from registry.records.proposals.services import criteria, drafting, scheduling, settling, steps
+from registry.records.register.services import amending
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind, kind_of
+from registry.records.states import Route, Status
 from tests.organization.factories import DepartmentFactory, person
 from tests.writes import rolled_back
 

@@ -2,10 +2,10 @@
 
 from datetime import date
 
-from history.writing import SYSTEM
-from printing.models import SheetLayout
-from records.papers.services import papers
-from records.papers.services.papers import PaperEntry
+from nerima_core.history.writing import SYSTEM
+from nerima_core.printing.models import SheetLayout
+from registry.records.papers.services import papers
+from registry.records.papers.services.papers import PaperEntry
 from tests.records.factories import draft, token
 from tests.seeds import seed_layouts
 

@@ -5,8 +5,8 @@ from datetime import date
 
 from django.conf import settings
 
-from printing import layouts, sheets
-from records.papers import sheets as paper_sheets
+from nerima_core.printing import layouts, sheets
+from registry.records.papers import sheets as paper_sheets
 
 FOLDER = settings.BASE_DIR / "fixtures" / "demo" / "papers"
 

@@ -6,18 +6,18 @@ from functools import partial
 from django.urls import reverse
 from django.utils import timezone
 
-from common.wareki import PartialDate
-from file_register.interview.steps import url_for
-from file_register.services.corrections import correct_personal_file
-from history.writing import SYSTEM
-from organization.models import Role
-from records.filings.links import question_url
-from records.proposals.services import steps
-from records.register.services.amending import correct_record
-from records.states import Route
-from registry import services as activities
-from registry.corrections import correct_activity
-from registry.procedure import filings
+from nerima_core.common.wareki import PartialDate
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.activities import services as activities
+from registry.activities.corrections import correct_activity
+from registry.activities.procedure import filings
+from registry.file_register.interview.steps import url_for
+from registry.file_register.services.corrections import correct_personal_file
+from registry.records.filings.links import question_url
+from registry.records.proposals.services import steps
+from registry.records.register.services.amending import correct_record
+from registry.records.states import Route
 from tests.file_register import factories as files
 from tests.organization.factories import person
 from tests.records import factories as records

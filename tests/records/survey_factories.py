@@ -3,13 +3,13 @@
 from datetime import date
 from typing import Any
 
-from history.writing import SYSTEM
-from organization.models import Department, Role, User
-from records.models import Survey, SurveyPolicy, SurveyRow, SurveySheet
-from records.sheets.kinds import OUT_OF_PURPOSE, PROVISION, RecordKind
-from records.states import Status
-from records.surveys.services import answering, surveying
-from records.surveys.services.answering import Answer
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department, Role, User
+from registry.records.models import Survey, SurveyPolicy, SurveyRow, SurveySheet
+from registry.records.sheets.kinds import OUT_OF_PURPOSE, PROVISION, RecordKind
+from registry.records.states import Status
+from registry.records.surveys.services import answering, surveying
+from registry.records.surveys.services.answering import Answer
 from tests.organization.factories import person
 from tests.records.factories import UNDER_THE_ACT, accepted_under_the_act, carry_on, draft, section, submitted, token
 

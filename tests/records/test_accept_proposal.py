@@ -4,15 +4,15 @@ from datetime import date
 
 import pytest
 
-from history.changes import entries
-from history.writing import SYSTEM
-from organization.models import Role
-from records.models import OutOfPurposeUseVersion
-from records.proposals.services.errors import ProviderNotAsked, RouteDoesNotFit
-from records.proposals.services.settling import accept_proposal
-from records.proposals.services.steps import approve_proposal, confirm_provision, object_to_provision
-from records.sheets.kinds import OUT_OF_PURPOSE
-from records.states import Route
+from nerima_core.history.changes import entries
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.records.models import OutOfPurposeUseVersion
+from registry.records.proposals.services.errors import ProviderNotAsked, RouteDoesNotFit
+from registry.records.proposals.services.settling import accept_proposal
+from registry.records.proposals.services.steps import approve_proposal, confirm_provision, object_to_provision
+from registry.records.sheets.kinds import OUT_OF_PURPOSE
+from registry.records.states import Route
 from tests.organization.factories import person
 from tests.records.cast import REASON
 from tests.records.factories import FOR_COUNCIL, awaiting_head, provider_of, submitted, the_record

@@ -3,11 +3,17 @@
 import pytest
 from django.urls import reverse
 
-from organization.models import Role
-from records.models import Linkage
-from records.proposals.presenting import sheet_fragment
-from records.proposals.services.drafting import AlreadyRemoved, add_records, create_proposal, edit_record, remove_record
-from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
+from nerima_core.organization.models import Role
+from registry.records.models import Linkage
+from registry.records.proposals.presenting import sheet_fragment
+from registry.records.proposals.services.drafting import (
+    AlreadyRemoved,
+    add_records,
+    create_proposal,
+    edit_record,
+    remove_record,
+)
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
 from tests.client import Client
 from tests.organization.factories import person
 from tests.records.factories import LINKAGE_VALUES, draft, section, token

@@ -4,18 +4,18 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from history.errors import StaleEdit
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.rules import NotPermitted
-from printing import output, sheets
-from records.models import CheckAnswer
-from records.papers.services import papers
-from records.papers.services.papers import PaperEntry
-from records.proposals.services import drafting, steps
-from records.proposals.services.authorship import others_wrote
-from records.review.checks.running import check_file
-from records.review.services import checks
+from nerima_core.history.errors import StaleEdit
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
+from nerima_core.printing import output, sheets
+from registry.records.models import CheckAnswer
+from registry.records.papers.services import papers
+from registry.records.papers.services.papers import PaperEntry
+from registry.records.proposals.services import drafting, steps
+from registry.records.proposals.services.authorship import others_wrote
+from registry.records.review.checks.running import check_file
+from registry.records.review.services import checks
 from tests.organization.factories import person
 from tests.printing.papers import text_of
 from tests.records.cast import all_but, somebody

@@ -2,10 +2,15 @@
 
 import pytest
 
-from organization.models import Role
-from records.models import Confirmation
-from records.proposals.services.steps import approve_proposal, confirm_provision, request_approval, return_proposal
-from records.sheets.kinds import OUT_OF_PURPOSE
+from nerima_core.organization.models import Role
+from registry.records.models import Confirmation
+from registry.records.proposals.services.steps import (
+    approve_proposal,
+    confirm_provision,
+    request_approval,
+    return_proposal,
+)
+from registry.records.sheets.kinds import OUT_OF_PURPOSE
 from tests.organization.factories import person
 from tests.records.cast import REASON
 from tests.records.factories import SUBMITTED_ON, awaiting_head, provider_of, submitted, the_record

@@ -6,19 +6,19 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 from django.db import connection, connections
 
-from history.errors import StaleEdit
-from history.once import AlreadySent
-from history.writing import SYSTEM
-from organization.models import Role, User
-from organization.rules import NotPermitted
-from records.interview.cells import question_of
-from records.interview.services import answer_questions
-from records.models import LinkageVersion, OutsourcingVersion, Proposal
-from records.proposals.services.drafting import add_records, create_proposal, edit_record
-from records.proposals.services.settling import accept_proposal, decide_proposal
-from records.sheets.kinds import LINKAGE, OUTSOURCING
-from registry.models import Activity, ActivityVersion
-from registry.services import create_activity
+from nerima_core.history.errors import StaleEdit
+from nerima_core.history.once import AlreadySent
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role, User
+from nerima_core.organization.rules import NotPermitted
+from registry.activities.models import Activity, ActivityVersion
+from registry.activities.services import create_activity
+from registry.records.interview.cells import question_of
+from registry.records.interview.services import answer_questions
+from registry.records.models import LinkageVersion, OutsourcingVersion, Proposal
+from registry.records.proposals.services.drafting import add_records, create_proposal, edit_record
+from registry.records.proposals.services.settling import accept_proposal, decide_proposal
+from registry.records.sheets.kinds import LINKAGE, OUTSOURCING
 from tests.organization.factories import person
 from tests.records.factories import COUNCIL_DATE, accepted, add_sheet, draft, section, submitted, the_record, token
 from tests.registry.factories import registered_activity

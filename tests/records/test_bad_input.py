@@ -8,19 +8,19 @@ from django.core.exceptions import ValidationError
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
-from common.wareki import BLANK
-from files.kinds import FileType
-from files.models import StoredFile
-from files.storage import place_of
-from history.writing import SYSTEM
-from organization.models import Role
-from records.papers.attaching import LIMIT
-from records.proposals.services import steps
-from records.proposals.services.errors import RecordContradictory, RecordIncomplete
-from records.review.services.completeness import missing_fields
-from records.review.services.contradictions import contradictions
-from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
-from registry import services as registry
+from nerima_core.common.wareki import BLANK
+from nerima_core.files.kinds import FileType
+from nerima_core.files.models import StoredFile
+from nerima_core.files.storage import place_of
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.activities import services as registry
+from registry.records.papers.attaching import LIMIT
+from registry.records.proposals.services import steps
+from registry.records.proposals.services.errors import RecordContradictory, RecordIncomplete
+from registry.records.review.services.completeness import missing_fields
+from registry.records.review.services.contradictions import contradictions
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from tests.files.conftest import SAMPLES
 from tests.organization.factories import person
 from tests.records.cells import send_cell

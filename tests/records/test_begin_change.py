@@ -6,17 +6,17 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from common.wareki import PartialDate, format_date
-from history.writing import SYSTEM
-from organization.models import Role
-from records.misfits import MissingCertificates
-from records.proposals.services import undoing
-from records.proposals.services.errors import ChangeTooEarly
-from records.register import narrowing
-from records.register.services import amending
-from records.review.services.contradictions import contradictions
-from records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION
-from records.states import Route, Status
+from nerima_core.common.wareki import PartialDate, format_date
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.records.misfits import MissingCertificates
+from registry.records.proposals.services import undoing
+from registry.records.proposals.services.errors import ChangeTooEarly
+from registry.records.register import narrowing
+from registry.records.register.services import amending
+from registry.records.review.services.contradictions import contradictions
+from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION
+from registry.records.states import Route, Status
 from tests.organization.factories import person
 from tests.records.cells import send_cell
 from tests.records.factories import accepted_under_the_act, change_of, edited, proposal_in, the_record, token

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from organization.models import Role
+from nerima_core.organization.models import Role
 from tests.organization.factories import person
 from tests.records.registers import REGISTERS, SOON
 from tests.visiting import Visitor, words_of

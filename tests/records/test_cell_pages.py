@@ -3,11 +3,11 @@
 import pytest
 from django.urls import reverse
 
-from organization.models import Role
-from records.filings.links import question_url
-from records.models import LinkageVersion
-from records.proposals.services import drafting, steps
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
+from nerima_core.organization.models import Role
+from registry.records.filings.links import question_url
+from registry.records.models import LinkageVersion
+from registry.records.proposals.services import drafting, steps
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
 from tests.organization.factories import person
 from tests.records.cells import send_cell
 from tests.records.factories import LINKAGE_VALUES, draft, the_record

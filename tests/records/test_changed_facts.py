@@ -8,36 +8,36 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from bench.timing import statements
-from common.countdown import Countdown
-from common.wareki import PartialDate
 from councils.agenda.services.agenda import put_on_agenda
 from councils.models import BlockKind
 from councils.papers.packet_contents import contents_digest
 from councils.papers.services import NotDistributable, distribute, require_distributable
-from history.facts import FactsChanged
-from history.writing import SYSTEM
-from organization.models import Department, OrganizationChange, Role
-from organization.moves.cancellations import cancel_change
-from organization.reorganizing import NewDepartment, reorganize
-from organization.rules import NotPermitted
-from records.contracts.follow_ups import UnsignedContracts
-from records.contracts.services import partners, renewals, successions
-from records.importing.businesses import Business
-from records.misfits import ChangedFacts
-from records.models import OutsourcingVersion
-from records.proposals.services import settling, steps
-from records.register import facts
-from records.register.services import amending
-from records.register.services.refreshes import NotRefreshable, refresh_record
-from records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING
-from records.states import Route
-from registry.corrections import correct_activity
-from registry.misfits import queries
-from registry.misfits.rules import all_rules
-from registry.misfits.services import MisfitChanged
-from registry.services import register_activity
-from registry.transfers.services import transfer_activity, undo_activity_transfer
+from nerima_core.common.countdown import Countdown
+from nerima_core.common.wareki import PartialDate
+from nerima_core.history.facts import FactsChanged
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department, OrganizationChange, Role
+from nerima_core.organization.moves.cancellations import cancel_change
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
+from nerima_core.organization.rules import NotPermitted
+from nerima_privacy.bench.timing import statements
+from registry.activities.corrections import correct_activity
+from registry.activities.misfits import queries
+from registry.activities.misfits.rules import all_rules
+from registry.activities.misfits.services import MisfitChanged
+from registry.activities.services import register_activity
+from registry.activities.transfers.services import transfer_activity, undo_activity_transfer
+from registry.records.contracts.follow_ups import UnsignedContracts
+from registry.records.contracts.services import partners, renewals, successions
+from registry.records.importing.businesses import Business
+from registry.records.misfits import ChangedFacts
+from registry.records.models import OutsourcingVersion
+from registry.records.proposals.services import settling, steps
+from registry.records.register import facts
+from registry.records.register.services import amending
+from registry.records.register.services.refreshes import NotRefreshable, refresh_record
+from registry.records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING
+from registry.records.states import Route
 from tests.councils.factories import TermFactory, meeting_of
 from tests.disclosures.letters import blank_pdf
 from tests.dispatches.test_changed_facts import version

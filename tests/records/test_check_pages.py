@@ -3,14 +3,14 @@
 import pytest
 from django.urls import reverse
 
-from bench.timing import statements
-from history.writing import SYSTEM
-from organization.models import Role
-from records.models import CheckAnswer
-from records.papers.services import papers
-from records.papers.services.papers import PaperEntry
-from records.proposals.services import drafting, steps
-from records.sheets.kinds import LINKAGE, OUTSOURCING
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_privacy.bench.timing import statements
+from registry.records.models import CheckAnswer
+from registry.records.papers.services import papers
+from registry.records.papers.services.papers import PaperEntry
+from registry.records.proposals.services import drafting, steps
+from registry.records.sheets.kinds import LINKAGE, OUTSOURCING
 from tests.organization.factories import person
 from tests.records.cast import all_but, somebody
 from tests.records.factories import SUBMITTED_ON, add_sheet, draft, section, submitted, token

@@ -3,18 +3,18 @@
 import pytest
 from django.urls import reverse
 
-from bench.timing import statements
-from history.writing import SYSTEM
-from organization import rules
-from organization.models import Role
-from organization.permissions import RULES
-from records.models import Proposal, ReviewComment
-from records.proposals.services import drafting, settling, steps
-from records.register.services import record_ends
-from records.review.commenting import places_of
-from records.review.services import comments
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
-from records.states import Status
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization import rules
+from nerima_core.organization.models import Role
+from nerima_core.organization.permissions import RULES
+from nerima_privacy.bench.timing import statements
+from registry.records.models import Proposal, ReviewComment
+from registry.records.proposals.services import drafting, settling, steps
+from registry.records.register.services import record_ends
+from registry.records.review.commenting import places_of
+from registry.records.review.services import comments
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
+from registry.records.states import Status
 from tests.client import Client
 from tests.organization.factories import person
 from tests.records.cast import REASON, everybody

@@ -7,20 +7,20 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from history.writing import SYSTEM
 from incidents.cases.services.reporting import accept_incident
 from incidents.models import Incident, StatementKind
 from incidents.statements.services import draft_statement
-from organization.models import Role
-from records.contracts.inspections import next_inspections
-from records.contracts.services.supervision import add_supervision
-from records.filings.links import question_url
-from records.models import OutsourcingVersion, Partner, SupervisionEntry
-from records.proposals.services import settling, steps
-from records.register.services import amending
-from records.sheets.kinds import OUTSOURCING
-from records.states import Route
-from registry.misfits import queries
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.activities.misfits import queries
+from registry.records.contracts.inspections import next_inspections
+from registry.records.contracts.services.supervision import add_supervision
+from registry.records.filings.links import question_url
+from registry.records.models import OutsourcingVersion, Partner, SupervisionEntry
+from registry.records.proposals.services import settling, steps
+from registry.records.register.services import amending
+from registry.records.sheets.kinds import OUTSOURCING
+from registry.records.states import Route
 from tests.home.dashboards import tasks
 from tests.home.test_calendar_file import events
 from tests.incidents.factories import IncidentKindFactory, answered

@@ -3,9 +3,9 @@
 import pytest
 from django.urls import reverse
 
-from organization.models import Role
-from records.proposals.services.steps import confirm_provision
-from records.sheets.kinds import OUT_OF_PURPOSE
+from nerima_core.organization.models import Role
+from registry.records.proposals.services.steps import confirm_provision
+from registry.records.sheets.kinds import OUT_OF_PURPOSE
 from tests.organization.factories import person
 from tests.records.factories import proposal_in, provider_of, submitted, the_record
 from tests.writes import trail_breaks

@@ -3,11 +3,11 @@
 import pytest
 from django.db import IntegrityError, connection, transaction
 
-from history.writing import SYSTEM
-from organization.models import Role
-from records.proposals.services import steps
-from records.proposals.services.drafting import create_proposal
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.records.proposals.services import steps
+from registry.records.proposals.services.drafting import create_proposal
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
 from tests.organization.factories import person
 from tests.records.factories import (
     FOR_COUNCIL,

@@ -6,19 +6,20 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from common.wareki import PartialDate
-from history import changes
-from history.writing import SYSTEM
-from notices.models import Notice
-from records.contracts.inspection_status import inspection_status
-from records.contracts.services.contracts import record_contract
-from records.contracts.services.partners import create_partner, edit_partner
-from records.contracts.supervising import earlier_parts
-from records.register.services.reversals import filled_in, undo_contract
-from records.review.checks.fields import field_of_problem
-from records.review.services.remarks import remarks
-from records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING, PROVISION
-from records.sheets.values import outsourcing_values
+from nerima_core.common.wareki import PartialDate
+from nerima_core.history import changes
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.web.figures import WARD
+from registry.records.contracts.inspection_status import inspection_status
+from registry.records.contracts.services.contracts import record_contract
+from registry.records.contracts.services.partners import create_partner, edit_partner
+from registry.records.contracts.supervising import earlier_parts
+from registry.records.register.services.reversals import filled_in, undo_contract
+from registry.records.review.checks.fields import field_of_problem
+from registry.records.review.services.remarks import remarks
+from registry.records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING, PROVISION
+from registry.records.sheets.values import outsourcing_values
 from tests.home.dashboards import tasks
 from tests.records import factories as made
 from tests.records import test_company_periods as periods
@@ -40,7 +41,6 @@ from tests.records.test_company_periods import (
 from tests.records.test_turn_of_the_year import renewed
 from tests.registry.answers import dismiss_as_shown
 from tests.visiting import Visitor
-from web.figures import WARD
 
 pytestmark = periods.pytestmark
 _rows = periods.rows

@@ -7,25 +7,25 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
-from bench.forms import as_sent
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.reorganizing import NewDepartment, reorganize
-from printing import sheets
-from records.contracts.inspection_status import inspection_status
-from records.contracts.services.supervision import add_supervision
-from records.models import ChecklistAnswer, SupervisionEntry
-from records.papers.forms.paper_parts import ChecklistForm
-from records.papers.services.paper_parts import Answer, edit_checklist
-from records.papers.sheets import CHECKLIST, checklist_context, checklist_values
-from records.sheets.kinds import OUTSOURCING
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
+from nerima_core.printing import sheets
+from nerima_core.web.figures import WARD
+from nerima_privacy.bench.forms import as_sent
+from registry.records.contracts.inspection_status import inspection_status
+from registry.records.contracts.services.supervision import add_supervision
+from registry.records.models import ChecklistAnswer, SupervisionEntry
+from registry.records.papers.forms.paper_parts import ChecklistForm
+from registry.records.papers.services.paper_parts import Answer, edit_checklist
+from registry.records.papers.sheets import CHECKLIST, checklist_context, checklist_values
+from registry.records.sheets.kinds import OUTSOURCING
 from tests.audits.factories import picture
 from tests.organization.factories import person
 from tests.records.factories import decided, section, the_record, token
 from tests.records.paper_factories import paper_draft
 from tests.seeds import seed_layouts
 from tests.wards import shared
-from web.figures import WARD
 
 pytestmark = pytest.mark.django_db
 

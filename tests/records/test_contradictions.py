@@ -4,10 +4,10 @@ from datetime import date
 
 import pytest
 
-from records.proposals.services.errors import RecordContradictory
-from records.proposals.services.steps import request_approval
-from records.review.services.contradictions import contradictions
-from records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING
+from registry.records.proposals.services.errors import RecordContradictory
+from registry.records.proposals.services.steps import request_approval
+from registry.records.review.services.contradictions import contradictions
+from registry.records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING
 from tests.organization.factories import DepartmentFactory
 from tests.records.factories import SYSTEM, add_sheet, change_of, decided, draft, section, the_record
 from tests.registry.factories import abolished_activity, registered_activity

@@ -5,17 +5,17 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from history.errors import ReasonRequired
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.rules import NotPermitted
-from records.models import Attachment, Confirmation, Paper, Proposal
-from records.proposals.services import copying
-from records.proposals.services.copying import NothingToChange
-from records.proposals.services.drafting import remove_record
-from records.proposals.services.errors import ChangeUnderWay
-from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
-from records.states import Status
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
+from registry.records.models import Attachment, Confirmation, Paper, Proposal
+from registry.records.proposals.services import copying
+from registry.records.proposals.services.copying import NothingToChange
+from registry.records.proposals.services.drafting import remove_record
+from registry.records.proposals.services.errors import ChangeUnderWay
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
+from registry.records.states import Status
 from tests.client import Client
 from tests.organization.factories import person
 from tests.records.cast import REASON, all_but, somebody

@@ -5,12 +5,12 @@ from datetime import date
 import pytest
 from django.core.exceptions import ValidationError
 
-from history.errors import ReasonRequired, StaleEdit
-from organization.models import Role
-from records.models import LinkageVersion, OutOfPurposeUseVersion
-from records.proposals.services.errors import NotInForceYet, RecordIncomplete, RouteDoesNotFit
-from records.register.services.amending import correct_record
-from records.sheets.kinds import OUT_OF_PURPOSE, PROVISION
+from nerima_core.history.errors import ReasonRequired, StaleEdit
+from nerima_core.organization.models import Role
+from registry.records.models import LinkageVersion, OutOfPurposeUseVersion
+from registry.records.proposals.services.errors import NotInForceYet, RecordIncomplete, RouteDoesNotFit
+from registry.records.register.services.amending import correct_record
+from registry.records.sheets.kinds import OUT_OF_PURPOSE, PROVISION
 from tests.organization.factories import person
 from tests.records.cast import REASON
 from tests.records.factories import accepted, carry_on, change_of, decided, proposal_in, reported, the_record

@@ -2,11 +2,11 @@
 
 import pytest
 
-from history.once import AlreadySent
-from organization.models import Role
-from organization.rules import NotPermitted
-from records.models import Proposal
-from records.proposals.services.drafting import create_proposal, edit_proposal
+from nerima_core.history.once import AlreadySent
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
+from registry.records.models import Proposal
+from registry.records.proposals.services.drafting import create_proposal, edit_proposal
 from tests.organization.factories import person
 from tests.records.cast import all_but, somebody
 from tests.records.factories import section, token

@@ -6,16 +6,16 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.rules import NotPermitted
-from records.filings.links import question_url
-from records.models import Precedent
-from records.proposals.precedents import tables
-from records.proposals.services.criteria import CriteriaClosed, add_criterion
-from records.proposals.services.errors import RecordContradictory
-from records.proposals.services.steps import request_approval
-from records.sheets.kinds import OUT_OF_PURPOSE, PROVISION
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
+from registry.records.filings.links import question_url
+from registry.records.models import Precedent
+from registry.records.proposals.precedents import tables
+from registry.records.proposals.services.criteria import CriteriaClosed, add_criterion
+from registry.records.proposals.services.errors import RecordContradictory
+from registry.records.proposals.services.steps import request_approval
+from registry.records.sheets.kinds import OUT_OF_PURPOSE, PROVISION
 from tests.organization.factories import person
 from tests.records.cells import send_cell
 from tests.records.factories import (

@@ -5,16 +5,16 @@ from datetime import date
 
 import pytest
 
-from history.writing import SYSTEM
-from printing import sheets
-from printing.layouts import read_seeds
-from printing.models import SheetLayout
-from records.papers.layouts import citing_repealed
-from records.papers.services.papers import create_paper
-from records.papers.sheets import PAPER, paper_values
-from records.proposals.presenting import sheet_fragment
-from records.sheets.kinds import LINKAGE, OUTSOURCING
-from records.states import Route
+from nerima_core.history.writing import SYSTEM
+from nerima_core.printing import sheets
+from nerima_core.printing.layouts import read_seeds
+from nerima_core.printing.models import SheetLayout
+from registry.records.papers.layouts import citing_repealed
+from registry.records.papers.services.papers import create_paper
+from registry.records.papers.sheets import PAPER, paper_values
+from registry.records.proposals.presenting import sheet_fragment
+from registry.records.sheets.kinds import LINKAGE, OUTSOURCING
+from registry.records.states import Route
 from tests.organization.factories import DepartmentFactory
 from tests.records.factories import accepted, accepted_under_the_act, draft, the_record, token
 from tests.records.paper_factories import layout, texts_of

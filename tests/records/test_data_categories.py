@@ -6,16 +6,16 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from audits.trail import indexing, searching
-from history.writing import SYSTEM
-from organization.models import Role
-from records.importing.businesses import Business
-from records.importing.record_tables import LinkageResource
-from records.models import LinkageVersion
-from records.sheets.data_categories import suggestions
-from records.sheets.forms.by_kind import FORMS
-from records.sheets.kinds import KINDS, OUTSOURCING, PROVISION
-from records.sheets.services.data_categories import confirm_data_categories
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from oversight.audits.trail import indexing, searching
+from registry.records.importing.businesses import Business
+from registry.records.importing.record_tables import LinkageResource
+from registry.records.models import LinkageVersion
+from registry.records.sheets.data_categories import suggestions
+from registry.records.sheets.forms.by_kind import FORMS
+from registry.records.sheets.kinds import KINDS, OUTSOURCING, PROVISION
+from registry.records.sheets.services.data_categories import confirm_data_categories
 from tests.ending import end_transaction
 from tests.incidents.factories import reported
 from tests.incidents.pages import signed_in

@@ -4,12 +4,12 @@ from datetime import date
 
 import pytest
 
-from history.writing import SYSTEM
-from organization.models import Role
-from records.proposals.services.drafting import add_records, edit_record
-from records.proposals.services.errors import ConsultationNumberMissing, NothingToDecide
-from records.proposals.services.settling import decide_proposal, report_proposal
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.records.proposals.services.drafting import add_records, edit_record
+from registry.records.proposals.services.errors import ConsultationNumberMissing, NothingToDecide
+from registry.records.proposals.services.settling import decide_proposal, report_proposal
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
 from tests.organization.factories import person
 from tests.records.factories import (
     COUNCIL_DATE,

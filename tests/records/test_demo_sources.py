@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from organization import demo
+from nerima_core.organization import demo
 from tests.printing.papers import fold
 
 EXCERPTS = Path(__file__).parent / "excerpts"

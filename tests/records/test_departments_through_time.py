@@ -6,17 +6,17 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from history.writing import SYSTEM
-from organization import rules
-from organization.models import Department, Role, User
-from organization.reorganizing import NewDepartment, reorganize
-from organization.staffing import hand_over
-from records.models import EditBuffer
-from records.proposals.services import drafting, steps
-from records.proposals.services.errors import WrittenByAnother
-from records.register.services import amending
-from records.sheets import buffering
-from registry.services import register_activity
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization import rules
+from nerima_core.organization.models import Department, Role, User
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
+from nerima_core.organization.staffing import hand_over
+from registry.activities.services import register_activity
+from registry.records.models import EditBuffer
+from registry.records.proposals.services import drafting, steps
+from registry.records.proposals.services.errors import WrittenByAnother
+from registry.records.register.services import amending
+from registry.records.sheets import buffering
 from tests.client import Client
 from tests.organization.factories import DepartmentFactory, DivisionFactory, UserFactory, person
 from tests.records.factories import LINKAGE as KIND

@@ -7,17 +7,17 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from bench.timing import statements
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.services import name_ward
-from records.models import Proposal
-from records.proposals.services import drafting, steps
-from records.register.services.record_ends import end_record
-from records.review.services.checks import answer_check
-from records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING, kind_of
-from records.states import Route
-from registry.misfits.queries import of_departments
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.services import name_ward
+from nerima_privacy.bench.timing import statements
+from registry.activities.misfits.queries import of_departments
+from registry.records.models import Proposal
+from registry.records.proposals.services import drafting, steps
+from registry.records.register.services.record_ends import end_record
+from registry.records.review.services.checks import answer_check
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING, kind_of
+from registry.records.states import Route
 from tests.ending import end_transaction
 from tests.home.dashboards import groups
 from tests.organization.factories import person

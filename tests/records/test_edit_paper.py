@@ -3,16 +3,16 @@
 import pytest
 from django.core.exceptions import ValidationError
 
-from history.errors import DomainError, StaleEdit
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.rules import NotPermitted
-from records.models import MeasureKind, Paper, PaperAttachment, PaperSection
-from records.papers.services import paper_parts, papers
-from records.papers.services.paper_parts import Answer
-from records.papers.services.papers import PaperEntry
-from records.proposals.services import drafting
-from records.proposals.services.authorship import others_wrote
+from nerima_core.history.errors import DomainError, StaleEdit
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
+from registry.records.models import MeasureKind, Paper, PaperAttachment, PaperSection
+from registry.records.papers.services import paper_parts, papers
+from registry.records.papers.services.paper_parts import Answer
+from registry.records.papers.services.papers import PaperEntry
+from registry.records.proposals.services import drafting
+from registry.records.proposals.services.authorship import others_wrote
 from tests.organization.factories import person
 from tests.records.factories import draft, in_each_state, section, token
 from tests.records.paper_factories import TEXTS, layout, paper_draft, texts_of

@@ -2,9 +2,9 @@
 
 import pytest
 
-from history.errors import StaleEdit
-from organization.models import Role
-from records.proposals.services.drafting import edit_proposal
+from nerima_core.history.errors import StaleEdit
+from nerima_core.organization.models import Role
+from registry.records.proposals.services.drafting import edit_proposal
 from tests.organization.factories import person
 from tests.records.cast import somebody
 from tests.records.factories import draft

@@ -3,11 +3,11 @@
 import pytest
 from django.core.exceptions import ValidationError
 
-from history.errors import StaleEdit
-from organization.models import Role
-from organization.rules import NotPermitted
-from records.proposals.services.drafting import edit_record
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
+from nerima_core.history.errors import StaleEdit
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
+from registry.records.proposals.services.drafting import edit_record
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
 from tests.organization.factories import person
 from tests.records.factories import draft, section, the_record
 from tests.registry.factories import registered_activity

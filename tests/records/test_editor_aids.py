@@ -7,15 +7,15 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from lxml import html
 
-from organization.models import Role
-from records.models import Attachment
-from records.proposals.services import steps
-from records.review.checks import RULES
-from records.review.checks.places import notes
-from records.review.checks.running import check_file
-from records.review.examples import examples
-from records.sheets.forms.by_kind import FORMS
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, kind_of
+from nerima_core.organization.models import Role
+from registry.records.models import Attachment
+from registry.records.proposals.services import steps
+from registry.records.review.checks import RULES
+from registry.records.review.checks.places import notes
+from registry.records.review.checks.running import check_file
+from registry.records.review.examples import examples
+from registry.records.sheets.forms.by_kind import FORMS
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, kind_of
 from tests.files.conftest import pdf
 from tests.organization.factories import person
 from tests.records.factories import (

@@ -6,16 +6,16 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization.models import Role
-from organization.rules import NotPermitted
-from records.models import Proposal
-from records.proposals.services import settling, steps
-from records.proposals.services.errors import ChangeUnderWay, NotInForce
-from records.register.services import record_ends
-from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
-from records.states import Route
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
+from registry.records.models import Proposal
+from registry.records.proposals.services import settling, steps
+from registry.records.proposals.services.errors import ChangeUnderWay, NotInForce
+from registry.records.register.services import record_ends
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
+from registry.records.states import Route
 from tests.client import Client
 from tests.organization.factories import person
 from tests.records.cast import REASON, all_but, somebody

@@ -6,23 +6,23 @@ import pytest
 from django.db import IntegrityError, transaction
 from django.urls import reverse
 
-from history.errors import ReasonRequired, StaleEdit
-from history.writing import SYSTEM
-from organization.models import Role
-from records.models import Precedent, Proposal
-from records.proposals.presenting import sheet_fragment
-from records.proposals.services import drafting, settling, steps
-from records.proposals.services.drafting import remove_record
-from records.proposals.services.errors import (
+from nerima_core.history.errors import ReasonRequired, StaleEdit
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.records.models import Precedent, Proposal
+from registry.records.proposals.presenting import sheet_fragment
+from registry.records.proposals.services import drafting, settling, steps
+from registry.records.proposals.services.drafting import remove_record
+from registry.records.proposals.services.errors import (
     ChangeUnderWay,
     Ended,
     EndHasNoSheet,
     NotInForce,
     RecordContradictory,
 )
-from records.register.services import amending, record_ends
-from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
-from records.states import Route, Status
+from registry.records.register.services import amending, record_ends
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
+from registry.records.states import Route, Status
 from tests.client import Client
 from tests.organization.factories import person
 from tests.records.cast import REASON

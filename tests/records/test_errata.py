@@ -3,20 +3,20 @@
 import pytest
 from django.urls import reverse
 
-from bench.forms import as_sent
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.rules import NotPermitted
-from printing import sheets
-from records.models import Paper, PaperSection, ProtectiveMeasure
-from records.papers.composing import compose
-from records.papers.services import papers
-from records.papers.services.paper_errata import correct_paper
-from records.papers.sheets import paper_values
-from records.register.services.amending import correct_record
-from records.register.services.errata import NotASlip, NothingToCorrect, merged
-from records.sheets.forms.by_kind import FORMS
-from records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
+from nerima_core.printing import sheets
+from nerima_privacy.bench.forms import as_sent
+from registry.records.models import Paper, PaperSection, ProtectiveMeasure
+from registry.records.papers.composing import compose
+from registry.records.papers.services import papers
+from registry.records.papers.services.paper_errata import correct_paper
+from registry.records.papers.sheets import paper_values
+from registry.records.register.services.amending import correct_record
+from registry.records.register.services.errata import NotASlip, NothingToCorrect, merged
+from registry.records.sheets.forms.by_kind import FORMS
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING
 from tests.organization.factories import person
 from tests.records.cast import REASON, all_but, somebody
 from tests.records.factories import (

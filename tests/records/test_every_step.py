@@ -12,19 +12,19 @@ from django.conf import settings
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from files.forms import Upload
-from history.errors import DomainError
-from history.writing import SYSTEM
-from organization.models import Department, Role
-from organization.permissions import RECORDS, Scope
-from organization.rules import NotPermitted
-from records.contracts.services import contracts, supervision
-from records.importing.services import completing
-from records.models import Checklist, Proposal
-from records.papers.services import clauses, paper_errata, paper_parts, papers, policies, supplements
-from records.papers.services.papers import PaperEntry
-from records.planning.services import linking
-from records.proposals.services import (
+from nerima_core.files.forms import Upload
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department, Role
+from nerima_core.organization.permissions import RECORDS, Scope
+from nerima_core.organization.rules import NotPermitted
+from registry.records.contracts.services import contracts, supervision
+from registry.records.importing.services import completing
+from registry.records.models import Checklist, Proposal
+from registry.records.papers.services import clauses, paper_errata, paper_parts, papers, policies, supplements
+from registry.records.papers.services.papers import PaperEntry
+from registry.records.planning.services import linking
+from registry.records.proposals.services import (
     conditions,
     copying,
     documents,
@@ -35,7 +35,7 @@ from records.proposals.services import (
     steps,
     undoing,
 )
-from records.proposals.services.errors import (
+from registry.records.proposals.services.errors import (
     ChangeUnderWay,
     InForce,
     NothingToDecide,
@@ -46,11 +46,11 @@ from records.proposals.services.errors import (
     ProviderNotAsked,
     WrittenByAnother,
 )
-from records.register.services import amending, endings, record_ends, reversals
-from records.review.services import checks, comments
-from records.sheets.kinds import KINDS, OUT_OF_PURPOSE, OUTSOURCING, RecordKind
-from records.sheets.services import data_categories, templates
-from records.states import Route, Status
+from registry.records.register.services import amending, endings, record_ends, reversals
+from registry.records.review.services import checks, comments
+from registry.records.sheets.kinds import KINDS, OUT_OF_PURPOSE, OUTSOURCING, RecordKind
+from registry.records.sheets.services import data_categories, templates
+from registry.records.states import Route, Status
 from tests.organization.factories import person
 from tests.records.cast import REASON, everybody
 from tests.records.factories import (

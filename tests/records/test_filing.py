@@ -8,15 +8,15 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from docx import Document
 
-from history.errors import StaleEdit
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.rules import NotPermitted
-from records.models import Proposal, RetentionPeriod
-from records.proposals.filing import filing
-from records.proposals.services.documents import add_retention, number_proposal
-from records.proposals.services.drafting import edit_proposal
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
+from nerima_core.history.errors import StaleEdit
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
+from registry.records.models import Proposal, RetentionPeriod
+from registry.records.proposals.filing import filing
+from registry.records.proposals.services.documents import add_retention, number_proposal
+from registry.records.proposals.services.drafting import edit_proposal
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from tests.organization.factories import person
 from tests.records.cast import all_but, somebody
 from tests.records.factories import (

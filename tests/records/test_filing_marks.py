@@ -5,15 +5,15 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from audits.trail import indexing
-from history.writing import SYSTEM
-from organization.models import Assignment, Role
-from records.models import Proposal
-from records.proposals.late_filings import late_filing, was_filed_late
-from records.proposals.self_approvals import self_approver_of
-from records.proposals.services import late_reasons, steps
-from records.register.services import amending, record_ends
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Assignment, Role
+from oversight.audits.trail import indexing
+from registry.records.models import Proposal
+from registry.records.proposals.late_filings import late_filing, was_filed_late
+from registry.records.proposals.self_approvals import self_approver_of
+from registry.records.proposals.services import late_reasons, steps
+from registry.records.register.services import amending, record_ends
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from tests.ending import end_transaction
 from tests.organization.factories import person
 from tests.records import factories as made

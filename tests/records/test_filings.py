@@ -6,18 +6,18 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from common.wareki import PartialDate
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization.models import Role
-from records.filings.links import question_url, sheet_url
-from records.models import Proposal
-from records.proposals.services import steps
-from records.register.services import record_ends
-from records.review.commenting import places_of
-from records.review.services.comments import comment_on_proposal
-from records.sheets.kinds import KINDS, OUTSOURCING
-from records.states import Status
+from nerima_core.common.wareki import PartialDate
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
+from registry.records.filings.links import question_url, sheet_url
+from registry.records.models import Proposal
+from registry.records.proposals.services import steps
+from registry.records.register.services import record_ends
+from registry.records.review.commenting import places_of
+from registry.records.review.services.comments import comment_on_proposal
+from registry.records.sheets.kinds import KINDS, OUTSOURCING
+from registry.records.states import Status
 from tests.ending import end_transaction
 from tests.organization.factories import person
 from tests.records import factories as made

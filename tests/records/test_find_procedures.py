@@ -8,17 +8,17 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from assessments.models import WorkDepartment
-from common.fields import typed_date
 from councils.meetings.services.meetings import cancel_meeting
-from file_register.models import FileActivity
-from history.writing import SYSTEM
-from organization.models import Role
-from records.contracts.services.partners import create_partner
-from records.models import LeadTime, Partner, Proposal
-from records.planning.deadlines import submission_deadline
-from records.planning.procedures import PERSONS, Plan, further_procedures
-from records.sheets.kinds import LINKAGE, OUTSOURCING
+from nerima_core.common.fields import typed_date
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from oversight.assessments.models import WorkDepartment
+from registry.file_register.models import FileActivity
+from registry.records.contracts.services.partners import create_partner
+from registry.records.models import LeadTime, Partner, Proposal
+from registry.records.planning.deadlines import submission_deadline
+from registry.records.planning.procedures import PERSONS, Plan, further_procedures
+from registry.records.sheets.kinds import LINKAGE, OUTSOURCING
 from tests.assessments.factories import work
 from tests.councils.factories import TermFactory, internal_meeting, meeting_of
 from tests.file_register.factories import file_draft

@@ -5,11 +5,11 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from organization.models import Department, DepartmentKind, Role
-from records.register import flows
-from records.register.flow_picture import HEAD, MOST_SIDES, MOST_STRONG, picture
-from records.register.flows import Flow
-from records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING
+from nerima_core.organization.models import Department, DepartmentKind, Role
+from registry.records.register import flows
+from registry.records.register.flow_picture import HEAD, MOST_SIDES, MOST_STRONG, picture
+from registry.records.register.flows import Flow
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING
 from tests.organization.factories import person
 from tests.records.factories import decided, reported, section, the_record
 from tests.registry.factories import registered_activity

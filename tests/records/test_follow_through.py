@@ -3,18 +3,18 @@
 import pytest
 from django.urls import reverse
 
-from common import fiscal_year
-from common.wareki import format_date
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization.models import Role
-from records.contracts.services.supervision import add_supervision
-from records.proposals.services import settling
-from records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING, PROVISION
-from records.states import Route
-from records.surveys.services.surveying import refresh_survey
-from registry.coming import timeline_of
-from registry.misfits import queries
+from nerima_core.common import fiscal_year
+from nerima_core.common.wareki import format_date
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
+from registry.activities.coming import timeline_of
+from registry.activities.misfits import queries
+from registry.records.contracts.services.supervision import add_supervision
+from registry.records.proposals.services import settling
+from registry.records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING, PROVISION
+from registry.records.states import Route
+from registry.records.surveys.services.surveying import refresh_survey
 from tests.home.dashboards import tasks
 from tests.organization.factories import person
 from tests.records import factories as made

@@ -6,20 +6,20 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from history.writing import SYSTEM
-from organization.models import Role
-from printing import sheets
-from records.filings.links import question_url
-from records.models import OutsourcingVersion, ProvisionVersion
-from records.proposals.presenting import sheet_fragment
-from records.proposals.services import drafting, settling, steps
-from records.proposals.services.errors import RecordContradictory, SamePairInForce
-from records.review.services.completeness import missing_fields
-from records.review.services.contradictions import contradictions
-from records.review.services.remarks import remarks
-from records.sheets.forms.parts import OutsourcingField
-from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
-from registry import services as registry
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.printing import sheets
+from registry.activities import services as registry
+from registry.records.filings.links import question_url
+from registry.records.models import OutsourcingVersion, ProvisionVersion
+from registry.records.proposals.presenting import sheet_fragment
+from registry.records.proposals.services import drafting, settling, steps
+from registry.records.proposals.services.errors import RecordContradictory, SamePairInForce
+from registry.records.review.services.completeness import missing_fields
+from registry.records.review.services.contradictions import contradictions
+from registry.records.review.services.remarks import remarks
+from registry.records.sheets.forms.parts import OutsourcingField
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from tests.organization.factories import person
 from tests.records.cells import served
 from tests.records.factories import (

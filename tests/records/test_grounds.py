@@ -4,19 +4,19 @@ from datetime import date
 
 import pytest
 
-from history.writing import SYSTEM
-from organization.models import Role
-from records.filings.links import question_url
-from records.importing.record_tables import ProvisionResource
-from records.proposals.presenting import sheet_fragment
-from records.proposals.services.errors import RecordContradictory
-from records.proposals.services.steps import request_approval
-from records.register.services.amending import correct_record
-from records.review.checks.words import is_public_body
-from records.review.services.completeness import missing_fields
-from records.review.services.contradictions import contradictions
-from records.review.services.remarks import remarks
-from records.sheets.kinds import OUT_OF_PURPOSE, PROVISION
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.records.filings.links import question_url
+from registry.records.importing.record_tables import ProvisionResource
+from registry.records.proposals.presenting import sheet_fragment
+from registry.records.proposals.services.errors import RecordContradictory
+from registry.records.proposals.services.steps import request_approval
+from registry.records.register.services.amending import correct_record
+from registry.records.review.checks.words import is_public_body
+from registry.records.review.services.completeness import missing_fields
+from registry.records.review.services.contradictions import contradictions
+from registry.records.review.services.remarks import remarks
+from registry.records.sheets.kinds import OUT_OF_PURPOSE, PROVISION
 from tests.organization.factories import DepartmentFactory, OrganFactory, person
 from tests.records.cells import send_cell
 from tests.records.factories import UNDER_THE_ACT, accepted_under_the_act, draft, migrated, the_record

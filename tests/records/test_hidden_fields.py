@@ -6,8 +6,8 @@ import re
 import pytest
 from django import forms
 
-from records.proposals.forms import proposals, steps
-from records.sheets.forms import records
+from registry.records.proposals.forms import proposals, steps
+from registry.records.sheets.forms import records
 
 HIDDEN = [
     (form, name)

@@ -11,18 +11,24 @@ from django.db import connection, transaction
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
-from common.tables.writing import csv_bytes
-from exchange import importing, registers
-from exchange.cells import UnknownValueError
-from exchange.drafts import Draft
-from exchange.options import Options
-from history.writing import SYSTEM
-from organization.models import Role
-from records.importing.services import completing
-from records.models import LinkageVersion, OutOfPurposeUseVersion, OutsourcingVersion, Partner, ProvisionVersion
-from records.register.services import amending
-from records.search import VERSIONS
-from records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING
+from nerima_core.common.tables.writing import csv_bytes
+from nerima_core.exchange import importing, registers
+from nerima_core.exchange.cells import UnknownValueError
+from nerima_core.exchange.drafts import Draft
+from nerima_core.exchange.options import Options
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.records.importing.services import completing
+from registry.records.models import (
+    LinkageVersion,
+    OutOfPurposeUseVersion,
+    OutsourcingVersion,
+    Partner,
+    ProvisionVersion,
+)
+from registry.records.register.services import amending
+from registry.records.search import VERSIONS
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING
 from tests.exchange.test_import_command import run
 from tests.organization.factories import DepartmentFactory, person
 from tests.records.factories import carry_on, change_of, proposal_in

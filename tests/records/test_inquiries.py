@@ -3,17 +3,17 @@
 import pytest
 from django.urls import reverse
 
-from history.errors import DomainError
-from notices.models import Notice
-from organization import rules
-from organization.models import Role
-from organization.rules import NotPermitted
-from records.models import Inquiry, InquiryEntry, Party, Proposal
-from records.proposals.services import settling, steps
-from records.review.services import inquiries
-from records.review.services.inquiries import InquiryClosed, NotAParty, NotOfThisFile, NotTheAsker, Participant
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
-from records.states import Status
+from nerima_core.history.errors import DomainError
+from nerima_core.notices.models import Notice
+from nerima_core.organization import rules
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
+from registry.records.models import Inquiry, InquiryEntry, Party, Proposal
+from registry.records.proposals.services import settling, steps
+from registry.records.review.services import inquiries
+from registry.records.review.services.inquiries import InquiryClosed, NotAParty, NotOfThisFile, NotTheAsker, Participant
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
+from registry.records.states import Status
 from tests.client import Client
 from tests.organization.factories import person
 from tests.records.cast import REASON, everybody

@@ -9,13 +9,13 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
 
-from common.fields import typed_date
-from history.writing import SYSTEM
-from organization.models import Role
-from records.contracts.inspections import next_inspections, overdue_inspections
-from records.contracts.services.supervision import add_supervision
-from records.models import OutsourcingVersion
-from records.sheets.kinds import OUTSOURCING
+from nerima_core.common.fields import typed_date
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.records.contracts.inspections import next_inspections, overdue_inspections
+from registry.records.contracts.services.supervision import add_supervision
+from registry.records.models import OutsourcingVersion
+from registry.records.sheets.kinds import OUTSOURCING
 from tests.organization.factories import person
 from tests.records.factories import carry_on, change_of, decided, migrated, the_record, token
 from tests.wards import shared

@@ -7,23 +7,23 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.services import name_ward
-from records.interview import steps as interview_steps
-from records.interview.forms import PageForm
-from records.interview.script import pages
-from records.models import Proposal
-from records.papers.layouts import offered
-from records.papers.services.papers import create_paper
-from records.proposals.services import steps
-from records.review.checks import RULES
-from records.review.checks.running import check_file
-from records.sheets.forms.by_kind import FORMS
-from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, PROVISION, kind_of
-from registry.corrections import correct_activity
-from registry.models import ActivityVersion
-from registry.transfers.services import transfer_activity
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.services import name_ward
+from registry.activities.corrections import correct_activity
+from registry.activities.models import ActivityVersion
+from registry.activities.transfers.services import transfer_activity
+from registry.records.interview import steps as interview_steps
+from registry.records.interview.forms import PageForm
+from registry.records.interview.script import pages
+from registry.records.models import Proposal
+from registry.records.papers.layouts import offered
+from registry.records.papers.services.papers import create_paper
+from registry.records.proposals.services import steps
+from registry.records.review.checks import RULES
+from registry.records.review.checks.running import check_file
+from registry.records.sheets.forms.by_kind import FORMS
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, PROVISION, kind_of
 from tests.interviews import drawn_questions
 from tests.organization.factories import person
 from tests.organization.test_modules import switch_off

@@ -7,21 +7,21 @@ import pytest
 from django.urls import reverse
 from lxml import html
 
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.services import name_ward
-from records.filings.links import question_url
-from records.filings.sheets import RecordSheet
-from records.interview import script, stored
-from records.interview.services import answer_questions
-from records.models import Proposal
-from records.proposals.presenting import sheet_fragment
-from records.proposals.services import drafting, steps
-from records.proposals.services.drafting import remove_record
-from records.review.checks import RULES
-from records.review.checks.running import check_file
-from records.review.services.checks import answer_check
-from records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING, PROVISION, kind_of
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.services import name_ward
+from registry.records.filings.links import question_url
+from registry.records.filings.sheets import RecordSheet
+from registry.records.interview import script, stored
+from registry.records.interview.services import answer_questions
+from registry.records.models import Proposal
+from registry.records.proposals.presenting import sheet_fragment
+from registry.records.proposals.services import drafting, steps
+from registry.records.proposals.services.drafting import remove_record
+from registry.records.review.checks import RULES
+from registry.records.review.checks.running import check_file
+from registry.records.review.services.checks import answer_check
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING, PROVISION, kind_of
 from tests.organization.factories import person
 from tests.organization.test_modules import switch_off
 from tests.records.factories import add_sheet, change_of, decided, draft, edited, section, the_record

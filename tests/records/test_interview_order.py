@@ -3,11 +3,11 @@
 import pytest
 from lxml import html
 
-from records.interview.script import questions
-from records.interview.services import answer_questions
-from records.models import Proposal
-from records.proposals.services.drafting import add_records
-from records.sheets.kinds import LINKAGE, OUTSOURCING, kind_of
+from registry.records.interview.script import questions
+from registry.records.interview.services import answer_questions
+from registry.records.models import Proposal
+from registry.records.proposals.services.drafting import add_records
+from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, kind_of
 from tests.client import Client
 from tests.records import factories as made
 from tests.records.test_interview import address, answer_all, clerk_of, send, start

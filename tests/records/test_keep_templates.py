@@ -2,10 +2,10 @@
 
 import pytest
 
-from history.writing import SYSTEM
-from organization.rules import NotPermitted
-from records.proposals.services.errors import NotATemplate
-from records.sheets.services.templates import keep_templates
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.rules import NotPermitted
+from registry.records.proposals.services.errors import NotATemplate
+from registry.records.sheets.services.templates import keep_templates
 from tests.records.cast import all_but, somebody
 from tests.records.factories import carry_on, draft, in_each_state, the_record
 from tests.wards import shared

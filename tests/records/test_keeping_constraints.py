@@ -9,8 +9,8 @@ from django.core.exceptions import ValidationError
 from django.db import connection, models
 from django.test.utils import CaptureQueriesContext
 
-from records.models import LinkageVersion
-from records.states import Status
+from registry.records.models import LinkageVersion
+from registry.records.states import Status
 from tests.records.factories import decided, draft, the_record
 from tests.wards import shared
 

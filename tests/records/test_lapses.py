@@ -5,8 +5,8 @@ from datetime import date
 import pytest
 from django.utils import timezone
 
-from records.register.services.endings import answer_ending
-from records.sheets.kinds import KINDS
+from registry.records.register.services.endings import answer_ending
+from registry.records.sheets.kinds import KINDS
 from tests.home.dashboards import tasks
 from tests.registry.test_plans import build, change, in_force, press
 from tests.reverses.running import clock

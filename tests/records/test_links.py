@@ -5,10 +5,10 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from organization.models import Role
-from records.sheets.kinds import LINKAGE
-from registry import links
-from registry.models import Activity
+from nerima_core.organization.models import Role
+from registry.activities import links
+from registry.activities.models import Activity
+from registry.records.sheets.kinds import LINKAGE
 from tests.organization.factories import person
 from tests.records.factories import decided, reported, section
 from tests.registry.factories import registered_activity

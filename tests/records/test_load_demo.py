@@ -8,22 +8,29 @@ from django.core.management import CommandError, call_command
 from django.db import transaction
 from django.urls import reverse
 
-from file_register.defaults import organ_name
-from file_register.models import PersonalFileVersion
-from history.models import TrackedWrites
-from history.writing import SYSTEM
-from organization import demo
-from organization.models import Department, Role, User, Ward
-from organization.roles import Post
-from records.models import LinkageVersion, OutOfPurposeUseVersion, OutsourcingVersion, Proposal, Survey, SurveyRow
-from records.proposals.services.settling import decide_proposal
-from records.review.services.remarks import remarks
-from records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING
-from records.sheets.values import linkage_values, out_of_purpose_values
-from records.states import Status
-from records.surveys import surveys
-from registry.models import Activity, ActivityVersion
-from registry.statistics import registration_status
+from nerima_core.history.models import TrackedWrites
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization import demo
+from nerima_core.organization.models import Department, Role, User, Ward
+from nerima_core.organization.roles import Post
+from registry.activities.models import Activity, ActivityVersion
+from registry.activities.statistics import registration_status
+from registry.file_register.defaults import organ_name
+from registry.file_register.models import PersonalFileVersion
+from registry.records.models import (
+    LinkageVersion,
+    OutOfPurposeUseVersion,
+    OutsourcingVersion,
+    Proposal,
+    Survey,
+    SurveyRow,
+)
+from registry.records.proposals.services.settling import decide_proposal
+from registry.records.review.services.remarks import remarks
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING
+from registry.records.sheets.values import linkage_values, out_of_purpose_values
+from registry.records.states import Status
+from registry.records.surveys import surveys
 from tests.history.test_trail import models
 from tests.printing.forms import PAPERS
 from tests.printing.papers import fold, text_of

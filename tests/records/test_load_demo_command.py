@@ -4,11 +4,11 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.core.management import CommandError, call_command
 
-from organization import demo
-from organization.models import Department, User, Ward
-from records.models import Proposal
-from records.review.services.completeness import missing_fields
-from records.states import Status
+from nerima_core.organization import demo
+from nerima_core.organization.models import Department, User, Ward
+from registry.records.models import Proposal
+from registry.records.review.services.completeness import missing_fields
+from registry.records.states import Status
 from tests.organization.factories import OrganFactory
 
 pytestmark = pytest.mark.django_db
@@ -30,7 +30,7 @@ def test_if_empty_loads_into_an_empty_database():
 def test_a_loading_that_fails_leaves_nothing_and_the_ward_is_nerima_unless_another_is_named(monkeypatch):
     data = demo.read_ward("nerima")
     data["proposals"][1]["values"]["linked_on"] = "令和4年2月30日"
-    monkeypatch.setattr("records.demo.demo.read_ward", {"nerima": data}.__getitem__)
+    monkeypatch.setattr("registry.records.demo.demo.read_ward", {"nerima": data}.__getitem__)
     with pytest.raises(ValidationError, match="令和4年2月30日という日はありません"):
         call_command("load_demo", papers_only=True)
     assert not Ward.objects.exists()

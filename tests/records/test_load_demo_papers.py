@@ -3,10 +3,10 @@
 import pytest
 from django.core.management import call_command
 
-from organization import demo
-from organization.models import Department
-from records.models import Attachment, Checklist, Criterion, Paper, Partner, Proposal, ProtectiveMeasure
-from registry.models import ActivityVersion
+from nerima_core.organization import demo
+from nerima_core.organization.models import Department
+from registry.activities.models import ActivityVersion
+from registry.records.models import Attachment, Checklist, Criterion, Paper, Partner, Proposal, ProtectiveMeasure
 from tests.printing.papers import fold, text_of
 from tests.records.papers import NERIMA, SHINJUKU
 from tests.records.test_demo_sources import objects_of

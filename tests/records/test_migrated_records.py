@@ -9,17 +9,17 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
 
-from common import fiscal_year
-from common.fields import typed_date
-from common.wareki import PartialDate
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization.models import Role
-from records.contracts.supervising import without_review
-from records.importing.businesses import BusinessBook
-from records.proposals.pace import days_to_decision
-from records.register.services import endings, record_ends
-from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
+from nerima_core.common import fiscal_year
+from nerima_core.common.fields import typed_date
+from nerima_core.common.wareki import PartialDate
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
+from registry.records.contracts.supervising import without_review
+from registry.records.importing.businesses import BusinessBook
+from registry.records.proposals.pace import days_to_decision
+from registry.records.register.services import endings, record_ends
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from tests.organization.factories import DepartmentFactory, person
 from tests.records.factories import LINKAGE_VALUES, carry_on, change_of, migrated, the_record
 from tests.registry.factories import registered_activity

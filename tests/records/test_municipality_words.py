@@ -5,11 +5,11 @@ import re
 import pytest
 from django.urls import reverse
 
-from history.writing import SYSTEM
-from organization.models import Role, Ward
-from records.models import Side
-from records.papers.layouts import measure_side
-from records.sheets.kinds import LINKAGE
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role, Ward
+from registry.records.models import Side
+from registry.records.papers.layouts import measure_side
+from registry.records.sheets.kinds import LINKAGE
 from tests.file_register.factories import VALUES, counted, file_draft, registered_file
 from tests.organization.factories import DepartmentFactory, person
 from tests.records.factories import draft, the_record

@@ -5,20 +5,21 @@ from django.contrib.auth import get_user
 from django.urls import reverse
 from django.utils import timezone
 
-from history import changes
-from history.errors import DomainError
-from history.writing import SYSTEM
-from organization.models import Role
-from records.filings.links import question_url
-from records.proposals.forms.proposals import AddRecordsForm
-from records.proposals.services import drafting
-from records.proposals.services.settling import accept_proposal
-from records.register.services.amending import correct_record
-from records.review.comparing import between
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
-from registry import services
-from registry.misfits.queries import of_departments
-from registry.models import ActivityVersion
+from nerima_core.history import changes
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.web.steps import current
+from registry.activities import services
+from registry.activities.misfits.queries import of_departments
+from registry.activities.models import ActivityVersion
+from registry.records.filings.links import question_url
+from registry.records.proposals.forms.proposals import AddRecordsForm
+from registry.records.proposals.services import drafting
+from registry.records.proposals.services.settling import accept_proposal
+from registry.records.register.services.amending import correct_record
+from registry.records.review.comparing import between
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from tests.file_register.factories import registered_file
 from tests.file_register.test_interview import PURPOSE, send
 from tests.home.dashboards import groups
@@ -37,7 +38,6 @@ from tests.records.factories import (
 from tests.records.test_comments import signed_in
 from tests.registry.factories import STARTS, VALUES, activity_draft, form_data, registered_activity
 from tests.writes import refused
-from web.steps import current
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("layouts")]
 NAME, NUMBER = LINKAGE_VALUES["activity_name"], "9003-77"

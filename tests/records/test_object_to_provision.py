@@ -2,10 +2,10 @@
 
 import pytest
 
-from history.errors import ReasonRequired
-from organization.models import Role
-from records.proposals.services.steps import object_to_provision
-from records.sheets.kinds import OUT_OF_PURPOSE
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.organization.models import Role
+from registry.records.proposals.services.steps import object_to_provision
+from registry.records.sheets.kinds import OUT_OF_PURPOSE
 from tests.organization.factories import person
 from tests.records.cast import REASON
 from tests.records.factories import provider_of, submitted, the_record

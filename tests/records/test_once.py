@@ -8,16 +8,16 @@ from uuid import uuid4
 import pytest
 from django.urls import reverse
 
-from file_register.services import create_personal_file
-from history.once import AlreadySent
-from history.writing import SYSTEM
-from organization.models import Role
-from records.models import Proposal
-from records.proposals.services.copying import copy_proposal
-from records.register.services.amending import revise_record
-from records.register.services.record_ends import end_record
-from registry.services import create_activity
-from reports.services.matters import record_matter
+from nerima_core.history.once import AlreadySent
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_privacy.reports.services.matters import record_matter
+from registry.activities.services import create_activity
+from registry.file_register.services import create_personal_file
+from registry.records.models import Proposal
+from registry.records.proposals.services.copying import copy_proposal
+from registry.records.register.services.amending import revise_record
+from registry.records.register.services.record_ends import end_record
 from tests.organization.factories import person
 from tests.records.factories import decided, section, the_record
 from tests.registry.factories import registered_activity

@@ -8,28 +8,28 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from common.wareki import PartialDate, format_date
-from history.writing import SYSTEM
-from organization.models import Role
-from printing.models import SheetLayout
-from records.contracts.services.partners import create_partner
-from records.filings.links import question_url
-from records.filings.services import change_title
-from records.models import OutsourcingVersion
-from records.papers import packet
-from records.proposals.presenting import sheet_fragment
-from records.proposals.services import settling, steps
-from records.proposals.services.errors import RecordContradictory
-from records.register.services.amending import correct_record
-from records.register.services.record_ends import end_record
-from records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING, kind_of
-from records.states import Route, Status
-from registry.coming import Plan
-from registry.misfits import queries
-from registry.models import PlanChange
-from registry.plans import services as plans
-from registry.plans.menu import plan_url
-from registry.services import register_activity
+from nerima_core.common.wareki import PartialDate, format_date
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.printing.models import SheetLayout
+from registry.activities.coming import Plan
+from registry.activities.misfits import queries
+from registry.activities.models import PlanChange
+from registry.activities.plans import services as plans
+from registry.activities.plans.menu import plan_url
+from registry.activities.services import register_activity
+from registry.records.contracts.services.partners import create_partner
+from registry.records.filings.links import question_url
+from registry.records.filings.services import change_title
+from registry.records.models import OutsourcingVersion
+from registry.records.papers import packet
+from registry.records.proposals.presenting import sheet_fragment
+from registry.records.proposals.services import settling, steps
+from registry.records.proposals.services.errors import RecordContradictory
+from registry.records.register.services.amending import correct_record
+from registry.records.register.services.record_ends import end_record
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING, kind_of
+from registry.records.states import Route, Status
 from tests.organization.factories import person
 from tests.records import contracts
 from tests.records import factories as made

@@ -8,26 +8,26 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
-from file_register import services as files
-from history.errors import DomainError
-from history.writing import SYSTEM
-from organization import rules
-from organization.models import Role
-from organization.reorganizing import NewDepartment, reorganize
-from records import upgrading
-from records.contracts.services import renewals
-from records.importing.businesses import Business
-from records.models import Proposal
-from records.models.record_versions import OWNER
-from records.proposals.services import steps, undoing
-from records.register.services import amending, record_ends
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
-from records.states import Route
-from registry import corrections
-from registry.models import ActivityVersion
-from registry.services import abolish_activity, register_activity, revise_activity
-from registry.signals import activity_moved
-from registry.transfers.services import complete_due_transfers, transfer_activity, undo_activity_transfer
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization import rules
+from nerima_core.organization.models import Role
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
+from registry.activities import corrections
+from registry.activities.models import ActivityVersion
+from registry.activities.services import abolish_activity, register_activity, revise_activity
+from registry.activities.signals import activity_moved
+from registry.activities.transfers.services import complete_due_transfers, transfer_activity, undo_activity_transfer
+from registry.file_register import services as files
+from registry.records import upgrading
+from registry.records.contracts.services import renewals
+from registry.records.importing.businesses import Business
+from registry.records.models import Proposal
+from registry.records.models.record_versions import OWNER
+from registry.records.proposals.services import steps, undoing
+from registry.records.register.services import amending, record_ends
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
+from registry.records.states import Route
 from tests.file_register.factories import registered_file
 from tests.home.dashboards import groups
 from tests.organization.factories import person

@@ -8,21 +8,21 @@ from django.urls import reverse
 from docx import Document
 from PIL import Image
 
-from files.forms import Upload
-from files.models import StoredFile
-from history.errors import StaleEdit
-from history.writing import SYSTEM
-from organization.models import Role
-from printing import imprint, output, pdf, sheets
-from printing.joining import Part, join
-from records.contracts.services.partners import create_partner, edit_partner
-from records.models import Attachment, PaperAttachment
-from records.papers.packet import print_packet
-from records.papers.services import paper_parts, papers
-from records.papers.services.papers import PaperEntry
-from records.papers.services.policies import attach_policies, offered_policies
-from records.papers.sheets import PAPER
-from records.sheets.kinds import LINKAGE, OUTSOURCING
+from nerima_core.files.forms import Upload
+from nerima_core.files.models import StoredFile
+from nerima_core.history.errors import StaleEdit
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.printing import imprint, output, pdf, sheets
+from nerima_core.printing.joining import Part, join
+from registry.records.contracts.services.partners import create_partner, edit_partner
+from registry.records.models import Attachment, PaperAttachment
+from registry.records.papers.packet import print_packet
+from registry.records.papers.services import paper_parts, papers
+from registry.records.papers.services.papers import PaperEntry
+from registry.records.papers.services.policies import attach_policies, offered_policies
+from registry.records.papers.sheets import PAPER
+from registry.records.sheets.kinds import LINKAGE, OUTSOURCING
 from tests.organization.factories import person
 from tests.printing.papers import fold, pages_of, text_of
 from tests.records.factories import SUBMITTED_ON, add_sheet, draft, section, token

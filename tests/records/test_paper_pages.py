@@ -7,13 +7,13 @@ from urllib.parse import unquote
 import pytest
 from django.urls import reverse
 
-from bench.timing import statements
-from history.writing import SYSTEM
-from organization.models import Role, Ward
-from records.models import EditBuffer, Paper
-from records.papers.services import papers as services
-from records.papers.services.papers import PaperEntry
-from records.proposals.services import steps
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role, Ward
+from nerima_privacy.bench.timing import statements
+from registry.records.models import EditBuffer, Paper
+from registry.records.papers.services import papers as services
+from registry.records.papers.services.papers import PaperEntry
+from registry.records.proposals.services import steps
 from tests.organization.factories import person
 from tests.printing.papers import text_of
 from tests.records.factories import draft, submitted

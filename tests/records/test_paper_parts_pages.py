@@ -5,12 +5,12 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
-from files.kinds import FileType
-from files.models import StoredFile
-from history.writing import SYSTEM
-from organization.models import Role
-from records.models import Proposal
-from records.states import Status
+from nerima_core.files.kinds import FileType
+from nerima_core.files.models import StoredFile
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.records.models import Proposal
+from registry.records.states import Status
 from tests.files.conftest import SAMPLES, pdf
 from tests.organization.factories import person
 from tests.printing.papers import fold, text_of

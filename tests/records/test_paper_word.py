@@ -6,9 +6,9 @@ import pytest
 from docx import Document
 from docx.table import _Cell
 
-from printing.prose.cleaning import BAR
-from records.papers.composing import compose
-from records.papers.word import as_docx
+from nerima_core.printing.prose.cleaning import BAR
+from registry.records.papers.composing import compose
+from registry.records.papers.word import as_docx
 from tests.printing.papers import fold
 from tests.records.papers import NERIMA, PAPERS, SHINJUKU, layout_of, layout_on, values_of
 from tests.records.test_source_papers import BOLD, expected

@@ -6,13 +6,13 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from history.errors import StaleEdit
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.rules import NotPermitted
-from records.contracts.services.partners import create_partner, edit_partner
-from records.models import Partner
-from records.sheets.kinds import LINKAGE, OUTSOURCING
+from nerima_core.history.errors import StaleEdit
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
+from registry.records.contracts.services.partners import create_partner, edit_partner
+from registry.records.models import Partner
+from registry.records.sheets.kinds import LINKAGE, OUTSOURCING
 from tests.organization.factories import person
 from tests.records.factories import decided, draft, the_record, token
 

@@ -6,16 +6,16 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from history.errors import StaleEdit
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization.models import Role
-from records.contracts.services import partners, successions
-from records.models import Partner
-from records.proposals.presenting import sheet_fragment
-from records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING
-from registry.corrections import undo_activity_registration
-from registry.services import register_activity
+from nerima_core.history.errors import StaleEdit
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
+from registry.activities.corrections import undo_activity_registration
+from registry.activities.services import register_activity
+from registry.records.contracts.services import partners, successions
+from registry.records.models import Partner
+from registry.records.proposals.presenting import sheet_fragment
+from registry.records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING
 from tests.organization.factories import person
 from tests.records import factories as made
 from tests.records.cast import REASON

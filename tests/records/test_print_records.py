@@ -3,9 +3,9 @@
 import pytest
 from django.urls import reverse
 
-from organization.models import Role
-from records.sheets.kinds import KINDS, LINKAGE
-from records.states import Status
+from nerima_core.organization.models import Role
+from registry.records.sheets.kinds import KINDS, LINKAGE
+from registry.records.states import Status
 from tests.organization.factories import person
 from tests.printing.papers import fold, text_of
 from tests.records.factories import carry_on, decided, draft, submitted, the_record

@@ -7,7 +7,7 @@ from itertools import count
 
 import pytest
 
-from organization import rules
+from nerima_core.organization import rules
 from tests.records.machine.goals import END_STATES, KINDS_OF_STEP, Tally
 from tests.records.machine.walk import Walk
 

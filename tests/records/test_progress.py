@@ -5,17 +5,17 @@ import re
 import pytest
 from django.urls import reverse
 
-from history.writing import SYSTEM
-from organization.models import Role
-from records.filings.links import question_url
-from records.proposals.services import drafting, steps
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.web.steps import current
+from registry.records.filings.links import question_url
+from registry.records.proposals.services import drafting, steps
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from tests.organization.factories import person
 from tests.records.cast import REASON
 from tests.records.factories import add_sheet, decided, draft, provider_of, the_record
 from tests.records.test_comments import signed_in
 from tests.registry.factories import registered_activity
-from web.steps import current
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
 

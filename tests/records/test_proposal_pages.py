@@ -5,11 +5,11 @@ import uuid
 import pytest
 from django.urls import reverse
 
-from history.writing import SYSTEM
-from organization.models import Role
-from records.models import LinkageVersion, Proposal
-from records.proposals.services import drafting, steps
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.records.models import LinkageVersion, Proposal
+from registry.records.proposals.services import drafting, steps
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
 from tests.markup import unindented
 from tests.organization.factories import person
 from tests.records.factories import accepted, add_sheet, decided, draft, provider_of, section, submitted

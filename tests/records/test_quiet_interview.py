@@ -4,10 +4,10 @@ import pytest
 from django.urls import reverse
 from lxml import html
 
-from organization.models import Role
-from records.models.out_of_purpose import Confirmation
-from records.review.checks.running import check_file
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
+from nerima_core.organization.models import Role
+from registry.records.models.out_of_purpose import Confirmation
+from registry.records.review.checks.running import check_file
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from tests.organization.factories import person
 from tests.records import factories as made
 from tests.records.test_filings import press

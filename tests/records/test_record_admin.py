@@ -3,9 +3,9 @@
 import pytest
 from django.urls import reverse
 
-from organization.models import Role
-from records.models import LinkageVersion
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
+from nerima_core.organization.models import Role
+from registry.records.models import LinkageVersion
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from tests.client import Client
 from tests.organization.factories import AssignmentFactory, person
 from tests.printing.papers import text_of

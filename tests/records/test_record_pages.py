@@ -7,12 +7,12 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from history.writing import SYSTEM
-from organization.models import Role
-from printing.models import SheetLayout
-from records.filings.links import question_url
-from records.models import LinkageVersion, Proposal
-from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.printing.models import SheetLayout
+from registry.records.filings.links import question_url
+from registry.records.models import LinkageVersion, Proposal
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
 from tests.organization.factories import person
 from tests.records.factories import (
     LINKAGE_VALUES,

@@ -5,22 +5,27 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from history.errors import ReasonRequired
-from history.writing import SYSTEM
-from organization.models import Role
-from records.filings.links import question_url
-from records.models import ActGround, Ground
-from records.proposals.presenting import sheet_fragment
-from records.proposals.services.errors import AlreadySettled, RecordContradictory, RouteDoesNotFit
-from records.proposals.services.routes import offered_routes, suggested_route
-from records.proposals.services.settling import accept_proposal
-from records.proposals.services.steps import approve_proposal, confirm_provision, request_approval, withdraw_proposal
-from records.proposals.services.undoing import undo_decision
-from records.review.services.contradictions import contradictions
-from records.review.services.remarks import remarks, successor_grounds
-from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, is_judged_by_act
-from records.sheets.regimes import rules_day, successors
-from records.states import Route
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.records.filings.links import question_url
+from registry.records.models import ActGround, Ground
+from registry.records.proposals.presenting import sheet_fragment
+from registry.records.proposals.services.errors import AlreadySettled, RecordContradictory, RouteDoesNotFit
+from registry.records.proposals.services.routes import offered_routes, suggested_route
+from registry.records.proposals.services.settling import accept_proposal
+from registry.records.proposals.services.steps import (
+    approve_proposal,
+    confirm_provision,
+    request_approval,
+    withdraw_proposal,
+)
+from registry.records.proposals.services.undoing import undo_decision
+from registry.records.review.services.contradictions import contradictions
+from registry.records.review.services.remarks import remarks, successor_grounds
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, is_judged_by_act
+from registry.records.sheets.regimes import rules_day, successors
+from registry.records.states import Route
 from tests.councils.factories import BodyFactory
 from tests.organization.factories import DepartmentFactory, OrganFactory, person
 from tests.records.factories import (

@@ -2,12 +2,12 @@
 
 import pytest
 
-from organization import rules
-from organization.models import Role
-from records.models import OutOfPurposeUseVersion, Proposal
-from records.proposals.services.drafting import remove_record
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
-from records.states import Status
+from nerima_core.organization import rules
+from nerima_core.organization.models import Role
+from registry.records.models import OutOfPurposeUseVersion, Proposal
+from registry.records.proposals.services.drafting import remove_record
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
+from registry.records.states import Status
 from tests.organization.factories import person
 from tests.records.cast import somebody
 from tests.records.factories import add_sheet, carry_on, draft

@@ -9,26 +9,26 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from lxml import html
 
-from common.wareki import PartialDate, format_date
-from history.errors import DomainError
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization.models import Role, User
-from organization.paper_approvals import PaperApproval, PaperApprovalMissing
-from organization.reorganizing import NewDepartment, reorganize
-from organization.rules import NotPermitted
-from records.contracts.forms.renewals import RenewalForm
-from records.contracts.services import renewals
-from records.contracts.yearly_contracts import _last_day, contracts_of
-from records.importing.businesses import Business
-from records.models import OutsourcingVersion, Proposal, RenewalBatch
-from records.proposals.late_filings import late_filing
-from records.proposals.services import undoing
-from records.register.services import amending, record_ends
-from records.register.services.endings import answer_of
-from records.register.services.revisions import is_untouched
-from records.sheets.services.data_categories import confirm_data_categories
-from registry.transfers.services import transfer_activity
+from nerima_core.common.wareki import PartialDate, format_date
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role, User
+from nerima_core.organization.paper_approvals import PaperApproval, PaperApprovalMissing
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
+from nerima_core.organization.rules import NotPermitted
+from registry.activities.transfers.services import transfer_activity
+from registry.records.contracts.forms.renewals import RenewalForm
+from registry.records.contracts.services import renewals
+from registry.records.contracts.yearly_contracts import _last_day, contracts_of
+from registry.records.importing.businesses import Business
+from registry.records.models import OutsourcingVersion, Proposal, RenewalBatch
+from registry.records.proposals.late_filings import late_filing
+from registry.records.proposals.services import undoing
+from registry.records.register.services import amending, record_ends
+from registry.records.register.services.endings import answer_of
+from registry.records.register.services.revisions import is_untouched
+from registry.records.sheets.services.data_categories import confirm_data_categories
 from tests.home.dashboards import groups
 from tests.organization.factories import person
 from tests.organization.one_officer import choose_one_officer

@@ -4,10 +4,10 @@ from datetime import date
 
 import pytest
 
-from organization.models import Role
-from records.proposals.services.errors import NothingToDecide
-from records.proposals.services.settling import report_proposal
-from records.sheets.kinds import OUT_OF_PURPOSE
+from nerima_core.organization.models import Role
+from registry.records.proposals.services.errors import NothingToDecide
+from registry.records.proposals.services.settling import report_proposal
+from registry.records.sheets.kinds import OUT_OF_PURPOSE
 from tests.organization.factories import person
 from tests.records.factories import COUNCIL_DATE, accepted, the_record
 from tests.wards import shared

@@ -2,11 +2,11 @@
 
 import pytest
 
-from organization.models import Role
-from records.proposals.services.drafting import remove_record
-from records.proposals.services.errors import NothingToSubmit, RecordIncomplete
-from records.proposals.services.steps import request_approval
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
+from nerima_core.organization.models import Role
+from registry.records.proposals.services.drafting import remove_record
+from registry.records.proposals.services.errors import NothingToSubmit, RecordIncomplete
+from registry.records.proposals.services.steps import request_approval
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
 from tests.organization.factories import person
 from tests.records.factories import draft, edited, the_record
 from tests.wards import shared

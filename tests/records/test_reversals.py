@@ -6,21 +6,21 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from common.fields import typed_date
-from common.tables.writing import csv_bytes
-from common.wareki import PartialDate
-from exchange import importing, registers
-from history.errors import ReasonRequired
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization.models import Role
-from records.contracts.services import contracts, supervision
-from records.importing.services import completing
-from records.models import Confirmation, OutsourcingVersion
-from records.proposals.services import drafting, settling, steps
-from records.proposals.services.errors import ChangeUnderWay, ProviderNotAsked
-from records.register.services import amending, endings, reversals
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, kind_of
+from nerima_core.common.fields import typed_date
+from nerima_core.common.tables.writing import csv_bytes
+from nerima_core.common.wareki import PartialDate
+from nerima_core.exchange import importing, registers
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
+from registry.records.contracts.services import contracts, supervision
+from registry.records.importing.services import completing
+from registry.records.models import Confirmation, OutsourcingVersion
+from registry.records.proposals.services import drafting, settling, steps
+from registry.records.proposals.services.errors import ChangeUnderWay, ProviderNotAsked
+from registry.records.register.services import amending, endings, reversals
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, kind_of
 from tests.organization.factories import person
 from tests.records import factories as made
 from tests.records.cast import REASON

@@ -3,9 +3,9 @@
 import pytest
 from django.urls import reverse
 
-from history.writing import SYSTEM
-from organization.models import Role
-from records.sheets.kinds import LINKAGE
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.records.sheets.kinds import LINKAGE
 from tests.ending import end_transaction
 from tests.organization.factories import person
 from tests.records import factories as made

@@ -4,15 +4,15 @@ from datetime import date
 
 import pytest
 
-from history.errors import ReasonRequired
-from organization.models import Role
-from records.models import LinkageVersion, OutOfPurposeUseVersion, Proposal
-from records.proposals.services.drafting import edit_record
-from records.proposals.services.errors import AlreadyChanged, ChangeUnderWay, RecordIncomplete
-from records.proposals.services.settling import decide_proposal
-from records.proposals.services.steps import request_approval, withdraw_proposal
-from records.register.services.amending import revise_record
-from records.sheets.kinds import OUT_OF_PURPOSE
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.organization.models import Role
+from registry.records.models import LinkageVersion, OutOfPurposeUseVersion, Proposal
+from registry.records.proposals.services.drafting import edit_record
+from registry.records.proposals.services.errors import AlreadyChanged, ChangeUnderWay, RecordIncomplete
+from registry.records.proposals.services.settling import decide_proposal
+from registry.records.proposals.services.steps import request_approval, withdraw_proposal
+from registry.records.register.services.amending import revise_record
+from registry.records.sheets.kinds import OUT_OF_PURPOSE
 from tests.organization.factories import person
 from tests.records.cast import REASON
 from tests.records.factories import (

@@ -6,18 +6,18 @@ import pytest
 from django.core.management import call_command
 from django.urls import reverse
 
-from bench.timing import statements
-from history.writing import SYSTEM
-from organization import rules
-from organization.models import Role
-from records.models import Proposal
-from records.papers.services import papers
-from records.papers.services.papers import PaperEntry
-from records.proposals.presenting import facts
-from records.proposals.services import drafting, steps
-from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
-from search import queries
-from search.models import SearchDocument
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization import rules
+from nerima_core.organization.models import Role
+from nerima_core.search import queries
+from nerima_core.search.models import SearchDocument
+from nerima_privacy.bench.timing import statements
+from registry.records.models import Proposal
+from registry.records.papers.services import papers
+from registry.records.papers.services.papers import PaperEntry
+from registry.records.proposals.presenting import facts
+from registry.records.proposals.services import drafting, steps
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from tests.ending import written_documents
 from tests.file_register.factories import registered_file
 from tests.organization.factories import DepartmentFactory, UserFactory, person

@@ -2,9 +2,9 @@
 
 import pytest
 
-from history.errors import ReasonRequired
-from organization.models import Role
-from records.proposals.services.steps import send_back_proposal
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.organization.models import Role
+from registry.records.proposals.services.steps import send_back_proposal
 from tests.organization.factories import person
 from tests.records.cast import REASON
 from tests.records.factories import awaiting_head, the_record

@@ -9,19 +9,20 @@ from django.core.management import call_command
 from django.urls import reverse
 from django.utils import timezone
 
-from common.wareki import format_date
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization import rules
-from organization.models import Role
-from organization.rules import NotPermitted
-from records.models import PeriodEnd, ReminderDay
-from records.proposals.services import steps
-from records.register.services.amending import correct_record
-from records.register.services.endings import NothingEnds, answer_ending, ending, reminder_days, send_reminders
-from records.register.services.record_ends import end_record
-from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
-from records.states import Status
+from nerima_core.common.wareki import format_date
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization import rules
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
+from nerima_core.web.tasks import reminders
+from registry.records.models import PeriodEnd, ReminderDay
+from registry.records.proposals.services import steps
+from registry.records.register.services.amending import correct_record
+from registry.records.register.services.endings import NothingEnds, answer_ending, ending, reminder_days, send_reminders
+from registry.records.register.services.record_ends import end_record
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
+from registry.records.states import Status
 from tests.organization.factories import person
 from tests.records.cast import all_but, somebody
 from tests.records.factories import (
@@ -35,7 +36,6 @@ from tests.records.factories import (
     the_record,
 )
 from tests.writes import rolled_back
-from web.tasks import reminders
 
 pytestmark = pytest.mark.django_db
 

@@ -2,12 +2,12 @@
 
 import pytest
 
-from printing import sheets
-from printing.seeds import read_seeds
-from records.importing import record_tables
-from records.interview.script import questions
-from records.sheets.kinds import KINDS
-from web.sheet_margins import cells_of
+from nerima_core.printing import sheets
+from nerima_core.printing.seeds import read_seeds
+from nerima_core.web.sheet_margins import cells_of
+from registry.records.importing import record_tables
+from registry.records.interview.script import questions
+from registry.records.sheets.kinds import KINDS
 
 pytestmark = pytest.mark.parametrize("kind", KINDS.values(), ids=KINDS)
 

@@ -3,10 +3,10 @@
 import pytest
 from django.urls import reverse
 
-from organization.models import Role
-from records.models import ActGround
-from records.sheets.contract_titles import contract_title
-from records.sheets.kinds import OUT_OF_PURPOSE, PROVISION
+from nerima_core.organization.models import Role
+from registry.records.models import ActGround
+from registry.records.sheets.contract_titles import contract_title
+from registry.records.sheets.kinds import OUT_OF_PURPOSE, PROVISION
 from tests.dispatches.desk import browser
 from tests.organization.factories import person
 from tests.papers.markers import readable

@@ -4,17 +4,17 @@ import pytest
 from django.contrib.messages import get_messages
 from django.urls import reverse
 
-from history.writing import SYSTEM
-from organization.models import Role
-from records.filings.links import question_url
-from records.interview.cells import question_of
-from records.interview.services import answer_questions
-from records.interview.steps import steps_of
-from records.proposals.services import steps
-from records.register.services.amending import revise_record
-from records.register.services.errata import columns_of
-from records.sheets.fields import Owner
-from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, kind_of
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.records.filings.links import question_url
+from registry.records.interview.cells import question_of
+from registry.records.interview.services import answer_questions
+from registry.records.interview.steps import steps_of
+from registry.records.proposals.services import steps
+from registry.records.register.services.amending import revise_record
+from registry.records.register.services.errata import columns_of
+from registry.records.sheets.fields import Owner
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, kind_of
 from tests.organization.factories import person
 from tests.records.factories import (
     UNDER_THE_ACT,

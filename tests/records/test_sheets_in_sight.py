@@ -3,11 +3,11 @@
 import pytest
 from django.urls import reverse
 
-from history.writing import SYSTEM
-from organization.models import Role
-from records.proposals.services import steps
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
-from records.states import Status
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.records.proposals.services import steps
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
+from registry.records.states import Status
 from tests.organization.factories import person
 from tests.records import factories as files
 from tests.seeds import seed_layouts

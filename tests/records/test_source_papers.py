@@ -7,7 +7,7 @@ import re
 
 import pytest
 
-from printing import pdf
+from nerima_core.printing import pdf
 from tests.printing.papers import fold, pages_of, source
 from tests.records.papers import NERIMA, PAPERS, SHINJUKU, fragment, values_of
 

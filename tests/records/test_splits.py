@@ -9,35 +9,35 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
 
-from common import fiscal_year
-from file_register import duties
-from file_register import services as file_services
-from history.writing import SYSTEM, Write
-from organization import reassignment, rules
-from organization.models import Assignment, OrganizationChange, Role
-from organization.moves.cancellations import cancel_change
-from organization.reorganizing import NewDepartment, reorganize
-from records import upgrading
-from records.contracts.yearly_contracts import marked_lines, open_batch
-from records.importing.businesses import Business
-from records.models import RenewalBatch
-from records.planning.registrations import unlinked
-from records.planning.services.activity_transfers import follow_split
-from records.planning.services.linking import link_activity, sheet_key
-from records.proposals.services.drafting import edit_record
-from records.proposals.services.steps import approve_proposal, request_approval
-from records.register.services.amending import correct_record
-from records.register.services.record_ends import end_record
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
-from records.states import Status
-from registry.models import ActivityVersion, CollectingForm
-from registry.procedure import filings
-from registry.purpose_notices.services import edit_purpose_notice
-from registry.services import register_activity, request_activity_abolition
-from registry.transfers.holders import split_heirs_of_each
-from registry.transfers.services import transfer_activity, undo_activity_transfer
-from registry.transfers.splits import follow_splits
-from reports.holdings import holdings
+from nerima_core.common import fiscal_year
+from nerima_core.history.writing import SYSTEM, Write
+from nerima_core.organization import reassignment, rules
+from nerima_core.organization.models import Assignment, OrganizationChange, Role
+from nerima_core.organization.moves.cancellations import cancel_change
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
+from nerima_privacy.reports.holdings import holdings
+from registry.activities.models import ActivityVersion, CollectingForm
+from registry.activities.procedure import filings
+from registry.activities.purpose_notices.services import edit_purpose_notice
+from registry.activities.services import register_activity, request_activity_abolition
+from registry.activities.transfers.holders import split_heirs_of_each
+from registry.activities.transfers.services import transfer_activity, undo_activity_transfer
+from registry.activities.transfers.splits import follow_splits
+from registry.file_register import duties
+from registry.file_register import services as file_services
+from registry.records import upgrading
+from registry.records.contracts.yearly_contracts import marked_lines, open_batch
+from registry.records.importing.businesses import Business
+from registry.records.models import RenewalBatch
+from registry.records.planning.registrations import unlinked
+from registry.records.planning.services.activity_transfers import follow_split
+from registry.records.planning.services.linking import link_activity, sheet_key
+from registry.records.proposals.services.drafting import edit_record
+from registry.records.proposals.services.steps import approve_proposal, request_approval
+from registry.records.register.services.amending import correct_record
+from registry.records.register.services.record_ends import end_record
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
+from registry.records.states import Status
 from tests.assessments.factories import work
 from tests.file_register import factories as files
 from tests.home.dashboards import groups
@@ -193,7 +193,7 @@ def test_a_coming_split_moves_nothing_until_the_first_request_of_its_day(ward, m
 @pytest.mark.postgresql_sweep
 def test_an_upgrade_follows_the_splits_of_an_earlier_release(ward, monkeypatch):
     with monkeypatch.context() as earlier:
-        earlier.setattr("organization.reorganizing.work_moved.send", lambda *args, **kwargs: None)
+        earlier.setattr("nerima_core.organization.reorganizing.work_moved.send", lambda *args, **kwargs: None)
         split(ward)
     assert powers(ward, ward.neighbour) == {True}
     upgrading.after_migrate("default")

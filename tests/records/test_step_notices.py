@@ -6,10 +6,10 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from notices.models import Notice
-from organization.models import Role
-from records.proposals.services import settling, steps
-from records.sheets.kinds import OUT_OF_PURPOSE
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
+from registry.records.proposals.services import settling, steps
+from registry.records.sheets.kinds import OUT_OF_PURPOSE
 from tests.organization.factories import person
 from tests.records.cast import REASON
 from tests.records.factories import accepted, draft, submitted, the_record

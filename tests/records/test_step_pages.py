@@ -7,14 +7,15 @@ import pytest
 from django.urls import reverse
 from lxml import html
 
-from history.writing import SYSTEM
-from organization.models import Role
-from records.models import OutOfPurposeUseVersion
-from records.papers.services.papers import remove_paper
-from records.proposals.services import drafting, steps
-from records.review.comparing import between
-from records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING
-from records.states import Status
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.web.page_versions import FIELD
+from registry.records.models import OutOfPurposeUseVersion
+from registry.records.papers.services.papers import remove_paper
+from registry.records.proposals.services import drafting, steps
+from registry.records.review.comparing import between
+from registry.records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING
+from registry.records.states import Status
 from tests.ending import end_transaction
 from tests.organization.factories import person
 from tests.records.factories import (
@@ -32,7 +33,6 @@ from tests.records.paper_factories import paper_draft
 from tests.visiting import Visitor
 from tests.wards import shared
 from tests.writes import rolled_back
-from web.page_versions import FIELD
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
 

@@ -2,11 +2,11 @@
 
 import pytest
 
-from organization.models import Role
-from records.proposals.services.drafting import add_records, create_proposal, edit_record
-from records.proposals.services.errors import RecordIncomplete, WrittenByAnother
-from records.proposals.services.steps import submit_proposal
-from records.sheets.kinds import LINKAGE
+from nerima_core.organization.models import Role
+from registry.records.proposals.services.drafting import add_records, create_proposal, edit_record
+from registry.records.proposals.services.errors import RecordIncomplete, WrittenByAnother
+from registry.records.proposals.services.steps import submit_proposal
+from registry.records.sheets.kinds import LINKAGE
 from tests.organization.factories import person
 from tests.records.factories import LINKAGE_VALUES, SUBMITTED_ON, section, the_record, token
 from tests.writes import refused, trail_breaks

@@ -9,21 +9,21 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
 
-from history.errors import ReasonRequired, StaleEdit
-from organization import rules
-from organization.models import Role
-from organization.rules import NotPermitted
-from records.contracts.services import supervision
-from records.contracts.services.supervision import (
+from nerima_core.history.errors import ReasonRequired, StaleEdit
+from nerima_core.organization import rules
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
+from registry.records.contracts.services import supervision
+from registry.records.contracts.services.supervision import (
     NotRunning,
     NotSupervised,
     NotYet,
     add_supervision,
     correct_supervision,
 )
-from records.contracts.supervising import earlier_parts, waiting_row
-from records.models import SUPERVISION_KINDS, SupervisionEntry
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
+from registry.records.contracts.supervising import earlier_parts, waiting_row
+from registry.records.models import SUPERVISION_KINDS, SupervisionEntry
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from tests.organization.factories import person
 from tests.records.cast import REASON, all_but, everybody, somebody
 from tests.records.factories import (

@@ -6,17 +6,17 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization import rules
-from organization.models import Role
-from records.models import Attachment, Paper
-from records.papers.services import papers, supplements
-from records.states import Status
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization import rules
+from nerima_core.organization.models import Role
+from nerima_core.web.sheets import sheet_html
+from registry.records.models import Attachment, Paper
+from registry.records.papers.services import papers, supplements
+from registry.records.states import Status
 from tests.organization.factories import person
 from tests.records.factories import accepted, carry_on, token
 from tests.records.paper_factories import TEXTS, layout, paper_draft
-from web.sheets import sheet_html
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
 

@@ -2,12 +2,12 @@
 
 import pytest
 
-from organization.models import Role, User
-from records.models import Proposal, Survey, SurveyRow, SurveySheet
-from records.proposals.services import copying
-from records.sheets.kinds import OUT_OF_PURPOSE
-from records.surveys.services import answering, surveying
-from records.surveys.services.answering import StaleAnswers
+from nerima_core.organization.models import Role, User
+from registry.records.models import Proposal, Survey, SurveyRow, SurveySheet
+from registry.records.proposals.services import copying
+from registry.records.sheets.kinds import OUT_OF_PURPOSE
+from registry.records.surveys.services import answering, surveying
+from registry.records.surveys.services.answering import StaleAnswers
 from tests.organization.factories import person
 from tests.records.factories import add_sheet, carry_on, draft, section, token
 from tests.records.survey_factories import (

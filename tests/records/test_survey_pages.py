@@ -7,15 +7,15 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from bench.pages import rows_a_page
-from bench.timing import statements
-from bench.visitors import Visitor
-from common.explicit_answers import served_values
-from common.wareki import format_date
-from notices.models import Notice
-from organization.models import Role
-from records.models import Survey, SurveyRow, SurveySheet
-from records.surveys.services import answering, surveying
+from nerima_core.common.explicit_answers import served_values
+from nerima_core.common.wareki import format_date
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
+from nerima_privacy.bench.pages import rows_a_page
+from nerima_privacy.bench.timing import statements
+from nerima_privacy.bench.visitors import Visitor
+from registry.records.models import Survey, SurveyRow, SurveySheet
+from registry.records.surveys.services import answering, surveying
 from tests.client import Client
 from tests.markup import unindented
 from tests.organization.factories import person

@@ -7,21 +7,27 @@ from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 from django.urls import reverse
 
-from history.errors import ReasonRequired
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization.models import Role
-from organization.reorganizing import NewDepartment, reorganize
-from organization.rules import NotPermitted
-from records.models import SheetStatus, Survey, SurveyPolicy, SurveyRow, SurveySheet, SurveyStatus
-from records.register.services import amending
-from records.sheets.kinds import OUT_OF_PURPOSE
-from records.states import Status
-from records.surveys import surveys
-from records.surveys.services import answering, surveying
-from records.surveys.services.answering import AnswersMissing, AnswersRefused, RowNotHere, StaleAnswers, SurveyIsClosed
-from records.surveys.services.campaigns import DuePassed, NobodyToRemind
-from records.surveys.services.surveying import NothingToAsk, YearNotBegun
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
+from nerima_core.organization.rules import NotPermitted
+from registry.records.models import SheetStatus, Survey, SurveyPolicy, SurveyRow, SurveySheet, SurveyStatus
+from registry.records.register.services import amending
+from registry.records.sheets.kinds import OUT_OF_PURPOSE
+from registry.records.states import Status
+from registry.records.surveys import surveys
+from registry.records.surveys.services import answering, surveying
+from registry.records.surveys.services.answering import (
+    AnswersMissing,
+    AnswersRefused,
+    RowNotHere,
+    StaleAnswers,
+    SurveyIsClosed,
+)
+from registry.records.surveys.services.campaigns import DuePassed, NobodyToRemind
+from registry.records.surveys.services.surveying import NothingToAsk, YearNotBegun
 from tests.organization.factories import person
 from tests.records.cast import all_but, somebody
 from tests.records.factories import carry_on, change_of, section, submitted, token

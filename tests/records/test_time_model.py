@@ -5,17 +5,17 @@ from datetime import date, timedelta
 import pytest
 from django.utils import timezone
 
-from history.versions import believed
-from history.writing import SYSTEM
-from organization.models import Role, User
-from organization.services import succeed
-from records.models import LinkageVersion, OutOfPurposeUseVersion
-from records.proposals.services.drafting import create_proposal, edit_record
-from records.proposals.services.settling import decide_proposal
-from records.proposals.services.steps import return_proposal
-from records.register.services.amending import correct_record, revise_record
-from records.sheets.kinds import OUT_OF_PURPOSE
-from records.sheets.values import linkage_values
+from nerima_core.history.versions import believed
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role, User
+from nerima_core.organization.services import succeed
+from registry.records.models import LinkageVersion, OutOfPurposeUseVersion
+from registry.records.proposals.services.drafting import create_proposal, edit_record
+from registry.records.proposals.services.settling import decide_proposal
+from registry.records.proposals.services.steps import return_proposal
+from registry.records.register.services.amending import correct_record, revise_record
+from registry.records.sheets.kinds import OUT_OF_PURPOSE
+from registry.records.sheets.values import linkage_values
 from tests.organization.factories import DepartmentFactory, person
 from tests.records.cast import REASON
 from tests.records.factories import accepted, carry_on, change_of, decided, draft, submitted, the_record, token

@@ -4,22 +4,22 @@ from datetime import date
 
 from django.urls import reverse
 
-from common.wareki import PartialDate
-from history.errors import DomainError
-from history.writing import SYSTEM
-from organization.models import Role
-from records.contracts import yearly_contracts
-from records.contracts.services import renewals
-from records.importing.services.completing import missing_fields
-from records.models import OutsourcingVersion, RenewalBatch
-from records.proposals.services import settling, steps
-from records.register.services.record_ends import end_record
-from records.register.services.reversals import filled_in, undo_completion
-from records.sheets.kinds import OUTSOURCING
-from records.states import Route
-from registry.coming import Plan
-from registry.plans import services as plans
-from registry.transfers.services import transfer_activity
+from nerima_core.common.wareki import PartialDate
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.activities.coming import Plan
+from registry.activities.plans import services as plans
+from registry.activities.transfers.services import transfer_activity
+from registry.records.contracts import yearly_contracts
+from registry.records.contracts.services import renewals
+from registry.records.importing.services.completing import missing_fields
+from registry.records.models import OutsourcingVersion, RenewalBatch
+from registry.records.proposals.services import settling, steps
+from registry.records.register.services.record_ends import end_record
+from registry.records.register.services.reversals import filled_in, undo_completion
+from registry.records.sheets.kinds import OUTSOURCING
+from registry.records.states import Route
 from tests.home.dashboards import tasks
 from tests.organization.factories import person
 from tests.records import factories as made

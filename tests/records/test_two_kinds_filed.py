@@ -6,17 +6,17 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from common.wareki import parse
-from history.writing import SYSTEM
-from organization.models import Role
-from records.interview.script import questions_of
-from records.models import Proposal
-from records.papers import extracting
-from records.papers.layouts import sections_of, unfinished
-from records.papers.services.papers import create_paper
-from records.papers.sheet_facts import text_from_sheets
-from records.proposals.services import drafting, steps
-from records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION, kind_of
+from nerima_core.common.wareki import parse
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.records.interview.script import questions_of
+from registry.records.models import Proposal
+from registry.records.papers import extracting
+from registry.records.papers.layouts import sections_of, unfinished
+from registry.records.papers.services.papers import create_paper
+from registry.records.papers.sheet_facts import text_from_sheets
+from registry.records.proposals.services import drafting, steps
+from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION, kind_of
 from tests.organization.factories import person
 from tests.records import factories as made
 from tests.records.paper_factories import layout, texts_of

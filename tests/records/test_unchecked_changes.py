@@ -6,17 +6,22 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from audits.trail import backlog, indexing, unchecked
 from councils.meetings.services.convening import convene_meeting
-from dispatches.models import Dispatch, Mode
-from dispatches.services.issues import Particulars
-from history.writing import SYSTEM
-from organization.models import AccessChange, Role
-from organization.paper_approvals import SKIPPED, PaperApproval
-from records.importing.services.completing import complete_record
-from records.proposals.services import settling, steps
-from registry.procedure import filings
-from registry.services import abolish_activity, register_activity, request_activity_abolition, submit_activity
+from nerima_core.dispatches.models import Dispatch, Mode
+from nerima_core.dispatches.services.issues import Particulars
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import AccessChange, Role
+from nerima_core.organization.paper_approvals import SKIPPED, PaperApproval
+from oversight.audits.trail import backlog, indexing, unchecked
+from registry.activities.procedure import filings
+from registry.activities.services import (
+    abolish_activity,
+    register_activity,
+    request_activity_abolition,
+    submit_activity,
+)
+from registry.records.importing.services.completing import complete_record
+from registry.records.proposals.services import settling, steps
 from tests.councils.factories import TermFactory, meeting_of
 from tests.dispatches.desk import choose
 from tests.ending import end_transaction

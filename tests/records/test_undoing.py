@@ -7,29 +7,35 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
-from history.bulk import create_all_as
-from history.errors import DomainError, ReasonRequired
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization.models import Role
-from records.importing.businesses import Business
-from records.models import Linkage, Proposal
-from records.proposals.services import steps
-from records.proposals.services.conditions import fulfil_conditions, undo_fulfilment
-from records.proposals.services.drafting import remove_record
-from records.proposals.services.errors import NotRevisable, SamePairInForce
-from records.proposals.services.settling import (
+from nerima_core.history.bulk import create_all_as
+from nerima_core.history.errors import DomainError, ReasonRequired
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
+from registry.records.importing.businesses import Business
+from registry.records.models import Linkage, Proposal
+from registry.records.proposals.services import steps
+from registry.records.proposals.services.conditions import fulfil_conditions, undo_fulfilment
+from registry.records.proposals.services.drafting import remove_record
+from registry.records.proposals.services.errors import NotRevisable, SamePairInForce
+from registry.records.proposals.services.settling import (
     accept_proposal,
     decide_proposal,
     reject_proposal,
     report_instead,
     report_proposal,
 )
-from records.proposals.services.undoing import CannotUndo, HasSuccessor, undo_acceptance, undo_decision, undo_withdrawal
-from records.register.services.record_ends import end_record
-from records.register.services.reversals import NotReversible, undo_migration, undo_record_removal
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
-from records.states import Route
+from registry.records.proposals.services.undoing import (
+    CannotUndo,
+    HasSuccessor,
+    undo_acceptance,
+    undo_decision,
+    undo_withdrawal,
+)
+from registry.records.register.services.record_ends import end_record
+from registry.records.register.services.reversals import NotReversible, undo_migration, undo_record_removal
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
+from registry.records.states import Route
 from tests.organization.factories import person
 from tests.records import factories
 from tests.records.cast import REASON

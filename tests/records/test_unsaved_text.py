@@ -6,13 +6,13 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from organization.models import Role
-from records.filings.links import sheet_url
-from records.models import EditBuffer
-from records.proposals.services import drafting
-from records.sheets.kinds import LINKAGE, OUTSOURCING
-from signin import buffering
-from signin.models import FormBuffer
+from nerima_core.organization.models import Role
+from nerima_core.signin import buffering
+from nerima_core.signin.models import FormBuffer
+from registry.records.filings.links import sheet_url
+from registry.records.models import EditBuffer
+from registry.records.proposals.services import drafting
+from registry.records.sheets.kinds import LINKAGE, OUTSOURCING
 from tests.organization.factories import person
 from tests.records.factories import LINKAGE_VALUES, add_sheet, draft, the_record
 from tests.records.test_filings import press

@@ -6,18 +6,18 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from history.errors import ReasonRequired
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization.models import Role
-from organization.rules import NotPermitted
-from records.models import OutOfPurposeUseVersion
-from records.proposals.presenting import sheet_fragment
-from records.proposals.services import steps, undoing
-from records.proposals.services.errors import ChangeTooEarly, Ended
-from records.register.services import amending, consents, endings
-from records.sheets.kinds import OUT_OF_PURPOSE
-from records.states import Route
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
+from registry.records.models import OutOfPurposeUseVersion
+from registry.records.proposals.presenting import sheet_fragment
+from registry.records.proposals.services import steps, undoing
+from registry.records.proposals.services.errors import ChangeTooEarly, Ended
+from registry.records.register.services import amending, consents, endings
+from registry.records.sheets.kinds import OUT_OF_PURPOSE
+from registry.records.states import Route
 from tests.organization.factories import person
 from tests.records import factories as made
 from tests.records.cast import REASON, everybody

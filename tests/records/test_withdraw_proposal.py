@@ -5,15 +5,15 @@ from datetime import date
 
 import pytest
 
-from history.errors import ReasonRequired
-from organization import rules
-from organization.models import Role
-from organization.rules import NotPermitted
-from records.models import OutOfPurposeUseVersion, Proposal
-from records.proposals.services.errors import AlreadySettled, InForce
-from records.proposals.services.settling import decide_proposal
-from records.proposals.services.steps import withdraw_proposal
-from records.sheets.kinds import OUT_OF_PURPOSE
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.organization import rules
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
+from registry.records.models import OutOfPurposeUseVersion, Proposal
+from registry.records.proposals.services.errors import AlreadySettled, InForce
+from registry.records.proposals.services.settling import decide_proposal
+from registry.records.proposals.services.steps import withdraw_proposal
+from registry.records.sheets.kinds import OUT_OF_PURPOSE
 from tests.organization.factories import person
 from tests.records.cast import REASON, somebody
 from tests.records.factories import (

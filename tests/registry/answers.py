@@ -2,13 +2,13 @@
 
 from django.utils import timezone
 
-from file_register.interview.comment_services import comment_on_cell
-from registry.cells.states import SEE_COMMENTS
-from registry.misfits import queries
-from registry.misfits.rules import all_rules
-from registry.misfits.services import dismiss_misfit
-from registry.plans import services as plans
-from registry.procedure import filings
+from registry.activities.cells.states import SEE_COMMENTS
+from registry.activities.misfits import queries
+from registry.activities.misfits.rules import all_rules
+from registry.activities.misfits.services import dismiss_misfit
+from registry.activities.plans import services as plans
+from registry.activities.procedure import filings
+from registry.file_register.interview.comment_services import comment_on_cell
 
 
 def request_plan_change(plan, *, on, chosen=None, **options):

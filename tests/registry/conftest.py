@@ -4,7 +4,7 @@ from collections.abc import Callable
 
 import pytest
 
-from organization.models import Department, User
+from nerima_core.organization.models import Department, User
 from tests.client import Client
 from tests.organization.factories import DepartmentFactory
 

@@ -5,11 +5,11 @@ import uuid
 from datetime import date
 from typing import Any
 
-from history.writing import SYSTEM
-from organization.models import Department, Role
-from registry import services
-from registry.models import Activity, ActivityStatus, ActivityVersion
-from registry.procedure import filings
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department, Role
+from registry.activities import services
+from registry.activities.models import Activity, ActivityStatus, ActivityVersion
+from registry.activities.procedure import filings
 from tests.organization.factories import DepartmentFactory, person
 
 STARTS = date(2021, 4, 1)

@@ -3,8 +3,8 @@
 from collections.abc import Callable
 from typing import Any
 
-from history.writing import SYSTEM
-from organization.models import Department
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department
 from tests.client import Client
 from tests.organization.factories import DepartmentFactory, UserFactory, person
 from tests.records.cast import NOBODY, OTHERS, OWN

@@ -3,7 +3,7 @@
 import pytest
 from django.urls import reverse
 
-from organization.models import Role
+from nerima_core.organization.models import Role
 from tests.organization.factories import person
 from tests.registry.factories import activity_draft, registered_activity
 from tests.writes import rolled_back

@@ -8,16 +8,16 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from history.writing import SYSTEM
-from organization.models import Ward
-from printing import output, sheets
-from printing.models import SheetLayout
-from records.sheets.kinds import LINKAGE
-from registry.collecting import FormEntry, edit_collecting_forms
-from registry.kinds import ItemKind
-from registry.links import BOXES
-from registry.models import ActivityStatus
-from registry.services import abolish_activity, register_activity, revise_activity, submit_activity
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Ward
+from nerima_core.printing import output, sheets
+from nerima_core.printing.models import SheetLayout
+from registry.activities.collecting import FormEntry, edit_collecting_forms
+from registry.activities.kinds import ItemKind
+from registry.activities.links import BOXES
+from registry.activities.models import ActivityStatus
+from registry.activities.services import abolish_activity, register_activity, revise_activity, submit_activity
+from registry.records.sheets.kinds import LINKAGE
 from tests.file_register.factories import registered_file
 from tests.printing.papers import fold, pages_of, text_of
 from tests.records.factories import decided, reported

@@ -5,10 +5,10 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.reorganizing import NewDepartment, reorganize
-from registry.services import abolish_activity
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
+from registry.activities.services import abolish_activity
 from tests.file_register.factories import counted, registered_file
 from tests.organization.factories import person
 from tests.registry.factories import registered_activity

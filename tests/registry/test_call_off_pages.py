@@ -4,10 +4,10 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from common.wareki import format_date
-from history.stories import Story
-from registry.coming import timeline_of
-from registry.services import withdraw_activity
+from nerima_core.common.wareki import format_date
+from nerima_core.history.stories import Story
+from registry.activities.coming import timeline_of
+from registry.activities.services import withdraw_activity
 from tests.public.factories import public_policy
 from tests.registry.test_late_paperwork import ask, page_of
 from tests.registry.test_plans import (

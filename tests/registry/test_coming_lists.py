@@ -6,10 +6,10 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from common.wareki import PartialDate, format_date
-from organization.models import Role
-from records.importing.businesses import Business
-from records.sheets.kinds import KINDS
+from nerima_core.common.wareki import PartialDate, format_date
+from nerima_core.organization.models import Role
+from registry.records.importing.businesses import Business
+from registry.records.sheets.kinds import KINDS
 from tests.file_register.factories import registered_file
 from tests.organization.factories import person
 from tests.records.factories import migrated

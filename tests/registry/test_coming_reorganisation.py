@@ -8,12 +8,12 @@ from django.utils import timezone
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from common.wareki import format_date
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.reorganizing import NewDepartment, reorganize
-from registry.models import ActivityVersion, CollectingForm
-from registry.services import (
+from nerima_core.common.wareki import format_date
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
+from registry.activities.models import ActivityVersion, CollectingForm
+from registry.activities.services import (
     AlreadyAbolished,
     abolish_activity,
     register_activity,

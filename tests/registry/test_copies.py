@@ -10,31 +10,32 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
 
-from common.wareki import format_date
 from disclosures.models import ExecutionPolicy
-from file_register import services as files
-from file_register.defaults import starting_values
-from file_register.models import PersonalFileVersion, PublicEntry, PublishedState
-from history.errors import DomainError, ReasonRequired, StalePage
-from history.signals import rows_written
-from history.writing import SYSTEM
-from notices import jobs
-from notices.models import Job, JobState, Notice
-from notices.progress import Progress
-from organization.models import OrganizationChange, Role, Ward
-from organization.moves.cancellations import cancel_change
-from organization.reorganizing import NewDepartment, reorganize
-from organization.rules import NotPermitted
-from organization.services import name_ward, save_ward
-from records.contracts.services.partners import create_partner, edit_partner
-from records.contracts.services.successions import succeed_partner
-from registry import services as activities
-from registry.copies import queries, views
-from registry.copies.jobs import finish_without_job
-from registry.copies.services import carry_out, start_job, undo_entry_update, update_entries
-from registry.models import ActivityVersion, EntryUpdate
-from registry.procedure.effects import BuiltUpon
-from registry.transfers.services import transfer_activity
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError, ReasonRequired, StalePage
+from nerima_core.history.signals import rows_written
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices import jobs
+from nerima_core.notices.models import Job, JobState, Notice
+from nerima_core.notices.progress import Progress
+from nerima_core.organization.models import OrganizationChange, Role, Ward
+from nerima_core.organization.moves.cancellations import cancel_change
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
+from nerima_core.organization.rules import NotPermitted
+from nerima_core.organization.services import name_ward, save_ward
+from nerima_core.web.tasks.reminders import send_all
+from registry.activities import services as activities
+from registry.activities.copies import queries, views
+from registry.activities.copies.jobs import finish_without_job
+from registry.activities.copies.services import carry_out, start_job, undo_entry_update, update_entries
+from registry.activities.models import ActivityVersion, EntryUpdate
+from registry.activities.procedure.effects import BuiltUpon
+from registry.activities.transfers.services import transfer_activity
+from registry.file_register import services as files
+from registry.file_register.defaults import starting_values
+from registry.file_register.models import PersonalFileVersion, PublicEntry, PublishedState
+from registry.records.contracts.services.partners import create_partner, edit_partner
+from registry.records.contracts.services.successions import succeed_partner
 from tests.ending import end_transaction
 from tests.file_register.factories import change_of, changed_file, counted, policy, published, registered_file, token
 from tests.home.dashboards import groups, tasks
@@ -44,7 +45,6 @@ from tests.reverses.running import clock
 from tests.visiting import Visitor
 from tests.wards import shared
 from tests.writes import refused, rolled_back
-from web.tasks.reminders import send_all
 
 pytestmark = pytest.mark.django_db
 TODAY, APRIL = date(2026, 3, 2), date(2026, 4, 1)

@@ -8,16 +8,16 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from file_register import services as files
-from file_register.services.corrections import FILES
-from history.errors import ReasonRequired, StaleEdit
-from history.writing import SYSTEM
-from organization.rules import NotPermitted
-from registry import corrections, services
-from registry.corrections import ACTIVITIES
-from registry.procedure.corrections import NothingCorrected
-from registry.procedure.effects import BuiltUpon
-from reports.holdings import holdings
+from nerima_core.history.errors import ReasonRequired, StaleEdit
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.rules import NotPermitted
+from nerima_privacy.reports.holdings import holdings
+from registry.activities import corrections, services
+from registry.activities.corrections import ACTIVITIES
+from registry.activities.procedure.corrections import NothingCorrected
+from registry.activities.procedure.effects import BuiltUpon
+from registry.file_register import services as files
+from registry.file_register.services.corrections import FILES
 from tests.file_register import factories as file_factories
 from tests.registry import factories
 from tests.registry.small_ward import SmallWard

@@ -3,10 +3,10 @@
 import pytest
 from django.urls import reverse
 
-from organization.models import Role
-from organization.rules import NotPermitted
-from registry.models import Activity, ActivityVersion
-from registry.services import create_activity
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
+from registry.activities.models import Activity, ActivityVersion
+from registry.activities.services import create_activity
 from tests.organization.factories import DepartmentFactory, person
 from tests.records.cast import all_but
 from tests.registry.factories import VALUES, form_data, token

@@ -4,10 +4,10 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from history.errors import StaleEdit
-from history.writing import SYSTEM
-from organization.rules import NotPermitted
-from registry.services import edit_activity, submit_activity
+from nerima_core.history.errors import StaleEdit
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.rules import NotPermitted
+from registry.activities.services import edit_activity, submit_activity
 from tests.records.cast import all_but
 from tests.registry.custom_fields.factories import send
 from tests.registry.factories import activity_in, change_of, form_data, registered_activity

@@ -6,12 +6,12 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from history.errors import StaleEdit
-from history.writing import SYSTEM
-from organization.rules import NotPermitted
-from registry.collecting import FormEntry, UnknownForm, edit_collecting_forms
-from registry.models import CollectingForm
-from registry.services import register_activity, submit_activity
+from nerima_core.history.errors import StaleEdit
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.rules import NotPermitted
+from registry.activities.collecting import FormEntry, UnknownForm, edit_collecting_forms
+from registry.activities.models import CollectingForm
+from registry.activities.services import register_activity, submit_activity
 from tests.records.cast import all_but
 from tests.registry.factories import activity_draft, activity_in, change_of
 from tests.registry.small_ward import SmallWard

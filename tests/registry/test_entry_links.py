@@ -4,16 +4,16 @@ from urllib.parse import urldefrag, urljoin, urlsplit
 
 import pytest
 
-from file_register import services as file_services
-from history.writing import SYSTEM
-from organization.models import Role
-from records.proposals.services import steps
-from records.register.services.record_ends import end_record
-from records.sheets.kinds import KINDS
-from registry import services
-from registry.coming import timeline_of
-from registry.procedure import filings
-from registry.transfers.services import transfer_activity
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.activities import services
+from registry.activities.coming import timeline_of
+from registry.activities.procedure import filings
+from registry.activities.transfers.services import transfer_activity
+from registry.file_register import services as file_services
+from registry.records.proposals.services import steps
+from registry.records.register.services.record_ends import end_record
+from registry.records.sheets.kinds import KINDS
 from tests.ending import end_transaction
 from tests.file_register import factories as files
 from tests.organization.factories import person

@@ -8,13 +8,13 @@ import pytest
 from openpyxl import load_workbook
 from tablib import Dataset
 
-from common.tables.reading import read_table
-from exchange import registers
-from exchange.drafts import Outcome
-from exchange.lives import Life
-from history.writing import SYSTEM
-from registry.migrating import migrate_activities
-from registry.services import register_activity
+from nerima_core.common.tables.reading import read_table
+from nerima_core.exchange import registers
+from nerima_core.exchange.drafts import Outcome
+from nerima_core.exchange.lives import Life
+from nerima_core.history.writing import SYSTEM
+from registry.activities.migrating import migrate_activities
+from registry.activities.services import register_activity
 from tests.registry.factories import activity_draft, registered_activity, submitted_change_of
 from tests.registry.small_ward import SmallWard
 from tests.wards import shared

@@ -7,14 +7,14 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.reorganizing import NewDepartment, reorganize
-from records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION
-from registry import impact, impact_paper
-from registry.impact import Entry, Group, Source
-from registry.models import ActivityVersion
-from registry.services import abolish_activity
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
+from registry.activities import impact, impact_paper
+from registry.activities.impact import Entry, Group, Source
+from registry.activities.models import ActivityVersion
+from registry.activities.services import abolish_activity
+from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION
 from tests.file_register.factories import registered_file
 from tests.markup import unindented
 from tests.organization.factories import DivisionFactory, person

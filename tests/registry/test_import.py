@@ -8,16 +8,16 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from tablib import Dataset
 
-from exchange import registers
-from exchange.drafts import Outcome
-from exchange.lives import COPIED, Life
-from history.writing import SYSTEM
-from organization.reorganizing import NewDepartment, reorganize
-from organization.services import succeed
-from registry.corrections import undo_activity_registration
-from registry.migrating import migrate_activities
-from registry.models import Activity, ActivityVersion, CollectingForm
-from registry.statistics import registration_status
+from nerima_core.exchange import registers
+from nerima_core.exchange.drafts import Outcome
+from nerima_core.exchange.lives import COPIED, Life
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
+from nerima_core.organization.services import succeed
+from registry.activities.corrections import undo_activity_registration
+from registry.activities.migrating import migrate_activities
+from registry.activities.models import Activity, ActivityVersion, CollectingForm
+from registry.activities.statistics import registration_status
 from tests.organization.factories import DepartmentFactory
 from tests.registry.factories import abolished_activity, activity_draft, registered_activity, submitted_change_of
 from tests.wards import shared

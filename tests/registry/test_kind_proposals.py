@@ -1,7 +1,7 @@
 """記録の種別 are proposed from the items."""
 
-from registry.kind_proposals import kinds_in
-from registry.kinds import ItemKind
+from registry.activities.kind_proposals import kinds_in
+from registry.activities.kinds import ItemKind
 
 
 def test_each_example_on_the_form_names_its_kind():

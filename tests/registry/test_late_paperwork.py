@@ -6,29 +6,29 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from audits.trail import indexing
-from common import fiscal_year
-from common.wareki import format_date
-from file_register.services import publish_file_entry
-from history.errors import DomainError
-from history.versions import believed
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization.models import Role
-from records.misfits import MissingCertificates
-from records.models import SurveyRow
-from records.proposals.services import settling, steps
-from records.register.services.amending import correct_record
-from records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING, PROVISION
-from records.states import Route
-from records.surveys.services.surveying import close_survey, open_survey
-from registry import services
-from registry.coming import timeline_of
-from registry.models import PlanChange
-from registry.plans import services as plans
-from registry.plans.members import PlanGone
-from registry.transfers.services import transfer_activity
-from reports.holdings import holdings
+from nerima_core.common import fiscal_year
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
+from nerima_core.history.versions import believed
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
+from nerima_privacy.reports.holdings import holdings
+from oversight.audits.trail import indexing
+from registry.activities import services
+from registry.activities.coming import timeline_of
+from registry.activities.models import PlanChange
+from registry.activities.plans import services as plans
+from registry.activities.plans.members import PlanGone
+from registry.activities.transfers.services import transfer_activity
+from registry.file_register.services import publish_file_entry
+from registry.records.misfits import MissingCertificates
+from registry.records.models import SurveyRow
+from registry.records.proposals.services import settling, steps
+from registry.records.register.services.amending import correct_record
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING, PROVISION
+from registry.records.states import Route
+from registry.records.surveys.services.surveying import close_survey, open_survey
 from tests.audits.sheet_history.pages import history_of
 from tests.ending import end_transaction
 from tests.file_register import factories as files

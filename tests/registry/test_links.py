@@ -7,8 +7,8 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
-from organization.models import Role
-from registry import links
+from nerima_core.organization.models import Role
+from registry.activities import links
 from tests.file_register.factories import STARTS, change_of, file_draft, registered_file
 from tests.organization.factories import person
 from tests.registry.factories import registered_activity

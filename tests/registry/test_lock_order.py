@@ -8,16 +8,16 @@ from threading import Event
 import pytest
 from django.db import connection, connections, transaction
 
-from history.writing import SYSTEM
-from records.contracts.services.contracts import record_contract
-from records.models import OutsourcingVersion, Proposal
-from records.proposals.services.undoing import undo_acceptance
-from records.sheets.kinds import OUTSOURCING
-from registry import services
-from registry.models import Activity, ActivityVersion, PlanChange
-from registry.plans import services as plans
-from registry.procedure import filings
-from registry.transfers.services import transfer_activity
+from nerima_core.history.writing import SYSTEM
+from registry.activities import services
+from registry.activities.models import Activity, ActivityVersion, PlanChange
+from registry.activities.plans import services as plans
+from registry.activities.procedure import filings
+from registry.activities.transfers.services import transfer_activity
+from registry.records.contracts.services.contracts import record_contract
+from registry.records.models import OutsourcingVersion, Proposal
+from registry.records.proposals.services.undoing import undo_acceptance
+from registry.records.sheets.kinds import OUTSOURCING
 from tests.records.factories import section
 from tests.registry.answers import request_plan_change
 from tests.registry.factories import submitted_change_of

@@ -8,35 +8,35 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from assessments.services.works import end_assessed_work
-from audits.precheck import precheck
-from bench.timing import statements
-from common.fields import typed_date
-from file_register.services import abolish_personal_file
-from history.errors import DomainError
-from history.writing import SYSTEM
-from home.inbox import inbox_of
-from notices.models import Notice
-from organization.models import Role, Ward
-from organization.rules import NotPermitted
-from records.contracts.services import contracts
-from records.importing.businesses import Business
-from records.models import Partner
-from records.planning.recipient_lists import is_listed
-from records.proposals.services import conditions, settling, steps
-from records.register.services import record_ends
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
-from records.states import Route, Status
-from registry.corrections import (
+from nerima_core.common.fields import typed_date
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role, Ward
+from nerima_core.organization.rules import NotPermitted
+from nerima_privacy.bench.timing import statements
+from nerima_privacy.home.inbox import inbox_of
+from oversight.assessments.services.works import end_assessed_work
+from oversight.audits.precheck import precheck
+from registry.activities.corrections import (
     correct_activity,
     correct_activity_abolition,
     correct_activity_day,
     undo_activity_abolition,
 )
-from registry.misfits.services import MisfitChanged, undo_dismissal
-from registry.models import Dismissal
-from registry.services import abolish_activity, register_activity, withdraw_activity
-from registry.transfers.services import transfer_activity
+from registry.activities.misfits.services import MisfitChanged, undo_dismissal
+from registry.activities.models import Dismissal
+from registry.activities.services import abolish_activity, register_activity, withdraw_activity
+from registry.activities.transfers.services import transfer_activity
+from registry.file_register.services import abolish_personal_file
+from registry.records.contracts.services import contracts
+from registry.records.importing.businesses import Business
+from registry.records.models import Partner
+from registry.records.planning.recipient_lists import is_listed
+from registry.records.proposals.services import conditions, settling, steps
+from registry.records.register.services import record_ends
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
+from registry.records.states import Route, Status
 from tests.assessments.factories import work
 from tests.audits.factories import AuditItemFactory
 from tests.client import Client

@@ -4,10 +4,10 @@ from datetime import date
 
 import pytest
 
-from history.writing import SYSTEM
-from registry.models import ActivityVersion, CollectingForm
-from registry.moving import OWN_FIELDS, move_activity
-from registry.statistics import registration_status
+from nerima_core.history.writing import SYSTEM
+from registry.activities.models import ActivityVersion, CollectingForm
+from registry.activities.moving import OWN_FIELDS, move_activity
+from registry.activities.statistics import registration_status
 from tests.organization.factories import DepartmentFactory
 from tests.registry.factories import registered_activity
 

@@ -10,11 +10,11 @@ from django.utils import timezone
 
 from councils.members.services.members import begin_term
 from councils.models import Term
-from history.writing import SYSTEM
-from organization.models import Role
-from registry.models import Activity
-from registry.procedure import filings
-from registry.services import number_activity
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.activities.models import Activity
+from registry.activities.procedure import filings
+from registry.activities.services import number_activity
 from tests.councils.factories import TermFactory
 from tests.ending import end_transaction
 from tests.organization.factories import DepartmentFactory, person

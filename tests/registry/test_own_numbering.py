@@ -8,11 +8,11 @@ from django.core.exceptions import ValidationError
 from django.core.management import call_command
 from django.urls import reverse
 
-from common import municipality
-from common.business_number import BusinessNumberError, parse_as
-from history.writing import SYSTEM
-from organization.models import Role, Ward
-from registry.models import Activity
+from nerima_core.common import municipality
+from nerima_core.common.business_number import BusinessNumberError, parse_as
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role, Ward
+from registry.activities.models import Activity
 from tests.organization.factories import DepartmentFactory, person
 
 

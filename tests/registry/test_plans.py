@@ -9,31 +9,31 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
-from common.wareki import format_date
-from file_register import services as file_services
-from history.errors import DomainError
-from history.stories import Story
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization.models import Role
-from organization.reorganizing import reorganize
-from records.misfits import MissingCertificates
-from records.proposals.services import settling, steps, undoing
-from records.register.services.amending import revise_record
-from records.register.services.consents import undo_consent_withdrawal, withdraw_consent
-from records.register.services.record_ends import end_record
-from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
-from records.states import Route
-from registry import services
-from registry.coming import timeline_of
-from registry.copies import queries as copies
-from registry.copies.jobs import finish_without_job
-from registry.copies.services import update_entries
-from registry.corrections import undo_activity_abolition, undo_activity_registration
-from registry.misfits import queries
-from registry.models import ActivityVersion, PlanChange
-from registry.plans import services as plans
-from registry.procedure import filings
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
+from nerima_core.history.stories import Story
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
+from nerima_core.organization.reorganizing import reorganize
+from registry.activities import services
+from registry.activities.coming import timeline_of
+from registry.activities.copies import queries as copies
+from registry.activities.copies.jobs import finish_without_job
+from registry.activities.copies.services import update_entries
+from registry.activities.corrections import undo_activity_abolition, undo_activity_registration
+from registry.activities.misfits import queries
+from registry.activities.models import ActivityVersion, PlanChange
+from registry.activities.plans import services as plans
+from registry.activities.procedure import filings
+from registry.file_register import services as file_services
+from registry.records.misfits import MissingCertificates
+from registry.records.proposals.services import settling, steps, undoing
+from registry.records.register.services.amending import revise_record
+from registry.records.register.services.consents import undo_consent_withdrawal, withdraw_consent
+from registry.records.register.services.record_ends import end_record
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
+from registry.records.states import Route
 from tests.councils.factories import internal_meeting
 from tests.file_register import factories as files
 from tests.home.dashboards import tasks

@@ -3,10 +3,10 @@
 import pytest
 from django.urls import reverse
 
-from history.writing import SYSTEM
-from organization.models import Role
-from registry import corrections, services
-from registry.collecting import FormEntry, edit_collecting_forms
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.activities import corrections, services
+from registry.activities.collecting import FormEntry, edit_collecting_forms
 from tests.organization.factories import person
 from tests.registry.factories import STARTS, activity_draft, change_of
 

@@ -6,10 +6,10 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from history.writing import SYSTEM
-from organization.rules import NotPermitted
-from registry.models import ActivityVersion
-from registry.services import NumberTaken, register_activity
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.rules import NotPermitted
+from registry.activities.models import ActivityVersion
+from registry.activities.services import NumberTaken, register_activity
 from tests.records.cast import all_but
 from tests.registry.factories import (
     STARTS,

@@ -12,14 +12,14 @@ from django.urls import reverse
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from common import fiscal_year
-from exchange.lives import Life
-from history.writing import SYSTEM
-from organization.models import Role
-from registry.migrating import migrate_activities
-from registry.models import ActivityVersion
-from registry.services import register_activity
-from registry.statistics import registration_status
+from nerima_core.common import fiscal_year
+from nerima_core.exchange.lives import Life
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.activities.migrating import migrate_activities
+from registry.activities.models import ActivityVersion
+from registry.activities.services import register_activity
+from registry.activities.statistics import registration_status
 from tests.organization.factories import DepartmentFactory, DivisionFactory, OrganFactory, person
 from tests.registry.factories import (
     abolished_activity,

@@ -9,22 +9,22 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from bench.timing import statements
-from common.wareki import format_date
-from file_register.services import register_personal_file, revise_personal_file, submit_personal_file
-from history.writing import SYSTEM
-from organization.models import Role
-from records.proposals.services import steps
-from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
-from records.sheets.services.data_categories import confirm_data_categories
-from registry.corrections import correct_activity, correct_activity_day, undo_activity_registration
-from registry.misfits import queries
-from registry.misfits.relations import Relation, foreseen
-from registry.misfits.rules import all_rules
-from registry.misfits.services import dismiss_misfit
-from registry.models import ActivityVersion
-from registry.procedure import filings
-from registry.services import register_activity
+from nerima_core.common.wareki import format_date
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_privacy.bench.timing import statements
+from registry.activities.corrections import correct_activity, correct_activity_day, undo_activity_registration
+from registry.activities.misfits import queries
+from registry.activities.misfits.relations import Relation, foreseen
+from registry.activities.misfits.rules import all_rules
+from registry.activities.misfits.services import dismiss_misfit
+from registry.activities.models import ActivityVersion
+from registry.activities.procedure import filings
+from registry.activities.services import register_activity
+from registry.file_register.services import register_personal_file, revise_personal_file, submit_personal_file
+from registry.records.proposals.services import steps
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
+from registry.records.sheets.services.data_categories import confirm_data_categories
 from tests.ending import end_transaction
 from tests.file_register import factories as files
 from tests.organization.factories import person

@@ -7,19 +7,19 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from common.wareki import PartialDate
-from file_register import services as files
-from history.writing import SYSTEM
-from organization.models import Role
-from records.contracts.services.contracts import record_contract
-from records.proposals.services import steps, undoing
-from records.register.services import record_ends, reversals
-from records.sheets.kinds import LINKAGE, OUTSOURCING
-from records.states import Status
-from registry import corrections
-from registry.procedure.remainders import Scope, remainders
-from registry.services import abolish_activity
-from registry.transfers.services import transfer_activity
+from nerima_core.common.wareki import PartialDate
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.activities import corrections
+from registry.activities.procedure.remainders import Scope, remainders
+from registry.activities.services import abolish_activity
+from registry.activities.transfers.services import transfer_activity
+from registry.file_register import services as files
+from registry.records.contracts.services.contracts import record_contract
+from registry.records.proposals.services import steps, undoing
+from registry.records.register.services import record_ends, reversals
+from registry.records.sheets.kinds import LINKAGE, OUTSOURCING
+from registry.records.states import Status
 from tests.file_register.factories import published, registered_file
 from tests.organization.factories import person
 from tests.records import factories as made

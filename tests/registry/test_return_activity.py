@@ -3,9 +3,9 @@
 import pytest
 from django.urls import reverse
 
-from history.errors import ReasonRequired
-from organization.rules import NotPermitted
-from registry.services import return_activity
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.organization.rules import NotPermitted
+from registry.activities.services import return_activity
 from tests.records.cast import REASON, all_but
 from tests.registry.factories import activity_in
 from tests.registry.small_ward import SmallWard

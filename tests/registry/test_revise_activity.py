@@ -5,11 +5,11 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from history.errors import ReasonRequired
-from history.writing import SYSTEM
-from organization.rules import NotPermitted
-from registry.models import ActivityVersion
-from registry.services import AlreadyChanged, ChangeUnderWay, register_activity, revise_activity
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.rules import NotPermitted
+from registry.activities.models import ActivityVersion
+from registry.activities.services import AlreadyChanged, ChangeUnderWay, register_activity, revise_activity
 from tests.records.cast import REASON, all_but
 from tests.registry.custom_fields.factories import send, served
 from tests.registry.factories import activity_in, change_of, registered_activity, submitted_change_of

@@ -3,8 +3,8 @@
 import pytest
 from django.urls import reverse
 
-from organization.rules import NotPermitted
-from registry.services import ActivityIncomplete, submit_activity
+from nerima_core.organization.rules import NotPermitted
+from registry.activities.services import ActivityIncomplete, submit_activity
 from tests.records.cast import all_but
 from tests.registry.factories import activity_draft, activity_in
 from tests.registry.small_ward import SmallWard

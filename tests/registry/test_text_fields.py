@@ -2,16 +2,16 @@
 
 import pytest
 
-from common.fields import PartialDateField
-from common.rows import RowsField
-from file_register.models import PersonalFileVersion
-from records.register.facts import _FROM_REGISTERS
-from records.sheets.kinds import KINDS
-from registry.copies.sources import copied_fields
-from registry.models import ActivityVersion
+from nerima_core.common.fields import PartialDateField
+from nerima_core.common.rows import RowsField
+from registry.activities.copies.sources import copied_fields
+from registry.activities.models import ActivityVersion
+from registry.file_register.models import PersonalFileVersion
+from registry.records.register.facts import _FROM_REGISTERS
+from registry.records.sheets.kinds import KINDS
 
 SHEETS = [kind.model for kind in KINDS.values()]
-# A sheet takes these until its first day (records/register/facts.py), and then stays as it was printed.
+# A sheet takes these until its first day (registry/records/register/facts.py), and then stays as it was printed.
 COPIED_BY_SHEETS = {*_FROM_REGISTERS, "providing_department_name", "providing_activity_name"}
 # The program writes them, and keeps them true by itself.
 DERIVED = {

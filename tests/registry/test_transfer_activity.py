@@ -10,21 +10,21 @@ from django.db import connections
 from django.urls import reverse
 from django.utils import timezone
 
-from file_register import services as files
-from history.writing import SYSTEM
-from notices import housekeeping
-from organization import rules
-from organization.models import Role
-from organization.reorganizing import NewDepartment, reorganize
-from records.register.services.amending import revise_record
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
-from registry import corrections, services, statistics
-from registry.corrections import correct_activity_abolition, undo_activity_registration
-from registry.models import ActivityTransfer
-from registry.procedure.effects import BuiltUpon
-from registry.services import abolish_activity, register_activity
-from registry.transfers.services import NotTransferable, transfer_activity, undo_activity_transfer
-from reports.holdings import holdings
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices import housekeeping
+from nerima_core.organization import rules
+from nerima_core.organization.models import Role
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
+from nerima_privacy.reports.holdings import holdings
+from registry.activities import corrections, services, statistics
+from registry.activities.corrections import correct_activity_abolition, undo_activity_registration
+from registry.activities.models import ActivityTransfer
+from registry.activities.procedure.effects import BuiltUpon
+from registry.activities.services import abolish_activity, register_activity
+from registry.activities.transfers.services import NotTransferable, transfer_activity, undo_activity_transfer
+from registry.file_register import services as files
+from registry.records.register.services.amending import revise_record
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from tests.assessments.factories import work
 from tests.file_register import factories as file_factories
 from tests.organization.factories import DepartmentFactory, DivisionFactory, OrganFactory, person

@@ -7,16 +7,16 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.reorganizing import NewDepartment, reorganize
-from records.planning.services import linking
-from records.register.services.record_ends import end_activity_records
-from records.sheets.kinds import LINKAGE
-from records.states import Route, Status
-from registry import corrections, services
-from registry.collecting import FormEntry
-from registry.procedure.effects import BuiltUpon
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
+from registry.activities import corrections, services
+from registry.activities.collecting import FormEntry
+from registry.activities.procedure.effects import BuiltUpon
+from registry.records.planning.services import linking
+from registry.records.register.services.record_ends import end_activity_records
+from registry.records.sheets.kinds import LINKAGE
+from registry.records.states import Route, Status
 from tests.assessments.factories import work
 from tests.audits.sheet_history.pages import history_of
 from tests.file_register.factories import file_draft

@@ -8,12 +8,12 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
-from exchange.lives import Entry, Life
-from history.writing import SYSTEM
-from registry.migrating import ActivityWriter, migrate_activities
-from registry.models import ActivityStatus, ActivityVersion
-from registry.moving import move_activity
-from registry.services import register_activity, return_activity
+from nerima_core.exchange.lives import Entry, Life
+from nerima_core.history.writing import SYSTEM
+from registry.activities.migrating import ActivityWriter, migrate_activities
+from registry.activities.models import ActivityStatus, ActivityVersion
+from registry.activities.moving import move_activity
+from registry.activities.services import register_activity, return_activity
 from tests.audits.sheet_history.pages import HistoryPage
 from tests.organization.factories import DepartmentFactory
 from tests.registry.factories import (

@@ -10,26 +10,26 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 
-from common import fiscal_year
-from common.wareki import format_date
-from file_register import services as file_services
-from history.errors import DomainError
-from history.writing import SYSTEM, Write
-from organization.reorganizing import reorganize
-from records.models import Proposal
-from records.proposals.services import settling, steps
-from records.register.services.amending import correct_record
-from records.register.services.record_ends import end_record
-from records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING
-from records.states import Route
-from registry import services
-from registry.coming import TIMELINES, timeline_of
-from registry.forms import FilingRegistrationForm
-from registry.plans import services as plans
-from registry.procedure import corrections, filings
-from registry.scans import attach_activity_scan
-from registry.transfers.services import transfer_activity
-from reports.holdings import holdings
+from nerima_core.common import fiscal_year
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM, Write
+from nerima_core.organization.reorganizing import reorganize
+from nerima_privacy.reports.holdings import holdings
+from registry.activities import services
+from registry.activities.coming import TIMELINES, timeline_of
+from registry.activities.forms import FilingRegistrationForm
+from registry.activities.plans import services as plans
+from registry.activities.procedure import corrections, filings
+from registry.activities.scans import attach_activity_scan
+from registry.activities.transfers.services import transfer_activity
+from registry.file_register import services as file_services
+from registry.records.models import Proposal
+from registry.records.proposals.services import settling, steps
+from registry.records.register.services.amending import correct_record
+from registry.records.register.services.record_ends import end_record
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING
+from registry.records.states import Route
 from tests.file_register import factories as files
 from tests.home.dashboards import groups
 from tests.organization.one_officer import choose_one_officer

@@ -6,13 +6,19 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from history.errors import ReasonRequired
-from history.writing import SYSTEM
-from organization.reorganizing import NewDepartment, reorganize
-from organization.rules import NotPermitted
-from registry.models import ActivityVersion
-from registry.services import abolish_activity, register_activity, revise_activity, submit_activity, withdraw_activity
-from registry.statistics import registration_status
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
+from nerima_core.organization.rules import NotPermitted
+from registry.activities.models import ActivityVersion
+from registry.activities.services import (
+    abolish_activity,
+    register_activity,
+    revise_activity,
+    submit_activity,
+    withdraw_activity,
+)
+from registry.activities.statistics import registration_status
 from tests.organization.factories import DivisionFactory
 from tests.records.cast import REASON, all_but
 from tests.registry.factories import (

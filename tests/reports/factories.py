@@ -4,14 +4,14 @@ import uuid
 from datetime import date
 from typing import Any
 
-from history.writing import SYSTEM, Actor
 from incidents.models import YearlyTable
 from incidents.publication.services.yearly_tables import edit_yearly_table
-from printing.models import SheetLayout
-from reports.models import AnnualReport, CarriedOverYear, CommissionMatter, MatterKind
-from reports.services.annual import issue_annual_report
-from reports.services.matters import record_matter
-from reports.services.moving_in import Completions, declare_registers, record_carried_over
+from nerima_core.history.writing import SYSTEM, Actor
+from nerima_core.printing.models import SheetLayout
+from nerima_privacy.reports.models import AnnualReport, CarriedOverYear, CommissionMatter, MatterKind
+from nerima_privacy.reports.services.annual import issue_annual_report
+from nerima_privacy.reports.services.matters import record_matter
+from nerima_privacy.reports.services.moving_in import Completions, declare_registers, record_carried_over
 from tests.seeds import seed_layouts
 
 TODAY = date(2025, 6, 2)

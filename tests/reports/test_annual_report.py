@@ -7,14 +7,14 @@ from io import StringIO
 import pytest
 from django.core.management import CommandError, call_command
 
-from common.fields import typed_date
-from common.tables.reading import read_table
-from history.writing import SYSTEM
 from incidents.cases.services.reporting import cancel_incident, reopen_incident
 from incidents.models import Incident, IncidentKind
 from incidents.publication import sheets as yearly_table
 from incidents.publication import yearly
-from reports import incident_table
+from nerima_core.common.fields import typed_date
+from nerima_core.common.tables.reading import read_table
+from nerima_core.history.writing import SYSTEM
+from nerima_privacy.reports import incident_table
 from tests.incidents.factories import reported
 from tests.wards import standing_ward
 

@@ -2,11 +2,11 @@
 
 import pytest
 
-from history.writing import SYSTEM
 from incidents.cases.rechecks import outdated
 from incidents.models import YearlyTable
-from reports import incident_table
-from reports.corrections import corrections
+from nerima_core.history.writing import SYSTEM
+from nerima_privacy.reports import incident_table
+from nerima_privacy.reports.corrections import corrections
 from tests.incidents.factories import known
 from tests.public.factories import ward
 from tests.reports.factories import issued, table_issued

@@ -11,17 +11,17 @@ from django.urls import reverse
 
 from councils.models import MeetingPaper
 from councils.papers.services import add_paper
-from files.services import content_of
-from history.conflicts import Difference
-from history.errors import DomainError, ReasonRequired
-from history.writing import SYSTEM
-from organization import rules
-from organization.models import Role
-from reports import errata
-from reports.agenda_matters import Report
-from reports.corrections import corrections, places
-from reports.models import AnnualReport
-from reports.services.errata import publish_errata, withdraw_errata
+from nerima_core.files.services import content_of
+from nerima_core.history.conflicts import Difference
+from nerima_core.history.errors import DomainError, ReasonRequired
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization import rules
+from nerima_core.organization.models import Role
+from nerima_privacy.reports import errata
+from nerima_privacy.reports.agenda_matters import Report
+from nerima_privacy.reports.corrections import corrections, places
+from nerima_privacy.reports.models import AnnualReport
+from nerima_privacy.reports.services.errata import publish_errata, withdraw_errata
 from tests.client import Client
 from tests.councils.factories import meeting_of
 from tests.councils.sittings import sitting, told

@@ -6,16 +6,16 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from common import fiscal_year
-from history.writing import SYSTEM
 from incidents.publication import sheets as yearly_table
 from incidents.publication.services.yearly_tables import NotReady, publish_yearly_table
-from organization import modules
-from organization.models import Role, Ward
-from public.models import PublicPolicy
-from reports.annual import annual_report
-from reports.facts import facts_of
-from reports.services.annual import awaits_table
+from nerima_core.common import fiscal_year
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization import modules
+from nerima_core.organization.models import Role, Ward
+from nerima_privacy.public.models import PublicPolicy
+from nerima_privacy.reports.annual import annual_report
+from nerima_privacy.reports.facts import facts_of
+from nerima_privacy.reports.services.annual import awaits_table
 from tests.incidents.factories import known
 from tests.organization.factories import person
 from tests.public.factories import public_policy

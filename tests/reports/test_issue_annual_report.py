@@ -10,24 +10,24 @@ from django.core.management import call_command
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from common import fiscal_year
-from common.fields import typed_date
 from disclosures.models import DisclosureRequest, RequestStatus
-from files.issued import content_of
-from files.models import KeptPaper
-from history.errors import IssuedIsFrozen, StaleEdit
-from history.writing import SYSTEM
 from incidents.cases.services.reporting import accept_incident, cancel_incident
-from organization.models import Role
-from organization.rules import NotPermitted
-from registry.coming import Plan
-from registry.plans.services import accept_plan_change, submit_plan_change
-from registry.services import abolish_activity
-from reports import sheets
-from reports.annual import annual_report
-from reports.corrections import NOTHING, corrections
-from reports.models import AnnualReport
-from reports.services.annual import AlreadyIssued, DoesNotAddUp, TableNotIssued, edit_annual_report
+from nerima_core.common import fiscal_year
+from nerima_core.common.fields import typed_date
+from nerima_core.files.issued import content_of
+from nerima_core.files.models import KeptPaper
+from nerima_core.history.errors import IssuedIsFrozen, StaleEdit
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
+from nerima_privacy.reports import sheets
+from nerima_privacy.reports.annual import annual_report
+from nerima_privacy.reports.corrections import NOTHING, corrections
+from nerima_privacy.reports.models import AnnualReport
+from nerima_privacy.reports.services.annual import AlreadyIssued, DoesNotAddUp, TableNotIssued, edit_annual_report
+from registry.activities.coming import Plan
+from registry.activities.plans.services import accept_plan_change, submit_plan_change
+from registry.activities.services import abolish_activity
 from tests.disclosures.factories import received
 from tests.incidents.factories import edited, reported
 from tests.incidents.pages import boxes, signed_in

@@ -11,18 +11,18 @@ from django.apps import apps
 from django.core.management import call_command
 from django.urls import reverse
 
-from common.tables.reading import read_table
-from history.writing import SYSTEM
 from incidents.cases.services.reporting import accept_incident
-from organization.models import Role
-from organization.services import name_ward
-from public.models import PublicPolicy
-from reports import sheets, trends
-from reports.annual import annual_report
-from reports.corrections import corrections
-from reports.models import AnnualReport, CarriedOverYear, PresumedCompletion
-from reports.pictures import pictures
-from reports.services.annual import TableNotIssued
+from nerima_core.common.tables.reading import read_table
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.services import name_ward
+from nerima_privacy.public.models import PublicPolicy
+from nerima_privacy.reports import sheets, trends
+from nerima_privacy.reports.annual import annual_report
+from nerima_privacy.reports.corrections import corrections
+from nerima_privacy.reports.models import AnnualReport, CarriedOverYear, PresumedCompletion
+from nerima_privacy.reports.pictures import pictures
+from nerima_privacy.reports.services.annual import TableNotIssued
 from tests.disclosures.factories import received
 from tests.incidents.factories import reported
 from tests.incidents.pages import boxes, signed_in
@@ -71,7 +71,7 @@ def test_a_count_is_no_fact_until_its_register_is_declared_complete_for_the_year
 
 def test_a_running_municipality_keeps_its_facts_until_the_office_says_otherwise():
     registered_activity(on=date(2023, 5, 1))
-    import_module("reports.migrations.0003_presume_registers_in_use").presume(apps, None)
+    import_module("nerima_privacy.reports.migrations.0003_presume_registers_in_use").presume(apps, None)
     assert list(PresumedCompletion.objects.values_list("register", flat=True)) == ["activities"]
     office, url = signed_in(Role.OFFICE), reverse("declare_registers")
     opened = boxes(office, url)

@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from organization.models import Role
+from nerima_core.organization.models import Role
 from tests.incidents.pages import signed_in
 from tests.records.factories import decided, submitted
 from tests.records.factories import reported as told_the_council

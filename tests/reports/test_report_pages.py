@@ -9,18 +9,18 @@ from django.urls import reverse
 from django.utils import timezone
 from docx import Document
 
-from common import fiscal_year
-from common.leaks import Law
-from common.protection import Level
-from common.tables.reading import read_table
-from history.errors import StaleEdit
-from history.writing import SYSTEM
 from incidents.models import Statement, StatementKind, StatementStatus
-from organization.models import Role
-from organization.rules import NotPermitted
-from reports import trends
-from reports.models import AnnualReport, CommissionMatter
-from reports.services.matters import answer_matter, edit_matter
+from nerima_core.common import fiscal_year
+from nerima_core.common.leaks import Law
+from nerima_core.common.protection import Level
+from nerima_core.common.tables.reading import read_table
+from nerima_core.history.errors import StaleEdit
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.rules import NotPermitted
+from nerima_privacy.reports import trends
+from nerima_privacy.reports.models import AnnualReport, CommissionMatter
+from nerima_privacy.reports.services.matters import answer_matter, edit_matter
 from tests.assessments.factories import assessed, work
 from tests.disclosures.factories import received
 from tests.home.dashboards import listed

@@ -9,21 +9,21 @@ from django.core.management import call_command
 from django.urls import reverse
 from docx import Document
 
-from bench.timing import statements
-from bench.visitors import Visitor
-from common.tables.reading import read_table
-from file_register.kinds import PublicRegister
-from file_register.models import PublicEntry
-from history.writing import SYSTEM
-from organization.models import Role, User
-from printing.layouts import read_seeds
-from registry.services import abolish_activity
-from reports import sheets
-from reports.annual import annual_report
-from reports.facts import facts_of, stocks
-from reports.models import AnnualReport
-from reports.services.annual import edit_annual_report
-from reports.texts import FIGURES, WORDS, pieces, unknown_places
+from nerima_core.common.tables.reading import read_table
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role, User
+from nerima_core.printing.layouts import read_seeds
+from nerima_privacy.bench.timing import statements
+from nerima_privacy.bench.visitors import Visitor
+from nerima_privacy.reports import sheets
+from nerima_privacy.reports.annual import annual_report
+from nerima_privacy.reports.facts import facts_of, stocks
+from nerima_privacy.reports.models import AnnualReport
+from nerima_privacy.reports.services.annual import edit_annual_report
+from nerima_privacy.reports.texts import FIGURES, WORDS, pieces, unknown_places
+from registry.activities.services import abolish_activity
+from registry.file_register.kinds import PublicRegister
+from registry.file_register.models import PublicEntry
 from tests.file_register.factories import entry_of_old, registered_file
 from tests.printing.papers import fold, source, text_of
 from tests.registry.factories import registered_activity

@@ -5,14 +5,14 @@ from datetime import date
 import pytest
 from django.utils import timezone
 
-from common import fiscal_year
-from organization.models import Role
-from reports.models import RegisterCompletion
+from nerima_core.common import fiscal_year
+from nerima_core.organization.models import Role
+from nerima_core.web.steps import current
+from nerima_privacy.reports.models import RegisterCompletion
 from tests.incidents.factories import reported
 from tests.incidents.pages import signed_in
 from tests.registry.factories import registered_activity
 from tests.reports.factories import declared, layouts, table_issued
-from web.steps import current
 
 pytestmark = pytest.mark.django_db
 TABLE = "事故の年度別一覧の公表"

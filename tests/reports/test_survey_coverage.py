@@ -4,14 +4,14 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from dispatches.services.approvals import submit_paper
-from history.writing import SYSTEM
-from organization.models import Role
-from records.surveys.services.answering import return_survey
-from records.surveys.services.surveying import close_survey, reopen_survey
-from reports import sheets
-from reports.corrections import corrections
-from reports.models import AnnualReport
+from nerima_core.dispatches.services.approvals import submit_paper
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_privacy.reports import sheets
+from nerima_privacy.reports.corrections import corrections
+from nerima_privacy.reports.models import AnnualReport
+from registry.records.surveys.services.answering import return_survey
+from registry.records.surveys.services.surveying import close_survey, reopen_survey
 from tests.dispatches import desk
 from tests.organization.factories import person
 from tests.public.factories import public_policy, ward

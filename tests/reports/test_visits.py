@@ -5,9 +5,9 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from notices.models import Notice
-from organization.models import Role
-from reports.models import CommissionMatter, MatterKind
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
+from nerima_privacy.reports.models import CommissionMatter, MatterKind
 from tests.home.dashboards import groups
 from tests.organization.factories import DepartmentFactory, person
 from tests.reports.factories import matter

@@ -28,7 +28,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from datetime import date
 
-from organization.permissions import RULES
+from nerima_core.organization.permissions import RULES
 
 REASON = "誤りのため"
 

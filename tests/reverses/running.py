@@ -10,8 +10,8 @@ import pytest
 from django.db.models import Model
 from django.utils import timezone
 
-from history import chain
-from history.writing import request_id
+from nerima_core.history import chain
+from nerima_core.history.writing import request_id
 from tests.ending import end_transaction
 from tests.reverses.snapshots import differences
 

@@ -14,9 +14,9 @@ from functools import cache
 from django.db import connection
 from django.utils import timezone
 
-from history import chain
-from history.keyed_texts import decrypted, keyed_columns
-from organization.models import Assignment, Department, User
+from nerima_core.history import chain
+from nerima_core.history.keyed_texts import decrypted, keyed_columns
+from nerima_core.organization.models import Assignment, Department, User
 from tests.reverses.views import views
 from tests.reverses.ward import WATCHERS
 from tests.writes import rolled_back

@@ -6,8 +6,8 @@ from pkgutil import iter_modules
 
 import pytest
 
-from history.memo import Memo
-from organization.permissions import RULES
+from nerima_core.history.memo import Memo
+from nerima_core.organization.permissions import RULES
 from tests.reverses import tables
 from tests.reverses.not_run import NOT_RUN
 from tests.reverses.running import faults_of

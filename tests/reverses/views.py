@@ -13,15 +13,15 @@ from django.test import RequestFactory
 from django.urls import get_resolver, resolve, reverse
 from lxml import html
 
-from common import fiscal_year
-from organization import rules
-from public.registers import REGISTERS
-from registry.statistics import registration_status
-from reports.facts import facts_of
-from reports.holdings import holdings
+from nerima_core.common import fiscal_year
+from nerima_core.organization import rules
+from nerima_core.web.lists import ListView
+from nerima_core.web.tasks import queries
+from nerima_privacy.public.registers import REGISTERS
+from nerima_privacy.reports.facts import facts_of
+from nerima_privacy.reports.holdings import holdings
+from registry.activities.statistics import registration_status
 from tests.web.test_every_column import routes, view_at
-from web.lists import ListView
-from web.tasks import queries
 
 # They tell what happened, so they grow with the reverse too.
 LOGS = {"change_list", "look_list", "trail_check_list", "job_list", "notice_list"}

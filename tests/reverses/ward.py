@@ -3,11 +3,11 @@
 from datetime import date
 from types import SimpleNamespace
 
-from history.writing import SYSTEM
-from organization.models import Role
-from public.fields import ACTIVITY_CHOICES
-from public.models import PublicPolicy
-from records.importing.businesses import Business
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_privacy.public.fields import ACTIVITY_CHOICES
+from nerima_privacy.public.models import PublicPolicy
+from registry.records.importing.businesses import Business
 from tests.ending import end_transaction
 from tests.organization.factories import DepartmentFactory, person
 from tests.seeds import seed_layouts

@@ -6,8 +6,8 @@ from types import SimpleNamespace
 import pytest
 from django.utils import timezone
 
-from common import fiscal_year
-from organization.models import Role
+from nerima_core.common import fiscal_year
+from nerima_core.organization.models import Role
 from tests.assessments.factories import work
 from tests.client import Client
 from tests.organization.factories import DepartmentFactory, DivisionFactory, person

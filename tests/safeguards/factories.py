@@ -5,12 +5,12 @@ from datetime import timedelta
 
 from django.utils import timezone
 
-from common import fiscal_year
-from history.writing import SYSTEM
-from safeguards.imports import Line
-from safeguards.models import Duty, LoggedSystem, SafeguardPlan
-from safeguards.services import courses, logs, plans, roster, self_checks
-from safeguards.services.self_checks import Said
+from nerima_core.common import fiscal_year
+from nerima_core.history.writing import SYSTEM
+from oversight.safeguards.imports import Line
+from oversight.safeguards.models import Duty, LoggedSystem, SafeguardPlan
+from oversight.safeguards.services import courses, logs, plans, roster, self_checks
+from oversight.safeguards.services.self_checks import Said
 
 WORK = "住民税に関する事務"
 

@@ -11,23 +11,24 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
-from audits.models import AuditItem, Register
-from audits.precheck import precheck, without_training
-from audits.rotation.schedule import Schedule
-from audits.services.findings import add_finding
-from audits.services.results import answer_audit, settle_audit
-from common.protection import Level
-from history.errors import DomainError
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization import reassignment
-from organization.reorganizing import NewDepartment, reorganize
-from records.contracts.services.supervision import add_supervision
-from reports.models import VisitFinding
-from safeguards.board.report import draft
-from safeguards.board.rows import read_board
-from safeguards.models import Designation, Duty
-from safeguards.services import plans
+from nerima_core.common.protection import Level
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization import reassignment
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
+from nerima_core.web.figures import Figure
+from nerima_privacy.reports.models import VisitFinding
+from oversight.audits.models import AuditItem, Register
+from oversight.audits.precheck import precheck, without_training
+from oversight.audits.rotation.schedule import Schedule
+from oversight.audits.services.findings import add_finding
+from oversight.audits.services.results import answer_audit, settle_audit
+from oversight.safeguards.board.report import draft
+from oversight.safeguards.board.rows import read_board
+from oversight.safeguards.models import Designation, Duty
+from oversight.safeguards.services import plans
+from registry.records.contracts.services.supervision import add_supervision
 from tests.assessments.factories import assessed, work
 from tests.audits import factories as audits
 from tests.audits.factories import found
@@ -39,7 +40,6 @@ from tests.reports.factories import matter
 from tests.safeguards import factories as made
 from tests.safeguards.conftest import TODAY, YEAR, page_after, signed_in
 from tests.writes import refused
-from web.figures import Figure
 
 NA = "not_applicable"
 LISTS = ["designation_list", "trainee_list", "self_check_list", "remedy_list", "log_period_list", "log_review_list"]

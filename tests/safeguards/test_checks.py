@@ -6,18 +6,19 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from history.errors import DomainError
-from history.writing import SYSTEM
 from incidents.cases.services.reporting import cancel_incident
-from organization.models import Role, Ward
-from organization.rules import NotPermitted
-from safeguards.board import evidence
-from safeguards.board.columns import Cell
-from safeguards.board.papers import evidence_fragment
-from safeguards.board.rows import Row, board_of
-from safeguards.board.scopes import Scope
-from safeguards.models import SelfCheckItem
-from safeguards.services import logs, self_checks
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role, Ward
+from nerima_core.organization.rules import NotPermitted
+from nerima_core.web.figures import DONE, OPEN
+from oversight.safeguards.board import evidence
+from oversight.safeguards.board.columns import Cell
+from oversight.safeguards.board.papers import evidence_fragment
+from oversight.safeguards.board.rows import Row, board_of
+from oversight.safeguards.board.scopes import Scope
+from oversight.safeguards.models import SelfCheckItem
+from oversight.safeguards.services import logs, self_checks
 from tests.audits.factories import picture
 from tests.home.dashboards import groups, tasks
 from tests.incidents.desk_user import DeskUser
@@ -26,7 +27,6 @@ from tests.organization.factories import person
 from tests.safeguards import factories as made
 from tests.safeguards.conftest import TODAY, YEAR, page_after, signed_in
 from tests.writes import nothing_written, refused, rolled_back
-from web.figures import DONE, OPEN
 
 
 def test_a_department_starts_from_last_year_beside_the_registers_and_a_no_needs_measure_and_day(ward):

@@ -9,16 +9,16 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from lxml import html
 
-from common.tables.writing import xlsx_bytes
-from history.writing import SYSTEM, Write
-from organization.models import OrganizationChange
-from organization.moves.cancellations import cancel_change
-from organization.moves.followers import Move, followers
-from organization.reorganizing import NewDepartment, reorganize
-from organization.rules import NotPermitted
-from safeguards import imports
-from safeguards.models import CourseAttendance, Designation
-from safeguards.services import courses, roster
+from nerima_core.common.tables.writing import xlsx_bytes
+from nerima_core.history.writing import SYSTEM, Write
+from nerima_core.organization.models import OrganizationChange
+from nerima_core.organization.moves.cancellations import cancel_change
+from nerima_core.organization.moves.followers import Move, followers
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
+from nerima_core.organization.rules import NotPermitted
+from oversight.safeguards import imports
+from oversight.safeguards.models import CourseAttendance, Designation
+from oversight.safeguards.services import courses, roster
 from tests.exchange.test_review import QUESTIONS, Page
 from tests.safeguards import factories as made
 from tests.safeguards.conftest import TODAY, YEAR, page_after, signed_in

@@ -5,10 +5,10 @@ from collections.abc import Iterator
 import pytest
 from hypothesis import strategies as st
 
-from registry.models import Activity, ActivityVersion
-from search import documents, writing
-from search.documents import Document, DocumentKind, Line
-from search.places import Audience
+from nerima_core.search import documents, writing
+from nerima_core.search.documents import Document, DocumentKind, Line
+from nerima_core.search.places import Audience
+from registry.activities.models import Activity, ActivityVersion
 
 PLACE = 31
 # All that UTF-8 can hold. Asked by that name, hypothesis first tries to encode every character.

@@ -10,14 +10,14 @@ from django.utils import timezone
 from councils import search as agenda
 from councils.models import MeetingPaper
 from councils.upgrading import after_migrate
-from history.writing import SYSTEM
-from home.searching import results
 from incidents.models import Incident, Measure, Statement
-from organization import rules
-from organization.models import User
-from records.models import Paper, PaperSection, Proposal
-from records.states import Status
-from search import documents, queries, writing
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
+from nerima_core.search import documents, queries, writing
+from nerima_privacy.home.searching import results
+from registry.records.models import Paper, PaperSection, Proposal
+from registry.records.states import Status
 from tests.client import Client
 from tests.wards import standing_ward
 

@@ -9,12 +9,12 @@ from django.core.management import call_command
 from django.db.models import prefetch_related_objects
 from django.urls import reverse
 
-from history import bulk
-from history.writing import SYSTEM
-from organization.models import Department, Role
-from records.contracts.supervising import earlier_parts
-from records.sheets.kinds import LINKAGE, OUTSOURCING
-from search.models import SearchDocument
+from nerima_core.history import bulk
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department, Role
+from nerima_core.search.models import SearchDocument
+from registry.records.contracts.supervising import earlier_parts
+from registry.records.sheets.kinds import LINKAGE, OUTSOURCING
 from tests.organization.factories import DepartmentFactory, person
 from tests.records.factories import change_of, decided, the_record
 

@@ -6,9 +6,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from search.marking import found_by_other_text, marked, passages, title_on
-from search.models import SearchDocument
-from search.words import key, understand
+from nerima_core.search.marking import found_by_other_text, marked, passages, title_on
+from nerima_core.search.models import SearchDocument
+from nerima_core.search.words import key, understand
 
 JAPANESE = st.text(alphabet="保健福祉髙高柴﨑あアｱｶﾞガがーｰ１1-－Ａaﾊﾟ㈱・、 ", max_size=30)
 

@@ -4,11 +4,11 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from history.writing import SYSTEM
-from search import queries, writing
-from search.models import SearchDocument
-from search.places import Audience
-from search.words import understand
+from nerima_core.history.writing import SYSTEM
+from nerima_core.search import queries, writing
+from nerima_core.search.models import SearchDocument
+from nerima_core.search.places import Audience
+from nerima_core.search.words import understand
 from tests.ending import written_documents
 from tests.search.conftest import ANY, document
 

@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from search.places import KEY_MASK, NO_NUMBER, Audience, Place, at_position, of_audience, position
+from nerima_core.search.places import KEY_MASK, NO_NUMBER, Audience, Place, at_position, of_audience, position
 
 PLACES = st.builds(
     Place,

@@ -7,14 +7,14 @@ from django.core.management import call_command
 from django.db import connection, transaction
 from django.test.utils import CaptureQueriesContext
 
-from history import bulk
-from history.writing import SYSTEM
-from organization.models import Department, Succession
-from organization.reorganizing import NewDepartment, reorganize
-from registry.models import Activity, ActivityStatus, ActivityVersion, CollectingForm
-from registry.services import register_activity
-from search import queries, writing
-from search.models import SearchDocument
+from nerima_core.history import bulk
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department, Succession
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
+from nerima_core.search import queries, writing
+from nerima_core.search.models import SearchDocument
+from registry.activities.models import Activity, ActivityStatus, ActivityVersion, CollectingForm
+from registry.activities.services import register_activity
 from tests.ending import end_transaction, written_documents
 from tests.file_register.factories import changed_file, file_draft, registered_file
 from tests.organization.factories import DepartmentFactory, DivisionFactory

@@ -3,10 +3,10 @@
 import pytest
 from django.urls import reverse
 
-from history.writing import SYSTEM
-from registry.models import ActivityVersion
-from search import documents, queries
-from search.places import Audience
+from nerima_core.history.writing import SYSTEM
+from nerima_core.search import documents, queries
+from nerima_core.search.places import Audience
+from registry.activities.models import ActivityVersion
 from tests.ending import written_documents
 from tests.file_register.factories import change_of as file_change_of
 from tests.file_register.factories import file_in, registered_file

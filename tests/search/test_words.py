@@ -6,8 +6,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from search.marking import marked
-from search.words import LONGEST_QUERY, MOST_PHRASES, key, pairs, tokens, understand
+from nerima_core.search.marking import marked
+from nerima_core.search.words import LONGEST_QUERY, MOST_PHRASES, key, pairs, tokens, understand
 from tests.search.conftest import ANY
 
 

@@ -6,8 +6,8 @@ import time
 import pytest
 from django.db import connection, connections, transaction
 
-from search import documents, writing
-from search.models import SearchDocument
+from nerima_core.search import documents, writing
+from nerima_core.search.models import SearchDocument
 from tests.registry.factories import change_of, registered_activity
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.only_on("postgresql")]

@@ -3,8 +3,8 @@
 import pytest
 from django.urls import reverse
 
-from organization.models import Role
-from records.models import Partner, Proposal
+from nerima_core.organization.models import Role
+from registry.records.models import Partner, Proposal
 from tests.client import Client
 from tests.organization.factories import person
 from tests.records.factories import draft

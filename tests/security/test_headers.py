@@ -3,7 +3,7 @@
 import pytest
 from django.urls import reverse
 
-from organization.models import Role
+from nerima_core.organization.models import Role
 from tests.organization.factories import person
 
 pytestmark = [pytest.mark.django_db, pytest.mark.quick]
@@ -51,7 +51,9 @@ def test_a_failure_of_the_server_is_strict_too_and_tells_nothing_of_itself(clien
     def fail(request):
         raise RuntimeError("himitsu")
 
-    monkeypatch.setattr("home.middleware.TypedTextMiddleware.process_view", lambda self, request, *args: fail(request))
+    monkeypatch.setattr(
+        "nerima_privacy.home.middleware.TypedTextMiddleware.process_view", lambda self, request, *args: fail(request)
+    )
     client.raise_request_exception = False
     answer = client.get(reverse("login"))
     assert (answer.status_code, "himitsu" in answer.text, "Traceback" in answer.text) == (500, False, False)

@@ -2,7 +2,7 @@
 
 import pytest
 
-from organization.models import Role
+from nerima_core.organization.models import Role
 from tests.organization.factories import person
 
 pytestmark = [pytest.mark.django_db, pytest.mark.quick]

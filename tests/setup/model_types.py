@@ -2,14 +2,14 @@
 
 from typing import assert_type
 
-from dispatches.models import Dispatch
 from incidents.models import Incident
-from organization import rules
-from organization.http import SignedInRequest
-from organization.models import Department, User
-from records.models import LinkageVersion, Proposal
-from safeguards.models import Designation
-from web.base import PageMixin
+from nerima_core.dispatches.models import Dispatch
+from nerima_core.organization import rules
+from nerima_core.organization.http import SignedInRequest
+from nerima_core.organization.models import Department, User
+from nerima_core.web.base import PageMixin
+from oversight.safeguards.models import Designation
+from registry.records.models import LinkageVersion, Proposal
 
 
 def rows_keep_their_model(request: SignedInRequest, view: PageMixin) -> None:

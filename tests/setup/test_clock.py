@@ -6,7 +6,7 @@ import pytest
 from django.core.cache import cache
 from django.utils import timezone
 
-from common.working_days import is_closed
+from nerima_core.common.working_days import is_closed
 from tests import clock
 from tests.elsewhere import manage
 

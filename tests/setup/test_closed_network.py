@@ -16,8 +16,8 @@ from django.conf import settings
 from django.db import connection
 from django.urls import reverse
 
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.organization.factories import person
 from tests.printing.papers import text_of
 from tests.seeds import seed_layouts

@@ -10,10 +10,10 @@ from django.db import connection
 from django.db.migrations.recorder import MigrationRecorder
 from django_tasks_db.models import DBTaskResult
 
-from common import newer
+from nerima_core.common import newer
+from nerima_core.notices import hourly
 from nerima_privacy import serve
 from nerima_privacy.settings import checks
-from notices import hourly
 from tests.setup.ports import free_port
 from tests.setup.test_production import gunicorn, run
 from tests.writes import rolled_back

@@ -6,9 +6,9 @@ from django.db.models import Q
 from django_tasks import TaskResultStatus
 from django_tasks_db.models import DBTaskResult, get_date_max
 
-from history import constraints
-from notices.tasks import run_job
-from organization.models import Assignment
+from nerima_core.history import constraints
+from nerima_core.notices.tasks import run_job
+from nerima_core.organization.models import Assignment
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
 
@@ -20,7 +20,7 @@ def test_a_condition_compiles_to_sql_that_names_no_table():
 def test_the_task_table_holds_what_the_queue_reads():
     run_job.enqueue(7)
     entry = DBTaskResult.objects.get()
-    assert (entry.task_path, entry.args_kwargs["args"]) == ("notices.tasks.run_job", [7])
+    assert (entry.task_path, entry.args_kwargs["args"]) == ("nerima_core.notices.tasks.run_job", [7])
     assert (entry.status, entry.worker_ids, entry.run_after) == (TaskResultStatus.READY, [], get_date_max())
     entry.claim("worker")
     assert DBTaskResult.objects.running().get().worker_ids == ["worker"]

@@ -17,8 +17,8 @@ import pytest
 from django.conf import settings
 from django.contrib.auth.hashers import make_password
 
+from nerima_core.organization.demo import DEMO_PASSWORD
 from nerima_privacy.settings import checks
-from organization.demo import DEMO_PASSWORD
 from tests import migrated
 from tests.organization.factories import UserFactory
 from tests.setup.ports import free_port
@@ -218,7 +218,7 @@ def demo_ward(collected: dict[str, str]) -> dict[str, str]:
 
 CHANGE_PASSWORDS = """
 from django.contrib.auth.hashers import make_password
-from organization.models import User
+from nerima_core.organization.models import User
 password = make_password("another-password-than-the-papers-print")  # slow on purpose: one for all
 for user in User.objects.all():
     user.password = password

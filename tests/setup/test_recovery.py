@@ -27,8 +27,8 @@ PASSWORD = "nagai-kotoba-2022"
 COPIES = f"cp -p /etc/nerima-privacy.env /media/key/; cp /var/backups/nerima-privacy/*.age /media/usb/{BACKUP}"
 INSPECTION = f"""nerima-privacy as-service shell --no-imports --command '
 from django.utils import timezone
-from operations.health.problems import problems
-from organization.models import User
+from nerima_privacy.operations.health.problems import problems
+from nerima_core.organization.models import User
 print("signs in:", User.objects.get(username="kanri").check_password("{PASSWORD}"))
 print("problems:", problems(timezone.now()))
 print("advice:", problems(timezone.now() + timezone.timedelta(days=2))[0].remedy)'"""

@@ -17,15 +17,15 @@ from django.conf import settings
 from django.db import connection
 from django.utils import timezone
 
-from exchange.batches import start
-from history.writing import SYSTEM
+from nerima_core.exchange.batches import start
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import UNFINISHED, Job, JobState
+from nerima_core.notices.services import tell
+from nerima_core.organization import demo
+from nerima_core.organization.models import User
 from nerima_privacy.settings import key_files
-from notices.models import UNFINISHED, Job, JobState
-from notices.services import tell
-from organization import demo
-from organization.models import User
-from registry.models import ActivityVersion
-from registry.sheets import BATCH
+from registry.activities.models import ActivityVersion
+from registry.activities.sheets import BATCH
 from tests.setup.ports import free_port
 from tests.waiting import eventually
 from tests.wards import copy_ward

@@ -18,7 +18,7 @@ pytestmark = [
 LOADS_EVERYTHING = """
 import sys, django
 django.setup()
-import nerima_privacy.urls, operations.backups.databases
+import nerima_privacy.urls, nerima_privacy.operations.backups.databases
 from django.db import connection
 print(connection.cursor().execute("SELECT sqlite_version()").fetchone()[0], "_sqlite3" in sys.modules)
 """

@@ -5,10 +5,10 @@ from time import time
 import pytest
 from allauth.mfa.totp.internal.auth import format_hotp_value, hotp_value
 
-from history.writing import SYSTEM
-from organization.models import Role
-from signin import visits
-from signin.models import SecondFactorRule
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.signin import visits
+from nerima_core.signin.models import SecondFactorRule
 from tests.client import Client
 from tests.organization.factories import DepartmentFactory, person
 

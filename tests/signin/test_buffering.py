@@ -5,11 +5,11 @@ from cryptography.fernet import Fernet
 from django.urls import reverse
 from django.utils import timezone
 
-from history import casekeys
-from organization.models import Role
-from signin import buffering
-from signin.models import FormBuffer
-from signin.services import tidy
+from nerima_core.history import casekeys
+from nerima_core.organization.models import Role
+from nerima_core.signin import buffering
+from nerima_core.signin.models import FormBuffer
+from nerima_core.signin.services import tidy
 from tests.disclosures.dump import whole_database
 from tests.organization.factories import person
 

@@ -12,9 +12,9 @@ from allauth.mfa.totp.internal.auth import TOTP, generate_totp_secret
 from django.core.management import call_command
 from django.urls import reverse
 
-from history.writing import SYSTEM
-from organization.models import Role, User
-from signin.services import LACKS
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role, User
+from nerima_core.signin.services import LACKS
 from tests.setup.ports import free_port
 from tests.signin.conftest import PASSWORD, code_of
 

@@ -12,12 +12,12 @@ from allauth.mfa.totp.internal.auth import TOTP, generate_totp_secret
 from axes.models import AccessAttempt, AccessFailureLog, AccessLog
 from django.urls import reverse
 
-from history.writing import SYSTEM
-from operations.diagnosis.connections import check_directory, check_usernames
-from organization.models import Role, User
-from signin.ldap import directory
-from signin.ldap.backend import DOWN, LDAP_BACKEND, REFUSED
-from signin.names import AMBIGUOUS
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role, User
+from nerima_core.signin.ldap import directory
+from nerima_core.signin.ldap.backend import DOWN, LDAP_BACKEND, REFUSED
+from nerima_core.signin.names import AMBIGUOUS
+from nerima_privacy.operations.diagnosis.connections import check_directory, check_usernames
 from tests.organization.factories import person
 from tests.setup.ports import free_port
 from tests.signin import slapd

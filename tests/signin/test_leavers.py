@@ -11,18 +11,18 @@ from django.utils import timezone
 from django_tasks_db.compat import TaskContext
 from django_tasks_db.models import DBTaskResult
 
-from history.writing import SYSTEM
-from notices import chores
-from notices import services as notices
-from notices.tasks import send_notice, send_text
-from operations import upgrade
-from operations.diagnosis import report
-from organization import charge_holders, first_passwords
-from organization.admin import UserForm
-from organization.models import AccessChange, Role
-from signin.approvals import approve_access_change
-from signin.ldap import directory
-from signin.ldap.backend import LDAP_BACKEND
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices import chores
+from nerima_core.notices import services as notices
+from nerima_core.notices.tasks import send_notice, send_text
+from nerima_core.organization import charge_holders, first_passwords
+from nerima_core.organization.admin import UserForm
+from nerima_core.organization.models import AccessChange, Role
+from nerima_core.signin.approvals import approve_access_change
+from nerima_core.signin.ldap import directory
+from nerima_core.signin.ldap.backend import LDAP_BACKEND
+from nerima_privacy.operations import upgrade
+from nerima_privacy.operations.diagnosis import report
 from tests.client import Client
 from tests.signin import slapd
 from tests.signin.conftest import PASSWORD as LOCAL
@@ -178,7 +178,7 @@ def test_an_outage_ends_no_session_and_holds_up_one_request(
     settings.LDAP_SERVER = [nowhere()]
     later(20)
     with monkeypatch.context() as patch:
-        patch.setattr("signin.visits.interval_number", lambda seconds: 1)
+        patch.setattr("nerima_core.signin.visits.interval_number", lambda seconds: 1)
         assert [is_in(browser) for browser in browsers] == [True, True, True]
     assert caplog.text.count("directory is unavailable") == 1
     change(leaver, DISABLE)

@@ -4,8 +4,8 @@ import pytest
 from django.core.cache import caches
 from django.urls import reverse
 
-from organization.models import Role
-from signin import limits
+from nerima_core.organization.models import Role
+from nerima_core.signin import limits
 from tests.organization.factories import person
 from tests.security.addresses import url_patterns
 

@@ -8,7 +8,7 @@ from django.core.management import CommandError, call_command
 from django.db.models import F
 from django.urls import reverse
 
-from organization.models import Role
+from nerima_core.organization.models import Role
 from tests.organization.factories import person
 from tests.signin.conftest import PASSWORD
 

@@ -11,7 +11,7 @@ import jwt
 import pytest
 from django.urls import reverse
 
-from operations.diagnosis.connections import check_openid_connect
+from nerima_privacy.operations.diagnosis.connections import check_openid_connect
 from tests.configuring import configure
 from tests.signin.slapd import certificate
 

@@ -6,10 +6,10 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from common.wareki import format_date
-from history.writing import SYSTEM
-from organization import services
-from organization.models import Assignment, Role
+from nerima_core.common.wareki import format_date
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization import services
+from nerima_core.organization.models import Assignment, Role
 from tests.organization.factories import person
 
 pytestmark = pytest.mark.django_db

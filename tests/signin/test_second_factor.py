@@ -7,7 +7,7 @@ from allauth.mfa.models import Authenticator
 from django.core.management import call_command
 from django.urls import reverse
 
-from organization.models import Role
+from nerima_core.organization.models import Role
 from tests.organization.factories import person
 from tests.signin.conftest import code_of
 

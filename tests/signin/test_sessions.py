@@ -3,8 +3,8 @@
 import pytest
 from django.urls import reverse
 
-from common.templatetags.ui import moment_text
-from signin.models import Session
+from nerima_core.common.templatetags.ui import moment_text
+from nerima_core.signin.models import Session
 from tests.client import Client
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_engines, pytest.mark.quick]

@@ -4,17 +4,17 @@ from datetime import timedelta
 
 from django.utils import timezone
 
-from assessments.models import Assessment
-from audits.models import AuditItem, TrailCheck
-from audits.standard_items import standard_items
 from councils.meetings.services import outcomes
 from councils.models import Result
-from disposal.services.drawing_up import draw_up_disposal
-from files.models import ExposureReview
-from history.writing import SYSTEM
 from incidents.models import IncidentKind, StatementKind, StatementSection
-from records.models import RenewalBatch
-from registry.services import abolish_activity
+from nerima_core.files.models import ExposureReview
+from nerima_core.history.writing import SYSTEM
+from oversight.assessments.models import Assessment
+from oversight.audits.models import AuditItem, TrailCheck
+from oversight.audits.standard_items import standard_items
+from registry.activities.services import abolish_activity
+from registry.disposal.services.drawing_up import draw_up_disposal
+from registry.records.models import RenewalBatch
 from tests.councils.factories import TermFactory, an_amendment, meeting_of
 from tests.councils.sittings import told
 from tests.incidents import factories as leaks

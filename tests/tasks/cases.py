@@ -13,8 +13,6 @@ from disclosures.appeals.services.parties import notify_party
 from disclosures.cases.services.closing import close_request
 from disclosures.decisions.services.deciding import notify_outcome
 from disclosures.models import Ruling
-from dispatches.models import ApprovalPolicy
-from history.writing import SYSTEM
 from incidents.cases.services.reporting import close_incident
 from incidents.models import StatementKind
 from incidents.publication.services.publishing import decide_publication, publish_incident
@@ -22,15 +20,17 @@ from incidents.publication.services.yearly_tables import publish_yearly_table
 from incidents.spreading.services import spread_answers
 from incidents.statements.services import draft_statement
 from incidents.timeline.services import send_new_facts
-from organization.models import Role
-from records.models import Party
-from records.review.services import inquiries
-from records.states import Route
-from registry.services import abolish_activity
-from reports.corrections import corrections
-from reports.models import AnnualReport
-from reports.services.errata import publish_errata
-from reports.visits.services import add_visit_finding
+from nerima_core.dispatches.models import ApprovalPolicy
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_privacy.reports.corrections import corrections
+from nerima_privacy.reports.models import AnnualReport
+from nerima_privacy.reports.services.errata import publish_errata
+from nerima_privacy.reports.visits.services import add_visit_finding
+from registry.activities.services import abolish_activity
+from registry.records.models import Party
+from registry.records.review.services import inquiries
+from registry.records.states import Route
 from tests.assessments import factories as works
 from tests.disclosures import standing
 from tests.dispatches.desk import dispatch_of, read_and_approve

@@ -10,12 +10,12 @@ import pytest
 from django.db.models import Model
 from django.utils import timezone
 
+from nerima_core.web.tasks import queries
 from tests.ending import end_transaction
 from tests.reverses.pairs import Start
 from tests.reverses.running import clock
 from tests.visiting import Visitor, words_of
 from tests.writes import rolled_back
-from web.tasks import queries
 
 
 @dataclass(frozen=True)

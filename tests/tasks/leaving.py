@@ -7,11 +7,11 @@ from django.db.models import CharField, TextField
 from django.urls import reverse
 from django.utils import timezone
 
-from files.models import StoredFile
-from notices.models import Notice
-from organization.models import User
+from nerima_core.files.models import StoredFile
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import User
+from nerima_core.web.tasks.alerts import alerts_of
 from tests.visiting import Visitor
-from web.tasks.alerts import alerts_of
 
 # Their rows tell of persons and of lapses. The other apps' rows bear the names of registers, meetings and plans.
 APPS = ["audits", "complaints", "disclosures", "dispatches", "incidents", "reports"]

@@ -2,18 +2,18 @@
 
 from datetime import date, timedelta
 
-from complaints.services import refer_complaint
 from councils.amendments.services import enact_amendment
 from councils.members.services.members import begin_term
 from disclosures.deadlines.services.corrections import ask_request_correction
-from disposal.models import KindRetention
-from disposal.services.drawing_up import draw_up_disposal
-from history.writing import SYSTEM
-from organization.models import Role
-from organization.services import name_ward
-from public.models import PublicPolicy
-from records.proposals.services.documents import add_retention, number_proposal
-from records.states import Status
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.services import name_ward
+from nerima_privacy.public.models import PublicPolicy
+from oversight.complaints.services import refer_complaint
+from registry.disposal.models import KindRetention
+from registry.disposal.services.drawing_up import draw_up_disposal
+from registry.records.proposals.services.documents import add_retention, number_proposal
+from registry.records.states import Status
 from tests.complaints.factories import complaint
 from tests.councils.factories import BodyRuleFactory, an_amendment
 from tests.disclosures.factories import received

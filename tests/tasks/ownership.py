@@ -9,12 +9,12 @@ from django.apps import apps
 from django.db.models import Model, Q
 from django.utils import timezone
 
-from common import fiscal_year
-from history.memo import Memo, _with_rows
-from organization.models import User, Ward
-from records.states import UNDECIDED
-from web.tasks import queries
-from web.tasks.sources import row_of
+from nerima_core.common import fiscal_year
+from nerima_core.history.memo import Memo, _with_rows
+from nerima_core.organization.models import User, Ward
+from nerima_core.web.tasks import queries
+from nerima_core.web.tasks.sources import row_of
+from registry.records.states import UNDECIDED
 
 STATE_FIELDS = ("status", "state", "stage")
 

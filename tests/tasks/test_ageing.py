@@ -6,17 +6,17 @@ from functools import partial
 import pytest
 from django.utils import timezone
 
-from bench.timing import statements
-from home.worklist import heads
-from home.worklist.rows import row_for
-from organization.models import User
+from nerima_core.organization.models import User
+from nerima_core.web.tasks import Priority, queries
+from nerima_core.web.tasks.registry import sources_for
+from nerima_core.web.tasks.sources import prefetch_departments
+from nerima_privacy.bench.timing import statements
+from nerima_privacy.home.worklist import heads
+from nerima_privacy.home.worklist.rows import row_for
 from tests.reverses.running import clock
 from tests.tasks.aged_cases import AGED_CASES, UNDATED
 from tests.tasks.driving import faults_of, name_of
 from tests.tasks.test_buttons import ward  # noqa: F401
-from web.tasks import Priority, queries
-from web.tasks.registry import sources_for
-from web.tasks.sources import prefetch_departments
 
 AGES = (0, 12, 120)
 

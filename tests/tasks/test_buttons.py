@@ -4,14 +4,14 @@ from datetime import date
 
 import pytest
 
-from history.memo import Memo
-from organization.models import User
+from nerima_core.history.memo import Memo
+from nerima_core.organization.models import User
+from nerima_core.web.tasks.registry import sources_for
 from tests.reverses.ward import build_ward
 from tests.tasks import leaving
 from tests.tasks.cases import CASES, NOT_DRIVEN
 from tests.tasks.driving import faults_of, name_of, without_memo
 from tests.wards import standing
-from web.tasks.registry import sources_for
 
 
 @pytest.fixture(scope="module")

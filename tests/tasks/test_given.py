@@ -5,13 +5,14 @@ from dataclasses import replace
 import pytest
 from django.utils import timezone
 
-from history.memo import Memo
-from history.writing import SYSTEM
-from home.inbox import inbox_of
-from organization import rules
-from organization.charge_holders import SECTION_STAFF
-from organization.models import Assignment, Role, Succession, User
-from records.proposals.services.steps import request_approval
+from nerima_core.history.memo import Memo
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization import rules
+from nerima_core.organization.charge_holders import SECTION_STAFF
+from nerima_core.organization.models import Assignment, Role, Succession, User
+from nerima_core.web.tasks.unattended import IN_ITS_PLACE, NOBODY_MAY
+from nerima_privacy.home.inbox import inbox_of
+from registry.records.proposals.services.steps import request_approval
 from tests.audits.factories import found
 from tests.home.dashboards import tasks
 from tests.organization.factories import DepartmentFactory, person
@@ -22,7 +23,6 @@ from tests.tasks.cases import CASES
 from tests.tasks.driving import faults_of, without_memo
 from tests.visiting import Visitor
 from tests.wards import standing
-from web.tasks.unattended import IN_ITS_PLACE, NOBODY_MAY
 
 pytestmark = pytest.mark.django_db
 FOR_THE_OFFICE = {

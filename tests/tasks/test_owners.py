@@ -8,16 +8,16 @@ from pkgutil import iter_modules
 import pytest
 from django.apps import apps
 
-from common import fiscal_year
 from councils.models import MeetingStatus
-from history.memo import Memo
-from history.writing import SYSTEM
-from organization.charge_holders import SECTION_STAFF
-from organization.models import Assignment, User
-from organization.services import name_ward
-from records.models import ReviewComment
-from records.proposals.services.steps import return_proposal
-from reports.models import AnnualReport
+from nerima_core.common import fiscal_year
+from nerima_core.history.memo import Memo
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.charge_holders import SECTION_STAFF
+from nerima_core.organization.models import Assignment, User
+from nerima_core.organization.services import name_ward
+from nerima_privacy.reports.models import AnnualReport
+from registry.records.models import ReviewComment
+from registry.records.proposals.services.steps import return_proposal
 from tests.assessments import factories as works
 from tests.reverses import tables
 from tests.reverses.pairs import REASON, Start, start

@@ -3,10 +3,10 @@
 import pytest
 from django.utils import timezone
 
-from bench.timing import statements
-from common import municipality
-from organization.models import User
-from web.tasks.registry import sources_for
+from nerima_core.common import municipality
+from nerima_core.organization.models import User
+from nerima_core.web.tasks.registry import sources_for
+from nerima_privacy.bench.timing import statements
 
 
 @pytest.mark.django_db

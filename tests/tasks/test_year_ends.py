@@ -6,13 +6,13 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from common import fiscal_year
-from history.writing import SYSTEM
-from organization.models import Role, Ward
-from organization.services import name_ward
-from safeguards.board.papers import evidence_fragment
-from safeguards.board.rows import board_of
-from safeguards.services.plans import close_safeguards, reopen_safeguards
+from nerima_core.common import fiscal_year
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role, Ward
+from nerima_core.organization.services import name_ward
+from oversight.safeguards.board.papers import evidence_fragment
+from oversight.safeguards.board.rows import board_of
+from oversight.safeguards.services.plans import close_safeguards, reopen_safeguards
 from tests.home.dashboards import tasks
 from tests.organization.factories import person
 from tests.reports import factories as reports

@@ -22,7 +22,7 @@ def _templates() -> list[dict]:
     templates = deepcopy(settings.TEMPLATES)
     templates[0]["DIRS"] = [*templates[0]["DIRS"], Path(__file__).parent / "templates"]
     processors = templates[0]["OPTIONS"]["context_processors"]
-    processors[processors.index("web.context_processors.shell")] = "tests.ui.site.shell"
+    processors[processors.index("nerima_core.web.context_processors.shell")] = "tests.ui.site.shell"
     return templates
 
 

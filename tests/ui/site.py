@@ -16,9 +16,9 @@ from django.urls import path
 from django.utils.html import format_html
 from django_htmx.http import HttpResponseClientRedirect
 
-from common.forms import WardForm
-from operations.health.views import health_live
-from web.menu import MENU
+from nerima_core.common.forms import WardForm
+from nerima_core.web.menu import MENU
+from nerima_privacy.operations.health.views import health_live
 
 CHOICES = [("family_register", "戸籍等事項"), ("economy", "経済状況"), ("living", "生活状況")]
 

@@ -9,8 +9,8 @@ from django.conf import settings
 from django.template import engines
 from django.template.loader import render_to_string
 
-from common.forms import WardForm
-from common.templatetags.ui import STATE_LOOKS
+from nerima_core.common.forms import WardForm
+from nerima_core.common.templatetags.ui import STATE_LOOKS
 from tests.markup import unindented
 from tests.ui.site import ENTRIES, RecordForm
 

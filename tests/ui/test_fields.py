@@ -6,7 +6,7 @@ import pytest
 from django import forms
 from django.contrib.auth.forms import AuthenticationForm, PasswordChangeForm
 
-from common.forms import WardForm
+from nerima_core.common.forms import WardForm
 from tests.ui.site import RecordForm
 
 pytestmark = pytest.mark.usefixtures("ui_templates")

@@ -16,7 +16,7 @@ def rule_on_the_appeal():
     from django.utils.html import strip_tags
 
     from disclosures.models import Appeal
-    from organization.models import Assignment, Role
+    from nerima_core.organization.models import Assignment, Role
     from tests.client import Client
 
     appeal = Appeal.objects.latest("pk")

@@ -35,7 +35,7 @@ def counts(found):
 
 def encrypted_values():
     """「app.Model pk field」 of the newest three values of every encrypted column."""
-    from history.sealed import HoldsSealed, SealedField
+    from nerima_core.history.sealed import HoldsSealed, SealedField
 
     for model in apps.get_models():
         for field in model._meta.fields if issubclass(model, HoldsSealed) else ():

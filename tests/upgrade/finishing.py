@@ -22,7 +22,7 @@ from django.utils import timezone
 from django_tasks import TaskContext
 from lxml import html
 
-from printing.prose.filling import TO_FILL
+from nerima_core.printing.prose.filling import TO_FILL
 from tests.upgrade.printed import text_of
 
 OFFICE, DEPARTMENT = ("kokai-tanto", "kokai-kacho"), ("shuno-tanto", "shuno-kacho")
@@ -68,7 +68,7 @@ def hearing(rows):
 
 def recipients_around_update(rows):
     """Lets the day of the 一括反映 come, and reads its file on the day before and on that day."""
-    from registry.copies.jobs import finish_without_job
+    from registry.activities.copies.jobs import finish_without_job
 
     day = rows.get().on
     moment = timezone.now() + (day - timezone.localdate())
@@ -93,7 +93,7 @@ def companies(rows):
 
 def merged_copy(rows):
     """Reads whether another version is in force on the later day, and the field that each change has set."""
-    from registry.coming import timeline_of
+    from registry.activities.coming import timeline_of
 
     superseded = rows.get()
     day = timezone.localdate() + timedelta(days=DAYS_AHEAD)
@@ -147,7 +147,7 @@ def comments(rows):
 
 def gate_decision(rows):
     """Reads whether the upload has findings, and the decision on it."""
-    from files.gate.queries import known_inspection
+    from nerima_core.files.gate.queries import known_inspection
 
     inspection = known_inspection(rows.get().file)
     return [inspection.has_findings, inspection.clearance]
@@ -155,7 +155,7 @@ def gate_decision(rows):
 
 def public_workbook(rows):
     """Reads whether a visitor downloads the cells that were stored."""
-    from files.services import content_of
+    from nerima_core.files.services import content_of
     from tests.files.gate.uploads import shown
 
     sheet = rows.get().sheets.get()
@@ -205,7 +205,7 @@ def unsaved_texts(url):
 
 def unsaved_on_record(rows):
     """Reads what the sheet shows of an editor that is gone, and the purpose that is stored."""
-    from records.sheets.kinds import kind_of
+    from registry.records.sheets.kinds import kind_of
 
     (record,) = rows.get().records()
     return [*unsaved_texts(reverse("open_sheet", args=[kind_of(record), record.pk])), record.purpose]
@@ -228,8 +228,8 @@ def contacts(rows):
 
 
 def printed_sheet(record):
-    from printing import sheets
-    from records.sheets.kinds import kind_of
+    from nerima_core.printing import sheets
+    from registry.records.sheets.kinds import kind_of
 
     return text_of(sheets.get(f"{kind_of(record).code}-record"), record, timezone.localdate())
 
@@ -245,7 +245,7 @@ def sections(statement):
 
 def approved_paper(statement):
     from incidents.statements.sheets import code_of
-    from printing import sheets
+    from nerima_core.printing import sheets
 
     dispatch = apps.get_model("dispatches.Dispatch").objects.of(statement.PAPER_KIND, statement.pk).get()
     return {
@@ -518,7 +518,7 @@ def look_at(name, key, version):
 
 def move_and_change(row, user):
     """Its day is put off by a week, and a change is put before it. Raises Stranded."""
-    from registry.coming import timeline_of
+    from registry.activities.coming import timeline_of
     from tests.registry.test_plans import change, replan
 
     its, today = timeline_of(row), timezone.localdate()

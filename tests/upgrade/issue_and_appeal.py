@@ -11,10 +11,10 @@ from councils.models import Term
 from disclosures.appeals.services.course import consult_appeal, file_appeal
 from disclosures.decisions.services.documents import Found
 from disclosures.models import LetterKind, Outcome, OutcomeKind
-from history.writing import SYSTEM
 from incidents.statements.services import draft_statement
-from printing.prose.filling import TO_FILL
-from records.sheets.kinds import KINDS
+from nerima_core.history.writing import SYSTEM
+from nerima_core.printing.prose.filling import TO_FILL
+from registry.records.sheets.kinds import KINDS
 from tests.councils.factories import meeting_of
 from tests.disclosures import letters, steps
 from tests.disclosures.factories import received

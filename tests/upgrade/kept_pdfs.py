@@ -9,15 +9,15 @@ import django
 def digests():
     from django.utils import timezone
 
-    from audits.models import AuditPaper
-    from audits.sheets import CODE as AUDIT_PAPER
     from councils.models import Convocation, Distribution
-    from files import issued
-    from files.models import KeptPaper
-    from files.services import content_of
     from incidents.models import Statement
     from incidents.statements.sheets import code_of
-    from printing import output, sheets
+    from nerima_core.files import issued
+    from nerima_core.files.models import KeptPaper
+    from nerima_core.files.services import content_of
+    from nerima_core.printing import output, sheets
+    from oversight.audits.models import AuditPaper
+    from oversight.audits.sheets import CODE as AUDIT_PAPER
 
     kept, codes = KeptPaper.objects.exclude(file=None), [sheet.code for sheet in sheets.all_sheets()]
     papers = {

@@ -8,7 +8,7 @@ import django
 def text_of(sheet, row, today):
     from django.utils.html import strip_tags
 
-    from printing import sheets
+    from nerima_core.printing import sheets
 
     fragment = sheets.render_fragment(sheet, sheet.values(row), sheets.layout_for(sheet, row, today=today))
     return "".join(strip_tags(fragment).split())
@@ -17,7 +17,7 @@ def text_of(sheet, row, today):
 def texts():
     from django.utils import timezone
 
-    from printing import sheets
+    from nerima_core.printing import sheets
 
     today, found = timezone.localdate(), {}
     for sheet in sheets.all_sheets():

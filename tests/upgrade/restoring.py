@@ -17,7 +17,7 @@ from django.db import transaction
 from django.db.models.signals import pre_migrate
 from django.utils import timezone
 
-from common.stack import call_on_large_stack
+from nerima_core.common.stack import call_on_large_stack
 from tests.upgrade import contents, finishing, kept_pdfs
 
 DERIVED = ("search_", "audits_indexedchange")  # an upgrade may build these tables again from the others
@@ -53,7 +53,7 @@ def losses(before, after, edited):
 
 def edited_in_the_trail(before, after):
     """Rows for which the upgrade wrote history, such as a replaced default layout: the trail keeps their old values."""
-    from history import chain
+    from nerima_core.history import chain
 
     for name, history in chain.tables().items():
         if name in before:
@@ -64,9 +64,9 @@ def edited_in_the_trail(before, after):
 
 def first_round():
     """The notices of new tasks that the worker's first round would send, and the answered complaints with a task."""
-    from complaints.models import ComplaintStatus
-    from notices.models import Notice
-    from web.tasks import alerts, registry, reminders
+    from nerima_core.notices.models import Notice
+    from nerima_core.web.tasks import alerts, registry, reminders
+    from oversight.complaints.models import ComplaintStatus
 
     today = timezone.localdate()
     owed = [rows for code in ("complaints_to_refer", "complaint_leaks") for rows in registry.open_rows(code, today)]
@@ -81,7 +81,7 @@ def first_round():
 
 def outdated_copies():
     """By cause, each old text with its new one, unless a 一括反映 is scheduled for it."""
-    from registry.copies.queries import waiting
+    from registry.activities.copies.queries import waiting
 
     found = waiting(timezone.localdate())
     return {cause.title: sorted({line for one in entries for line in one.lines}) for cause, entries in found.items()}
@@ -89,8 +89,8 @@ def outdated_copies():
 
 def exposed_uploads():
     """Return the names of the uploads that went out with concealed content."""
-    from files.gate.exposures import list_exposures
-    from files.models import ExposureReview
+    from nerima_core.files.gate.exposures import list_exposures
+    from nerima_core.files.models import ExposureReview
 
     list_exposures.call()
     return sorted(exposure["name"] for exposure in ExposureReview.objects.get().exposures)

@@ -4,11 +4,11 @@ import uuid
 
 from django.db import transaction
 
-from audits.services.papers import draft_audit_paper, edit_audit_paper, issue_audit_paper
-from common import fiscal_year
-from dispatches.models import Mode
-from history.writing import SYSTEM
-from printing.prose.filling import TO_FILL
+from nerima_core.common import fiscal_year
+from nerima_core.dispatches.models import Mode
+from nerima_core.history.writing import SYSTEM
+from nerima_core.printing.prose.filling import TO_FILL
+from oversight.audits.services.papers import draft_audit_paper, edit_audit_paper, issue_audit_paper
 from tests.dispatches import desk
 from tests.dispatches.desk import has_left
 from tests.upgrade import issue_and_appeal as papers

@@ -6,11 +6,11 @@ from unittest.mock import patch
 
 from django.utils import timezone
 
-from home.demo import loading
-from home.demo.scenario import Scenario
-from organization.demo import read_fixture
-from records.demo.demo import load_ward
-from registry.demo import samples
+from nerima_core.organization.demo import read_fixture
+from nerima_privacy.home.demo import loading
+from nerima_privacy.home.demo.scenario import Scenario
+from registry.activities.demo import samples
+from registry.records.demo.demo import load_ward
 
 WARD = "nerima"
 
@@ -60,10 +60,10 @@ def small_fixtures():
     data["files"] = {"in_force": 15, "published": 1}
     data["records"] |= {"outsourcings": 4, "linkages": 2}
     with (
-        patch("records.demo.demo.read_samples", return_value=data),
-        patch("registry.demo.samples", return_value=activities),
+        patch("registry.records.demo.demo.read_samples", return_value=data),
+        patch("registry.activities.demo.samples", return_value=activities),
         patch("disclosures.demo.demo_requests.read_fixture", return_value=few_requests()),
-        patch("home.demo.loading.scenario_of", few_of_today),
+        patch("nerima_privacy.home.demo.loading.scenario_of", few_of_today),
     ):
         yield
 

@@ -18,10 +18,10 @@ from django.db import connection
 from django.urls import reverse
 from django.utils import timezone
 
-from audits.services.trail_checks import check_trail
-from exchange import registers
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.exchange import registers
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from oversight.audits.services.trail_checks import check_trail
 from tests.ending import end_transaction
 from tests.files.blackout.pages import pdf
 from tests.organization.factories import DepartmentFactory, person

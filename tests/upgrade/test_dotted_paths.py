@@ -4,29 +4,29 @@ from importlib import import_module
 
 from django.utils.module_loading import import_string
 
-from notices import jobs
-from notices.models import Job
+from nerima_core.notices import jobs
+from nerima_core.notices.models import Job
 
 TASKS = [
-    *(f"notices.tasks.run_{name}" for name in ("chore", "hourly", "job", "nightly")),
-    *(f"notices.tasks.send_{name}" for name in ("digest", "notice", "text")),
-    "audits.trail.backlog.index_more",
-    "files.private.delete_expired",
-    "files.gate.services.inspect_later",
-    "files.gate.exposures.inspect_sent",
-    "files.gate.exposures.list_exposures",
-    "home.demo.loading.finish",
+    *(f"nerima_core.notices.tasks.run_{name}" for name in ("chore", "hourly", "job", "nightly")),
+    *(f"nerima_core.notices.tasks.send_{name}" for name in ("digest", "notice", "text")),
+    "oversight.audits.trail.backlog.index_more",
+    "nerima_core.files.private.delete_expired",
+    "nerima_core.files.gate.services.inspect_later",
+    "nerima_core.files.gate.exposures.inspect_sent",
+    "nerima_core.files.gate.exposures.list_exposures",
+    "nerima_privacy.home.demo.loading.finish",
 ]
 JOB_KINDS = [
     *("check_import", "apply_import", "slow-request", "first-passwords", "batch-print", "trail-check"),
     *("redaction-check", "redaction-copy", "read-originals", "burn-copy", "council-packet", "entry-update"),
     "disposal",
 ]
-BACKENDS = ["notices.auth.NoticeBackend", "signin.ldap.backend.LdapBackend"]
+BACKENDS = ["nerima_core.notices.auth.NoticeBackend", "nerima_core.signin.ldap.backend.LdapBackend"]
 LOGGERS = {
-    "notices.tasks": "notices.tasks",
-    "operations.health.middleware": "home.health.middleware",
-    "operations.health.views": "home.health.views",
+    "nerima_core.notices.tasks": "notices.tasks",
+    "nerima_privacy.operations.health.middleware": "home.health.middleware",
+    "nerima_privacy.operations.health.views": "home.health.views",
 }
 
 

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 from django.conf import settings
 
-from printing.seeds import read_seeds
+from nerima_core.printing.seeds import read_seeds
 from tests import migrated
 from tests.elsewhere import DATABASE, address_of, another_machine, manage
 from tests.upgrade.contents import Table

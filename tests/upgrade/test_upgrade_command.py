@@ -93,7 +93,7 @@ def test_it_keeps_the_earlier_tables_in_a_backup_and_after_a_kill_goes_on_and_ve
 def test_it_changes_nothing_while_the_service_runs_or_the_backup_fails(tmp_path):
     with another_machine(tmp_path / "var") as place:
         then = lay_out(latest_release(), place)
-        hold = "from notices.life import signs\nwith signs().of_worker(): print(flush=True); input()"
+        hold = "from nerima_core.notices.life import signs\nwith signs().of_worker(): print(flush=True); input()"
         call = [sys.executable, "manage.py", "shell", "-v0", "-c", hold]
         pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE}
         with subprocess.Popen(call, cwd=settings.BASE_DIR, env=place, **pipes) as worker:

@@ -13,9 +13,6 @@ from django_tasks_db.models import DBTaskResult
 from lxml import html
 from openpyxl import Workbook
 
-from assessments.services.public_entries import show_assessment
-from assessments.services.sheets import attach_assessment_sheet
-from audits.services.trail_checks import ask_for_check
 from councils.agenda.services.agenda import add_block, add_item
 from councils.meetings.services.attendance import record_all_present
 from councils.meetings.services.meetings import close_meeting, open_meeting
@@ -29,14 +26,6 @@ from disclosures.decisions.services.documents import Found
 from disclosures.letters.services import issue_letter
 from disclosures.letters.waiting import EXECUTION
 from disclosures.models import LetterKind, OutcomeKind, Ruling
-from dispatches.models import Way
-from dispatches.services.approvals import approve_dispatch, bundle_digest, return_dispatch, submit_paper
-from dispatches.services.issues import Particulars
-from file_register.interview.cells import AnswerSheet
-from file_register.interview.comment_services import reply_to_comment
-from files.forms import Upload
-from files.gate.services import WORKER_SECONDS, inspect_file
-from history.writing import SYSTEM
 from incidents.cases.services.measures import edit_measures
 from incidents.cases.services.reporting import close_incident
 from incidents.duties.services.tellings import edit_tellings
@@ -45,33 +34,26 @@ from incidents.publication.services.postings import post_release
 from incidents.publication.services.publishing import decide_publication, publish_incident, word_incident
 from incidents.statements.completeness import OPEN_KEYS
 from incidents.statements.services import Words, draft_statement, edit_statement, issue_statement
-from notices.tasks import run_job, send_text
-from organization.models import User
-from organization.paper_approvals import PaperApproval
-from printing.models import SheetLayout
-from printing.prose.filling import TO_FILL
-from records.contracts.services.partners import create_partner
-from records.contracts.services.successions import succeed_partner
-from records.contracts.services.supervision import add_supervision
-from records.filings import services as filings
-from records.interview.script import pages_of
-from records.interview.services import answer_questions, start_interview
-from records.papers.services.papers import create_paper
-from records.planning.procedures import Plan
-from records.proposals.services.drafting import add_records, create_proposal, edit_record
-from records.proposals.services.settling import accept_proposal
-from records.proposals.services.steps import approve_proposal, request_approval, return_proposal, submit_proposal
-from records.register.services.amending import revise_record
-from records.register.services.record_ends import end_record
-from records.review.commenting import places_of, reason_lines
-from records.review.services.comments import comment_on_proposal
-from records.sheets.kinds import LINKAGE, OUTSOURCING
-from records.states import Route
-from registry.copies import queries as copies
-from registry.copies.services import update_entries
-from registry.models import ActivityVersion
-from registry.plans.services import submit_plan_change
-from registry.services import (
+from nerima_core.dispatches.models import Way
+from nerima_core.dispatches.services.approvals import approve_dispatch, bundle_digest, return_dispatch, submit_paper
+from nerima_core.dispatches.services.issues import Particulars
+from nerima_core.files.forms import Upload
+from nerima_core.files.gate.services import WORKER_SECONDS, inspect_file
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.tasks import run_job, send_text
+from nerima_core.organization.models import User
+from nerima_core.organization.paper_approvals import PaperApproval
+from nerima_core.printing.models import SheetLayout
+from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.web.tasks import reminders
+from oversight.assessments.services.public_entries import show_assessment
+from oversight.assessments.services.sheets import attach_assessment_sheet
+from oversight.audits.services.trail_checks import ask_for_check
+from registry.activities.copies import queries as copies
+from registry.activities.copies.services import update_entries
+from registry.activities.models import ActivityVersion
+from registry.activities.plans.services import submit_plan_change
+from registry.activities.services import (
     create_activity,
     edit_activity,
     register_activity,
@@ -79,6 +61,30 @@ from registry.services import (
     revise_activity,
     submit_activity,
 )
+from registry.file_register.interview.cells import AnswerSheet
+from registry.file_register.interview.comment_services import reply_to_comment
+from registry.records.contracts.services.partners import create_partner
+from registry.records.contracts.services.successions import succeed_partner
+from registry.records.contracts.services.supervision import add_supervision
+from registry.records.filings import services as filings
+from registry.records.interview.script import pages_of
+from registry.records.interview.services import answer_questions, start_interview
+from registry.records.papers.services.papers import create_paper
+from registry.records.planning.procedures import Plan
+from registry.records.proposals.services.drafting import add_records, create_proposal, edit_record
+from registry.records.proposals.services.settling import accept_proposal
+from registry.records.proposals.services.steps import (
+    approve_proposal,
+    request_approval,
+    return_proposal,
+    submit_proposal,
+)
+from registry.records.register.services.amending import revise_record
+from registry.records.register.services.record_ends import end_record
+from registry.records.review.commenting import places_of, reason_lines
+from registry.records.review.services.comments import comment_on_proposal
+from registry.records.sheets.kinds import LINKAGE, OUTSOURCING
+from registry.records.states import Route
 from tests.assessments import factories as assessments
 from tests.councils.factories import meeting_of
 from tests.disclosures import letters, steps
@@ -93,7 +99,6 @@ from tests.registry.factories import VALUES
 from tests.registry.test_plans import plan_of
 from tests.upgrade import finishing
 from tests.upgrade.finishing import ANSWERED_COMMENT, COMMENT, DAYS_AHEAD, OUTSIDE, REPLY, UNSAVED
-from web.tasks import reminders
 
 TODAY = timezone.localdate()
 LATER = TODAY + timedelta(days=DAYS_AHEAD)

@@ -2,9 +2,9 @@ import uuid
 
 import pytest
 
-from history.writing import SYSTEM
-from organization.models import Role
-from records.models import Partner
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.records.models import Partner
 from tests.organization.factories import person
 
 

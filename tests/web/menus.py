@@ -3,8 +3,8 @@
 from django.urls import reverse
 from lxml import html
 
-from organization.permissions import RULES
-from web.menu import PAGES
+from nerima_core.organization.permissions import RULES
+from nerima_core.web.menu import PAGES
 
 ENTRIES, UNDER = "//nav[@id='menu']/ul/li/a", "//nav[@id='menu']//div[@class='pages']//a"
 MARKED, CRUMBS = "//nav[@id='menu']//a[@aria-current='page']/@href", "//ol[@class='crumb']//a/@href"

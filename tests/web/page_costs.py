@@ -4,7 +4,7 @@ from django.core.management import call_command
 from django.db import connection, reset_queries
 from django.test.utils import CaptureQueriesContext
 
-from bench.timing import sql_kilobytes
+from nerima_privacy.bench.timing import sql_kilobytes
 from tests.ending import end_transaction
 from tests.writes import kept_writes
 

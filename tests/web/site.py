@@ -6,13 +6,13 @@ from django import forms
 from django.core.exceptions import ValidationError
 from django.urls import include, path
 
-from history.errors import DomainError, StaleEdit
-from records.models import Partner
-from web.columns import NUMBER, Column
-from web.editing import ActionView, ServiceFormView
-from web.filters import ChipFilter, LinkFilter, SearchFilter, SelectFilter
-from web.forms import StepForm
-from web.lists import ListView
+from nerima_core.history.errors import DomainError, StaleEdit
+from nerima_core.web.columns import NUMBER, Column
+from nerima_core.web.editing import ActionView, ServiceFormView
+from nerima_core.web.filters import ChipFilter, LinkFilter, SearchFilter, SelectFilter
+from nerima_core.web.forms import StepForm
+from nerima_core.web.lists import ListView
+from registry.records.models import Partner
 
 
 class TrialListView(ListView):

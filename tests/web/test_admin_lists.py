@@ -11,12 +11,12 @@ from django.urls import reverse
 from lxml import html
 
 from councils.models import AgendaItem, Meeting
-from file_register.models import FileCount, PersonalFileVersion
-from history.writing import SYSTEM
 from incidents.models import Incident
-from organization.models import Department, Succession
-from records.models import LinkageVersion, OutOfPurposeUseVersion, OutsourcingVersion, ProvisionVersion
-from registry.models import ActivityVersion
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department, Succession
+from registry.activities.models import ActivityVersion
+from registry.file_register.models import FileCount, PersonalFileVersion
+from registry.records.models import LinkageVersion, OutOfPurposeUseVersion, OutsourcingVersion, ProvisionVersion
 from tests.client import Client
 from tests.e2e.drafts import person
 from tests.file_register.factories import counted, file_draft, published, registered_file

@@ -7,10 +7,10 @@ from django.template import Context, Template
 from django.urls import reverse
 from django.utils import timezone
 
-from organization.models import Role
-from organization.permissions import RULES
+from nerima_core.organization.models import Role
+from nerima_core.organization.permissions import RULES
+from nerima_core.web.steps import Button, Link, Step
 from tests.organization.factories import person
-from web.steps import Button, Link, Step
 
 
 def drawn(source, **context):

@@ -6,11 +6,11 @@ import pytest
 from django.urls import reverse
 from lxml import html
 
-from common import municipality
-from history.writing import SYSTEM
-from organization.demo import DEMO_PASSWORD
-from organization.permissions import RULES
-from records.models import Paper
+from nerima_core.common import municipality
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.demo import DEMO_PASSWORD
+from nerima_core.organization.permissions import RULES
+from registry.records.models import Paper
 from tests.client import Client
 from tests.e2e import pages
 from tests.e2e.drafts import FILLED, collection_draft, person

@@ -2,10 +2,10 @@
 
 from django.urls import get_resolver
 
-from web.editing import FormStep, ServiceFormView
+from nerima_core.web.editing import FormStep, ServiceFormView
 
 HOOKS = {"dispatch", "get", "post", "form_valid", "form_invalid", "succeed", "respond_stale", "render_to_response"}
-APPS = ("disclosures.", "incidents.", "dispatches.")
+APPS = ("disclosures.", "incidents.", "nerima_core.dispatches.")
 NO_STEP = "no step of a desk has it as its form"
 # The classes that make responses of their own, and why a desk can do without.
 OWN_RESPONSES = {

@@ -4,7 +4,7 @@ import pytest
 from django.contrib.messages import get_messages
 from django.utils import timezone
 
-from organization.models import Role
+from nerima_core.organization.models import Role
 from tests.organization.factories import person
 
 pytestmark = pytest.mark.urls("tests.web.site")

@@ -8,15 +8,15 @@ from django.test import RequestFactory
 from django.urls import URLPattern, get_resolver, resolve, reverse
 from lxml import html
 
-from administration.master_data.registry import all_masters
-from organization import rules
-from organization.models import Role, User
-from records.sheets.kinds import OUTSOURCING
+from nerima_core.administration.master_data.registry import all_masters
+from nerima_core.organization import rules
+from nerima_core.organization.models import Role, User
+from nerima_core.web.facets import panels
+from nerima_core.web.facets.conditions import names_of
+from nerima_core.web.lists import ListView
+from registry.records.sheets.kinds import OUTSOURCING
 from tests.client import Client
 from tests.wards import add_samples, standing_ward
-from web.facets import panels
-from web.facets.conditions import names_of
-from web.lists import ListView
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("_ward")]
 

@@ -11,19 +11,19 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
 
-from audits.models import TrailCheck
-from bench.pages import rows_a_page
-from bench.visitors import Visitor
-from common import fiscal_year
 from councils.minutes.services.minutes import publish_minutes
-from history.writing import SYSTEM
-from organization import access_changes
-from organization.models import AccessChangeKind, Role
-from organization.permissions import PUBLIC_PAGES, RULES
-from records.contracts.services.partners import create_partner
-from records.sheets.kinds import PROVISION
-from registry.models import CollectingForm
-from reports.models import VisitFinding
+from nerima_core.common import fiscal_year
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization import access_changes
+from nerima_core.organization.models import AccessChangeKind, Role
+from nerima_core.organization.permissions import PUBLIC_PAGES, RULES
+from nerima_privacy.bench.pages import rows_a_page
+from nerima_privacy.bench.visitors import Visitor
+from nerima_privacy.reports.models import VisitFinding
+from oversight.audits.models import TrailCheck
+from registry.activities.models import CollectingForm
+from registry.records.contracts.services.partners import create_partner
+from registry.records.sheets.kinds import PROVISION
 from tests.audits.factories import found as finding
 from tests.audits.factories import planned, trained
 from tests.complaints.factories import complaint

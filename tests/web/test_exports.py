@@ -10,15 +10,15 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import escape
 
-from bench import rows
-from bench.pages import rows_a_page
-from bench.timing import statements
-from bench.visitors import Visitor
-from common import exporting, fiscal_year, wareki
-from common.tables.reading import read_table
-from disposal.services.drawing_up import draw_up_disposal
-from organization.models import Role, User
-from records.models import OutOfPurposeUseVersion
+from nerima_core.common import exporting, fiscal_year, wareki
+from nerima_core.common.tables.reading import read_table
+from nerima_core.organization.models import Role, User
+from nerima_privacy.bench import rows
+from nerima_privacy.bench.pages import rows_a_page
+from nerima_privacy.bench.timing import statements
+from nerima_privacy.bench.visitors import Visitor
+from registry.disposal.services.drawing_up import draw_up_disposal
+from registry.records.models import OutOfPurposeUseVersion
 from tests.audits.factories import found, planned, trained
 from tests.file_register.factories import change_of, counted, published, registered_file
 from tests.organization.factories import DepartmentFactory

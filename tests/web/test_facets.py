@@ -9,16 +9,16 @@ from django.urls import reverse
 from lxml import html
 from openpyxl import load_workbook
 
-from bench.pages import rows_a_page
-from common.tables.reading import read_book, read_table
 from disclosures.models import Look, RequesterIdentity
-from organization.models import Role
+from nerima_core.common.tables.reading import read_book, read_table
+from nerima_core.organization.models import Role
+from nerima_core.web.columns import Column
+from nerima_core.web.facets.queries import ListQuery
+from nerima_privacy.bench.pages import rows_a_page
 from tests.incidents.factories import IncidentKindFactory, reported
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory, DivisionFactory, OrganFactory
 from tests.wards import shared
-from web.columns import Column
-from web.facets.queries import ListQuery
 
 pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from web.templatetags.marks import former_text
+from nerima_core.web.templatetags.marks import former_text
 
 
 @pytest.mark.parametrize(

@@ -4,10 +4,10 @@ import pytest
 from django.urls import reverse
 from django.utils.html import escape
 
-from history.writing import SYSTEM
-from organization.models import Role, Ward
-from records.contracts.forms.contracts import ContractForm
-from records.sheets.kinds import OUTSOURCING
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role, Ward
+from registry.records.contracts.forms.contracts import ContractForm
+from registry.records.sheets.kinds import OUTSOURCING
 from tests.disclosures.factories import terms
 from tests.organization.factories import person
 from tests.records.factories import migrated, the_record

@@ -3,7 +3,7 @@
 import pytest
 from lxml import html
 
-from organization.models import Role
+from nerima_core.organization.models import Role
 from tests.organization.factories import person
 
 pytestmark = pytest.mark.urls("tests.web.site")

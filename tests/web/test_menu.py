@@ -4,12 +4,12 @@ from itertools import combinations
 
 import pytest
 
-from organization.modules import all_modules, with_dependants
-from organization.permissions import RULES
-from organization.roles import Post, Role
-from web.menu import PAGES, entries_of
-from web.navigation import place_of
-from web.role_menus import allowed_pages, menu_of
+from nerima_core.organization.modules import all_modules, with_dependants
+from nerima_core.organization.permissions import RULES
+from nerima_core.organization.roles import Post, Role
+from nerima_core.web.menu import PAGES, entries_of
+from nerima_core.web.navigation import place_of
+from nerima_core.web.role_menus import allowed_pages, menu_of
 
 ROLES = [role for role in Role if role != Role.SYSTEM]
 OF_DEPARTMENT = "ホーム 台帳・手続 開示等請求 事故 点検・報告"

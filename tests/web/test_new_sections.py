@@ -7,9 +7,9 @@ import pytest
 from django.urls import reverse
 from lxml import html
 
-from history.writing import SYSTEM
-from organization.models import Department, Role
-from records.models import Proposal
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department, Role
+from registry.records.models import Proposal
 from tests.organization.factories import AssignmentFactory, person
 from tests.organization.one_officer import choose_one_officer
 from tests.records.factories import section

@@ -11,16 +11,18 @@ from django.conf import settings
 from django.template.loader import get_template
 from django.urls import get_resolver, reverse
 
-from file_register import services as files
-from history.dependants import Relation
-from history.writing import SYSTEM
 from incidents.cases.views.case import AcceptIncidentView
-from organization.models import Role
-from organization.permissions import RULES
-from organization.permissions.shown import SHOWN
-from records.proposals.services import drafting, steps
-from records.proposals.views.step_base import StepView
-from registry import services as activities
+from nerima_core.history.dependants import Relation
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from nerima_core.organization.permissions import RULES
+from nerima_core.organization.permissions.shown import SHOWN
+from nerima_core.web.editing import ServiceFormView, ServiceView
+from nerima_core.web.page_versions import FIELD
+from registry.activities import services as activities
+from registry.file_register import services as files
+from registry.records.proposals.services import drafting, steps
+from registry.records.proposals.views.step_base import StepView
 from tests.audits import factories as audits
 from tests.disclosures import letters
 from tests.dispatches import desk as dispatches
@@ -35,8 +37,6 @@ from tests.records.factories import proposal_in, the_record
 from tests.registry.factories import submitted_activity
 from tests.seeds import seed_layouts
 from tests.writes import nothing_written
-from web.editing import ServiceFormView, ServiceView
-from web.page_versions import FIELD
 
 BY_NAME = re.compile("(^|_)(approve|accept|register|(re)?publish|issue|confirm|settle)(_|$)")
 BY_LABEL = re.compile("(承認|決裁|受理|受付|登録|公表|公開|発出|発行|確認|確定)$")

@@ -7,14 +7,14 @@ import pytest
 from django.contrib import admin
 from django.urls import reverse
 
-from common.tables.reading import read_table
-from common.tables.writing import csv_bytes
-from exchange import registers
-from exchange.exports import whole
-from history.writing import SYSTEM
 from incidents.statements.services import draft_statement, drop_statement
-from organization.models import Role
-from records.sheets.kinds import KINDS
+from nerima_core.common.tables.reading import read_table
+from nerima_core.common.tables.writing import csv_bytes
+from nerima_core.exchange import registers
+from nerima_core.exchange.exports import whole
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.records.sheets.kinds import KINDS
 from tests.client import Client
 from tests.councils.minutes import FIRST, published_minutes
 from tests.councils.sittings import sitting

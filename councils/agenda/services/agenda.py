@@ -7,7 +7,6 @@ from django.db import IntegrityError, transaction
 from django.db.models import Max, QuerySet
 from django.utils import timezone
 
-from common.wareki import format_date
 from councils.agenda.activities import newer_report
 from councils.agenda.agenda import fullwidth
 from councils.agenda.candidates import REPORTS_ONLY, ROUTES, asked_too_late, standing, subject_of, waiting
@@ -28,15 +27,16 @@ from councils.models import (
     MeetingStatus,
     Subject,
 )
-from history.errors import DomainError, ReasonRequired, StaleEdit
-from history.once import once
-from history.writing import Actor
 from incidents.models import Incident
-from organization import rules
-from records.models import Proposal
-from records.proposals.services.scheduling import schedule_proposal, unschedule_proposal
-from records.proposals.services.settling import report_instead
-from records.states import Status
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError, ReasonRequired, StaleEdit
+from nerima_core.history.once import once
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from registry.records.models import Proposal
+from registry.records.proposals.services.scheduling import schedule_proposal, unschedule_proposal
+from registry.records.proposals.services.settling import report_instead
+from registry.records.states import Status
 
 
 class StaleAgenda(StaleEdit):

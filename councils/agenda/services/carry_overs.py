@@ -14,9 +14,9 @@ from councils.meetings.locks import locked_meeting
 from councils.models import AgendaItem, Meeting, MeetingStatus, Result
 from councils.papers.filings import add_filing_papers
 from councils.papers.services import add_paper, attach
-from files.services import content_of
-from history.writing import Actor
-from records.states import SETTLED
+from nerima_core.files.services import content_of
+from nerima_core.history.writing import Actor
+from registry.records.states import SETTLED
 
 _COPIED = (
     "title", "subject", "presenter", "amendment", "incident", "is_public", "closed_ground", "proposal", "point",

@@ -12,8 +12,8 @@ from councils.meetings.locks import locked_meeting
 from councils.meetings.notifications import tell_secretariat
 from councils.models import AgendaBlock, AgendaItem, BlockKind, Consultation, Meeting
 from councils.papers.services import add_paper
-from history.errors import DomainError
-from history.writing import Actor
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
 
 
 @transaction.atomic

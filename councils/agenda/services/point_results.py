@@ -2,12 +2,12 @@
 
 from councils.letters.queries import DECISIONS
 from councils.models import Outcome, Result
-from history.writing import Actor
-from records.models import Proposal
-from records.proposals.services import points
-from records.proposals.services.settling import open_records, report_proposal
-from records.proposals.services.telling import tell_department
-from records.states import Route
+from nerima_core.history.writing import Actor
+from registry.records.models import Proposal
+from registry.records.proposals.services import points
+from registry.records.proposals.services.settling import open_records, report_proposal
+from registry.records.proposals.services.telling import tell_department
+from registry.records.states import Route
 
 
 def was_heard(outcome: Outcome) -> bool:

@@ -11,14 +11,14 @@ from councils.letters.services import drafts
 from councils.meetings.locks import locked_meeting
 from councils.models import AgendaItem, BlockKind, Consultation, CouncilLetter, LetterKind, Outcome
 from councils.strike_outs import CONSULTATION
-from dispatches import kinds
-from dispatches.papers import PaperStatus
-from dispatches.services.approvals import refresh_dispatch
-from dispatches.services.rows import of_draft
-from history.errors import DomainError
-from history.writing import Actor
-from organization.strike_outs import strike_out
-from records.proposals.services.telling import tell_department
+from nerima_core.dispatches import kinds
+from nerima_core.dispatches.papers import PaperStatus
+from nerima_core.dispatches.services.approvals import refresh_dispatch
+from nerima_core.dispatches.services.rows import of_draft
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
+from nerima_core.organization.strike_outs import strike_out
+from registry.records.proposals.services.telling import tell_department
 
 
 @transaction.atomic

@@ -10,7 +10,6 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_POST
 
-from common.views import go_to
 from councils.agenda import agenda
 from councils.agenda.changes import agenda_changes
 from councils.agenda.forms import (
@@ -41,12 +40,13 @@ from councils.meetings.views.steps import (
 from councils.models import AgendaBlock, AgendaItem, BlockKind, Consultation, MeetingStatus
 from councils.papers.enclosures import join_incident_report
 from councils.strike_outs import CONSULTATION
-from organization.http import SignedInRequest
-from printing import output, sheets
-from printing.answering import answer_pdf
-from web.refusals import refusals_as_message, refuse_output
-from web.side_effects import side_effects_as_message
-from web.strike_outs import StrikeOutView
+from nerima_core.common.views import go_to
+from nerima_core.organization.http import SignedInRequest
+from nerima_core.printing import output, sheets
+from nerima_core.printing.answering import answer_pdf
+from nerima_core.web.refusals import refusals_as_message, refuse_output
+from nerima_core.web.side_effects import side_effects_as_message
+from nerima_core.web.strike_outs import StrikeOutView
 
 
 def arrange_agenda(request: SignedInRequest, pk: int) -> HttpResponse:

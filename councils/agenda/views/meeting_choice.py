@@ -5,15 +5,15 @@ from django.shortcuts import render
 from django.urls import reverse
 from django.views.decorators.http import require_GET
 
-from common.views import go_to
 from councils.agenda.candidates import ROUTES, candidates
 from councils.agenda.lawful import consults_on_files, is_asked_under_the_act
 from councils.meetings.waiting import proposal_key
 from councils.models import BlockKind, BodyKind, Meeting
 from councils.papers.readiness import UNDER_WAY
-from organization import rules
-from organization.http import SignedInRequest
-from records.models import Proposal
+from nerima_core.common.views import go_to
+from nerima_core.organization import rules
+from nerima_core.organization.http import SignedInRequest
+from registry.records.models import Proposal
 
 
 @require_GET

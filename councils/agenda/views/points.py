@@ -7,8 +7,8 @@ from councils.letters.drafting import issued_request
 from councils.letters.steps import next_url
 from councils.meetings.views.steps import MeetingFormView, MeetingPartMixin
 from councils.models import AgendaItem, CouncilLetter, LetterKind
-from dispatches.papers import PaperStatus
-from web.forms import ReasonForm
+from nerima_core.dispatches.papers import PaperStatus
+from nerima_core.web.forms import ReasonForm
 
 
 class ItemStepView(MeetingPartMixin, MeetingFormView):

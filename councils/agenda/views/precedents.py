@@ -9,25 +9,25 @@ from django.shortcuts import render
 from django.template.loader import render_to_string
 from django.views.decorators.http import require_GET
 
-from common.paging import ListPage
 from councils.agenda.precedents import similar_to
 from councils.minutes import confidentiality
 from councils.models import AgendaItem, MeetingStatus, Result, Subject
 from councils.search import BEFORE_THE_COUNCIL, KIND
-from organization import rules
-from organization.http import SignedInRequest
-from records.models import Ground, Proposal
-from records.models.grounds import CURRENT_GROUNDS
-from records.models.parts import WithPartner
-from records.sheets.kinds import KINDS
-from search import marking
-from search.places import Audience
-from search.queries import documents_of, matches, matches_drafts
-from search.words import understand
-from web.columns import DATE, Column, Kind, extra_column
-from web.filters import Choices, SearchFilter, SelectFilter, YearParameter
-from web.lists import ListView
-from web.routes import link_to
+from nerima_core.common.paging import ListPage
+from nerima_core.organization import rules
+from nerima_core.organization.http import SignedInRequest
+from nerima_core.search import marking
+from nerima_core.search.places import Audience
+from nerima_core.search.queries import documents_of, matches, matches_drafts
+from nerima_core.search.words import understand
+from nerima_core.web.columns import DATE, Column, Kind, extra_column
+from nerima_core.web.filters import Choices, SearchFilter, SelectFilter, YearParameter
+from nerima_core.web.lists import ListView
+from nerima_core.web.routes import link_to
+from registry.records.models import Ground, Proposal
+from registry.records.models.grounds import CURRENT_GROUNDS
+from registry.records.models.parts import WithPartner
+from registry.records.sheets.kinds import KINDS
 
 # The boxes of the ordinance's form and those of the Act, each with its article where it has one.
 GROUNDS = [*Ground.choices, *((code, ground.label) for code, ground in CURRENT_GROUNDS.items())]

@@ -6,23 +6,23 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from common.wareki import format_date
 from councils.keeping import UPLOADS
 from councils.letters import drafting, obstacles, queries
 from councils.meetings.locks import locked_meeting
 from councils.models import AgendaItem, Consultation, CouncilLetter, LetterKind
-from dispatches import kinds
-from dispatches.models import Dispatch
-from dispatches.services import approvals, issues
-from files import services as files
-from files.forms import Upload
-from history import side_effects
-from history.errors import DomainError
-from history.facts import Snapshot, require_unchanged
-from history.writing import Actor
-from organization import rules
-from organization.locks import locked
-from organization.models import Department
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches import kinds
+from nerima_core.dispatches.models import Dispatch
+from nerima_core.dispatches.services import approvals, issues
+from nerima_core.files import services as files
+from nerima_core.files.forms import Upload
+from nerima_core.history import side_effects
+from nerima_core.history.errors import DomainError
+from nerima_core.history.facts import Snapshot, require_unchanged
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from nerima_core.organization.locks import locked
+from nerima_core.organization.models import Department
 
 DRAFT_ACTIONS: dict[str, str] = {
     LetterKind.CONSULTATION: "draft_consultation_letter",

@@ -4,23 +4,23 @@ from datetime import date
 
 from django.db import transaction
 
-from common.wareki import format_date
 from councils.keeping import LETTERS
 from councils.letters import drafting, queries
 from councils.letters.services.drafts import require_finished
 from councils.letters.services.meeting_papers import join_papers
 from councils.models import CouncilLetter, OpinionPublication
-from dispatches.papers import PaperStatus
-from dispatches.services.issues import NO_PARTICULARS, Particulars, issue
-from files import services as files
-from files.gate.services import require_cleared
-from history.errors import DomainError
-from history.writing import Actor
-from notices.services import tell
-from organization.charge_holders import SECTION_STAFF, holders
-from organization.locks import locked
-from organization.models import Role
-from printing import output, sheets
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.papers import PaperStatus
+from nerima_core.dispatches.services.issues import NO_PARTICULARS, Particulars, issue
+from nerima_core.files import services as files
+from nerima_core.files.gate.services import require_cleared
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
+from nerima_core.notices.services import tell
+from nerima_core.organization.charge_holders import SECTION_STAFF, holders
+from nerima_core.organization.locks import locked
+from nerima_core.organization.models import Role
+from nerima_core.printing import output, sheets
 
 ACTION = "issue_council_letter"
 

@@ -6,11 +6,11 @@ from django.db import transaction
 
 from councils.letters import obstacles
 from councils.models import CouncilLetter, OpinionPublication
-from files.gate.services import require_cleared
-from history.errors import DomainError, ReasonRequired
-from history.writing import Actor
-from organization import rules
-from organization.locks import locked
+from nerima_core.files.gate.services import require_cleared
+from nerima_core.history.errors import DomainError, ReasonRequired
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from nerima_core.organization.locks import locked
 
 
 @transaction.atomic

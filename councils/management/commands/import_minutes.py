@@ -10,17 +10,17 @@ from typing import Any
 from django.core.management.base import CommandError
 from django.db import transaction
 
-from common.commands import ProjectCommand
 from councils.keeping import MINUTES
 from councils.minutes.importing import Plan, plan_of
 from councils.minutes.importing.review import values_of
 from councils.minutes.importing.roles import Answers, Role, Value
 from councils.minutes.importing.shapes import NOBODY, Doubt, Weight
 from councils.minutes.services.importing import UnknownMembers, import_minutes, keep_file, refusals_of
-from exchange.questions import Question
-from files.services import require_acceptable
-from history.errors import DomainError
-from history.writing import SYSTEM, request_id
+from nerima_core.common.commands import ProjectCommand
+from nerima_core.exchange.questions import Question
+from nerima_core.files.services import require_acceptable
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM, request_id
 
 USAGE = 2
 _ROLES = {name: role for role in Role for name in (role.value, role.label)}

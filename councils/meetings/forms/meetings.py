@@ -10,16 +10,16 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html
 
-from common import wareki
-from common.formfields import ClockField
-from common.forms import WardForm
-from common.validators import long_text, reason_text
 from councils.agenda.numbering import next_meetings, term_on
 from councils.meetings import stretches
 from councils.meetings.services.attendance import Entry, Row, office_holders, saved_row, stretches_of
 from councils.meetings.services.meetings import EDITABLE
 from councils.models import AgendaItem, Answer, Attendance, Body, Meeting, Office, Restart, Term
-from web.forms import area, day_box, text_box, token_field
+from nerima_core.common import wareki
+from nerima_core.common.formfields import ClockField
+from nerima_core.common.forms import WardForm
+from nerima_core.common.validators import long_text, reason_text
+from nerima_core.web.forms import area, day_box, text_box, token_field
 
 COUNT = {"class": "num-in", "inputmode": "numeric"}
 MOST = 999

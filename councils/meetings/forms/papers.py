@@ -4,7 +4,7 @@ from django import forms
 
 from councils.models import AgendaItem, Subject
 from councils.papers.forms import AddPaperForm
-from web.forms import StepForm, day_box
+from nerima_core.web.forms import StepForm, day_box
 
 # The issued papers that an item of each subject may be about.
 _ISSUED_PAPERS = {"report": Subject.INCIDENT, "audit_paper": Subject.AUDIT}

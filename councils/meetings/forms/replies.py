@@ -4,10 +4,10 @@ from typing import Any
 
 from django import forms
 
-from common.formfields import WholeDateField
-from common.wareki import format_date
 from councils.models import Attendance, Meeting
-from web.forms import StepForm, text_box
+from nerima_core.common.formfields import WholeDateField
+from nerima_core.common.wareki import format_date
+from nerima_core.web.forms import StepForm, text_box
 
 
 class RepliesForm(StepForm):

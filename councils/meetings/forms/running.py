@@ -5,14 +5,14 @@ from typing import Any
 
 from django import forms
 
-from common.formfields import ClockField
-from common.forms import WardForm
 from councils.agenda.agenda import Part
 from councils.meetings.forms.meetings import count_field
 from councils.meetings.quorum import clock_of
 from councils.models import BlockKind, Extent, Meeting, Method, OutcomePhrase, Result
 from councils.models.votes import FITTING, POINT_WORDS
-from web.forms import text_box
+from nerima_core.common.formfields import ClockField
+from nerima_core.common.forms import WardForm
+from nerima_core.web.forms import text_box
 
 _CONTINUED = "継続審議（持越し）"
 _WITHOUT_VOTE = (Result.REPORTED, Result.CONTINUED, Result.WITHDRAWN)

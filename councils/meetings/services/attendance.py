@@ -7,7 +7,6 @@ from dataclasses import dataclass
 from django.db import transaction
 from django.utils import timezone
 
-from common.wareki import format_date
 from councils.meetings.locks import locked_meeting
 from councils.meetings.roster import AmbiguousTermError, roster_of
 from councils.meetings.stretches import Stretch
@@ -24,9 +23,10 @@ from councils.models import (
     Presence,
     WardAttendee,
 )
-from history.errors import DomainError
-from history.writing import Actor
-from organization import rules
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
 
 _UNFINISHED = (MeetingStatus.PREPARING, MeetingStatus.CONVENED, MeetingStatus.OPEN)
 

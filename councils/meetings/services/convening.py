@@ -8,22 +8,22 @@ from django.db import transaction
 from django.utils import timezone
 from django.utils.safestring import SafeString
 
-from common import fiscal_year
 from councils.keeping import CONVOCATION
 from councils.meetings.locks import locked_meeting
 from councils.meetings.sheets import CODE, notice_values
 from councils.models import Body, Convocation, Meeting, MeetingStatus
-from dispatches.models import IN_FORCE, Dispatch
-from dispatches.services import issues
-from dispatches.services.issues import NO_PARTICULARS, Particulars
-from files import services as files
-from history.errors import DomainError
-from history.writing import Actor
-from organization.municipality import signature
-from printing import output, sheets
-from printing.errors import NoLayout
-from printing.models import SheetLayout
-from printing.prose.filling import is_unfilled
+from nerima_core.common import fiscal_year
+from nerima_core.dispatches.models import IN_FORCE, Dispatch
+from nerima_core.dispatches.services import issues
+from nerima_core.dispatches.services.issues import NO_PARTICULARS, Particulars
+from nerima_core.files import services as files
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
+from nerima_core.organization.municipality import signature
+from nerima_core.printing import output, sheets
+from nerima_core.printing.errors import NoLayout
+from nerima_core.printing.models import SheetLayout
+from nerima_core.printing.prose.filling import is_unfilled
 
 PAPER_KIND = "convocation"
 

@@ -6,11 +6,11 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 
-from common.wareki import format_date
 from councils.meetings.locks import locked_meeting
 from councils.models import Distribution
 from councils.papers.enclosures import correct_enclosures, send_enclosures
-from history.writing import Actor
+from nerima_core.common.wareki import format_date
+from nerima_core.history.writing import Actor
 
 
 @transaction.atomic

@@ -15,9 +15,9 @@ from councils.meetings.services.proposal_sync import align, route_of, written_by
 from councils.minutes.drafting import headings_of
 from councils.minutes.services.minutes import update_headings
 from councils.models import AgendaItem, BlockKind, Meeting, MeetingPaper, MeetingStatus, Minutes, Outcome, Result
-from history.errors import DomainError
-from history.writing import Actor
-from records.states import Route
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
+from registry.records.states import Route
 
 
 class CannotGoBack(DomainError):

@@ -12,7 +12,6 @@ from django.db import IntegrityError, transaction
 from django.db.models import Q
 from django.utils import timezone
 
-from common.wareki import format_date
 from councils.agenda.lawful import OnlyReported, unlawful_items
 from councils.agenda.numbering import next_consultation_number, next_meeting_number, rule_of, series_of, term_on
 from councils.agenda.services.agenda import remove_agenda_item
@@ -27,11 +26,12 @@ from councils.minutes.drafting import headings_of
 from councils.minutes.services.minutes import update_headings
 from councils.models import Answer, Body, Consultation, Meeting, MeetingStatus, Outcome, Term
 from councils.models.meetings import WRITTEN
-from history import side_effects
-from history.errors import DomainError
-from history.once import once, sent_before
-from history.writing import Actor
-from organization import rules
+from nerima_core.common.wareki import format_date
+from nerima_core.history import side_effects
+from nerima_core.history.errors import DomainError
+from nerima_core.history.once import once, sent_before
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
 
 EDITABLE = (
     "number", "held_on", "starts_at", "ends_at", "place", "papers_due_on", "is_public", "closed_ground", "observers",

@@ -6,7 +6,6 @@ from datetime import date, time
 from django.db import transaction
 from django.utils import timezone
 
-from common.wareki import format_date
 from councils.agenda.services import point_results
 from councils.agenda.services.agenda import remove_agenda_item
 from councils.letters.queries import DECISIONS, RECENT, has_letters
@@ -15,17 +14,18 @@ from councils.meetings.quorum import clock_of, counts_since, has_quorum, members
 from councils.meetings.services.proposal_sync import align, revoke, route_of, write_outcome, written_by
 from councils.models import AgendaItem, BlockKind, Extent, Meeting, MeetingStatus, Method, Outcome, Result, Vote
 from councils.models.votes import APPROVALS, FITTING, NO_DECISION, result_label
-from history.errors import DomainError
-from history.writing import Actor
-from organization import rules
-from organization.locks import locked
-from records.models import Proposal
-from records.proposals.services.conditions import conditions_of
-from records.proposals.services.locks import lock_proposal
-from records.proposals.services.settling import bracket_of, decide_proposal, reject_proposal, report_proposal
-from records.proposals.services.telling import tell_department
-from records.proposals.services.undoing import undo_decision
-from records.states import RESULTS, WAITING, Route, Status
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from nerima_core.organization.locks import locked
+from registry.records.models import Proposal
+from registry.records.proposals.services.conditions import conditions_of
+from registry.records.proposals.services.locks import lock_proposal
+from registry.records.proposals.services.settling import bracket_of, decide_proposal, reject_proposal, report_proposal
+from registry.records.proposals.services.telling import tell_department
+from registry.records.proposals.services.undoing import undo_decision
+from registry.records.states import RESULTS, WAITING, Route, Status
 
 _RECOUNT = "人数か賛成の程度を修正してください。"
 CARRIED = "次回へ持越し"

@@ -8,8 +8,8 @@ from councils.agenda import agenda
 from councils.agenda.agenda import Part
 from councils.meetings.locks import locked_meeting
 from councils.models import Meeting, MeetingStatus
-from history.errors import DomainError
-from history.writing import Actor
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
 
 _ACTION = "number_file_papers"
 

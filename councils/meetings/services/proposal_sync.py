@@ -12,14 +12,14 @@ from councils.meetings import notifications
 from councils.models import AgendaItem, BlockKind, MeetingStatus, Outcome, Result
 from councils.models.votes import NO_DECISION
 from councils.papers.enclosures import follow_issued_reports
-from history.signals import rows_written
-from history.writing import Actor
 from incidents.models import Statement
-from records.models import Proposal
-from records.proposals import undo_signals
-from records.proposals.services.locks import lock_proposal
-from records.proposals.services.scheduling import follow_agenda
-from records.states import Route
+from nerima_core.history.signals import rows_written
+from nerima_core.history.writing import Actor
+from registry.records.models import Proposal
+from registry.records.proposals import undo_signals
+from registry.records.proposals.services.locks import lock_proposal
+from registry.records.proposals.services.scheduling import follow_agenda
+from registry.records.states import Route
 
 _BLANK: dict[str, Any] = {
     "vote": None, "taken_at": None, "by_clock": False, "conditions": "", "dissent": "", "moved_file": False,

@@ -8,8 +8,8 @@ from django.utils import timezone
 
 from councils.meetings.locks import locked_meeting
 from councils.models import Meeting
-from history.errors import DomainError
-from history.writing import Actor
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
 
 
 class ReplyRefused(DomainError):

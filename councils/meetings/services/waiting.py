@@ -12,8 +12,8 @@ from councils.meetings.locks import locked_meeting
 from councils.meetings.waiting import WaitingMatter, waiting_matters
 from councils.models import AgendaItem, BlockKind, Meeting, MeetingPaper
 from councils.papers.filings import add_filing_papers
-from history.writing import Actor
-from records.models import Proposal
+from nerima_core.history.writing import Actor
+from registry.records.models import Proposal
 
 
 @transaction.atomic

@@ -9,7 +9,6 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.decorators import method_decorator
 
-from common.repeated_reads import shares_reads
 from councils.meetings.chairs import chair_context
 from councils.meetings.forms.meetings import AttendanceForm, ChairForm
 from councils.meetings.forms.replies import RepliesForm
@@ -25,8 +24,9 @@ from councils.meetings.views.steps import (
     find_meeting,
 )
 from councils.models import Attendance, Chairing, Meeting
-from organization.http import SignedInRequest
-from web.editing import ActionView
+from nerima_core.common.repeated_reads import shares_reads
+from nerima_core.organization.http import SignedInRequest
+from nerima_core.web.editing import ActionView
 
 SECTION = "meeting_attendance"
 

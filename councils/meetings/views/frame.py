@@ -14,8 +14,8 @@ from councils.meetings.sections import meeting_frame
 from councils.meetings.services.meetings import can_open_on
 from councils.minutes.forms.ward_side import WardSpeakersForm
 from councils.models import FollowUp, FollowUpStatus, Meeting
-from organization import rules
-from organization.models import User
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
 
 _ACTIONS = [
     *steps.ACTIONS, "cancel_meeting", "abandon_meeting", "undo_opening", "reopen_meeting", "undo_cancellation",

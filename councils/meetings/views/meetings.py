@@ -15,7 +15,6 @@ from django.urls import reverse
 from django.utils.functional import cached_property
 from django.views.decorators.http import require_GET
 
-from common.text import row_number
 from councils.agenda import matters
 from councils.agenda.changes import agenda_changes
 from councils.agenda.services.matters import bring_matter
@@ -45,19 +44,20 @@ from councils.models import (
     MeetingStatus,
     Term,
 )
-from dispatches.forms import ISSUING
-from dispatches.steps import AS_OFFERED, SUBMIT
-from dispatches.views.mixins import IssueMixin
-from history.errors import DomainError
-from organization.municipality import renewed_signature, signature
-from printing.letterhead import unset_contact
-from web.columns import DATE, Column, Kind, extra_column, state_column
-from web.editing import ServiceFormView
-from web.filters import LinkFilter, ParameterFilter, SearchFilter, YearParameter
-from web.lists import ListView
-from web.refusals import refusals_as_message, refusals_in, refuse_output
-from web.routes import link_to
-from web.sheets import sheet_pdf
+from nerima_core.common.text import row_number
+from nerima_core.dispatches.forms import ISSUING
+from nerima_core.dispatches.steps import AS_OFFERED, SUBMIT
+from nerima_core.dispatches.views.mixins import IssueMixin
+from nerima_core.history.errors import DomainError
+from nerima_core.organization.municipality import renewed_signature, signature
+from nerima_core.printing.letterhead import unset_contact
+from nerima_core.web.columns import DATE, Column, Kind, extra_column, state_column
+from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.filters import LinkFilter, ParameterFilter, SearchFilter, YearParameter
+from nerima_core.web.lists import ListView
+from nerima_core.web.refusals import refusals_as_message, refusals_in, refuse_output
+from nerima_core.web.routes import link_to
+from nerima_core.web.sheets import sheet_pdf
 
 
 class MeetingListView(ListView):

@@ -5,8 +5,6 @@ from contextlib import suppress
 
 from django.http import HttpResponse
 
-from common.repeated_reads import shares_reads
-from common.views import answer_form
 from councils.agenda import ordering, points
 from councils.agenda.agenda import Part
 from councils.agenda.changes import agenda_changes
@@ -27,9 +25,11 @@ from councils.meetings.waiting import WaitingMatter, waiting_matters
 from councils.models import Answer, BodyKind, LetterKind, Meeting, MeetingStatus
 from councils.papers.readiness import UNDER_WAY, remarks
 from councils.papers.uploads import flagged_by_paper
-from organization import rules
-from organization.http import SignedInRequest
-from web.steps import awaited, current
+from nerima_core.common.repeated_reads import shares_reads
+from nerima_core.common.views import answer_form
+from nerima_core.organization import rules
+from nerima_core.organization.http import SignedInRequest
+from nerima_core.web.steps import awaited, current
 
 _ACTIONS = [
     "arrange_agenda", "refresh_agenda", "add_agenda_block", "edit_agenda_block", "add_agenda_item", "put_on_agenda",

@@ -4,7 +4,6 @@ from django.http import HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_GET
 
-from common.repeated_reads import shares_reads
 from councils.letters import queries
 from councils.meetings.letter_cells import letter_cells
 from councils.meetings.sections import RESULTS
@@ -13,8 +12,9 @@ from councils.meetings.views.running import Row
 from councils.meetings.views.steps import find_meeting
 from councils.minutes import confidentiality
 from councils.models import LetterKind, Meeting
-from organization.http import SignedInRequest
-from web.steps import current
+from nerima_core.common.repeated_reads import shares_reads
+from nerima_core.organization.http import SignedInRequest
+from nerima_core.web.steps import current
 
 _ACTIONS = ["draft_opinion", "create_followup", "undo_outcome", "name_ward_side"]
 

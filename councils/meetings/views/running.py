@@ -11,7 +11,6 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_POST
 
-from common.views import answer_form, go_to
 from councils.agenda import agenda
 from councils.letters import queries as letters
 from councils.meetings.chairs import chair_context
@@ -26,10 +25,11 @@ from councils.meetings.views.frame import MeetingPage, Roster
 from councils.meetings.views.steps import MeetingFormView, find_meeting
 from councils.models import AgendaItem, Attendance, BlockKind, Meeting, MeetingStatus, Method, Minutes, Outcome, Result
 from councils.models.votes import APPROVALS
-from organization import rules
-from records.states import Status
-from web.forms import ReasonForm
-from web.refusals import refusals_in
+from nerima_core.common.views import answer_form, go_to
+from nerima_core.organization import rules
+from nerima_core.web.forms import ReasonForm
+from nerima_core.web.refusals import refusals_in
+from registry.records.states import Status
 
 _ACTIONS = [
     "open_meeting", "record_all_present", "record_exception", "number_consultation", "begin_items", "record_outcome",

@@ -3,7 +3,6 @@
 from django.http import HttpResponse
 from django.views.decorators.http import require_GET
 
-from common.repeated_reads import shares_reads
 from councils.meetings.sections import DAY, RESULTS, present_view
 from councils.meetings.views.frame import Roster
 from councils.meetings.views.preparation import preparation_page
@@ -11,7 +10,8 @@ from councils.meetings.views.results import results_page
 from councils.meetings.views.running import day_page
 from councils.meetings.views.steps import find_meeting
 from councils.models import Meeting
-from organization.http import SignedInRequest
+from nerima_core.common.repeated_reads import shares_reads
+from nerima_core.organization.http import SignedInRequest
 
 
 @require_GET

@@ -10,8 +10,8 @@ from django.utils.functional import cached_property
 
 from councils.meetings.sections import meeting_frame
 from councils.models import Meeting
-from organization import rules
-from web.editing import ActionView, ServiceFormView, ServiceView
+from nerima_core.organization import rules
+from nerima_core.web.editing import ActionView, ServiceFormView, ServiceView
 
 _MEETINGS = Meeting.objects.select_related("body", "term")
 

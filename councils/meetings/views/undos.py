@@ -8,7 +8,7 @@ from django.http import HttpResponse
 from councils.meetings.forms.meetings import UndoCancellationForm
 from councils.meetings.services import meeting_undos
 from councils.meetings.views.steps import MeetingFormView
-from web.forms import ReasonForm
+from nerima_core.web.forms import ReasonForm
 
 
 class MeetingUndoView(MeetingFormView):

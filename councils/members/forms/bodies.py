@@ -7,7 +7,7 @@ from django import forms
 from councils.meetings.forms.meetings import count_field
 from councils.models import Body, BodyKind, Quorum, Restart
 from councils.models.categories import categories
-from web.forms import StepForm, day_box
+from nerima_core.web.forms import StepForm, day_box
 
 _CHOOSE = [("", "選択してください")]
 _RULE = ("session_restart", "consultation_restart", "quorum", "basis")

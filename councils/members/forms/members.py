@@ -4,13 +4,13 @@ from typing import Any
 
 from django import forms
 
-from common.forms import WardForm
-from common.rows import Column, RowsFormField, RowsWidget
 from councils.meetings.forms.meetings import count_field, usual_body
 from councils.models import Appointment, Body, Office, Term
 from councils.models.categories import categories
 from councils.models.members import FORMER_NAMES, NAME
-from web.forms import RowForm, day_box
+from nerima_core.common.forms import WardForm
+from nerima_core.common.rows import Column, RowsFormField, RowsWidget
+from nerima_core.web.forms import RowForm, day_box
 
 
 def offered_categories(current: str = "") -> dict[str, str]:

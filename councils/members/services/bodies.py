@@ -8,12 +8,12 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from common.text import name_key
 from councils.models import Body, BodyRule, MemberCategory, OutcomePhrase, Result, Term
 from councils.models.categories import categories
-from history.writing import Actor
-from organization import rules
-from organization.renaming import Renaming, with_name
+from nerima_core.common.text import name_key
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from nerima_core.organization.renaming import Renaming, with_name
 
 
 @transaction.atomic

@@ -8,13 +8,13 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Max
 
-from common.wareki import format_date
 from councils.meetings.services.attendance import extend_rolls
 from councils.models import Appointment, Body, Member, OfficeHolding, Term
 from councils.models.members import NAME, overlap
-from history.errors import DomainError, StaleEdit
-from history.writing import Actor
-from organization import rules
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError, StaleEdit
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
 
 
 class SameSurname(DomainError):

@@ -8,8 +8,8 @@ from django.db import transaction
 from django.db.models import Max
 
 from councils.models import Appointment, Category, Member, MemberCategory, OfficeHolding
-from history.bulk import create_all_as, save_all_as
-from history.writing import Actor
+from nerima_core.history.bulk import create_all_as, save_all_as
+from nerima_core.history.writing import Actor
 
 
 @dataclass

@@ -9,9 +9,6 @@ from django.shortcuts import get_object_or_404, render
 from django.urls import reverse
 from django.views.decorators.http import require_GET
 
-from common.paging import page_of
-from common.templatetags.wording import wareki_dense
-from common.text import row_number
 from councils.meetings.forms.meetings import usual_body
 from councils.meetings.views.steps import StepView
 from councils.members.forms.members import (
@@ -26,12 +23,15 @@ from councils.members.services import members as services
 from councils.models import Appointment, Attendance, Body, Member, OfficeHolding, Term
 from councils.models.categories import category_name
 from councils.models.members import NAME
-from organization import rules
-from web.columns import Column
-from web.editing import ActionView, ServiceView
-from web.filters import LinkFilter
-from web.lists import ListView
-from web.routes import link_to
+from nerima_core.common.paging import page_of
+from nerima_core.common.templatetags.wording import wareki_dense
+from nerima_core.common.text import row_number
+from nerima_core.organization import rules
+from nerima_core.web.columns import Column
+from nerima_core.web.editing import ActionView, ServiceView
+from nerima_core.web.filters import LinkFilter
+from nerima_core.web.lists import ListView
+from nerima_core.web.routes import link_to
 
 UNKNOWN = "不明"
 SECTION = "view_member"

@@ -4,17 +4,17 @@ from typing import Any
 
 from django import forms
 
-from common.explicit_answers import question
-from common.forms import WardForm
-from common.municipality import localize_lazy
-from common.validators import long_text, reason_text
 from councils.keeping import LIMIT
 from councils.minutes.closed_items import misplaced_speech_warning
 from councils.minutes.forms.ward_side import SpeakerFieldsForm
 from councils.minutes.services.minutes import lacks_ward_side, needs_reason
 from councils.models import AgendaItem, Minutes
-from files.kinds import MEGABYTE
-from web.forms import RowForm, area, text_box, token_field
+from nerima_core.common.explicit_answers import question
+from nerima_core.common.forms import WardForm
+from nerima_core.common.municipality import localize_lazy
+from nerima_core.common.validators import long_text, reason_text
+from nerima_core.files.kinds import MEGABYTE
+from nerima_core.web.forms import RowForm, area, text_box, token_field
 
 SPEAKERS = ["委員", "会長", "副会長"]
 _NOWHERE = "nowhere"

@@ -1,6 +1,6 @@
 """The public note of a correction of minutes."""
 
-from web.forms import ReasonForm, StepForm, text_box
+from nerima_core.web.forms import ReasonForm, StepForm, text_box
 
 
 class NoteForm(StepForm):

@@ -10,8 +10,6 @@ from django import forms
 from django.core.paginator import Paginator
 from django.http import QueryDict
 
-from common.municipality import localize_lazy
-from common.validators import long_text, text_up_to
 from councils.minutes.absentees import absentees
 from councils.minutes.arrangement import OPENING, Section, agenda_lines, arranged, sections_of, words_of
 from councils.minutes.changes import following_headings
@@ -23,8 +21,10 @@ from councils.minutes.services.minutes import HEADINGS
 from councils.minutes.services.utterances import MemberNamed, SpeakerCheck
 from councils.minutes.transcript import MAX_TRANSCRIPT, Speech, Transcript, read_transcript
 from councils.models import Minutes, Office, Utterance
-from history.errors import DomainError
-from web.forms import area, text_box
+from nerima_core.common.municipality import localize_lazy
+from nerima_core.common.validators import long_text, text_up_to
+from nerima_core.history.errors import DomainError
+from nerima_core.web.forms import area, text_box
 
 PER_PAGE = 500  # six fields each, within DATA_UPLOAD_MAX_NUMBER_FIELDS
 _PARTS = ("speaker", "text", "item", "remark")

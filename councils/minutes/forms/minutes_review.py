@@ -6,14 +6,14 @@ from typing import Any
 
 from django import forms
 
-from common.forms import WardForm
-from common.wareki import format_date
 from councils.minutes.importing.plans import Plan
 from councils.minutes.importing.review import alike, values_of
 from councils.minutes.importing.roles import Answers, Role, Value
 from councils.minutes.importing.shapes import Weight
 from councils.models import Body
-from web.forms import area
+from nerima_core.common.forms import WardForm
+from nerima_core.common.wareki import format_date
+from nerima_core.web.forms import area
 
 _OF_A_LINE = re.compile(r"(role|text)-([0-9]{1,6})")
 _AREAS = {Value.TITLE: 2, Value.DATE: 2, Value.ATTENDEES: 4, Value.ABSENT: 2, Value.OFFICIALS: 2}

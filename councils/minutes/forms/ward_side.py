@@ -6,15 +6,15 @@ from typing import Any
 
 from django import forms
 
-from common.forms import WardForm
-from common.municipality import localize_lazy
-from common.validators import long_text
 from councils.minutes.drafting import ward_side_of
 from councils.minutes.importing.speakers import MEMBER_ROLES
 from councils.minutes.offers import explainers_of, heads_of, regulars_of, titles_in
 from councils.minutes.services.utterances import MemberNamed, SpeakerCheck
 from councils.models import AgendaItem, Meeting
-from web.forms import text_box
+from nerima_core.common.forms import WardForm
+from nerima_core.common.municipality import localize_lazy
+from nerima_core.common.validators import long_text
+from nerima_core.web.forms import text_box
 
 _MAX_EXPLAINER = 60
 _MAX_TITLE = 80

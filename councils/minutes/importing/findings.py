@@ -7,12 +7,12 @@ import re
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
-from common import wareki
-from common.wareki import format_date
 from councils.minutes.importing.roles import Value
 from councils.minutes.importing.shapes import DIGITS, Doubt, Item, MinutesText, Name, Said, Weight, fold
 from councils.minutes.marks import unresolved
 from councils.models import BlockKind, Extent, Method, Office, Result
+from nerima_core.common import wareki
+from nerima_core.common.wareki import format_date
 
 _ABSENT = re.compile(r"((?:[^、。]{1,20}委員、){0,50}[^、。]{1,20}委員)からお休みの連絡")
 _SUM = re.compile(r"(\d+)人中(\d+)名が欠席")

@@ -3,9 +3,9 @@
 import re
 from typing import NamedTuple
 
-from common.values.dates import TIME
 from councils.minutes.importing.roles import Role
 from councils.minutes.importing.shapes import NUMBERING, fold, in_figures
+from nerima_core.common.values.dates import TIME
 
 _AND = "(?:および|及び|並びに|ならびに|と|・|、)"
 _HANDOUTS = "(?:配[布付]|会議|当日|提出|事前)*資料(?:一覧|の?名称?|等)?"

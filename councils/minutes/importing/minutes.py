@@ -7,8 +7,6 @@ import re
 from collections import defaultdict
 from dataclasses import replace
 
-from common.plausibility import kinds
-from common.plausibility.kinds import Kind, normalised
 from councils.minutes.importing.agenda import read_agenda
 from councils.minutes.importing.attendees import read_attendees
 from councils.minutes.importing.headings import heading_of, title_of
@@ -20,6 +18,8 @@ from councils.minutes.importing.source import Source, source_of, split_lines
 from councils.minutes.importing.speakers import Speakers
 from councils.minutes.importing.times import has_day, read_when
 from councils.minutes.importing.utterances import read_utterances
+from nerima_core.common.plausibility import kinds
+from nerima_core.common.plausibility.kinds import Kind, normalised
 
 _PLACE_BEHIND = re.compile(r"\s+(?=[\d０-９]?\s*[【（(]?(?:(?:開催)?(?:場\s*所|会\s*場)|於))")
 _NOT_CLOSED = re.compile(r"[□☐](?:一部|全部)?非公開|非公開\w*理由:(?:[-―ー]|なし|$)")

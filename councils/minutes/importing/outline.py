@@ -9,7 +9,6 @@ import re
 from collections import Counter
 from collections.abc import Mapping
 
-from common.plausibility.neighbours import is_page_mark, running_key
 from councils.minutes.importing import agenda, attendees, papers, times
 from councils.minutes.importing.headings import Heading, ceremony_of, heading_of, is_title, title_of
 from councils.minutes.importing.roles import PEOPLE, SPEECH, Line, Role
@@ -17,6 +16,7 @@ from councils.minutes.importing.shapes import BULLETS, NUMBERING, Doubt, Item, W
 from councils.minutes.importing.source import Source
 from councils.minutes.importing.speakers import Speakers
 from councils.minutes.importing.speech import SpeechReader
+from nerima_core.common.plausibility.neighbours import is_page_mark, running_key
 
 _TOP = 20  # lines in which the title is looked for
 _MINUTES = re.compile(r"(?:会議|議事)(?:要?録|要旨|概要)\s*(?:[（(【][^（(【]*[)）】])?$")

@@ -5,7 +5,6 @@ from dataclasses import dataclass, field
 from datetime import date
 from functools import cached_property
 
-from common.wareki import format_date
 from councils.agenda.numbering import rule_of, series_of
 from councils.keeping import LIMIT
 from councils.meetings.errors import NoBodyRule
@@ -18,10 +17,11 @@ from councils.minutes.importing.shapes import Doubt, Item, MinutesText, Name, Un
 from councils.minutes.importing.source import read_source
 from councils.minutes.importing.subheadings import subheadings
 from councils.models import Appointment, Body, Consultation, Meeting, MeetingStatus, Restart, Term
-from files.kinds import MEGABYTE
-from history.errors import DomainError
-from records.models import Paper, Proposal
-from records.sheets.kinds import KINDS
+from nerima_core.common.wareki import format_date
+from nerima_core.files.kinds import MEGABYTE
+from nerima_core.history.errors import DomainError
+from registry.records.models import Paper, Proposal
+from registry.records.sheets.kinds import KINDS
 
 
 class UnknownBody(DomainError):

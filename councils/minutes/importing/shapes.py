@@ -7,7 +7,7 @@ from datetime import date, time
 from enum import IntEnum
 
 from councils.minutes.importing.roles import Line, Role
-from history.errors import DomainError
+from nerima_core.history.errors import DomainError
 
 DIGITS = str.maketrans("０１２３４５６７８９", "0123456789")
 ENDS = ("。", "＞", "―", "」", "）", ")", "？", "?", "！", "!", "．", "】")

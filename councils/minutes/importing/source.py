@@ -3,11 +3,11 @@
 import re
 from typing import NamedTuple
 
-from common.limits import MAX_TEXT
-from common.tables.decoding import decode
-from common.tables.shapes import TableError
-from common.text import as_seen, without_radicals
 from councils.minutes.importing.shapes import Doubt, Lines, UnreadableFileError, width
+from nerima_core.common.limits import MAX_TEXT
+from nerima_core.common.tables.decoding import decode
+from nerima_core.common.tables.shapes import TableError
+from nerima_core.common.text import as_seen, without_radicals
 
 MOST_LINES = 20_000
 _WITH_BLANKS = 5  # times as many, counting the blank ones

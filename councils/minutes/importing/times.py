@@ -4,10 +4,10 @@ import re
 import unicodedata
 from datetime import date, time
 
-from common import wareki
-from common.values.dates import TIME, date_of
 from councils.minutes.importing.roles import Role
 from councils.minutes.importing.shapes import Doubt, Weight, in_figures
+from nerima_core.common import wareki
+from nerima_core.common.values.dates import TIME, date_of
 
 _DAY = re.compile(
     r"(?P<day>(?:令和|平成|昭和|[RHS])?\s*(?:(?:\d+|元)\s*(?:\([^()]*\))?\s*年\s*(?:\([^()]*\))?\s*\d+\s*月\s*\d+\s*日"

@@ -5,14 +5,14 @@ A label's cell and the cell beside it become one line with a tab between them, a
 
 from collections.abc import Iterable
 
-from common.tables.budget import Budget
-from common.tables.shapes import TableError
-from common.tables.sheets import Aside, AsideKind
-from common.tables.word_text import BROKEN, Block, Paragraph, read_blocks
 from councils.minutes.importing.attendees import is_row
 from councils.minutes.importing.headings import heading_of
 from councils.minutes.importing.shapes import Doubt, UnreadableFileError, Weight
 from councils.minutes.importing.speakers import is_role
+from nerima_core.common.tables.budget import Budget
+from nerima_core.common.tables.shapes import TableError
+from nerima_core.common.tables.sheets import Aside, AsideKind
+from nerima_core.common.tables.word_text import BROKEN, Block, Paragraph, read_blocks
 
 MOST_XML = 30 * 1024 * 1024  # bytes of the parts that are read, unpacked
 MOST_NODES, MOST_ELEMENTS, MOST_CHARACTERS = 1_000_000, 300_000, 2_000_000

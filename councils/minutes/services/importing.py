@@ -31,11 +31,11 @@ from councils.models import (
     Utterance,
 )
 from councils.papers.services import add_paper
-from files import services as files
-from files.models import StoredFile
-from history.errors import DomainError
-from history.writing import Actor
-from organization import rules
+from nerima_core.files import services as files
+from nerima_core.files.models import StoredFile
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
 
 _TOKENS = uuid.UUID("0a6f3a34-5f0b-4f5a-8f8e-3f5a6e5d2c11")
 _LABELS = {"title": "標題・議題・職名", "text": "発言・資料の本文", "number": "番号"}  # fields of several models

@@ -7,7 +7,6 @@ from typing import Any
 from django.db import IntegrityError, transaction
 from django.utils import timezone
 
-from common.publication import PENDING, is_carried_out
 from councils.meetings import notifications
 from councils.meetings.locks import locked_minutes
 from councils.meetings.services.attendance import name_ward_side
@@ -28,13 +27,14 @@ from councils.models import (
     MinutesStatus,
 )
 from councils.models.minutes import HEADINGS
-from dispatches.services import approvals, issues
-from dispatches.services.issues import NO_PARTICULARS, Particulars
-from files import issued
-from history.errors import DomainError, ReasonRequired
-from history.facts import require_unchanged, summary
-from history.writing import Actor
-from organization import rules
+from nerima_core.common.publication import PENDING, is_carried_out
+from nerima_core.dispatches.services import approvals, issues
+from nerima_core.dispatches.services.issues import NO_PARTICULARS, Particulars
+from nerima_core.files import issued
+from nerima_core.history.errors import DomainError, ReasonRequired
+from nerima_core.history.facts import require_unchanged, summary
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
 
 PAPER_KIND = "minutes"
 

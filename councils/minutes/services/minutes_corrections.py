@@ -9,11 +9,11 @@ from councils.minutes import editions
 from councils.minutes.services.minutes import PAPER_KIND, begin_correction, publish, take_down
 from councils.minutes.sheets import CODE
 from councils.models import CorrectionStatus, Minutes, MinutesCorrection, MinutesStatus
-from dispatches.services import approvals
-from dispatches.services.issues import NO_PARTICULARS, Particulars
-from files import issued
-from history.errors import DomainError
-from history.writing import Actor
+from nerima_core.dispatches.services import approvals
+from nerima_core.dispatches.services.issues import NO_PARTICULARS, Particulars
+from nerima_core.files import issued
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
 
 
 @transaction.atomic

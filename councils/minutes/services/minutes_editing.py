@@ -14,10 +14,10 @@ from councils.minutes.services.ward_side import ACTION, name_ward_speakers
 from councils.minutes.transcript import Speech
 from councils.models import Minutes, Utterance
 from councils.models.minutes import LineKind
-from history.errors import StaleEdit
-from history.once import once
-from history.writing import Actor
-from organization import rules
+from nerima_core.history.errors import StaleEdit
+from nerima_core.history.once import once
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
 
 
 @transaction.atomic

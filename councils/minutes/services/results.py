@@ -4,7 +4,7 @@ from councils.minutes.arrangement import arranged, words_of
 from councils.minutes.changes import following_headings
 from councils.minutes.results import invented_lines
 from councils.models import Minutes
-from history.writing import Actor
+from nerima_core.history.writing import Actor
 
 _ACTION = "refresh_minutes"
 

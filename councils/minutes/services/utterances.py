@@ -5,14 +5,14 @@ from uuid import UUID
 from django.db import transaction
 from django.db.models import Max
 
-from common.text import name_key
 from councils.meetings.locks import locked_minutes
 from councils.minutes.services.minutes import locked
 from councils.models import AgendaItem, Meeting, Minutes, Utterance
-from history.errors import DomainError
-from history.once import once, sent_before
-from history.writing import Actor
-from organization import rules
+from nerima_core.common.text import name_key
+from nerima_core.history.errors import DomainError
+from nerima_core.history.once import once, sent_before
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
 
 
 class MemberNamed(DomainError):

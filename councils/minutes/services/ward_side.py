@@ -10,7 +10,7 @@ from councils.minutes.drafting import headings_of
 from councils.minutes.services.minutes import update_headings
 from councils.minutes.services.utterances import MemberNamed, SpeakerCheck
 from councils.models import Meeting
-from history.writing import Actor
+from nerima_core.history.writing import Actor
 
 ACTION = "name_ward_side"
 

@@ -9,8 +9,6 @@ from django.http import HttpResponse
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 
-from common.text import row_number
-from common.views import go_to
 from councils.keeping import MINUTES
 from councils.minutes.forms.minutes import MinutesFileForm
 from councils.minutes.forms.minutes_review import ReviewForm
@@ -19,11 +17,13 @@ from councils.minutes.importing.review import Sheet, alike
 from councils.minutes.importing.roles import Answers
 from councils.minutes.importing.shapes import Weight
 from councils.minutes.services import importing as services
-from files.models import StoredFile
-from files.services import content_of
-from history.errors import DomainError
-from organization import rules
-from web.editing import ServiceFormView
+from nerima_core.common.text import row_number
+from nerima_core.common.views import go_to
+from nerima_core.files.models import StoredFile
+from nerima_core.files.services import content_of
+from nerima_core.history.errors import DomainError
+from nerima_core.organization import rules
+from nerima_core.web.editing import ServiceFormView
 
 _UNDOS = 10  # steps that can be taken back
 

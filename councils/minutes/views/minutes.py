@@ -8,9 +8,6 @@ from django.urls import reverse
 from django.utils.functional import cached_property
 from django.views.decorators.http import require_GET
 
-from common.municipality import localize
-from common.text import row_number
-from common.views import go_to
 from councils.meetings.views.steps import MeetingActionView, MeetingFormView, find_meeting
 from councils.minutes.absentees import absentees
 from councils.minutes.arrangement import arranged
@@ -26,15 +23,18 @@ from councils.minutes.services import utterances
 from councils.minutes.sheets import CODE
 from councils.minutes.views.minutes_editor import MINUTES, SECTION, sent_message
 from councils.models import Minutes, MinutesStatus, Utterance
-from dispatches.views.mixins import ask_approval
-from organization import rules
-from organization.http import SignedInRequest
-from printing import imprint, output, pdf
-from printing.answering import answer_pdf
-from web.editing import ActionView
-from web.refusals import refuse_output
-from web.sheets import sheet_pdf
-from web.word import sheet_word, word_response
+from nerima_core.common.municipality import localize
+from nerima_core.common.text import row_number
+from nerima_core.common.views import go_to
+from nerima_core.dispatches.views.mixins import ask_approval
+from nerima_core.organization import rules
+from nerima_core.organization.http import SignedInRequest
+from nerima_core.printing import imprint, output, pdf
+from nerima_core.printing.answering import answer_pdf
+from nerima_core.web.editing import ActionView
+from nerima_core.web.refusals import refuse_output
+from nerima_core.web.sheets import sheet_pdf
+from nerima_core.web.word import sheet_word, word_response
 
 
 @require_GET

@@ -10,8 +10,8 @@ from councils.minutes.forms.minutes_corrections import EditNoteForm, NoteForm
 from councils.minutes.services import minutes_corrections as services
 from councils.minutes.services.minutes import PAPER_KIND
 from councils.minutes.views.minutes import MinutesFormView
-from dispatches.views.mixins import IssueMixin
-from web.forms import ReasonForm
+from nerima_core.dispatches.views.mixins import IssueMixin
+from nerima_core.web.forms import ReasonForm
 
 
 class CorrectMinutesView(MinutesFormView):

@@ -8,7 +8,6 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.views.decorators.http import require_GET, require_POST
 
-from common.views import answer_form, go_to
 from councils.meetings.discrepancies import of_minutes
 from councils.meetings.notifications import reviewers
 from councils.meetings.sections import meeting_frame
@@ -26,13 +25,14 @@ from councils.minutes.services import minutes_editing
 from councils.minutes.services.utterances import move_utterance
 from councils.minutes.sheets import CODE
 from councils.models import Minutes, MinutesCorrection, MinutesStatus, Utterance
-from dispatches.views.mixins import ask_approval
-from history import overwrites
-from organization import rules
-from organization.http import SignedInRequest
-from organization.models import User
-from web.refusals import refusals_as_message, refusals_in
-from web.sheets import sheet_html
+from nerima_core.common.views import answer_form, go_to
+from nerima_core.dispatches.views.mixins import ask_approval
+from nerima_core.history import overwrites
+from nerima_core.organization import rules
+from nerima_core.organization.http import SignedInRequest
+from nerima_core.organization.models import User
+from nerima_core.web.refusals import refusals_as_message, refusals_in
+from nerima_core.web.sheets import sheet_html
 
 SECTION = "meeting_minutes"
 MINUTES = Minutes.objects.select_related("meeting__body", "meeting__term", "imported_from").annotate(

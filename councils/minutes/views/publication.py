@@ -4,11 +4,11 @@ from typing import Any
 
 from django.http import HttpRequest, HttpResponse
 
-from common.views import go_to
 from councils.minutes.cautions import cautions_of
 from councils.minutes.services import minutes as services
 from councils.minutes.views.minutes import MinutesFormView
-from dispatches.views.mixins import IssueMixin
+from nerima_core.common.views import go_to
+from nerima_core.dispatches.views.mixins import IssueMixin
 
 
 class ConfirmPublicationView(IssueMixin, MinutesFormView):

@@ -3,12 +3,12 @@
 from django.contrib import messages
 from django.http import HttpResponse
 
-from common.municipality import localize_lazy
 from councils.meetings.views.steps import MeetingFormView
 from councils.minutes.changes import outdated_explainers, outdated_headings
 from councils.minutes.forms.ward_side import WardSpeakersForm
 from councils.minutes.services.ward_side import name_ward_speakers
 from councils.models import Minutes
+from nerima_core.common.municipality import localize_lazy
 
 
 class NameWardSideView(MeetingFormView):

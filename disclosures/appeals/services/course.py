@@ -6,7 +6,6 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Q
 
-from common.wareki import format_date
 from disclosures.appeals import verdicts
 from disclosures.appeals.agents import Agent
 from disclosures.appeals.decisions import in_force
@@ -32,8 +31,9 @@ from disclosures.models import (
     Ruling,
 )
 from disclosures.requesters.services.people import move_requester
-from history.errors import DomainError
-from history.writing import Actor
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
 
 
 class OutOfTurn(DomainError):

@@ -6,7 +6,6 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from common.wareki import format_date
 from disclosures.appeals.decisions import Part, documents_of, notice_of
 from disclosures.appeals.effect import deemed_served_on
 from disclosures.appeals.events import BY_THE_BOARD, EVENT_WORDS
@@ -36,7 +35,8 @@ from disclosures.cases.services.rows import locked_row, require_day
 from disclosures.decisions import titles
 from disclosures.decisions.outcomes import REASONED
 from disclosures.models import Appeal, AppealEvent, EventKind, OutcomeKind
-from history.writing import Actor
+from nerima_core.common.wareki import format_date
+from nerima_core.history.writing import Actor
 
 _WITH_DUE = (EventKind.ORDER, EventKind.PERIOD, EventKind.ORAL_SET)
 _FOLLOWS = {

@@ -7,15 +7,15 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from common.wareki import format_date
 from disclosures.appeals.agents import Agent
 from disclosures.appeals.notices import owed
 from disclosures.appeals.rules import NOTICES, objectors, parties_of
 from disclosures.cases.services.entries import write
 from disclosures.cases.services.rows import locked_row, require_day
 from disclosures.models import Appeal, AppealParty, PartyRole, ThirdParty
-from history.errors import DomainError
-from history.writing import Actor
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
 
 
 class NotAParticipant(DomainError):

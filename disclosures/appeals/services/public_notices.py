@@ -5,7 +5,6 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from common.wareki import format_date
 from disclosures.appeals.effect import NOTICE_PERIOD, deemed_served_on, public_notice_of
 from disclosures.appeals.notices import owed
 from disclosures.appeals.rules import RULING_TOLD
@@ -15,9 +14,10 @@ from disclosures.cases import related_rows
 from disclosures.cases.services.entries import write
 from disclosures.cases.services.rows import locked_row, require_day
 from disclosures.models import AppealEvent, AppealParty, EventKind, Letter, LetterKind, LetterStatus
-from dispatches.models import Dispatch, Way
-from dispatches.services.afterwards import record_sending
-from history.writing import Actor
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.models import Dispatch, Way
+from nerima_core.dispatches.services.afterwards import record_sending
+from nerima_core.history.writing import Actor
 
 
 @transaction.atomic

@@ -11,7 +11,7 @@ from disclosures.cases.holders import Holders, is_outside_the_act
 from disclosures.cases.services.entries import write
 from disclosures.decisions.services.documents import NoSuchGround, grounds_of
 from disclosures.models import Appeal, NewWithholding, OutcomeKind, Ruling
-from history.writing import Actor
+from nerima_core.history.writing import Actor
 
 
 def draft_from_ruling(appeal: Appeal, actor: Actor) -> None:

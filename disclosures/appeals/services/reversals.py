@@ -13,7 +13,7 @@ from disclosures.cases.services.closing import close_as_before, resume_for_appea
 from disclosures.cases.services.entries import take_back
 from disclosures.cases.services.rows import locked_row, settled_status
 from disclosures.models import Appeal, EventKind, LetterKind, LetterStatus, RequestStatus
-from history.writing import Actor
+from nerima_core.history.writing import Actor
 
 _ACTION = "undo_appeal_ruling"
 FOLLOWING = (

@@ -3,7 +3,7 @@
 from django import forms
 
 from disclosures.cases.services.closing import MOST_YEARS
-from web.forms import CaseForm
+from nerima_core.web.forms import CaseForm
 
 
 class CloseForm(CaseForm):

@@ -5,12 +5,12 @@ from typing import Any
 
 from django import forms
 
-from common.wareki import format_date
 from disclosures.cases import related_rows
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.decisions.services.documents import grounds_of
 from disclosures.models import DisclosureRequest, Phrase
-from web.forms import CaseForm, day_box, text_box
+from nerima_core.common.wareki import format_date
+from nerima_core.web.forms import CaseForm, day_box, text_box
 
 
 def suggest_due(field: forms.Field, days: int, *, on: date, decide_by: date | None) -> None:

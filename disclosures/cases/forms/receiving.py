@@ -8,12 +8,6 @@ from django.db.models import Q
 from django.forms.boundfield import BoundField
 from django.utils import timezone
 
-from common.follow_ups import AskingSelect, with_rare_help
-from common.formfields import WholeDateField
-from common.municipality import localize_lazy
-from common.rows import Column, RowsFormField
-from common.validators import long_text
-from common.wareki import format_date
 from disclosures.cases.forms.fields import EarlierRequestField
 from disclosures.cases.services.receiving import EDITABLE, Received
 from disclosures.decisions.forms.referring import ReferRequestForm
@@ -21,9 +15,15 @@ from disclosures.kinds import RequestKind, kinds_on
 from disclosures.models import DisclosureRequest, Intake, Method, ProofKind, RequesterKind
 from disclosures.requesters.forms import PersonFields
 from disclosures.requesters.services.people import PERSON, Proof
-from organization.modules import is_on
-from web.conditional import ConditionalForm
-from web.forms import ReasonForm, day_box, text_box, token_field
+from nerima_core.common.follow_ups import AskingSelect, with_rare_help
+from nerima_core.common.formfields import WholeDateField
+from nerima_core.common.municipality import localize_lazy
+from nerima_core.common.rows import Column, RowsFormField
+from nerima_core.common.validators import long_text
+from nerima_core.common.wareki import format_date
+from nerima_core.organization.modules import is_on
+from nerima_core.web.conditional import ConditionalForm
+from nerima_core.web.forms import ReasonForm, day_box, text_box, token_field
 
 _RESIDENT = {"yes": True, "no": False}
 _CHOOSE = "選択してください"

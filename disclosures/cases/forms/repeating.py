@@ -8,7 +8,7 @@ from django.utils import timezone
 from disclosures.cases.forms.receiving import ReceiveRequestForm
 from disclosures.models import DisclosureRequest
 from disclosures.requesters.services.people import Proof, person_of
-from web.conditional import AskingRadios
+from nerima_core.web.conditional import AskingRadios
 
 _SAME = "same"
 _OTHER = "other"

@@ -7,8 +7,6 @@ from typing import NamedTuple
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from common.repeated_reads import reading_once
-from common.wareki import format_date
 from disclosures.appeals.decisions import in_force
 from disclosures.appeals.stays import last_day_to_apply
 from disclosures.cases import related_rows
@@ -24,9 +22,11 @@ from disclosures.execution.handovers import (
     told_disclosures,
 )
 from disclosures.models import DisclosureRequest, Handover, LetterStatus, Outcome, RequestStatus
-from dispatches.models import UNDELIVERED, Status
-from history.errors import DomainError
-from history.writing import Actor
+from nerima_core.common.repeated_reads import reading_once
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.models import UNDELIVERED, Status
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
 
 MOST_YEARS = 100
 _RESUMING = "file_appeal"

@@ -10,8 +10,6 @@ from django.apps import apps
 from django.db import transaction
 from django.utils import timezone
 
-from common import fiscal_year
-from common.wareki import format_date
 from disclosures.cases.open_points import refusals
 from disclosures.cases.services.closing import AlreadyErased, NotFinished
 from disclosures.cases.services.rows import locked
@@ -20,15 +18,17 @@ from disclosures.models.requests import DISPOSAL_KIND, AboutRequest
 from disclosures.redaction import storage
 from disclosures.requesters.services import names, trail_texts
 from disclosures.requesters.services.spellings import Parts
-from disposal.models import DisposalItem
-from files import issued
-from files.models import KeptPaper
-from history.errors import DomainError
-from history.keyed_texts import is_clear
-from history.sealed import SealedField
-from history.writing import Actor
-from organization import saved_lists
-from signin import buffering
+from nerima_core.common import fiscal_year
+from nerima_core.common.wareki import format_date
+from nerima_core.files import issued
+from nerima_core.files.models import KeptPaper
+from nerima_core.history.errors import DomainError
+from nerima_core.history.keyed_texts import is_clear
+from nerima_core.history.sealed import SealedField
+from nerima_core.history.writing import Actor
+from nerima_core.organization import saved_lists
+from nerima_core.signin import buffering
+from registry.disposal.models import DisposalItem
 
 SHEET = "erasure"
 

@@ -13,8 +13,6 @@ from django.db.models import Max
 from django.urls import reverse
 from django.utils import timezone
 
-from common import fiscal_year, regime
-from common.wareki import format_date
 from disclosures.cases.services.entries import drop_draft
 from disclosures.cases.services.erasing import discard_contents
 from disclosures.cases.services.rows import first_step, locked
@@ -27,13 +25,15 @@ from disclosures.models import DisclosureRequest, Intake, OutcomeKind, Requester
 from disclosures.requesters.services.names import clear_columns, refuse_names
 from disclosures.requesters.services.people import NotProven, Proof, unproven, write_person, write_proofs
 from disclosures.strike_outs import REQUEST
-from history.casekeys import CaseKey, CaseKeyErased
-from history.errors import DomainError
-from history.once import once
-from history.writing import Actor
-from organization import rules
-from organization.strike_outs import strike_out
-from records.surveys.services.campaigns import tell_department
+from nerima_core.common import fiscal_year, regime
+from nerima_core.common.wareki import format_date
+from nerima_core.history.casekeys import CaseKey, CaseKeyErased
+from nerima_core.history.errors import DomainError
+from nerima_core.history.once import once
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from nerima_core.organization.strike_outs import strike_out
+from registry.records.surveys.services.campaigns import tell_department
 
 TRIES = 5  # for a number that somebody else takes at the same moment
 

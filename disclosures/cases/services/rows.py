@@ -5,11 +5,11 @@ from typing import Any
 
 from django.db.models import Min
 
-from common.wareki import format_date
 from disclosures.models import ENDINGS, DisclosureRequest, OutcomeKind, RequestStatus
-from history.errors import DomainError
-from history.writing import Actor
-from organization import rules
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
 
 
 class RowTakenBack(DomainError):

@@ -6,12 +6,12 @@ No such paper is among the sources: wording and legal basis are a row (`SheetLay
 from collections.abc import Mapping
 from typing import Any
 
-from common.wareki import format_date
 from disclosures.cases.services.erasing import SHEET
 from disclosures.models import Erasure
-from files import issued
-from organization.municipality import signature
-from printing.sheets import Sheet, register
+from nerima_core.common.wareki import format_date
+from nerima_core.files import issued
+from nerima_core.organization.municipality import signature
+from nerima_core.printing.sheets import Sheet, register
 
 CODE = SHEET
 

@@ -7,18 +7,18 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any
 
-from common import municipality
-from common.wareki import format_date
 from disclosures.cases.holders import Holders
 from disclosures.kinds import ACT_BEGINS, RequestKind, kinds_on
 from disclosures.models import DisclosureRequest, LetterKind, Method
 from disclosures.requesters.services.people import look_at_requester
-from history.writing import SYSTEM, Actor
-from organization.municipality import organ_name
-from printing import sheets
-from printing.cells import Filler
-from printing.errors import NoLayout
-from printing.models import SheetLayout
+from nerima_core.common import municipality
+from nerima_core.common.wareki import format_date
+from nerima_core.history.writing import SYSTEM, Actor
+from nerima_core.organization.municipality import organ_name
+from nerima_core.printing import sheets
+from nerima_core.printing.cells import Filler
+from nerima_core.printing.errors import NoLayout
+from nerima_core.printing.models import SheetLayout
 
 REQUEST_FORM, FAMILY = "request-form", "request-form-"
 # The papers that others fill in besides a request, by the end of their layouts' codes.

@@ -4,7 +4,6 @@ from collections.abc import Collection
 from dataclasses import replace
 from datetime import date
 
-from common.repeated_reads import reading_once
 from disclosures.appeals import steps as appeals
 from disclosures.cases.steps import afterwards, handling, handover
 from disclosures.cases.steps.codes import StepCode
@@ -14,7 +13,8 @@ from disclosures.deadlines.office_days import OfficeDays
 from disclosures.models import DisclosureRequest
 from disclosures.redaction import steps as redaction
 from disclosures.requesters.steps import own_wish
-from web.steps import Step, awaited
+from nerima_core.common.repeated_reads import reading_once
+from nerima_core.web.steps import Step, awaited
 
 
 @reading_once()

@@ -19,8 +19,8 @@ from disclosures.kinds import RequestKind
 from disclosures.letters.gaps import why_barred
 from disclosures.models import ENDINGS, LetterKind, LetterStatus, Outcome, OutcomeKind, Referral
 from disclosures.models.requests import DisclosureRequest
-from dispatches.models import Status
-from web.steps import Link, Step
+from nerima_core.dispatches.models import Status
+from nerima_core.web.steps import Link, Step
 
 _TIME_TO_REMEDY = timedelta(days=7)
 _GONE = (Status.SENT, Status.REPLACED)

@@ -6,8 +6,6 @@ from datetime import date
 
 from django.urls import reverse
 
-from common import municipality
-from common.wareki import format_date
 from disclosures.appeals.decisions import in_force
 from disclosures.appeals.searches import awaited_referrals
 from disclosures.cases.steps.codes import StepCode
@@ -34,9 +32,11 @@ from disclosures.models import (
     ThirdParty,
 )
 from disclosures.requesters.services.people import unproven
-from dispatches.models import LAPSED, UNDELIVERED, Approval
-from dispatches.services.approvals import present_stage
-from web.steps import Button, Link, Step
+from nerima_core.common import municipality
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.models import LAPSED, UNDELIVERED, Approval
+from nerima_core.dispatches.services.approvals import present_stage
+from nerima_core.web.steps import Button, Link, Step
 
 # Where an unsent act gets a new period, or the day on which a letter that was written elsewhere left.
 _SENDING_ROUTES = {

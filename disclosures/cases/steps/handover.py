@@ -18,7 +18,7 @@ from disclosures.kinds import RequestKind
 from disclosures.models import AT_THE_COUNTER, Appeal, Execution, Method, PaymentKind
 from disclosures.redaction.handover import why_unchecked
 from disclosures.requesters.moves import has_moved_since
-from web.steps import Button, Link, Step
+from nerima_core.web.steps import Button, Link, Step
 
 _TITLE = "開示の実施"
 _RULED_TITLE = f"裁決に基づく{_TITLE}"

@@ -8,7 +8,6 @@ from typing import Any
 
 from django.urls import reverse
 
-from common.wareki import format_date
 from disclosures.cases import related_rows
 from disclosures.cases.services.closing import AwaitedExecution, awaited_executions
 from disclosures.deadlines.notices import ACTS, is_of_earlier_term
@@ -16,10 +15,11 @@ from disclosures.deadlines.renewals import renewals_of
 from disclosures.execution.plans import Plan, plans_of
 from disclosures.letters.subjects import Subject, course_subjects
 from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, RequestStatus
-from dispatches.models import UNDELIVERED, Status
-from dispatches.steps import UNDER_WAY, paper_step
-from organization.municipality import organ_name
-from web.steps import Button, Link, Step
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.models import UNDELIVERED, Status
+from nerima_core.dispatches.steps import UNDER_WAY, paper_step
+from nerima_core.organization.municipality import organ_name
+from nerima_core.web.steps import Button, Link, Step
 
 TO_EDITOR = "edit"  # as `?then=`: the new draft opens at the desk
 

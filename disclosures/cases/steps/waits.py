@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 
 from disclosures.cases.steps.codes import StepCode
-from web.steps import Step, Wait, awaited, current
+from nerima_core.web.steps import Step, Wait, awaited, current
 
 
 @dataclass(frozen=True, kw_only=True)

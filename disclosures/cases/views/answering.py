@@ -9,16 +9,16 @@ from django.http import Http404, HttpRequest
 from django.urls import reverse
 from django.utils import timezone
 
-from common.repeated_reads import read_once
-from common.wareki import format_date
 from disclosures.cases.related_rows import Row
 from disclosures.models import DisclosureRequest
 from disclosures.requesters.services.people import note_reading
 from disclosures.requesters.views.guarding import ConfidentialMixin
-from history import conflicts
-from history.errors import StaleEdit
-from organization import rules
-from web.editing import ServiceFormView
+from nerima_core.common.repeated_reads import read_once
+from nerima_core.common.wareki import format_date
+from nerima_core.history import conflicts
+from nerima_core.history.errors import StaleEdit
+from nerima_core.organization import rules
+from nerima_core.web.editing import ServiceFormView
 
 REQUESTS = DisclosureRequest.objects.select_related("key", "requester_kind", "disclosure")
 

@@ -11,9 +11,9 @@ from disclosures.letters.views import letters_panel
 from disclosures.models import DisclosureRequest, RequestStatus
 from disclosures.requesters.views.notes import notes_panel
 from disclosures.requesters.views.people import requester_panel
-from organization import rules
-from organization.http import SignedInRequest
-from organization.permissions.disclosures import DISCLOSURES
+from nerima_core.organization import rules
+from nerima_core.organization.http import SignedInRequest
+from nerima_core.organization.permissions.disclosures import DISCLOSURES
 
 # What the page offers, for whoever may; the steps and each panel's template ask `may`.
 ACTIONS = [*DISCLOSURES, "edit_redaction"]

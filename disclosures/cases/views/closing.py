@@ -6,7 +6,6 @@ from django.db import transaction
 from django.http import Http404, HttpRequest, HttpResponse
 from django.views.decorators.http import require_GET
 
-from common.wareki import format_date
 from disclosures.cases import related_rows
 from disclosures.cases.forms.closing import CloseForm, EraseForm
 from disclosures.cases.last_letter import close_if_finished, usual_years, years_field
@@ -17,8 +16,9 @@ from disclosures.cases.views.answering import RequestFormView, find_request
 from disclosures.execution.accounts import accounts_of
 from disclosures.execution.handovers import documents_left
 from disclosures.models import Erasure, Execution, Outcome, Payment
-from web.forms import ReasonForm, StepForm, text_box
-from web.sheets import sheet_pdf
+from nerima_core.common.wareki import format_date
+from nerima_core.web.forms import ReasonForm, StepForm, text_box
+from nerima_core.web.sheets import sheet_pdf
 
 Entry = Outcome | Execution | Payment
 

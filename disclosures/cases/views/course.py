@@ -25,7 +25,7 @@ from disclosures.execution.services.third_parties import concerns, is_told
 from disclosures.models import ENDINGS, DisclosureRequest, Outcome, OutcomeKind, ThirdParty
 from disclosures.redaction.handover import why_unchecked
 from disclosures.requesters.views.reading import ShownDocument, documents_shown, opened
-from organization import rules
+from nerima_core.organization import rules
 
 
 @dataclass(frozen=True)

@@ -9,8 +9,6 @@ from django.db.models import Case, CharField, OuterRef, QuerySet, Subquery, Sum,
 from django.urls import reverse
 from django.utils.functional import cached_property
 
-from common.expressions import FirstDayOfFiscalYear
-from common.paging import ListPage, page_of
 from disclosures.cases import narrowing
 from disclosures.cases.numbers import read
 from disclosures.cases.open_points import WAITS, with_waits
@@ -21,12 +19,14 @@ from disclosures.deadlines.terms import STATUTORY_MAXIMUM
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, Execution, Method, Referral, RequestStatus
 from disclosures.statistics.behind import Figure, requests_behind
-from organization import rules
-from organization.models import Department
-from web.columns import Column, Kind, days_left_column, extra_column, field_columns, state_column
-from web.filters import LinkFilter, ParameterFilter, SearchFilter, SelectFilter, YearParameter
-from web.lists import ListView
-from web.routes import link_to
+from nerima_core.common.expressions import FirstDayOfFiscalYear
+from nerima_core.common.paging import ListPage, page_of
+from nerima_core.organization import rules
+from nerima_core.organization.models import Department
+from nerima_core.web.columns import Column, Kind, days_left_column, extra_column, field_columns, state_column
+from nerima_core.web.filters import LinkFilter, ParameterFilter, SearchFilter, SelectFilter, YearParameter
+from nerima_core.web.lists import ListView
+from nerima_core.web.routes import link_to
 
 
 class FigureFilter(LinkFilter):

@@ -4,7 +4,7 @@ from typing import Any
 
 from django.db.models import F
 
-from web.columns import Kind
+from nerima_core.web.columns import Kind
 
 _SERIALS = 100_000
 

@@ -12,7 +12,7 @@ from disclosures.deadlines.services.deadlines import policy_of
 from disclosures.deadlines.terms import last_after_disclosure
 from disclosures.execution.services.fees import scheduled_fee
 from disclosures.models import DisclosureRequest, RequestStatus
-from organization import rules
+from nerima_core.organization import rules
 
 
 def receipt_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any]:

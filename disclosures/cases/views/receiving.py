@@ -19,7 +19,7 @@ from disclosures.decisions.services.referring import refer_request
 from disclosures.requesters.services.people import NotProven, look_at_requester
 from disclosures.requesters.services.same_person import PerhapsSame, receive_asking
 from disclosures.strike_outs import REQUEST
-from web.strike_outs import StrikeOutView
+from nerima_core.web.strike_outs import StrikeOutView
 
 # A late request, or one of a person who may be known, gets the box that lets it in with the refusal.
 _ERROR_FIELDS = {TooLongAfterDisclosure: "is_late_checked", PerhapsSame: "is_same", NotProven: "proofs"}

@@ -7,9 +7,9 @@ from django.views.decorators.http import require_GET
 from disclosures.cases.sheets.request_form import REQUEST_FORM, blank_form, blank_forms, open_person, title_of
 from disclosures.cases.views.answering import find_request
 from disclosures.requesters.views.guarding import confidential
-from printing import pdf
-from web.sheets import sheet_pdf
-from web.word import word_response
+from nerima_core.printing import pdf
+from nerima_core.web.sheets import sheet_pdf
+from nerima_core.web.word import word_response
 
 
 @confidential

@@ -4,9 +4,9 @@ from typing import Any
 
 from django import forms
 
-from common.validators import long_text
 from disclosures.models import DisclosureRequest
-from web.forms import CaseForm, LockedForm, day_box, text_box
+from nerima_core.common.validators import long_text
+from nerima_core.web.forms import CaseForm, LockedForm, day_box, text_box
 
 
 def sending_field() -> forms.TypedChoiceField:

@@ -5,12 +5,12 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from common.wareki import format_date
 from disclosures.cases.services.rows import locked, locked_row, require_day
 from disclosures.deadlines.services.deadlines import deadline_of, save_recounted
 from disclosures.deadlines.terms import CorrectionOutOfOrder
 from disclosures.models import DisclosureRequest, RequestCorrection
-from history.writing import Actor
+from nerima_core.common.wareki import format_date
+from nerima_core.history.writing import Actor
 
 
 @transaction.atomic

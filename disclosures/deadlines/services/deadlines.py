@@ -10,9 +10,9 @@ from disclosures.deadlines.terms import Correction, Deadline, Facts, MassNotice,
 from disclosures.decisions.outcomes import is_decided_in_full
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, TermPolicy
-from history import side_effects
-from history.periods import in_force
-from history.writing import SYSTEM, Actor, current_write
+from nerima_core.history import side_effects
+from nerima_core.history.periods import in_force
+from nerima_core.history.writing import SYSTEM, Actor, current_write
 
 
 def policy_of(case: DisclosureRequest) -> TermPolicy:

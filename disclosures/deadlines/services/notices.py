@@ -6,7 +6,6 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import QuerySet
 
-from common.wareki import format_date
 from disclosures.cases import related_rows
 from disclosures.cases.services.entries import enter, write
 from disclosures.cases.services.rows import locked_row, require_day
@@ -15,9 +14,10 @@ from disclosures.deadlines.renewals import RENEWAL, is_renewable, renewals_of
 from disclosures.deadlines.services.deadlines import recount, save_recounted
 from disclosures.models import CaseNote, DisclosureRequest, Letter, LetterKind, RequestCorrection, ThirdParty
 from disclosures.models.notes import NoteKind
-from dispatches.models import IN_FORCE
-from history.errors import DomainError
-from history.writing import Actor
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.models import IN_FORCE
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
 
 Question = RequestCorrection | ThirdParty
 # Cancelling such a letter is final, and takes the longer term with it.

@@ -2,9 +2,9 @@
 
 from datetime import date
 
-from history.writing import SYSTEM, Actor
-from organization import rules
-from web.tasks import reminders
+from nerima_core.history.writing import SYSTEM, Actor
+from nerima_core.organization import rules
+from nerima_core.web.tasks import reminders
 
 
 def remind_request_ends(day: date, *, actor: Actor = SYSTEM) -> int:

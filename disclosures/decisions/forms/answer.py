@@ -12,10 +12,6 @@ from django.forms.boundfield import BoundField
 from django.http import QueryDict
 from django.utils import timezone
 
-from common.follow_ups import AskingRadios, AskingSelect, keep_in_view_once_typed
-from common.municipality import localize, localize_lazy
-from common.regime import Regime
-from common.rows import MOST_CHARACTERS, MOST_ROWS
 from disclosures.cases import related_rows
 from disclosures.decisions.answer_drafts import KeptFile, Upload, answer_draft_of
 from disclosures.decisions.forms.documents import sheet_count
@@ -25,11 +21,15 @@ from disclosures.decisions.services.documents import Found, Held, parts_of
 from disclosures.kinds import RequestKind
 from disclosures.models import Document, Referral
 from disclosures.redaction.storage import MOST_BYTES
-from files.blackout.originals import page_sizes
-from files.errors import FileRefused, TooLarge
-from files.services import plain_name
-from printing.prose.filling import TO_FILL
-from web.forms import CaseForm, text_box
+from nerima_core.common.follow_ups import AskingRadios, AskingSelect, keep_in_view_once_typed
+from nerima_core.common.municipality import localize, localize_lazy
+from nerima_core.common.regime import Regime
+from nerima_core.common.rows import MOST_CHARACTERS, MOST_ROWS
+from nerima_core.files.blackout.originals import page_sizes
+from nerima_core.files.errors import FileRefused, TooLarge
+from nerima_core.files.services import plain_name
+from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.web.forms import CaseForm, text_box
 
 DRAFT_BUTTON = "draft"
 _SPARE_ROWS = 4  # that 「…を追加」 can give without a script; 一時保存 offers more

@@ -7,9 +7,6 @@ from typing import Any
 
 from django import forms
 
-from common.follow_ups import AskingRadios, AskingSelect
-from common.regime import Regime
-from common.wareki import format_date
 from disclosures.cases import related_rows
 from disclosures.cases.forms.parts import RemoveActForm, phrases_of
 from disclosures.cases.special_rules import is_barred
@@ -29,9 +26,12 @@ from disclosures.models import (
     SpecialBasis,
     Unheard,
 )
-from organization.models import Department, DepartmentKind
-from web.conditional import ConditionalForm
-from web.forms import CaseForm, Section, day_box, text_box
+from nerima_core.common.follow_ups import AskingRadios, AskingSelect
+from nerima_core.common.regime import Regime
+from nerima_core.common.wareki import format_date
+from nerima_core.organization.models import Department, DepartmentKind
+from nerima_core.web.conditional import ConditionalForm
+from nerima_core.web.forms import CaseForm, Section, day_box, text_box
 
 _PART_HELP = "文書の単位で区分できないときに入力します。請求の全部が対象のときは、文書を選択せず、空欄にします。"
 ABSENT_FIELDS = ("absent_part", "absent_reason")

@@ -7,15 +7,15 @@ from typing import Any
 from django import forms
 from django.core.exceptions import ValidationError
 
-from common.forms import grouping_stop_fault
-from common.rows import MOST_ROWS, Column, RowsFormField
 from disclosures.appeals import searches
 from disclosures.cases import related_rows
 from disclosures.decisions.forms.withholding import GroundChoices
 from disclosures.decisions.services.documents import Found, Held, parts_of
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, Document
-from web.forms import CaseForm
+from nerima_core.common.forms import grouping_stop_fault
+from nerima_core.common.rows import MOST_ROWS, Column, RowsFormField
+from nerima_core.web.forms import CaseForm
 
 _MOST_PAGES = 99_999
 _DOCUMENTS = (Column("title", "文書の件名", needed=True), Column("pages", "枚数", is_short=True))

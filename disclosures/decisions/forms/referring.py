@@ -8,8 +8,8 @@ from typing import Any
 from django import forms
 
 from disclosures.cases.forms.parts import suggest_due
-from organization.models import Department
-from web.forms import CaseForm, day_box, text_box
+from nerima_core.organization.models import Department
+from nerima_core.web.forms import CaseForm, day_box, text_box
 
 _DAYS_TO_ANSWER = 7
 _BOXES = ("first", "second", "third")  # whoever asks more departments opens the page again

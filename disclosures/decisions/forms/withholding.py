@@ -4,14 +4,14 @@ from dataclasses import dataclass
 
 from django.core.exceptions import ValidationError
 
-from common.follow_ups import MOST_FOLLOW_UPS
-from common.regime import Body
 from disclosures.cases.forms.parts import phrases_of
 from disclosures.cases.holders import Holders
 from disclosures.decisions.services.documents import Held, grounds_of
 from disclosures.letters.reasons import phrase_for, worded
 from disclosures.models import DisclosureRequest
-from printing.prose.filling import TO_FILL
+from nerima_core.common.follow_ups import MOST_FOLLOW_UPS
+from nerima_core.common.regime import Body
+from nerima_core.printing.prose.filling import TO_FILL
 
 
 @dataclass(frozen=True)

@@ -6,7 +6,6 @@ from datetime import date
 
 from django.db import transaction
 
-from common.text import looks_same
 from disclosures.cases.services.entries import write
 from disclosures.decisions.answer_drafts import AnswerDraft, KeptFile, Upload, answer_draft_of
 from disclosures.decisions.services.documents import Found
@@ -14,11 +13,12 @@ from disclosures.decisions.services.referring import AlreadyAnswered, answer_ref
 from disclosures.models import Document, Referral
 from disclosures.redaction import storage
 from disclosures.redaction.services.originals import attach_examined
-from files import issued
-from files.blackout.originals import page_sizes
-from files.models import StoredFile
-from history.writing import Actor
-from organization import rules
+from nerima_core.common.text import looks_same
+from nerima_core.files import issued
+from nerima_core.files.blackout.originals import page_sizes
+from nerima_core.files.models import StoredFile
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
 
 _ACTION = "answer_referral"
 

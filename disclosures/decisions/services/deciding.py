@@ -9,8 +9,6 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Q
 
-from common.repeated_reads import reading_once
-from common.wareki import format_date
 from disclosures.appeals.decisions import in_force
 from disclosures.appeals.rules import check_full_grant
 from disclosures.cases import related_rows
@@ -46,9 +44,11 @@ from disclosures.models import (
     Unheard,
 )
 from disclosures.requesters.services.people import unproven
-from dispatches.models import Dispatch, Status
-from history.errors import DomainError
-from history.writing import Actor
+from nerima_core.common.repeated_reads import reading_once
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.models import Dispatch, Status
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
 
 
 class NotYetDecidable(DomainError):

@@ -15,8 +15,8 @@ from disclosures.cases.services.entries import drop_draft, write
 from disclosures.cases.services.rows import locked
 from disclosures.decisions.outcomes import under_revision
 from disclosures.models import DisclosureRequest, Document, Ground, OutcomeKind, Referral, RequestStatus, Withholding
-from history.errors import DomainError
-from history.writing import Actor
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
 
 PARTIAL_NEEDS_PARTS = (
     "部分開示には、対象文書と、その開示しない部分および理由（または保有していない部分）の入力が必要です。"

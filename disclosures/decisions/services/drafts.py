@@ -15,10 +15,10 @@ from disclosures.decisions.services import deciding
 from disclosures.decisions.services.deciding import Particulars, Scope
 from disclosures.decisions.services.documents import undecided_rows
 from disclosures.models import DisclosureRequest, Document, Letter, LetterStatus, Outcome, OutcomeKind, RequestStatus
-from dispatches.models import SUBMITTED, Status
-from dispatches.services import approvals
-from history.errors import DomainError
-from history.writing import Actor
+from nerima_core.dispatches.models import SUBMITTED, Status
+from nerima_core.dispatches.services import approvals
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
 
 _ACTION = "decide_request"
 _CHECKED = "checked_titles"  # in `draft_scope`; a draft of an earlier release lacks it

@@ -7,8 +7,6 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.urls import reverse
 
-from common.municipality import localize
-from common.wareki import format_date
 from disclosures.appeals import searches
 from disclosures.cases.services.entries import enter, take_back, write
 from disclosures.cases.services.rows import RowTakenBack, locked, require
@@ -19,13 +17,15 @@ from disclosures.decisions.services.documents import Found, write_documents
 from disclosures.execution.remedies import remedy_of
 from disclosures.models import DisclosureRequest, Referral, Withholding
 from disclosures.requesters.services.people import read_data_subject
-from history.errors import DomainError
-from history.writing import Actor
-from notices.services import tell
-from organization.charge_holders import SECTION_STAFF, holders
-from organization.models import Assignment, Department, Role
-from organization.models.users import in_service
-from records.surveys.services.campaigns import require_due, tell_department
+from nerima_core.common.municipality import localize
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
+from nerima_core.notices.services import tell
+from nerima_core.organization.charge_holders import SECTION_STAFF, holders
+from nerima_core.organization.models import Assignment, Department, Role
+from nerima_core.organization.models.users import in_service
+from registry.records.surveys.services.campaigns import require_due, tell_department
 
 
 class AlreadyAnswered(DomainError):

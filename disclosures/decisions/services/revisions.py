@@ -16,8 +16,8 @@ from disclosures.decisions.outcomes import require_no_revision
 from disclosures.decisions.services import deciding
 from disclosures.decisions.services.documents import Held, undecided, write_withheld
 from disclosures.models import ENDINGS, Document, Outcome, OutcomeKind, RequestStatus, Revision
-from history.errors import DomainError
-from history.writing import Actor
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
 
 
 @transaction.atomic

@@ -3,8 +3,8 @@
 from django.core.exceptions import ValidationError
 from django.db.models import Q, QuerySet
 
-from common.wareki import format_date
 from disclosures.models import Letter, LetterKind, Outcome, OutcomeKind
+from nerima_core.common.wareki import format_date
 
 
 def require_conferred(outcome: Outcome) -> None:

@@ -30,12 +30,12 @@ from disclosures.models import Document, Referral
 from disclosures.requesters.forms import LookForm
 from disclosures.requesters.views.guarding import ConfidentialMixin, confidential
 from disclosures.requesters.views.reading import ShownDocument, ShownPart, documents_shown, opened
-from history.errors import DomainError
-from organization import rules
-from organization.paper_approvals import works_alone
-from web.columns import Column
-from web.lists import ListView
-from web.routes import link_to
+from nerima_core.history.errors import DomainError
+from nerima_core.organization import rules
+from nerima_core.organization.paper_approvals import works_alone
+from nerima_core.web.columns import Column
+from nerima_core.web.lists import ListView
+from nerima_core.web.routes import link_to
 
 
 class ReferralListView(ConfidentialMixin, ListView):

@@ -7,13 +7,13 @@ from django import forms
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
-from common.validators import long_text
 from disclosures.cases.forms.parts import suggest_due
 from disclosures.deadlines.forms.terms import sending_field
 from disclosures.decisions.services.documents import undecided
 from disclosures.execution.recipients import Recipient, recipients_of
 from disclosures.models import DisclosureRequest, SpecialBasis
-from web.forms import CaseForm, day_box, text_box
+from nerima_core.common.validators import long_text
+from nerima_core.web.forms import CaseForm, day_box, text_box
 
 _DAYS_TO_OBJECT = 14
 _LONGEST_NAME = 200

@@ -5,13 +5,13 @@ from typing import Any
 from django import forms
 from django.forms.boundfield import BoundField
 
-from common.explicit_answers import question
 from disclosures.cases.forms.parts import RemovalForm, amount_box
 from disclosures.execution.accounts import is_self_paid
 from disclosures.execution.forms.handover import early_day_field, method_field
 from disclosures.execution.plans import Plan
 from disclosures.models import AT_THE_COUNTER, Execution, Method, PaymentKind
-from web.forms import CaseForm, day_box
+from nerima_core.common.explicit_answers import question
+from nerima_core.web.forms import CaseForm, day_box
 
 _KEPT = "kept"
 

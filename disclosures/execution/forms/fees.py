@@ -5,7 +5,7 @@ from typing import Any
 from disclosures.cases.forms.parts import amount_box
 from disclosures.execution.services.fees import scheduled_fee
 from disclosures.models import DisclosureRequest
-from web.forms import LockedForm, day_box, text_box
+from nerima_core.web.forms import LockedForm, day_box, text_box
 
 
 class RequestFeeForm(LockedForm):

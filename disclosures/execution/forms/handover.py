@@ -9,8 +9,6 @@ from django.core.exceptions import ValidationError
 from django.forms.boundfield import BoundField
 from django.http import QueryDict
 
-from common.explicit_answers import question
-from common.wareki import format_date
 from disclosures.appeals.stays import is_contested
 from disclosures.cases.forms.parts import amount_box
 from disclosures.execution.forms.documents import DocumentsMixin
@@ -21,11 +19,13 @@ from disclosures.models import AT_THE_COUNTER, IdentityProof, Method, Outcome, P
 from disclosures.redaction.check_forms import RedactionForm
 from disclosures.redaction.copies import FitCopy, UnfitCopy, fit_copy
 from disclosures.redaction.parts import basis_of
-from dispatches.models import POSTAL_WAYS
-from files.errors import FileRefused
-from files.redaction.findings import Finding
-from organization.models import User
-from web.forms import CaseForm, day_box
+from nerima_core.common.explicit_answers import question
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.models import POSTAL_WAYS
+from nerima_core.files.errors import FileRefused
+from nerima_core.files.redaction.findings import Finding
+from nerima_core.organization.models import User
+from nerima_core.web.forms import CaseForm, day_box
 
 MOST_PAGES = 100  # what can be examined while somebody waits
 ACTS: dict[str, str] = dict(Method.choices) | {Method.COPY: "写しの交付", Method.BOTH: "閲覧と写しの交付"}

@@ -8,8 +8,6 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Q
 
-from common.repeated_reads import reading_once
-from common.wareki import format_date
 from disclosures.appeals.decisions import Decision, first_told_on, in_force
 from disclosures.appeals.effect import why_ineffective
 from disclosures.appeals.notices import Wait, awaits_decision, wait_of
@@ -28,8 +26,10 @@ from disclosures.letters.told import announced_days
 from disclosures.models import AT_THE_COUNTER, AppealParty, Document, Execution, Handover, Method, Outcome, PaymentKind
 from disclosures.redaction.copies import FitCopy
 from disclosures.redaction.handover import leaving, require_checked
-from history.errors import DomainError
-from history.writing import Actor
+from nerima_core.common.repeated_reads import reading_once
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
 
 EXECUTION_FIELDS = ("method", "applied_on", "executed_on", "sheets", "fee", "waived")
 # What leaves the house as a file is examined first. A copy on paper hides nothing, and need not come from a file.

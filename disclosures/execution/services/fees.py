@@ -5,12 +5,12 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from common.repeated_reads import read_once
 from disclosures.cases.services.entries import write
 from disclosures.cases.services.rows import locked, require_day
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, FeeSchedule
-from history.writing import Actor
+from nerima_core.common.repeated_reads import read_once
+from nerima_core.history.writing import Actor
 
 
 @read_once

@@ -13,8 +13,8 @@ from disclosures.execution.plans import Plan
 from disclosures.execution.receipts import receipt_values
 from disclosures.execution.services.settlements import settle
 from disclosures.models import Execution, Outcome, Payment, PaymentKind
-from history.errors import DomainError, StalePage
-from history.writing import Actor
+from nerima_core.history.errors import DomainError, StalePage
+from nerima_core.history.writing import Actor
 
 
 @transaction.atomic

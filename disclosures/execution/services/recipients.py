@@ -6,17 +6,17 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from common.wareki import format_date
 from disclosures.cases.services.entries import enter, write
 from disclosures.cases.services.rows import WrongDay, locked, locked_row, require, require_day
 from disclosures.execution.recipients import Recipient, corrected_on
 from disclosures.execution.remedies import remedied_on, remedies_of
 from disclosures.models import DisclosureRequest, RecipientNotice, Referral
-from history.errors import DomainError
-from history.writing import Actor
-from notices.services import tell
-from organization.charge_holders import holders
-from organization.models import Role
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
+from nerima_core.notices.services import tell
+from nerima_core.organization.charge_holders import holders
+from nerima_core.organization.models import Role
 
 NOBODY = "提供先なし"
 

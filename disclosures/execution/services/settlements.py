@@ -5,7 +5,7 @@ from datetime import date
 from disclosures.cases.services.entries import write
 from disclosures.execution.accounts import Account
 from disclosures.models import Execution, Outcome, Payment
-from history.writing import Actor
+from nerima_core.history.writing import Actor
 
 
 def pay_rest(execution: Execution, kind: str, paid_on: date, actor: Actor, action: str) -> None:

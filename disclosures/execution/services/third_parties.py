@@ -11,8 +11,8 @@ from disclosures.cases.services.entries import enter, write
 from disclosures.cases.services.rows import locked, locked_row, require_day
 from disclosures.decisions.outcomes import SHOWING
 from disclosures.models import DisclosureRequest, Document, Outcome, ThirdParty
-from history.errors import DomainError
-from history.writing import Actor
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
 
 
 class NothingShown(DomainError):

@@ -2,7 +2,6 @@
 
 from typing import Any
 
-from common.repeated_reads import reading_once
 from disclosures.appeals.decisions import in_force
 from disclosures.appeals.services import parties
 from disclosures.appeals.stays import stays_of
@@ -23,6 +22,7 @@ from disclosures.letters.sources import new_figures
 from disclosures.models import Execution
 from disclosures.redaction.handover import why_unchecked
 from disclosures.requesters.views.reading import opened
+from nerima_core.common.repeated_reads import reading_once
 
 
 class AskThirdPartyView(AsksByDayView):

@@ -15,8 +15,8 @@ from disclosures.execution.prices import handed_quantity
 from disclosures.execution.services import applications, payments, returns
 from disclosures.execution.services.executing import LateApplication
 from disclosures.models import Letter, PaymentKind
-from dispatches.models import Dispatch
-from dispatches.views.returns import CaseReturnView, Posting
+from nerima_core.dispatches.models import Dispatch
+from nerima_core.dispatches.views.returns import CaseReturnView, Posting
 
 
 class RecordApplicationView(RowFormView):

@@ -5,15 +5,15 @@ from django.http import Http404, HttpResponse
 from django.utils import timezone
 from django.views.decorators.http import require_GET
 
-from common.views import go_to
 from disclosures.cases.views.answering import find_request, row_of
 from disclosures.execution.plans import Plan
 from disclosures.execution.sheets import NOTICE, RECEIPT
 from disclosures.models import Outcome, Payment, PaymentKind
 from disclosures.requesters.services.people import look_at_requester
 from disclosures.requesters.views.guarding import confidential
-from organization.http import SignedInRequest
-from web.sheets import sheet_pdf
+from nerima_core.common.views import go_to
+from nerima_core.organization.http import SignedInRequest
+from nerima_core.web.sheets import sheet_pdf
 
 
 @confidential

@@ -6,7 +6,6 @@ from datetime import date
 
 from django.db import transaction
 
-from common.wareki import format_date
 from disclosures.appeals import bundles, papers
 from disclosures.appeals.services.redecisions import plan_decision
 from disclosures.letters import carrying, drafting
@@ -16,8 +15,9 @@ from disclosures.letters.services.texts import seal_words, words_of
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import Appeal, Letter, LetterKind, LetterStatus
 from disclosures.requesters.services.people import person_of
-from dispatches.services import approvals
-from history.writing import Actor
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.services import approvals
+from nerima_core.history.writing import Actor
 
 
 @transaction.atomic

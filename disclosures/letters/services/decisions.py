@@ -7,7 +7,6 @@ from typing import Any, cast
 
 from django.db import transaction
 
-from common.wareki import format_date
 from disclosures.appeals.bundles import why_early
 from disclosures.appeals.decisions import drafted_on
 from disclosures.appeals.papers import ruling_day
@@ -26,10 +25,11 @@ from disclosures.letters.services.texts import seal_words, words_of
 from disclosures.letters.subjects import letter_of
 from disclosures.models import Appeal, Letter, LetterKind, LetterStatus, Outcome, OutcomeKind
 from disclosures.requesters.services.people import look_at_requester, person_of
-from dispatches.models import SUBMITTED, Approval, Dispatch
-from dispatches.services import approvals
-from history.errors import DomainError, StaleEdit
-from history.writing import Actor
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.models import SUBMITTED, Approval, Dispatch
+from nerima_core.dispatches.services import approvals
+from nerima_core.history.errors import DomainError, StaleEdit
+from nerima_core.history.writing import Actor
 
 DATING = "decide_request"  # the action under which a letter takes its decision's day
 RULING_DATING = "rule_appeal"

@@ -7,7 +7,6 @@ from typing import cast
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from common.wareki import format_date
 from disclosures.appeals.services.course import (
     consult_appeal,
     require_consultable,
@@ -42,8 +41,9 @@ from disclosures.models import (
     ThirdParty,
 )
 from disclosures.redaction.letters import why_unsendable
-from history.errors import DomainError
-from history.writing import Actor
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
 
 _STEPS = {
     ThirdParty: "tell_third_party", Outcome: "notify_outcome", Appeal: "consult_appeal", AppealParty: "notify_party",

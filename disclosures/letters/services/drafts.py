@@ -5,8 +5,6 @@ from datetime import date
 
 from django.db import transaction
 
-from common.repeated_reads import reading_once
-from common.wareki import format_date
 from disclosures.appeals import papers
 from disclosures.cases import related_rows
 from disclosures.cases.services.rows import locked, require_day
@@ -21,12 +19,14 @@ from disclosures.letters.subjects import ABOUT, Subject, subjects_of
 from disclosures.letters.told import told_in
 from disclosures.models import DisclosureRequest, Letter, LetterStatus
 from disclosures.requesters.services.people import look_at_requester
-from dispatches.models import UNDELIVERED, Dispatch
-from dispatches.services import approvals, issues
-from dispatches.services.afterwards import correct_dispatch, correction_sentence, note_correction
-from history.errors import DomainError
-from history.writing import Actor
-from organization.municipality import signature
+from nerima_core.common.repeated_reads import reading_once
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.models import UNDELIVERED, Dispatch
+from nerima_core.dispatches.services import approvals, issues
+from nerima_core.dispatches.services.afterwards import correct_dispatch, correction_sentence, note_correction
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
+from nerima_core.organization.municipality import signature
 
 # What one may rewrite in a letter besides the texts of its sections.
 HEAD = ("to_postcode", "to_address", "to_name", "issuer", "lead")

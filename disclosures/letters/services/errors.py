@@ -3,12 +3,12 @@
 from collections.abc import Sequence
 from datetime import date
 
-from common.wareki import format_date
 from disclosures.letters.gaps import why_barred
 from disclosures.letters.naming import Telling
 from disclosures.models import DisclosureRequest
-from history.errors import DomainError
-from history.facts import FactsChanged
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
+from nerima_core.history.facts import FactsChanged
 
 
 class NothingToTell(DomainError):

@@ -5,8 +5,6 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from common.repeated_reads import reading_once
-from common.wareki import format_date
 from disclosures.appeals import bundles
 from disclosures.appeals.decisions import is_revoked
 from disclosures.appeals.rules import FULL_GRANT_ONLY, results_after
@@ -32,12 +30,14 @@ from disclosures.letters.services.texts import seal_words, texts_of, words_of
 from disclosures.letters.subjects import ABOUT
 from disclosures.models import Appeal, Letter, LetterKind, LetterStatus
 from disclosures.requesters.services.people import look_at_requester
-from dispatches.models import Mode, approval_mode
-from dispatches.services import issues
-from dispatches.services.issues import NO_PARTICULARS, Particulars
-from files import issued
-from history.errors import DomainError
-from history.writing import Actor
+from nerima_core.common.repeated_reads import reading_once
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.models import Mode, approval_mode
+from nerima_core.dispatches.services import issues
+from nerima_core.dispatches.services.issues import NO_PARTICULARS, Particulars
+from nerima_core.files import issued
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
 
 SHEET = "letter"
 

@@ -2,13 +2,13 @@
 
 import json
 
-from common import municipality
 from disclosures.letters import carrying, values
 from disclosures.letters.drafting import Words
 from disclosures.letters.naming import Telling, telling
 from disclosures.models import Letter
 from disclosures.requesters.services.people import note_look, note_visit, person_of
-from history.writing import Actor
+from nerima_core.common import municipality
+from nerima_core.history.writing import Actor
 
 
 def open_letter(letter: Letter, *, purpose: str, actor: Actor) -> Words:

@@ -12,17 +12,17 @@ from typing import Any
 
 from django.db.models import QuerySet
 
-from common.wareki import format_date
 from disclosures.letters import drafting, guidance, layout_blanks, offer, scopes
 from disclosures.letters.services import SHEET, open_letter
 from disclosures.letters.subjects import ABOUT
 from disclosures.letters.visit_days import rule_of
 from disclosures.models import Letter, LetterStatus
-from files import issued
-from history.writing import SYSTEM
-from printing.prose.cleaning import clean
-from printing.prose.setting import pieces
-from printing.sheets import Sheet, register
+from nerima_core.common.wareki import format_date
+from nerima_core.files import issued
+from nerima_core.history.writing import SYSTEM
+from nerima_core.printing.prose.cleaning import clean
+from nerima_core.printing.prose.setting import pieces
+from nerima_core.printing.sheets import Sheet, register
 
 LETTER, ADDRESS = SHEET, "address-page"
 _COPY = "copy"  # that a 裁決書 is a 謄本 stands beside the seal that attests it

@@ -7,8 +7,6 @@ from typing import Any
 
 from django.core.management.base import CommandError
 
-from common.commands import ProjectCommand
-from common.wareki import format_date, parse
 from disclosures.deadlines.terms import (
     Correction,
     Deadline,
@@ -20,7 +18,9 @@ from disclosures.deadlines.terms import (
 )
 from disclosures.kinds import RequestKind
 from disclosures.models import TermPolicy
-from history.errors import DomainError
+from nerima_core.common.commands import ProjectCommand
+from nerima_core.common.wareki import format_date, parse
+from nerima_core.history.errors import DomainError
 
 USAGE = 2
 _PERSONS_TERMS = {

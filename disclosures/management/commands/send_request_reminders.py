@@ -4,8 +4,8 @@ from typing import Any
 
 from django.utils import timezone
 
-from common.commands import ProjectCommand
 from disclosures.deadlines.services.reminding import remind_request_ends
+from nerima_core.common.commands import ProjectCommand
 
 
 class Command(ProjectCommand):

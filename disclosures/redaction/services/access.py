@@ -4,8 +4,8 @@ from django.utils import timezone
 
 from disclosures.cases.services.rows import RowTakenBack, require
 from disclosures.models import DisclosureRequest, Document, Look
-from history.writing import Actor
-from organization.models import User
+from nerima_core.history.writing import Actor
+from nerima_core.organization.models import User
 
 
 def reloaded(pk: int) -> Document:

@@ -9,8 +9,6 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 
-from common import municipality, progress
-from common.batches import batched
 from disclosures.cases.services.entries import write
 from disclosures.models import Copy, CopyState, Document
 from disclosures.redaction import storage
@@ -20,19 +18,21 @@ from disclosures.redaction.drafts import BURN, READ, Draft
 from disclosures.redaction.marks import pages_of
 from disclosures.redaction.search import black_boxes
 from disclosures.redaction.services.access import locked, note_opening, reloaded
-from files import issued
-from files.blackout.copies import Compared, Sheet, Tone, burn
-from files.redaction import examine
-from files.redaction.findings import Hidden
-from files.storage import digest_of
-from history.errors import DomainError
-from notices import jobs
-from notices.models import Notice
-from notices.services import tell
-from organization import rules
-from organization.charge_holders import holders
-from organization.models import Role, User
-from organization.paper_approvals import SKIPPED
+from nerima_core.common import municipality, progress
+from nerima_core.common.batches import batched
+from nerima_core.files import issued
+from nerima_core.files.blackout.copies import Compared, Sheet, Tone, burn
+from nerima_core.files.redaction import examine
+from nerima_core.files.redaction.findings import Hidden
+from nerima_core.files.storage import digest_of
+from nerima_core.history.errors import DomainError
+from nerima_core.notices import jobs
+from nerima_core.notices.models import Notice
+from nerima_core.notices.services import tell
+from nerima_core.organization import rules
+from nerima_core.organization.charge_holders import holders
+from nerima_core.organization.models import Role, User
+from nerima_core.organization.paper_approvals import SKIPPED
 
 WAIVED = "写しの確認の方針により、別の職員の確認を省略"
 

@@ -11,9 +11,9 @@ from disclosures.redaction.drafts import Draft
 from disclosures.redaction.marks import hidden_words, pages_of
 from disclosures.redaction.services.access import locked
 from disclosures.redaction.services.findings import follow_new_marks, settled_copies
-from history import bulk
-from history.errors import DomainError
-from history.writing import Actor
+from nerima_core.history import bulk
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
 
 _TABLES: dict[str, Any] = {model.__name__: model for model in (Mark, OriginalPage, Withholding)}
 

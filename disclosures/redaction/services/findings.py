@@ -16,10 +16,10 @@ from disclosures.redaction.drafts import Draft
 from disclosures.redaction.services.access import locked
 from disclosures.redaction.services.copies import shown_copy, tell_checkers
 from disclosures.redaction.services.originals import attach_original
-from history.errors import DomainError
-from history.writing import Actor
-from organization.models import User
-from printing import pdf
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
+from nerima_core.organization.models import User
+from nerima_core.printing import pdf
 
 _ACTION = "confirm_findings"
 

@@ -17,13 +17,13 @@ from disclosures.redaction.parts import same_parts
 from disclosures.redaction.search import hits_in, near_hits_in
 from disclosures.redaction.services.copies import shown_copy, submit_copy
 from disclosures.redaction.services.edits import Edit, Overtaken
-from files.blackout.characters import Character
-from files.blackout.geometry import Box, around, unturned
-from files.blackout.words import LONGEST_WORD, passage_at, word_at
-from history.errors import DomainError
-from history.writing import Actor
-from organization import rules
-from organization.models import User
+from nerima_core.files.blackout.characters import Character
+from nerima_core.files.blackout.geometry import Box, around, unturned
+from nerima_core.files.blackout.words import LONGEST_WORD, passage_at, word_at
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
 
 _MARGIN = 0.5  # points around selected characters
 

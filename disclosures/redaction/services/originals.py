@@ -13,19 +13,19 @@ from disclosures.redaction import storage
 from disclosures.redaction.drafts import READ, Draft
 from disclosures.redaction.marks import pages_of
 from disclosures.redaction.services.access import locked
-from files.blackout.geometry import Size
-from files.blackout.originals import page_sizes
-from files.errors import FileRefused
-from files.models import StoredFile
-from files.services import plain_name
-from files.storage import digest_of
-from history import bulk
-from history.errors import DomainError
-from history.writing import Actor
-from notices import jobs
-from notices.models import JobState
-from organization import rules
-from organization.models import User
+from nerima_core.files.blackout.geometry import Size
+from nerima_core.files.blackout.originals import page_sizes
+from nerima_core.files.errors import FileRefused
+from nerima_core.files.models import StoredFile
+from nerima_core.files.services import plain_name
+from nerima_core.files.storage import digest_of
+from nerima_core.history import bulk
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
+from nerima_core.notices import jobs
+from nerima_core.notices.models import JobState
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
 
 
 def attach_original(document: Document, *, name: str, content: bytes, actor: Actor) -> Original:

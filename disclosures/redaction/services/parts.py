@@ -9,8 +9,8 @@ from disclosures.redaction.marks import marks_of
 from disclosures.redaction.parts import Part, part_key
 from disclosures.redaction.quotations import HiddenWords
 from disclosures.redaction.services.edits import AlreadyDecided, Edit
-from history.errors import DomainError
-from history.writing import Actor
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
 
 
 @transaction.atomic

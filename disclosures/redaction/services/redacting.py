@@ -11,18 +11,18 @@ from typing import Any
 from django.conf import settings
 from django.urls import reverse
 
-from common import scratch
 from disclosures.redaction.copies import is_made_here, note_fit
 from disclosures.redaction.handover import note_flattened
-from files.errors import TooIntricate
-from files.private import Expired, PrivateFolder
-from files.redaction import examine
-from files.redaction.findings import Box, Finding, Hidden, summary
-from notices import jobs
-from notices.models import Job
-from notices.progress import Progress
-from organization import rules
-from organization.models import User
+from nerima_core.common import scratch
+from nerima_core.files.errors import TooIntricate
+from nerima_core.files.private import Expired, PrivateFolder
+from nerima_core.files.redaction import examine
+from nerima_core.files.redaction.findings import Box, Finding, Hidden, summary
+from nerima_core.notices import jobs
+from nerima_core.notices.models import Job
+from nerima_core.notices.progress import Progress
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
 
 CHECK, FLATTEN = "redaction-check", "redaction-copy"
 _ANONYMOUS = "選択したPDF"
@@ -106,7 +106,7 @@ def _work_check(job: Job, progress: Progress, key: str) -> None:
 
 
 def _work_flatten(job: Job, progress: Progress, key: str, colour: bool, mono: bool = False) -> None:
-    from files.redaction.flattening import flatten
+    from nerima_core.files.redaction.flattening import flatten
 
     folder = PrivateFolder.of(job.owner, key)
     with scratch.folder() as place:  # pdftoppm reads files

@@ -8,8 +8,6 @@ from collections.abc import Callable, Sequence
 
 from django.db import transaction
 
-from common import municipality
-from common.batches import batched
 from disclosures.models import (
     AppealParty,
     DisclosureRequest,
@@ -24,14 +22,16 @@ from disclosures.redaction import storage
 from disclosures.redaction.marks import Content, content_of, covers, hidden_words, keyed, marks_in, own_words, pages_of
 from disclosures.redaction.parts import same_parts
 from disclosures.redaction.services.access import reloaded
-from files import issued
-from files.blackout.characters import PageText
-from files.blackout.suggestions import DOUBTS, Known, Suggestion, suggest
-from files.blackout.texts import read_pages
-from files.errors import FileRefused
-from history import bulk
-from history.writing import SYSTEM
-from organization.models import User
+from nerima_core.common import municipality
+from nerima_core.common.batches import batched
+from nerima_core.files import issued
+from nerima_core.files.blackout.characters import PageText
+from nerima_core.files.blackout.suggestions import DOUBTS, Known, Suggestion, suggest
+from nerima_core.files.blackout.texts import read_pages
+from nerima_core.files.errors import FileRefused
+from nerima_core.history import bulk
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import User
 
 _ACTION = "read_originals"
 _BATCH = 10  # pages that are saved together, and whose texts share a file

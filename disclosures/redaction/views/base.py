@@ -7,8 +7,8 @@ from django.urls import reverse
 
 from disclosures.cases.views.answering import RequestFormView, find_open
 from disclosures.models import Document
-from history.casekeys import CaseKeyErased
-from organization import rules
+from nerima_core.history.casekeys import CaseKeyErased
+from nerima_core.organization import rules
 
 
 def find_document(request: Any, action: str, pk: int) -> Document:

@@ -6,8 +6,6 @@ from django.http import Http404, HttpResponse
 from django.urls import reverse
 from django.views.decorators.http import require_GET
 
-from common.text import row_number
-from common.views import answer_form, download
 from disclosures.models import Document
 from disclosures.redaction import storage
 from disclosures.redaction.drafts import BURN, Draft
@@ -21,7 +19,9 @@ from disclosures.redaction.services.marks import mark_findings
 from disclosures.redaction.unreadable_letters import warning_for_checker
 from disclosures.redaction.views.base import DocumentFormView, find_document, page_context
 from disclosures.requesters.views.guarding import confidential
-from organization import rules
+from nerima_core.common.text import row_number
+from nerima_core.common.views import answer_form, download
+from nerima_core.organization import rules
 
 _ACTIONS = [
     "edit_redaction",

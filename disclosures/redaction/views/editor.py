@@ -8,8 +8,6 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_GET
 
-from common.text import row_number
-from common.views import go_to
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.models import Document, RequestStatus, Tone
 from disclosures.redaction import forms
@@ -20,9 +18,11 @@ from disclosures.redaction.services import copies, edits, marks, originals
 from disclosures.redaction.services.access import note_opening
 from disclosures.redaction.views.base import DocumentFormView, find_document, page_context
 from disclosures.requesters.views.guarding import confidential
-from files.blackout.geometry import turned
-from files.blackout.texts import missing_extras
-from organization import rules
+from nerima_core.common.text import row_number
+from nerima_core.common.views import go_to
+from nerima_core.files.blackout.geometry import turned
+from nerima_core.files.blackout.texts import missing_extras
+from nerima_core.organization import rules
 
 
 def editor_url(document: Document, place: int | None = None, part: int | None = None) -> str:

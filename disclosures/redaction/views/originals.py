@@ -6,8 +6,6 @@ from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.views.decorators.http import require_GET
 
-from common.text import row_number
-from common.views import download
 from disclosures.cases.forms.parts import RemovalForm
 from disclosures.redaction import storage
 from disclosures.redaction.drafts import READ, Draft
@@ -17,10 +15,12 @@ from disclosures.redaction.services import originals as services
 from disclosures.redaction.services.access import note_opening
 from disclosures.redaction.views.base import DocumentFormView, find_document, page_context
 from disclosures.requesters.views.guarding import confidential
-from files import issued
-from files.blackout.geometry import TURNS
-from files.errors import FileRefused
-from organization import rules
+from nerima_core.common.text import row_number
+from nerima_core.common.views import download
+from nerima_core.files import issued
+from nerima_core.files.blackout.geometry import TURNS
+from nerima_core.files.errors import FileRefused
+from nerima_core.organization import rules
 
 _ACTIONS = ["attach_original", "remove_original", "edit_redaction", "view_copy", "download_approved_copy"]
 

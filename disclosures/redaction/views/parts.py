@@ -6,8 +6,6 @@ from django.http import Http404, HttpResponse
 from django.urls import reverse
 from django.utils.functional import cached_property
 
-from common.text import row_number
-from common.views import answer_form
 from disclosures.redaction import forms
 from disclosures.redaction.drafts import Draft
 from disclosures.redaction.letters import page_list
@@ -20,7 +18,9 @@ from disclosures.redaction.services.edits import AlreadyDecided
 from disclosures.redaction.unreadable_letters import warning_about
 from disclosures.redaction.views.base import DocumentFormView
 from disclosures.redaction.views.editor import editor_url
-from organization import rules
+from nerima_core.common.text import row_number
+from nerima_core.common.views import answer_form
+from nerima_core.organization import rules
 
 _MOST_HITS = 1000
 

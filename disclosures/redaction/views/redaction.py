@@ -7,12 +7,12 @@ from django.http import Http404, HttpResponse
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_POST
 
-from common.views import answer_form, download, go_to
 from disclosures.redaction.check_forms import ConfirmPagesForm, FlattenForm, RedactionForm
 from disclosures.redaction.services import redacting
-from files.errors import FileRefused
-from files.private import LIFETIME_WORDS, PrivateFolder
-from web.editing import ServiceFormView
+from nerima_core.common.views import answer_form, download, go_to
+from nerima_core.files.errors import FileRefused
+from nerima_core.files.private import LIFETIME_WORDS, PrivateFolder
+from nerima_core.web.editing import ServiceFormView
 
 MOST_PAGES = 100  # what a clerk can confirm page by page; the command takes more
 

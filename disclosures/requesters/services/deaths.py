@@ -8,8 +8,8 @@ from django.db import transaction
 from disclosures.cases.services.rows import locked, require_day
 from disclosures.decisions.services.deciding import end_by_death, remove_outcome
 from disclosures.models import DisclosureRequest, LetterKind, LetterStatus, OutcomeKind, RequestStatus
-from history.errors import DomainError
-from history.writing import Actor
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
 
 
 @transaction.atomic

@@ -5,9 +5,9 @@ from django.db import transaction
 from disclosures.letters.naming import key_of
 from disclosures.models import DisclosureRequest, NameSearch, RequesterIdentity
 from disclosures.requesters.services.people import note_look
-from history.errors import DomainError
-from organization import rules
-from organization.models import User
+from nerima_core.history.errors import DomainError
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
 
 ACTION = "find_requests"
 _NAMES = ("name", "kana", "principal_name")

@@ -18,13 +18,13 @@ from disclosures.models import AppealParty, DisclosureRequest, Look, RequesterId
 from disclosures.models.requests import DISPOSAL_KIND, AboutRequest
 from disclosures.requesters.services import spellings, trail_texts
 from disclosures.requesters.services.spellings import Parts
-from disposal.models import DisposalItem
-from history import actions
-from history.casekeys import CaseKeyErased
-from history.errors import DomainError
-from history.keyed_texts import is_clear, keyed_columns
-from history.sealed import STAND_IN, SealedField
-from history.writing import current_write
+from nerima_core.history import actions
+from nerima_core.history.casekeys import CaseKeyErased
+from nerima_core.history.errors import DomainError
+from nerima_core.history.keyed_texts import is_clear, keyed_columns
+from nerima_core.history.sealed import STAND_IN, SealedField
+from nerima_core.history.writing import current_write
+from registry.disposal.models import DisposalItem
 
 REASON = "reason"
 # Texts that nobody types. A digest may well spell a name: Abe.

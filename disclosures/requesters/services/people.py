@@ -8,8 +8,6 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 
-from common.regime import Regime
-from common.repeated_reads import read_once
 from disclosures.cases import related_rows
 from disclosures.cases.services.entries import enter
 from disclosures.cases.services.rows import locked, require
@@ -27,9 +25,11 @@ from disclosures.models import (
 from disclosures.models.reference import Authority, authority_of
 from disclosures.requesters import birth_dates
 from disclosures.requesters.services import names
-from history.errors import DomainError
-from history.writing import Actor
-from organization.models import User
+from nerima_core.common.regime import Regime
+from nerima_core.common.repeated_reads import read_once
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
+from nerima_core.organization.models import User
 
 PERSON = ("name", "kana", "postcode", "address", "phone", "principal_name", "principal_address", "birth_date")
 _VISIT = timedelta(minutes=30)

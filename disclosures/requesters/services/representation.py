@@ -4,7 +4,6 @@ from datetime import date
 
 from django.db import transaction
 
-from common.regime import Regime
 from disclosures.cases.services.entries import write
 from disclosures.cases.services.rows import locked, require_day
 from disclosures.decisions.outcomes import SHOWING
@@ -12,8 +11,9 @@ from disclosures.decisions.services.deciding import remove_outcome, withdraw_req
 from disclosures.execution.handovers import documents_left
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, OutcomeKind, RequestStatus
-from history.errors import DomainError
-from history.writing import Actor
+from nerima_core.common.regime import Regime
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
 
 _REASON = "代理人の資格喪失の届出によるみなし取下げ（令第22条第5項）"
 

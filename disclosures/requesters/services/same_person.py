@@ -5,13 +5,13 @@ from dataclasses import replace
 from datetime import date
 from typing import Any
 
-from common import fiscal_year
-from common.wareki import format_date
 from disclosures.cases.services.receiving import Received, receive_request
 from disclosures.letters.naming import key_of
 from disclosures.models import DisclosureRequest, RequesterIdentity
-from history.errors import DomainError
-from history.once import once
+from nerima_core.common import fiscal_year
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
+from nerima_core.history.once import once
 
 
 class PerhapsSame(DomainError):

@@ -5,9 +5,9 @@ from collections.abc import Iterator, Mapping
 from enum import IntEnum
 from itertools import permutations
 
-from common.text import search_key
 from disclosures.letters.naming import house_of, key_of
 from disclosures.requesters import birth_dates
+from nerima_core.common.text import search_key
 
 NAMES, ADDRESSES = ("name", "kana", "principal_name"), ("address", "principal_address", "phone")
 

@@ -9,7 +9,7 @@ from itertools import filterfalse
 from threading import Lock
 
 from disclosures.letters.naming import key_of
-from history.links import Link
+from nerima_core.history.links import Link
 
 _LINKS_A_QUERY = 2000
 

@@ -9,10 +9,10 @@ from disclosures.cases import narrowing
 from disclosures.cases.numbers import read
 from disclosures.cases.views.number_columns import number_options
 from disclosures.models import Look
-from web.columns import DATE, Column, Kind
-from web.filters import ParameterFilter, SearchFilter, YearParameter
-from web.lists import ListView
-from web.routes import link_to
+from nerima_core.web.columns import DATE, Column, Kind
+from nerima_core.web.filters import ParameterFilter, SearchFilter, YearParameter
+from nerima_core.web.lists import ListView
+from nerima_core.web.routes import link_to
 
 _WHATS = {"names": "氏名・住所", "contents": "請求の内容"}
 _WHAT = Case(When(purpose="", then=Value("contents")), default=Value("names"))

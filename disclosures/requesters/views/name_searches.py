@@ -5,11 +5,11 @@ from typing import Any
 from django import forms
 from django.http import HttpResponse
 
-from common.views import answer_form
 from disclosures.requesters.services import name_searches
 from disclosures.requesters.views.guarding import ConfidentialMixin
-from web.editing import ServiceFormView
-from web.forms import StepForm
+from nerima_core.common.views import answer_form
+from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.forms import StepForm
 
 
 class NameSearchForm(StepForm):

@@ -9,9 +9,9 @@ from disclosures.cases.views.rows import RemovalView
 from disclosures.models import WISH_NOTES, DisclosureRequest, NoteKind
 from disclosures.requesters.services import notes
 from disclosures.requesters.views.reading import opened
-from organization import rules
-from organization.http import SignedInRequest
-from web.forms import CaseForm, day_box, text_box
+from nerima_core.organization import rules
+from nerima_core.organization.http import SignedInRequest
+from nerima_core.web.forms import CaseForm, day_box, text_box
 
 
 def notes_panel(request: SignedInRequest, case: DisclosureRequest) -> dict[str, object]:

@@ -12,8 +12,8 @@ from disclosures.models import DisclosureRequest, RequesterIdentity
 from disclosures.requesters.forms import EditRequesterForm, LookForm
 from disclosures.requesters.services import deaths
 from disclosures.requesters.services import people as services
-from organization import rules
-from web.forms import ReasonForm
+from nerima_core.organization import rules
+from nerima_core.web.forms import ReasonForm
 
 SHOWN_LOOKS = 10
 

@@ -9,9 +9,9 @@ from disclosures.cases import related_rows
 from disclosures.execution.prices import Quantity, quantity_of
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, Document, Outcome, OutcomeKind, RequestStatus, Withholding
-from history.casekeys import CaseKeyErased
-from organization import rules
-from organization.models import User
+from nerima_core.history.casekeys import CaseKeyErased
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
 
 ERASED = "（消去済）"
 

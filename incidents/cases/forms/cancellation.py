@@ -4,7 +4,7 @@ from django import forms
 from django.db.models import QuerySet
 
 from incidents.models import Incident
-from web.forms import ReasonForm
+from nerima_core.web.forms import ReasonForm
 
 
 class CancelIncidentForm(ReasonForm):

@@ -8,9 +8,6 @@ from django import forms
 from django.forms.boundfield import BoundField
 from django.utils import timezone
 
-from common.municipality import localize_lazy
-from common.validators import long_text
-from common.wareki import PartialDate, Precision
 from incidents.cases import figures, sharing
 from incidents.cases.forms.contractors import ask_company
 from incidents.cases.forms.facts import OPEN_QUESTIONS, UNKNOWN, IncidentForm, day_box
@@ -24,13 +21,16 @@ from incidents.models.incidents import HARMS
 from incidents.publication.forms.summaries import SummaryForm
 from incidents.publication.publishing import PUBLISHING
 from incidents.publication.services.publishing import is_published
-from organization import rules
-from organization.models import Department, User
-from records.contracts.forms.companies import COMPANY
-from records.models import OutsourcingVersion
-from web.conditional import AskingRadios, AskingSelect, ConditionalForm, Group
-from web.forms import Section, text_box, token_field
-from web.new_sections import may_add
+from nerima_core.common.municipality import localize_lazy
+from nerima_core.common.validators import long_text
+from nerima_core.common.wareki import PartialDate, Precision
+from nerima_core.organization import rules
+from nerima_core.organization.models import Department, User
+from nerima_core.web.conditional import AskingRadios, AskingSelect, ConditionalForm, Group
+from nerima_core.web.forms import Section, text_box, token_field
+from nerima_core.web.new_sections import may_add
+from registry.records.contracts.forms.companies import COMPANY
+from registry.records.models import OutsourcingVersion
 
 _WHOSE = "発生元が「{}」です。委託先の事故は、発生元を変更してください。それ以外は、外部委託を空欄にしてください。"
 _FOR_OFFICE = ("office_knew_on", "reported_on", "departments", "is_one_holder")

@@ -14,7 +14,7 @@ from incidents.cases import figures
 from incidents.cases.figures import Figure
 from incidents.models import Certainty, Counted, Quantity
 from incidents.models.quantities import PERSONS, person_rows, split_breakdown, total_persons
-from web.forms import CaseForm
+from nerima_core.web.forms import CaseForm
 
 SPARE_ROWS = 6  # that 「…を追加」 can give without a script
 _MOST_ROWS = 100

@@ -7,11 +7,6 @@ from django.db.models import Q
 from django.urls import reverse_lazy
 from django.utils import timezone
 
-from common.fields import PartialDateFormField
-from common.municipality import localize_lazy
-from common.validators import long_text
-from common.values.dates import Around
-from common.wareki import PartialDate, Precision, era_of
 from incidents import occurrence
 from incidents.cases.forms.counts import CountForm
 from incidents.cases.forms.registered import registered_fields
@@ -30,8 +25,13 @@ from incidents.models import (
 from incidents.models.choices import Harm, PaymentMeans
 from incidents.models.incidents import HARMS
 from incidents.publication import told
-from organization.module_fields import hide_links
-from web.forms import ECHO, text_box
+from nerima_core.common.fields import PartialDateFormField
+from nerima_core.common.municipality import localize_lazy
+from nerima_core.common.validators import long_text
+from nerima_core.common.values.dates import Around
+from nerima_core.common.wareki import PartialDate, Precision, era_of
+from nerima_core.organization.module_fields import hide_links
+from nerima_core.web.forms import ECHO, text_box
 
 NOT_KNOWN = ("", "（未確認）")
 ACCOUNT_TEXTS = ("recovery_note", "finder", "media", "remarks")  # first asked while a paper is written

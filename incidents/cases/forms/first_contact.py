@@ -4,15 +4,15 @@ from typing import Any
 
 from django import forms
 
-from common.explicit_answers import question
-from common.fields import PartialDateFormField
 from incidents.cases.actors import possible_makers
 from incidents.cases.forms.counts import CountField
 from incidents.models import Audience, Certainty, Means, Quantity, Reach
 from incidents.models.quantities import total_persons
 from incidents.models.tellings import MAKERS
-from web.conditional import AskingSelect
-from web.forms import ECHO, CaseForm
+from nerima_core.common.explicit_answers import question
+from nerima_core.common.fields import PartialDateFormField
+from nerima_core.web.conditional import AskingSelect
+from nerima_core.web.forms import ECHO, CaseForm
 
 _APOLOGISED = "apologised"
 _EXPLAINED = "explained"

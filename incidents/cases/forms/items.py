@@ -2,10 +2,10 @@
 
 from typing import Any
 
-from common.follow_ups import FollowUpField, require_answer
 from incidents.cases.services.items import ItemChange, items_differ
 from incidents.models import Incident
-from web.forms import CaseForm
+from nerima_core.common.follow_ups import FollowUpField, require_answer
+from nerima_core.web.forms import CaseForm
 
 ANSWER = "item_change"
 

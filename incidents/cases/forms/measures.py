@@ -9,8 +9,8 @@ from django.utils import timezone
 from incidents.cases.services.measures import MEASURE_FIELDS
 from incidents.cases.stamps import stamp
 from incidents.models import Incident, Measure
-from organization.models import Department
-from web.forms import CaseForm, day_box, text_box
+from nerima_core.organization.models import Department
+from nerima_core.web.forms import CaseForm, day_box, text_box
 
 _NO_DAY = "再発防止策の期限を入力してください。実施済みの場合は、完了日を入力します。"
 _BOTH_DAYS = (

@@ -11,12 +11,12 @@ from django.utils import timezone
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString
 
-from file_register.activity_lines import ActivityLinesField, as_lines
 from incidents.cases.links import REGISTERS
-from records.contracts.companies import company_periods
-from records.models import OutsourcingVersion, Partner
-from records.sheets.kinds.base import partner_named
-from registry.models import Activity
+from registry.activities.models import Activity
+from registry.file_register.activity_lines import ActivityLinesField, as_lines
+from registry.records.contracts.companies import company_periods
+from registry.records.models import OutsourcingVersion, Partner
+from registry.records.sheets.kinds.base import partner_named
 
 MOST = 5  # offered at once
 _NUMBERED = re.compile(r".*［(?P<pk>[0-9]{1,18})］")

@@ -7,7 +7,7 @@ from django.db.models import QuerySet
 
 from incidents.cases.forms.case import EditIncidentForm, ReportIncidentForm
 from incidents.models import Incident
-from web.forms import RowForm, text_box
+from nerima_core.web.forms import RowForm, text_box
 
 _UNLINK = "none"
 # What is true of the event itself. The days of knowing, the persons and the kinds of data are each 実施機関's own.

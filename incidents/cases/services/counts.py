@@ -6,11 +6,11 @@ from typing import Any
 
 from django.db import transaction
 
-from history.writing import Actor
 from incidents.cases.figures import Figure
 from incidents.cases.services.reporting import edit_incident
 from incidents.duties.services.duties import settle_duties
 from incidents.models import Incident
+from nerima_core.history.writing import Actor
 
 
 @transaction.atomic

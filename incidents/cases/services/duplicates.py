@@ -5,16 +5,16 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from history.writing import Actor
 from incidents.cases import figures
 from incidents.cases.services.reporting import cancel_incident, edit_incident
 from incidents.cases.services.rows import locked
 from incidents.cases.sharing import Shared
 from incidents.models import Counted, Incident, IncidentStatus
-from notices.services import tell
-from organization import rules
-from organization.charge_holders import holders
-from organization.models import Role
+from nerima_core.history.writing import Actor
+from nerima_core.notices.services import tell
+from nerima_core.organization import rules
+from nerima_core.organization.charge_holders import holders
+from nerima_core.organization.models import Role
 
 
 @transaction.atomic

@@ -3,9 +3,9 @@
 from django.db import IntegrityError, transaction
 from django.db.models import Max
 
-from common import fiscal_year
-from history.writing import Actor
 from incidents.models import Incident
+from nerima_core.common import fiscal_year
+from nerima_core.history.writing import Actor
 
 
 def save_numbered(incident: Incident, actor: Actor, action: str) -> Incident:

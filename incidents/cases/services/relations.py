@@ -7,15 +7,15 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Q, QuerySet
 
-from common.wareki import PartialDate
-from history.errors import DomainError
-from history.writing import Actor
 from incidents.cases.organs import organ_of, organs_of
 from incidents.cases.origins import earlier_day
 from incidents.cases.services.reporting import report_incident
 from incidents.cases.services.rows import locked
 from incidents.models import Incident, IncidentStatus
-from organization import rules
+from nerima_core.common.wareki import PartialDate
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
 
 _RECENT = timedelta(days=2 * 366)
 

@@ -9,10 +9,6 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 
-from common.wareki import BLANK, PartialDate, format_date
-from history.errors import DomainError, ReasonRequired
-from history.once import once, sent_before
-from history.writing import Actor
 from incidents import occurrence
 from incidents.audiences.updates import cancellation_updates, paper_updates
 from incidents.cases.alerts import alert_it, alert_office
@@ -32,9 +28,13 @@ from incidents.publication.publishing import PUBLISHING, policy_on
 from incidents.publication.services.postings import take_down_outdated
 from incidents.publication.services.publishing import is_published, require_public_words
 from incidents.statements.joint_releases import statements_about
-from organization import rules
-from organization.models import Department
-from records.sheets.kinds.base import partner_named
+from nerima_core.common.wareki import BLANK, PartialDate, format_date
+from nerima_core.history.errors import DomainError, ReasonRequired
+from nerima_core.history.once import once, sent_before
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from nerima_core.organization.models import Department
+from registry.records.sheets.kinds.base import partner_named
 
 EDITABLE = (
     "title", "kind", "occurred_on", "noticed_on", "department_knew_on", "office_knew_on", "reported_on",

@@ -2,12 +2,12 @@
 
 from django.db import transaction
 
-from history.errors import DomainError
-from history.writing import Actor
 from incidents.cases.services.rows import locked
 from incidents.models import Incident, IncidentStatus
 from incidents.models.statements import disposed_incidents
 from incidents.statements.joint_releases import statements_about
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
 
 
 class NotUndoable(DomainError):

@@ -5,15 +5,15 @@ from typing import Any
 
 from django.utils import timezone
 
-from exchange.departments import DepartmentBook
-from history.errors import DomainError
-from history.writing import Actor
 from incidents.cases.figures import Figure, of
 from incidents.cases.sharing import Shared
 from incidents.cases.tying import tied
 from incidents.models import Counted, Incident, IncidentDepartment, Quantity
-from organization import locks
-from organization.models import Department
+from nerima_core.exchange.departments import DepartmentBook
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
+from nerima_core.organization import locks
+from nerima_core.organization.models import Department
 
 
 class RowGone(DomainError):

@@ -9,15 +9,15 @@ from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.functional import cached_property
 
-from common.tables.figures import FigureText
 from incidents.cases import figures
 from incidents.cases.views.columns import OCCURRED
 from incidents.models import Counted, Incident, IncidentDepartment, Quantity
 from incidents.models.quantities import count_words, in_words
-from organization import rules
-from web.columns import Column, Kind
-from web.editing import ActionView, ServiceFormView, ServiceView
-from web.routes import link_to
+from nerima_core.common.tables.figures import FigureText
+from nerima_core.organization import rules
+from nerima_core.web.columns import Column, Kind
+from nerima_core.web.editing import ActionView, ServiceFormView, ServiceView
+from nerima_core.web.routes import link_to
 
 LIST_PAGE = ("事故", "incident_list")
 SHARES = IncidentDepartment.objects.filter(is_removed=False)

@@ -9,9 +9,6 @@ from django.http import HttpRequest
 from django.utils import timezone
 from django.utils.functional import cached_property
 
-from common import fiscal_year
-from dispatches.history_entries import dispatch_entries
-from history import changes
 from incidents.cases import count_history, history_lines, lacking
 from incidents.cases.first_hour import first_hour
 from incidents.cases.forms.cancellation import CancelIncidentForm
@@ -38,10 +35,13 @@ from incidents.spreading.views.spreading import spreads_panel
 from incidents.statements.joint_releases import readable
 from incidents.statements.views import statements_panel
 from incidents.timeline.views import timeline_panel
-from organization import rules
-from organization.models import Role, User
-from web.editing import ActionView
-from web.forms import ReasonForm
+from nerima_core.common import fiscal_year
+from nerima_core.dispatches.history_entries import dispatch_entries
+from nerima_core.history import changes
+from nerima_core.organization import rules
+from nerima_core.organization.models import Role, User
+from nerima_core.web.editing import ActionView
+from nerima_core.web.forms import ReasonForm
 
 _ACTIONS = [
     "send_new_facts", "review_new_facts", "waive_update",

@@ -4,7 +4,7 @@ from typing import Any
 
 from django.http import HttpRequest
 
-from common.tables.characters import lost_in_cp932
+from nerima_core.common.tables.characters import lost_in_cp932
 
 _TEXTS = ("title", "summary", "cause", "actor_note", "data_items", "secondary_damage_note")
 

@@ -2,7 +2,6 @@
 
 from typing import Any
 
-from dispatches.steps import UNDER_WAY
 from incidents.cases.forms.measures import CloseIncidentForm
 from incidents.cases.promises import Promise, promises_of
 from incidents.cases.services import reporting
@@ -11,6 +10,7 @@ from incidents.duties.standing import duties_of
 from incidents.models import StatementSection, StatementStatus
 from incidents.statements.completion import MEASURES, unlisted_measures
 from incidents.statements.joint_releases import readable
+from nerima_core.dispatches.steps import UNDER_WAY
 
 
 class CloseIncidentView(IncidentFormView):

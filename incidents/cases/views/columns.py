@@ -5,11 +5,11 @@ from typing import Any
 from django.db.models import BigIntegerField, Case, OuterRef, Q, Subquery, Sum, Value, When
 from django.db.models.functions import Coalesce, Replace
 
-from common.fields import StartTransform
 from incidents.models import Incident, IncidentDepartment, Quantity
 from incidents.models.quantities import PERSONS, Counted
-from organization.department_names import full_name_of
-from web.columns import Kind, extra_column, field_columns
+from nerima_core.common.fields import StartTransform
+from nerima_core.organization.department_names import full_name_of
+from nerima_core.web.columns import Kind, extra_column, field_columns
 
 _DAY: Any = StartTransform.output_field
 # A whole calendar year counts in the 年度 of its name, as in the figures (`fiscal_year.of_span`).

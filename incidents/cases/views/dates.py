@@ -4,8 +4,8 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_GET
 
-from common.values.dates import Side
 from incidents.cases.forms.facts import OccurrenceField
+from nerima_core.common.values.dates import Side
 
 
 @require_GET

@@ -9,7 +9,6 @@ from typing import Any
 from django.db.models import F, QuerySet
 from django.utils.functional import cached_property
 
-from common.paging import ListPage, page_of
 from incidents.cases import narrowing
 from incidents.cases.figures import Figure
 from incidents.cases.views.answering import (
@@ -22,10 +21,11 @@ from incidents.cases.views.answering import (
 )
 from incidents.cases.views.columns import DEPARTMENT, EXTRA
 from incidents.models import Incident
-from organization import rules
-from web.columns import Column, Kind, state_column
-from web.filters import SearchFilter
-from web.lists import ListView
+from nerima_core.common.paging import ListPage, page_of
+from nerima_core.organization import rules
+from nerima_core.web.columns import Column, Kind, state_column
+from nerima_core.web.filters import SearchFilter
+from nerima_core.web.lists import ListView
 
 # What the list leads to, for whoever may.
 _PAGES = ("incident_figures", "incident_year", "publish_batch")

@@ -8,13 +8,13 @@ from typing import Any
 from django.http import HttpRequest
 from django.urls import reverse
 
-from common.views import as_of
 from incidents.cases.forms.measures import EditMeasureForm, MeasureForm, RemoveMeasureForm, ReportMeasureForm
 from incidents.cases.services import measures as services
 from incidents.cases.views.answering import IncidentFormView, PartFormView
 from incidents.models import Incident, Measure
-from organization import rules
-from web.editing import ServiceFormView
+from nerima_core.common.views import as_of
+from nerima_core.organization import rules
+from nerima_core.web.editing import ServiceFormView
 
 
 @dataclass(frozen=True)

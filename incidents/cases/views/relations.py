@@ -11,8 +11,8 @@ from incidents.cases.origins import earlier_day
 from incidents.cases.services import relations as services
 from incidents.cases.views.answering import INCIDENTS, LIST_PAGE, IncidentFormView
 from incidents.models import Incident, IncidentStatus
-from organization import rules
-from web.editing import ServiceFormView
+from nerima_core.organization import rules
+from nerima_core.web.editing import ServiceFormView
 
 
 class LinkIncidentView(ServiceFormView):

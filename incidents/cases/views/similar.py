@@ -6,7 +6,6 @@ from django.db.models import QuerySet
 from django.http import HttpRequest
 from django.utils.functional import cached_property
 
-from common.paging import ListPage
 from incidents.cases.repeats import MONTHS, MOST_MONTHS, repeats
 from incidents.cases.similar import Likeness, similar_to
 from incidents.cases.views.answering import (
@@ -20,8 +19,9 @@ from incidents.cases.views.answering import (
 )
 from incidents.models import Incident
 from incidents.models.quantities import count_words
-from web.columns import Column
-from web.lists import ListView
+from nerima_core.common.paging import ListPage
+from nerima_core.web.columns import Column
+from nerima_core.web.lists import ListView
 
 FEW = 3
 

@@ -6,12 +6,12 @@ from typing import Any, NamedTuple
 from django import forms
 from django.forms.boundfield import BoundField
 
-from common.municipality import localize_lazy
 from incidents.duties.asking import Question
 from incidents.duties.forms.tellings import MOST_PERSONS
 from incidents.duties.standing import Duties
 from incidents.models import DutyReply, Incident, NoticeExemption
-from web.forms import CaseForm, day_box, text_box
+from nerima_core.common.municipality import localize_lazy
+from nerima_core.web.forms import CaseForm, day_box, text_box
 
 _STRAY = "「該当」と判定されていますが、この発覚日と所管では対象外の号です。事故または判定を修正してください。"
 _NO_MY_NUMBER = "特定個人情報を含まないため、いずれの号も「非該当」とします。含む場合は、先に事故を編集してください。"

@@ -5,13 +5,13 @@ from typing import Any
 
 from django.forms.boundfield import BoundField
 
-from common import explicit_answers
-from common.leaks import Head, Law
 from incidents.cases.forms.counts import CountForm
 from incidents.duties.facts import fact_for, facts_behind, persons_of, suggest
 from incidents.duties.standing import Duties
 from incidents.models import DutyReply, Incident, Quantity
-from web.forms import RowForm
+from nerima_core.common import explicit_answers
+from nerima_core.common.leaks import Head, Law
+from nerima_core.web.forms import RowForm
 
 _CHOICES = [(DutyReply.YES, "はい"), (DutyReply.NO, "いいえ"), (DutyReply.UNKNOWN, "確認中")]
 _FACT_QUESTIONS = {

@@ -4,8 +4,6 @@ from typing import Any
 
 from django import forms
 
-from common.explicit_answers import question
-from files.forms import CheckedFileField
 from incidents.cases.actors import possible_makers
 from incidents.cases.forms.facts import day_box
 from incidents.cases.stamps import stamp
@@ -13,7 +11,9 @@ from incidents.duties.services.tellings import TELLING_FIELDS
 from incidents.keeping import LETTER
 from incidents.models import ActorKind, Audience, Incident, Means, Reach, Telling
 from incidents.models.tellings import MAKERS, ReportKind
-from web.forms import CaseForm, text_box
+from nerima_core.common.explicit_answers import question
+from nerima_core.files.forms import CheckedFileField
+from nerima_core.web.forms import CaseForm, text_box
 
 MOST_PERSONS = 999_999_999
 _UNCOUNTED = "uncounted"

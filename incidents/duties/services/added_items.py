@@ -6,11 +6,11 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from history.writing import Actor
 from incidents.audiences.accounts import present_account
 from incidents.cases.services.rows import locked
 from incidents.duties.standing import duties_of
 from incidents.models import Incident
+from nerima_core.history.writing import Actor
 
 
 @transaction.atomic

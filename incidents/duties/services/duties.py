@@ -6,8 +6,6 @@ from datetime import date, timedelta
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from history.errors import DomainError, ReasonRequired
-from history.writing import Actor
 from incidents.audiences.services import record_exemption
 from incidents.cases.services.rows import locked
 from incidents.duties.asking import knowing
@@ -15,7 +13,9 @@ from incidents.duties.groups import EXCUSED
 from incidents.duties.severity import by_the_facts
 from incidents.duties.standing import duties_of
 from incidents.models import DutyAnswer, DutyReply, Incident, Measure
-from organization import rules
+from nerima_core.history.errors import DomainError, ReasonRequired
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
 
 
 class NotAsked(DomainError):

@@ -7,12 +7,6 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from dispatches.models import Dispatch
-from files.forms import Upload
-from files.services import store
-from files.storage import digest_of
-from history.errors import ReasonRequired
-from history.writing import Actor
 from incidents.audiences.messages import COMMISSION
 from incidents.audiences.services import record_telling
 from incidents.cases.services.rows import locked, locked_row
@@ -20,7 +14,13 @@ from incidents.cases.stamps import check_stamp
 from incidents.duties.standing import duties_of
 from incidents.keeping import LETTER
 from incidents.models import ActorKind, Audience, Incident, Means, Reach, Statement, Telling
-from organization import rules
+from nerima_core.dispatches.models import Dispatch
+from nerima_core.files.forms import Upload
+from nerima_core.files.services import store
+from nerima_core.files.storage import digest_of
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
 
 TELLING_FIELDS = ("audience", "name", "told_on", "by_whom", "means", "persons", "asked", "note")
 COMMISSION_FIELDS = ("is_commission", "report_kind")

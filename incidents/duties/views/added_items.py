@@ -7,7 +7,7 @@ from incidents.duties.forms.tellings import MOST_PERSONS
 from incidents.duties.services.added_items import limit_added_items
 from incidents.duties.standing import duties_of
 from incidents.models import Incident
-from web.forms import CaseForm
+from nerima_core.web.forms import CaseForm
 
 
 class AddedItemsForm(CaseForm):

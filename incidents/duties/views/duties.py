@@ -5,8 +5,6 @@ from typing import Any
 from django.http import HttpRequest
 from django.utils import timezone
 
-from common.views import as_of
-from common.wareki import format_date
 from incidents.cases.services.counts import count_and_settle_duties
 from incidents.cases.views.answering import IncidentFormView
 from incidents.duties.forms.duties import AnswerDutiesForm, ExemptNoticeForm, SettleSeverityForm
@@ -15,7 +13,9 @@ from incidents.duties.services import duties as services
 from incidents.duties.standing import duties_of
 from incidents.duties.steps import OPEN_ONLY
 from incidents.models import Incident, IncidentStatus
-from organization import rules
+from nerima_core.common.views import as_of
+from nerima_core.common.wareki import format_date
+from nerima_core.organization import rules
 
 
 def duties_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:

@@ -6,16 +6,16 @@ from django.contrib import messages
 from django.http import HttpRequest
 from django.utils import timezone
 
-from common.municipality import localize
-from common.views import as_of
 from incidents.cases.views.answering import IncidentFormView, PartFormView
 from incidents.duties.forms.tellings import EditTellingForm, TellingForm
 from incidents.duties.services import tellings as services
 from incidents.duties.standing import duties_of
 from incidents.models import Audience, Incident, IncidentStatus, Telling
 from incidents.statements.report_contacts import interim_report_lines, leads_of
-from organization import rules
-from web.forms import ReasonForm
+from nerima_core.common.municipality import localize
+from nerima_core.common.views import as_of
+from nerima_core.organization import rules
+from nerima_core.web.forms import ReasonForm
 
 
 def tellings_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:

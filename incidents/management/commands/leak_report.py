@@ -7,10 +7,10 @@ from typing import Any
 
 from django.core.management.base import CommandError
 
-from common import leaks
-from common.commands import ProjectCommand
-from common.regime import Body
-from common.wareki import format_date, parse
+from nerima_core.common import leaks
+from nerima_core.common.commands import ProjectCommand
+from nerima_core.common.regime import Body
+from nerima_core.common.wareki import format_date, parse
 
 USAGE = 2
 _WITHOUT_HEAD = f"{leaks.GUIDELINE}：号に該当しない特定個人情報の漏えい等も報告します（日数の定めはありません）。"

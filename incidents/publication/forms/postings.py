@@ -2,7 +2,7 @@
 
 from django import forms
 
-from web.forms import StepForm
+from nerima_core.web.forms import StepForm
 
 
 class NamesForm(StepForm):

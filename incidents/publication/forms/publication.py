@@ -6,13 +6,6 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from common import municipality
-from common.municipality import localize_lazy
-from common.text import row_number
-from common.validators import long_text, reason_text
-from common.values.dates import Side
-from common.wareki import Precision, format_date
-from history.actions import typed_reason
 from incidents.duties.forms.tellings import MOST_PERSONS
 from incidents.models import Channel, Incident, Publication, Recipient, Statement, Strand, TimelineEvent
 from incidents.models.choices import PaymentMeans
@@ -26,8 +19,15 @@ from incidents.statements.facts import facts_of, quantities_of
 from incidents.statements.form_items import other_organ
 from incidents.statements.offered_lines import OfferedLinesForm
 from incidents.statements.particulars import may_have_leaked, warns_of_fraud
-from printing.prose.cleaning import clean
-from web.forms import CaseForm, LockedForm, day_box, text_box
+from nerima_core.common import municipality
+from nerima_core.common.municipality import localize_lazy
+from nerima_core.common.text import row_number
+from nerima_core.common.validators import long_text, reason_text
+from nerima_core.common.values.dates import Side
+from nerima_core.common.wareki import Precision, format_date
+from nerima_core.history.actions import typed_reason
+from nerima_core.printing.prose.cleaning import clean
+from nerima_core.web.forms import CaseForm, LockedForm, day_box, text_box
 
 _WORDING_FACTS = ("receivers", "telephone", "payment_means", "recovery_note")
 _MAILS = (Channel.MAIL, *wording.OPEN_ADDRESSES)

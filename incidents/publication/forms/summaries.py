@@ -2,13 +2,13 @@
 
 from typing import Any
 
-from common.follow_ups import FollowUpField, require_answer
 from incidents.models import Incident
 from incidents.models.choices import RECOVERED
 from incidents.publication.corrections import doubtful_facts, summary_facts
 from incidents.publication.services.publishing import is_published
 from incidents.publication.wording import public_words
-from web.forms import CaseForm
+from nerima_core.common.follow_ups import FollowUpField, require_answer
+from nerima_core.web.forms import CaseForm
 
 ANSWER = "summary_holds"
 _CHOICES = [("yes", "変更後も正しい"), ("no", "正しくなくなる（保存後に、公表内容を訂正する）")]

@@ -4,7 +4,7 @@ from typing import Any
 
 from django import forms
 
-from web.forms import LockedForm, day_box, text_box
+from nerima_core.web.forms import LockedForm, day_box, text_box
 
 
 class YearlyTableForm(LockedForm):

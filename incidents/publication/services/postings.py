@@ -6,14 +6,14 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import QuerySet
 
-from history import side_effects
-from history.errors import DomainError, ReasonRequired
-from history.writing import Actor
 from incidents.models import ReleasePosting, Statement
 from incidents.publication.postings import obstacle, possible_names, replaces_posted
 from incidents.statements.joint_releases import incidents_of
-from organization import rules
-from organization.locks import locked
+from nerima_core.history import side_effects
+from nerima_core.history.errors import DomainError, ReasonRequired
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from nerima_core.organization.locks import locked
 
 
 @transaction.atomic

@@ -8,9 +8,6 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import QuerySet
 
-from common.wareki import PartialDate, format_date
-from history.errors import DomainError, ReasonRequired
-from history.writing import Actor
 from incidents.audiences.accounts import owed_changes
 from incidents.audiences.messages import logs_of
 from incidents.models import Audience, Incident, Publication, Statement, StatementKind
@@ -33,8 +30,11 @@ from incidents.publication.wording import is_bare
 from incidents.statements.choices import store_public_lines
 from incidents.statements.joint_releases import incidents_of, statements_about
 from incidents.statements.staff_names import require_no_staff_names
-from organization import rules
-from organization.locks import locked
+from nerima_core.common.wareki import PartialDate, format_date
+from nerima_core.history.errors import DomainError, ReasonRequired
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from nerima_core.organization.locks import locked
 
 
 class GroundRequired(DomainError):

@@ -8,19 +8,19 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.urls import reverse
 
-from common import fiscal_year
-from common.wareki import format_date
-from files import issued
-from history.errors import DomainError, ReasonRequired
-from history.writing import Actor
 from incidents.models import IncidentStatus, Publication, YearlyTable
 from incidents.publication import yearly
 from incidents.publication.corrections import former_figure
 from incidents.publication.publishing import names_told, public_texts, public_words
 from incidents.publication.sheets import CODE, as_it_stands, row_of
 from incidents.statements.staff_names import NamesStaff, persons, require_no_staff_names, staff_names
-from organization import rules
-from web.obstacles import Obstacle
+from nerima_core.common import fiscal_year
+from nerima_core.common.wareki import format_date
+from nerima_core.files import issued
+from nerima_core.history.errors import DomainError, ReasonRequired
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from nerima_core.web.obstacles import Obstacle
 
 _TOO_EARLY = "年度が終わる前に、その年度の一覧は公表できません。"
 UNKNOWN_YEAR = "利用開始前の年度で、事故の登録がないため、件数は不明です。"

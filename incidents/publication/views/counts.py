@@ -8,15 +8,15 @@ from django.shortcuts import render
 from django.urls import reverse
 from django.views.decorators.http import require_GET
 
-from common import charts, exporting, fiscal_year
-from common.exporting import Column
-from common.tables.figures import FigureText
-from common.views import as_of
 from incidents.models import Incident
 from incidents.publication import counts, yearly
 from incidents.publication.services.yearly_tables import UNKNOWN_YEAR
 from incidents.publication.views.years import year_choices
-from organization import rules
+from nerima_core.common import charts, exporting, fiscal_year
+from nerima_core.common.exporting import Column
+from nerima_core.common.tables.figures import FigureText
+from nerima_core.common.views import as_of
+from nerima_core.organization import rules
 
 COLUMNS = [
     Column("分け方", lambda row: "起こした者" if row[0].key == "actor" else row[0].heading),  # released

@@ -9,9 +9,9 @@ from incidents.publication.forms.postings import NamesForm
 from incidents.publication.services import postings as services
 from incidents.statements.sheets import code_of
 from incidents.statements.views import StatementView
-from web.editing import ServiceFormView
-from web.forms import ReasonForm, StepForm
-from web.sheets import sheet_html
+from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.forms import ReasonForm, StepForm
+from nerima_core.web.sheets import sheet_html
 
 
 class PostReleaseView(StatementView, ServiceFormView):

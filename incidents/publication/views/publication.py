@@ -7,9 +7,6 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.utils import timezone
 
-from common import exporting
-from common.views import answer_form, go_to
-from history.errors import StalePage
 from incidents.cases.views.answering import (
     COUNTS_COLUMN,
     KIND_COLUMN,
@@ -25,10 +22,13 @@ from incidents.publication.forms.publication import DecidePublicationForm, Publi
 from incidents.publication.services import publishing as services
 from incidents.publication.wording import is_bare, public_cause, public_words
 from incidents.statements.joint_releases import statements_about
-from organization import rules
-from web import page_versions
-from web.columns import Column
-from web.refusals import refusals_in
+from nerima_core.common import exporting
+from nerima_core.common.views import answer_form, go_to
+from nerima_core.history.errors import StalePage
+from nerima_core.organization import rules
+from nerima_core.web import page_versions
+from nerima_core.web.columns import Column
+from nerima_core.web.refusals import refusals_in
 
 _ACTIONS = ["decide_publication", "publish_incident"]
 BATCH_COLUMNS = [

@@ -12,18 +12,18 @@ from django.utils import timezone
 from django.utils.http import url_has_allowed_host_and_scheme
 from django.views.decorators.http import require_GET
 
-from common import fiscal_year
-from common.text import row_number
-from common.wareki.eras import FIRST_DAY
 from incidents.models import Incident, YearlyTable
 from incidents.publication import sheets as sheet
 from incidents.publication import yearly
 from incidents.publication.forms.years import YearlyTableForm
 from incidents.publication.services import yearly_tables as services
-from organization import rules
-from web.editing import ActionView, ServiceFormView, ServiceView
-from web.sheets import sheet_pdf
-from web.word import word_response
+from nerima_core.common import fiscal_year
+from nerima_core.common.text import row_number
+from nerima_core.common.wareki.eras import FIRST_DAY
+from nerima_core.organization import rules
+from nerima_core.web.editing import ActionView, ServiceFormView, ServiceView
+from nerima_core.web.sheets import sheet_pdf
+from nerima_core.web.word import word_response
 
 
 @require_GET

@@ -6,14 +6,14 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from common.wareki import format_date
-from history.errors import DomainError
-from history.writing import Actor
 from incidents.cases.services.relations import require_linkable
 from incidents.cases.services.reporting import report_incident
 from incidents.models import Incident, Spread, SpreadAnswer, SpreadReply
 from incidents.statements.checks import known_day
-from organization import rules
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
 
 
 class CaseStands(DomainError):

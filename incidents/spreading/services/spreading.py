@@ -5,17 +5,24 @@ from uuid import UUID
 
 from django.db import transaction
 
-from common.wareki import format_date
-from history.errors import DomainError
-from history.once import once, sent_before
-from history.writing import Actor
 from incidents.cases.services.rows import locked
 from incidents.models import Incident, Spread, SpreadAnswer, SpreadStatus
 from incidents.spreading.addressees import Whom, addressees
 from incidents.statements.staff_names import require_no_staff_names
-from organization import locks
-from records.surveys.services.campaigns import Reminded, due_words, move_due, remind, require_due, tell_department
-from web.tasks import open_rows
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
+from nerima_core.history.once import once, sent_before
+from nerima_core.history.writing import Actor
+from nerima_core.organization import locks
+from nerima_core.web.tasks import open_rows
+from registry.records.surveys.services.campaigns import (
+    Reminded,
+    due_words,
+    move_due,
+    remind,
+    require_due,
+    tell_department,
+)
 
 
 class NobodyAsked(DomainError):

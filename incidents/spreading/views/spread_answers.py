@@ -13,11 +13,11 @@ from incidents.cases.views.relations import LinkIncidentView
 from incidents.models import SpreadAnswer, SpreadReply
 from incidents.spreading.forms import AnswerSpreadForm, EnterSpreadAnswerForm
 from incidents.spreading.services import spread_answers as services
-from organization import rules
-from web.columns import Column, state_column
-from web.editing import ServiceFormView
-from web.lists import ListView
-from web.routes import link_to
+from nerima_core.organization import rules
+from nerima_core.web.columns import Column, state_column
+from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.lists import ListView
+from nerima_core.web.routes import link_to
 
 _ANSWERS = SpreadAnswer.objects.select_related("spread__incident", "found", "department", "partner")
 

@@ -7,18 +7,18 @@ from django.http import HttpRequest
 from django.template.defaultfilters import linebreaksbr
 from django.utils.functional import cached_property
 
-from common.paging import ListPage
 from incidents.cases.views.answering import IncidentFormView
 from incidents.models import Incident, Spread, SpreadReply, SpreadStatus
 from incidents.spreading.forms import OpenSpreadForm
 from incidents.spreading.services import spreading as services
-from organization import rules
-from web.columns import NUMBER, Column, state_column
-from web.editing import ServiceFormView
-from web.filters import ChipFilter
-from web.forms import MoveDueForm
-from web.lists import ListView
-from web.routes import link_to
+from nerima_core.common.paging import ListPage
+from nerima_core.organization import rules
+from nerima_core.web.columns import NUMBER, Column, state_column
+from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.filters import ChipFilter
+from nerima_core.web.forms import MoveDueForm
+from nerima_core.web.lists import ListView
+from nerima_core.web.routes import link_to
 
 _OPEN = "open"  # no reply yet
 _STEPS = ["remind_spread", "close_spread", "move_spread_due", "reopen_spread"]

@@ -3,8 +3,8 @@ from types import SimpleNamespace
 import pytest
 from django.utils import timezone
 
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.organization.factories import DepartmentFactory, person
 from tests.reverses.running import clock
 from tests.seeds import seed_layouts

@@ -5,7 +5,7 @@ from zipfile import ZipFile
 
 from lxml import html
 
-from audits.sheet_history.links import history_url
+from oversight.audits.sheet_history.links import history_url
 from tests.client import Client
 from tests.ending import end_transaction
 from tests.printing.papers import text_of

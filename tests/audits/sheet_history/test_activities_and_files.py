@@ -6,22 +6,22 @@ from types import SimpleNamespace
 import pytest
 from django.utils import timezone
 
-from exchange.lives import Entry, Life
-from file_register import services as files
-from file_register.interview.comment_services import reply_to_comment
-from file_register.migrating import FileWriter
-from file_register.services.corrections import correct_personal_file
-from history.writing import SYSTEM
-from registry import corrections
-from registry import services as activities
-from registry.collecting import FormEntry, edit_collecting_forms
-from registry.coming import timeline_of
-from registry.copies import queries
-from registry.copies.jobs import finish_without_job
-from registry.copies.services import undo_entry_update, update_entries
-from registry.migrating import ActivityWriter
-from registry.procedure import filings
-from registry.transfers.services import complete_due_transfers, transfer_activity
+from nerima_core.exchange.lives import Entry, Life
+from nerima_core.history.writing import SYSTEM
+from registry.activities import corrections
+from registry.activities import services as activities
+from registry.activities.collecting import FormEntry, edit_collecting_forms
+from registry.activities.coming import timeline_of
+from registry.activities.copies import queries
+from registry.activities.copies.jobs import finish_without_job
+from registry.activities.copies.services import undo_entry_update, update_entries
+from registry.activities.migrating import ActivityWriter
+from registry.activities.procedure import filings
+from registry.activities.transfers.services import complete_due_transfers, transfer_activity
+from registry.file_register import services as files
+from registry.file_register.interview.comment_services import reply_to_comment
+from registry.file_register.migrating import FileWriter
+from registry.file_register.services.corrections import correct_personal_file
 from tests.audits.sheet_history.pages import history_of
 from tests.file_register.factories import changed_file, policy, registered_file
 from tests.registry.answers import return_filing

@@ -6,14 +6,14 @@ from types import SimpleNamespace
 import pytest
 from django.urls import reverse
 
-from file_register import services as files
-from file_register.interview.comment_services import reply_to_comment
-from organization.models import Role
-from records.proposals.services import steps
-from records.review.services.comments import Place, comment_on_proposal
-from registry import corrections
-from registry import services as activities
-from registry.collecting import FormEntry, edit_collecting_forms
+from nerima_core.organization.models import Role
+from registry.activities import corrections
+from registry.activities import services as activities
+from registry.activities.collecting import FormEntry, edit_collecting_forms
+from registry.file_register import services as files
+from registry.file_register.interview.comment_services import reply_to_comment
+from registry.records.proposals.services import steps
+from registry.records.review.services.comments import Place, comment_on_proposal
 from tests.audits.sheet_history import test_records as records
 from tests.audits.sheet_history.pages import history_of
 from tests.audits.sheet_history.test_activities_and_files import approved

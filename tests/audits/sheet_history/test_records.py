@@ -9,27 +9,27 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from audits.services.trail_checks import check_trail
-from audits.sheet_history.links import history_url
-from audits.trail import indexing
-from common.fields import typed_date
-from history.writing import SYSTEM, request_id
-from organization.models import Role
-from organization.paper_approvals import PaperApproval
-from records.contracts.services import renewals
-from records.contracts.services.contracts import record_contract
-from records.filings.services import reply_to_comment
-from records.filings.topics import day_field
-from records.interview.cells import cell_of
-from records.proposals.services import drafting, settling, steps
-from records.register.services import amending
-from records.register.services.reversals import filled_in, undo_contract
-from records.review.services.comments import Place, answering_comments, comment_on_proposal
-from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
-from records.states import Route
-from registry.coming import Plan
-from registry.plans import services as plans
-from registry.transfers.services import transfer_activity
+from nerima_core.common.fields import typed_date
+from nerima_core.history.writing import SYSTEM, request_id
+from nerima_core.organization.models import Role
+from nerima_core.organization.paper_approvals import PaperApproval
+from oversight.audits.services.trail_checks import check_trail
+from oversight.audits.sheet_history.links import history_url
+from oversight.audits.trail import indexing
+from registry.activities.coming import Plan
+from registry.activities.plans import services as plans
+from registry.activities.transfers.services import transfer_activity
+from registry.records.contracts.services import renewals
+from registry.records.contracts.services.contracts import record_contract
+from registry.records.filings.services import reply_to_comment
+from registry.records.filings.topics import day_field
+from registry.records.interview.cells import cell_of
+from registry.records.proposals.services import drafting, settling, steps
+from registry.records.register.services import amending
+from registry.records.register.services.reversals import filled_in, undo_contract
+from registry.records.review.services.comments import Place, answering_comments, comment_on_proposal
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
+from registry.records.states import Route
 from tests.audits.sheet_history.pages import HistoryPage, history_of
 from tests.ending import end_transaction
 from tests.organization.factories import person

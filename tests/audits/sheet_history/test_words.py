@@ -1,6 +1,6 @@
 import pytest
 
-from audits.sheet_history.words import changed_words
+from oversight.audits.sheet_history.words import changed_words
 
 MARKS = {"span": "{}", "ins": "[+{}]", "del": "[-{}]"}
 

@@ -7,10 +7,10 @@ from pathlib import Path
 
 import pytest
 
-from common.tables import limits
-from common.tables.budget import Budget, OverBudget
-from common.tables.reading import is_short, read_book, read_table
-from common.tables.shapes import TableError
+from nerima_core.common.tables import limits
+from nerima_core.common.tables.budget import Budget, OverBudget
+from nerima_core.common.tables.reading import is_short, read_book, read_table
+from nerima_core.common.tables.shapes import TableError
 from tests.common.tables.books import MAIN, docx, docx_row, ods, ods_row, repacked, xls, xlsx, xlsx_row
 
 HEAD = xlsx_row(1, "番号")

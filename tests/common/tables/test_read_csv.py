@@ -2,8 +2,8 @@
 
 import pytest
 
-from common.tables.reading import read_table
-from common.tables.shapes import Row, TableError
+from nerima_core.common.tables.reading import read_table
+from nerima_core.common.tables.shapes import Row, TableError
 
 HEADER = "業務登録番号,業務の名称"
 

@@ -7,10 +7,10 @@ from datetime import date, datetime, time
 import pytest
 from openpyxl.worksheet.formula import ArrayFormula
 
-from common.tables import limits
-from common.tables.reading import read_table
-from common.tables.shapes import Row, TableError
-from common.wareki import parse
+from nerima_core.common.tables import limits
+from nerima_core.common.tables.reading import read_table
+from nerima_core.common.tables.shapes import Row, TableError
+from nerima_core.common.wareki import parse
 from tests.common.tables.books import book, repacked, with_sheet, zipped
 
 SHEET = (

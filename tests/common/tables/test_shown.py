@@ -6,11 +6,11 @@ from datetime import date
 import pytest
 from openpyxl.utils.datetime import WINDOWS_EPOCH, to_excel
 
-from common.tables.number_formats import BUILT_IN, is_unread, shown_number, shown_text
-from common.tables.reading import read_book
-from common.tables.shapes import TableError
-from common.tables.sheets import Aside, Merge
-from common.tables.sheets import AsideKind as Kind
+from nerima_core.common.tables.number_formats import BUILT_IN, is_unread, shown_number, shown_text
+from nerima_core.common.tables.reading import read_book
+from nerima_core.common.tables.shapes import TableError
+from nerima_core.common.tables.sheets import Aside, Merge
+from nerima_core.common.tables.sheets import AsideKind as Kind
 from tests.common.tables.books import MAIN, WORD, book, docx, docx_row, repacked, xls, xlsx, xlsx_row, zipped
 
 DAY = to_excel(date(2024, 5, 1))

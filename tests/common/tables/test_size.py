@@ -2,9 +2,9 @@
 
 import pytest
 
-from common.tables import limits
-from common.tables.reading import read_table
-from common.tables.shapes import TableError
+from nerima_core.common.tables import limits
+from nerima_core.common.tables.reading import read_table
+from nerima_core.common.tables.shapes import TableError
 
 
 def test_the_refusal_names_the_size_and_the_limit():

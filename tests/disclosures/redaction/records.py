@@ -15,9 +15,9 @@ from disclosures.redaction.marks import marks_of
 from disclosures.redaction.services import copies, marks
 from disclosures.redaction.services.originals import attach_original
 from disclosures.redaction.services.redacting import FLATTEN
-from history.writing import SYSTEM
-from notices import jobs
-from notices.models import Job
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices import jobs
+from nerima_core.notices.models import Job
 from tests.client import Client
 from tests.disclosures.factories import received
 from tests.disclosures.steps import ON, TITLE, answered, asked, heard, name_withheld

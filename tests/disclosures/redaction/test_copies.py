@@ -13,7 +13,6 @@ from django.urls import reverse
 from lxml import html
 from PIL import Image
 
-from common import scratch
 from disclosures.appeals.decisions import Part
 from disclosures.appeals.services.hearing import redecide_appeal
 from disclosures.cases.services.erasing import erase_request
@@ -28,16 +27,18 @@ from disclosures.redaction.marks import MM, marks_of
 from disclosures.redaction.services import copies, marks
 from disclosures.redaction.services.edits import last_edit, undo_redaction
 from disclosures.redaction.services.originals import remove_original
-from files.blackout.geometry import Box
-from files.models import StoredFile
-from files.storage import digest_of
-from history import verifying
-from history.errors import DomainError
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization.models import Role
-from organization.paper_approvals import SKIPPED
-from organization.permissions import RULES
+from nerima_core.common import scratch
+from nerima_core.files.blackout.geometry import Box
+from nerima_core.files.models import StoredFile
+from nerima_core.files.storage import digest_of
+from nerima_core.history import verifying
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
+from nerima_core.organization.paper_approvals import SKIPPED
+from nerima_core.organization.permissions import RULES
+from nerima_core.web.steps import current
 from tests.disclosures import letters, standing
 from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import reference
@@ -71,7 +72,6 @@ from tests.printing.papers import text_of
 from tests.records.test_unchecked_changes import listed
 from tests.wards import shared
 from tests.writes import refused, rolled_back
-from web.steps import current
 
 LATER = ON + timedelta(days=20)
 

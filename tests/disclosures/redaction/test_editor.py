@@ -16,13 +16,13 @@ from disclosures.models import Look, Mark, Original, OriginalPage
 from disclosures.redaction import storage
 from disclosures.redaction.marks import content_of, marks_of, pages_of
 from disclosures.redaction.services.originals import attach_original
-from files.blackout import texts
-from files.models import StoredFile
-from files.storage import store
-from history import bulk
-from history.casekeys import CaseKey
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.files.blackout import texts
+from nerima_core.files.models import StoredFile
+from nerima_core.files.storage import store
+from nerima_core.history import bulk
+from nerima_core.history.casekeys import CaseKey
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests import buckets
 from tests.disclosures.dump import whole_database
 from tests.disclosures.redaction.records import (
@@ -310,7 +310,7 @@ def test_the_next_page_costs_the_same_among_ten_pages_and_among_three_hundred(do
 
 def test_with_the_bucket_away_the_picture_of_a_page_says_so(office, document, settings):
     picture = url("original_picture", document, at(document, 2)["page"])
-    in_bucket = {"BACKEND": "files.bucket.BucketStorage", "OPTIONS": {"bucket_name": "pages"}}
+    in_bucket = {"BACKEND": "nerima_core.files.bucket.BucketStorage", "OPTIONS": {"bucket_name": "pages"}}
     settings.STORAGES = {**settings.STORAGES, "files": in_bucket}
     with buckets.served("pages"), buckets.unavailable():
         response = office.get(picture)

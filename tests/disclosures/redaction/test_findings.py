@@ -12,12 +12,12 @@ from disclosures.redaction.quotations import HiddenWords
 from disclosures.redaction.search import hits_in
 from disclosures.redaction.services import copies, marks
 from disclosures.redaction.services.findings import confirm_findings
-from files import issued
-from files.blackout.geometry import Box, around
-from history.errors import DomainError
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization.models import Role
+from nerima_core.files import issued
+from nerima_core.files.blackout.geometry import Box, around
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
 from tests.disclosures import letters
 from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import PERSON, received

@@ -19,10 +19,10 @@ from disclosures.letters.paper_kind import LETTERS
 from disclosures.letters.services import words_of
 from disclosures.models import Execution, FeeSchedule
 from disclosures.redaction.copies import FitCopy
-from history.errors import DomainError
-from history.writing import SYSTEM
-from notices.models import Notice
-from organization.models import Role
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
 from tests.disclosures import letters
 from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import received, reference

@@ -5,10 +5,10 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from disclosures.redaction.comparison import left_legible
-from files.blackout.geometry import Box
-from files.blackout.layout import Layout
-from files.blackout.mentions import Mentions
-from files.blackout.words import passage_at
+from nerima_core.files.blackout.geometry import Box
+from nerima_core.files.blackout.layout import Layout
+from nerima_core.files.blackout.mentions import Mentions
+from nerima_core.files.blackout.words import passage_at
 from tests.files.blackout.pages import read
 
 

@@ -4,8 +4,8 @@ import pytest
 
 from disclosures.redaction.search import hits_in, near_hits_in
 from disclosures.redaction.unreadable_letters import warning_for_checker
-from files.blackout.geometry import around
-from organization.models import Role
+from nerima_core.files.blackout.geometry import around
+from nerima_core.organization.models import Role
 from tests.disclosures.redaction.records import (
     a_document,
     browser,

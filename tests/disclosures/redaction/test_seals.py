@@ -7,8 +7,8 @@ from disclosures.models import MarkState
 from disclosures.redaction.marks import content_of, marks_of
 from disclosures.redaction.search import hits_in
 from disclosures.redaction.services import marks
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.disclosures.redaction.records import (
     a_document,
     at,

@@ -6,11 +6,11 @@ from hypothesis import strategies as st
 from pikepdf import Dictionary, Name
 
 from disclosures.redaction.comparison import left_legible, touched_characters
-from files.blackout.copies import Sheet, burn
-from files.blackout.geometry import TURNS, Box
-from files.blackout.layout import Layout
-from files.blackout.texts import read_pages
-from files.blackout.words import occurrences
+from nerima_core.files.blackout.copies import Sheet, burn
+from nerima_core.files.blackout.geometry import TURNS, Box
+from nerima_core.files.blackout.layout import Layout
+from nerima_core.files.blackout.texts import read_pages
+from nerima_core.files.blackout.words import occurrences
 from tests.files.blackout.pages import changed, pdf
 
 SPOILS = {

@@ -21,12 +21,12 @@ from disclosures.models import FeeSchedule, LetterKind, Method, Ruling
 from disclosures.redaction.copies import FitCopy
 from disclosures.redaction.services import copies
 from disclosures.redaction.services.originals import remove_original
-from dispatches.services.afterwards import cancel_dispatch, record_sending
-from dispatches.services.approvals import submit_paper
-from dispatches.services.issues import Particulars as Issue
-from history.errors import DomainError
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.dispatches.services.afterwards import cancel_dispatch, record_sending
+from nerima_core.dispatches.services.approvals import submit_paper
+from nerima_core.dispatches.services.issues import Particulars as Issue
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.disclosures import letters
 from tests.disclosures.factories import reference
 from tests.disclosures.pages import desk_form

@@ -9,10 +9,10 @@ import pikepdf
 from PIL import Image
 from weasyprint import HTML
 
-from files.blackout import words
-from files.blackout.characters import Character, PageText
-from files.blackout.geometry import Box, Size, turned
-from files.blackout.layout import Layout
+from nerima_core.files.blackout import words
+from nerima_core.files.blackout.characters import Character, PageText
+from nerima_core.files.blackout.geometry import Box, Size, turned
+from nerima_core.files.blackout.layout import Layout
 
 WIDTH, HEIGHT = 300, 200  # points
 

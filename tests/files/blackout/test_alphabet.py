@@ -4,9 +4,9 @@ import re
 
 import pytest
 
-from files.blackout.alphabet import readable_letters, unreadable_letters, variants
-from files.blackout.characters import PageText, folded
-from files.redaction.apart import apart
+from nerima_core.files.blackout.alphabet import readable_letters, unreadable_letters, variants
+from nerima_core.files.blackout.characters import PageText, folded
+from nerima_core.files.redaction.apart import apart
 from tests.files.blackout.pages import occurrences, read
 
 
@@ -35,7 +35,7 @@ def test_the_listed_alphabet_is_that_of_the_installed_model():
     def letters_of_model(_):
         import numpy as np
 
-        from files.blackout.ocr import engine
+        from nerima_core.files.blackout.ocr import engine
 
         engine()(np.zeros((48, 48), np.uint8), use_det=False, use_rec=True)  # loads it
         return engine().text_rec.postprocess_op.character

@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 from pikepdf import Array, Dictionary, Name, String
 
-from files.blackout.copies import Sheet, burn
-from files.blackout.geometry import Box
+from nerima_core.files.blackout.copies import Sheet, burn
+from nerima_core.files.blackout.geometry import Box
 from tests.files.blackout.pages import changed, pdf
 
 RECT, PLACE = [100, 50, 200, 70], (100, 130, 200, 150)  # one rectangle, from below and from above

@@ -5,12 +5,12 @@ from io import BytesIO
 import pikepdf
 import pytest
 
-from common import progress
-from files.blackout import originals, texts
-from files.blackout.copies import Sheet, burn
-from files.blackout.geometry import Box, turned
-from files.errors import FileRefused
-from files.redaction import examine
+from nerima_core.common import progress
+from nerima_core.files.blackout import originals, texts
+from nerima_core.files.blackout.copies import Sheet, burn
+from nerima_core.files.blackout.geometry import Box, turned
+from nerima_core.files.errors import FileRefused
+from nerima_core.files.redaction import examine
 from tests.files.blackout.pages import drawn, occurrences, pdf, saved, with_entries
 from tests.printing.papers import text_of
 

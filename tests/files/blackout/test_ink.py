@@ -8,12 +8,12 @@ import pytest
 from PIL import Image, ImageChops, ImageDraw
 
 from disclosures.redaction.comparison import left_legible
-from files.blackout.characters import PageText
-from files.blackout.geometry import Box, around
-from files.blackout.layout import Layout
-from files.blackout.suggestions import Kind, Known, suggest
-from files.blackout.texts import read_pages
-from files.redaction.apart import apart
+from nerima_core.files.blackout.characters import PageText
+from nerima_core.files.blackout.geometry import Box, around
+from nerima_core.files.blackout.layout import Layout
+from nerima_core.files.blackout.suggestions import Kind, Known, suggest
+from nerima_core.files.blackout.texts import read_pages
+from nerima_core.files.redaction.apart import apart
 from tests.files.blackout.pages import drawn, occurrences, pdf, read, saved
 
 SEAL = (
@@ -33,7 +33,7 @@ def unread(picture, characters=()):
     def work(_):
         import numpy as np
 
-        from files.blackout.ink import Ink
+        from nerima_core.files.blackout.ink import Ink
 
         return Ink(np.asarray(picture)).unread(characters, characters)
 
@@ -119,7 +119,7 @@ def test_a_line_that_the_detector_misses_is_read_again_or_else_suggested_as_ink(
     content = pdf("<p>隣人の見本花子さん</p><p>電話は090-0123-4567です。</p>")
 
     def read_without_first_line(_):
-        from files.blackout import ocr
+        from nerima_core.files.blackout import ocr
 
         def detect(page, scale, plain=ocr._detect):
             if scale == ocr._DETECTION:

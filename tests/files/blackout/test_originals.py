@@ -7,10 +7,10 @@ import pikepdf
 import pytest
 from PIL import Image
 
-from files.blackout import originals
-from files.blackout.geometry import TURNS, Box, Size, turned, unturned
-from files.blackout.texts import read_pages
-from files.errors import FileRefused
+from nerima_core.files.blackout import originals
+from nerima_core.files.blackout.geometry import TURNS, Box, Size, turned, unturned
+from nerima_core.files.blackout.texts import read_pages
+from nerima_core.files.errors import FileRefused
 from tests.files.blackout.pages import changed, given, pdf, saved, with_entries
 
 

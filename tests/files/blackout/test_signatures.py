@@ -3,8 +3,8 @@
 import pytest
 
 from disclosures.redaction.comparison import left_legible
-from files.blackout.geometry import Rule
-from files.blackout.layout import Layout
+from nerima_core.files.blackout.geometry import Rule
+from nerima_core.files.blackout.layout import Layout
 from tests.files.blackout.pages import occurrences, read
 
 

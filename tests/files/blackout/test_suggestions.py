@@ -7,9 +7,9 @@ from io import StringIO
 import pytest
 from django.core.management import CommandError, call_command
 
-from files.blackout import lexicon
-from files.blackout.suggestions import DOUBTS, Known, suggest
-from files.blackout.texts import read_pages
+from nerima_core.files.blackout import lexicon
+from nerima_core.files.blackout.suggestions import DOUBTS, Known, suggest
+from nerima_core.files.blackout.texts import read_pages
 from tests.files.blackout.pages import given, pdf, read
 
 KNOWN = Known(

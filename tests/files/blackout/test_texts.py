@@ -13,10 +13,10 @@ from django.conf import settings
 from pikepdf import Dictionary, Name
 from PIL import Image, ImageDraw
 
-from files.blackout import texts
-from files.blackout.characters import PageText
-from files.blackout.suggestions import Known, suggest
-from files.blackout.texts import read_pages
+from nerima_core.files.blackout import texts
+from nerima_core.files.blackout.characters import PageText
+from nerima_core.files.blackout.suggestions import Known, suggest
+from nerima_core.files.blackout.texts import read_pages
 from tests.files.blackout.pages import changed, drawn, occurrences, pdf, read, saved, text_in
 from tests.setup.ports import NO_NETWORK
 

@@ -4,10 +4,10 @@ from functools import cache
 
 import pytest
 
-from files.blackout.layout import Layout
-from files.blackout.suggestions import Known, suggest
-from files.blackout.texts import read_pages
-from files.blackout.words import near_matches, readings, spoken, word_at
+from nerima_core.files.blackout.layout import Layout
+from nerima_core.files.blackout.suggestions import Known, suggest
+from nerima_core.files.blackout.texts import read_pages
+from nerima_core.files.blackout.words import near_matches, readings, spoken, word_at
 from tests.files.blackout.pages import given, occurrences, pdf, read, text_in
 
 UPRIGHT = '<div style="position: absolute; top: {}pt; left: {}pt; line-height: {}; font-size: {}pt">{}</div>'

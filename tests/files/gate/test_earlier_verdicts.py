@@ -3,16 +3,16 @@
 import pytest
 from django.urls import reverse
 
-from assessments.services.public_entries import show_assessment
 from councils.letters.services.publication import withhold_opinion
-from files.gate import services as gate
-from files.gate.models import EDITION
-from files.gate.properties import without_properties
-from files.gate.queries import clean_keys, known_inspection
-from files.models import ExposureReview, FileInspection, StoredFile
-from files.services import store
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.files.gate import services as gate
+from nerima_core.files.gate.models import EDITION
+from nerima_core.files.gate.properties import without_properties
+from nerima_core.files.gate.queries import clean_keys, known_inspection
+from nerima_core.files.models import ExposureReview, FileInspection, StoredFile
+from nerima_core.files.services import store
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from oversight.assessments.services.public_entries import show_assessment
 from tests.councils import letters
 from tests.councils.sittings import sitting
 from tests.files.gate.test_exposures import run_review

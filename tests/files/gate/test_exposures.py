@@ -7,12 +7,12 @@ from django_tasks_db.models import DBTaskResult
 
 from councils.papers.packet_contents import contents_digest
 from councils.papers.services import add_paper, attach, remove_paper
-from files.gate import exposures
-from files.gate import services as gate
-from files.models import ExposureReview, StoredFile
-from files.services import discard
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.files.gate import exposures
+from nerima_core.files.gate import services as gate
+from nerima_core.files.models import ExposureReview, StoredFile
+from nerima_core.files.services import discard
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.client import Client
 from tests.councils.sittings import told
 from tests.files.conftest import pdf

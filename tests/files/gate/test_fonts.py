@@ -12,7 +12,7 @@ from fontTools.pens.ttGlyphPen import TTGlyphPen
 from fontTools.ttLib import TTFont
 from pikepdf import Dictionary, Name
 
-from files.gate.findings import picture_pages
+from nerima_core.files.gate.findings import picture_pages
 from tests.files.gate.test_pdfs import examined
 from tests.files.gate.uploads import outside, pictures
 from tests.printing.papers import text_of

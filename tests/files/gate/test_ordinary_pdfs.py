@@ -7,8 +7,8 @@ import pytest
 from pikepdf import Dictionary, Name
 from PIL import Image, ImageChops, ImageDraw, ImageFilter, ImageFont
 
-from files.redaction.findings import Hidden
-from printing.uploads.pages import as_shown
+from nerima_core.files.redaction.findings import Hidden
+from nerima_core.printing.uploads.pages import as_shown
 from tests.files import hiding
 from tests.files.gate.test_pdfs import examined
 from tests.files.gate.uploads import SECRET, layers, look_alike, outside, page_with, pictures, unpacked

@@ -8,18 +8,18 @@ from django.urls import reverse
 from django.utils import timezone
 from PIL import Image
 
-from assessments.keeping import SHEET
-from assessments.services.public_entries import show_assessment
 from councils.keeping import OPINIONS, PAPERS
-from files import purposes, storage
-from files.errors import ContentChanged
-from files.forms import Upload
-from files.gate import services as gate
-from files.gate.models import Clearance
-from history.writing import SYSTEM
-from organization.models import Assignment, Role
-from public.site import services as site
-from records.papers.attaching import PURPOSE
+from nerima_core.files import purposes, storage
+from nerima_core.files.errors import ContentChanged
+from nerima_core.files.forms import Upload
+from nerima_core.files.gate import services as gate
+from nerima_core.files.gate.models import Clearance
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Assignment, Role
+from nerima_privacy.public.site import services as site
+from oversight.assessments.keeping import SHEET
+from oversight.assessments.services.public_entries import show_assessment
+from registry.records.papers.attaching import PURPOSE
 from tests.client import Client
 from tests.councils import letters
 from tests.files.conftest import pdf

@@ -8,11 +8,11 @@ import pytest
 from pikepdf import Dictionary, Name
 from PIL import ImageChops
 
-from files.gate.examination import examine
-from files.gate.findings import DOUBTFUL_LAYER, Concealment
-from files.kinds import FileType
-from printing.binding import Section, bind
-from printing.joining import Part, join
+from nerima_core.files.gate.examination import examine
+from nerima_core.files.gate.findings import DOUBTFUL_LAYER, Concealment
+from nerima_core.files.kinds import FileType
+from nerima_core.printing.binding import Section, bind
+from nerima_core.printing.joining import Part, join
 from tests.files import hiding
 from tests.files.gate.uploads import (
     BOX,

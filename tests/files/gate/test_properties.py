@@ -11,14 +11,14 @@ from openpyxl import load_workbook
 from openpyxl.comments import Comment
 from openpyxl.packaging.custom import StringProperty
 
-from assessments.services.public_entries import show_assessment
-from files.forms import Upload
-from files.gate import services as gate
-from files.gate.models import Clearance
-from files.services import content_of
-from organization.models import Role
-from printing import caching
-from public.site import services as site
+from nerima_core.files.forms import Upload
+from nerima_core.files.gate import services as gate
+from nerima_core.files.gate.models import Clearance
+from nerima_core.files.services import content_of
+from nerima_core.organization.models import Role
+from nerima_core.printing import caching
+from nerima_privacy.public.site import services as site
+from oversight.assessments.services.public_entries import show_assessment
 from tests.client import Client
 from tests.councils import letters
 from tests.files.gate.test_ways_out import assessment_with, download, open_meeting

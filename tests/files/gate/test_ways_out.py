@@ -12,27 +12,27 @@ from django.utils import timezone
 from django_tasks_db.models import DBTaskResult
 from lxml import html
 
-from assessments.keeping import SHEET
-from assessments.services.public_entries import show_assessment
-from assessments.services.sheets import attach_assessment_sheet
 from councils.keeping import OPINIONS, PAPERS
 from councils.models import Distribution
 from councils.papers import distributing
 from councils.papers.packet import print_paper
 from councils.papers.services import add_paper, attach
-from files import purposes
-from files.errors import LockedFile
-from files.forms import Upload
-from files.gate import services as gate
-from files.gate.models import Clearance
-from files.gate.queries import FlaggedFile
-from files.models import FileInspection, StoredFile
-from files.services import content_of, discard, may_read, store
-from history.writing import SYSTEM
-from notices import jobs, queue
-from organization.models import Role
-from public.site import services as site
-from records.papers.attaching import PURPOSE
+from nerima_core.files import purposes
+from nerima_core.files.errors import LockedFile
+from nerima_core.files.forms import Upload
+from nerima_core.files.gate import services as gate
+from nerima_core.files.gate.models import Clearance
+from nerima_core.files.gate.queries import FlaggedFile
+from nerima_core.files.models import FileInspection, StoredFile
+from nerima_core.files.services import content_of, discard, may_read, store
+from nerima_core.history.writing import SYSTEM
+from nerima_core.notices import jobs, queue
+from nerima_core.organization.models import Role
+from nerima_privacy.public.site import services as site
+from oversight.assessments.keeping import SHEET
+from oversight.assessments.services.public_entries import show_assessment
+from oversight.assessments.services.sheets import attach_assessment_sheet
+from registry.records.papers.attaching import PURPOSE
 from tests.assessments.factories import TODAY, published, started, submitted, work
 from tests.client import Client
 from tests.councils import letters as council_letters

@@ -16,10 +16,10 @@ from openpyxl.workbook.defined_name import DefinedName
 from openpyxl.worksheet.datavalidation import DataValidation
 from openpyxl.worksheet.table import Table
 
-from files.gate import workbooks
-from files.gate.examination import examine
-from files.gate.findings import UNREAD_WORKBOOK, Concealment
-from files.kinds import FileType
+from nerima_core.files.gate import workbooks
+from nerima_core.files.gate.examination import examine
+from nerima_core.files.gate.findings import UNREAD_WORKBOOK, Concealment
+from nerima_core.files.kinds import FileType
 from tests.files.conftest import WORKBOOK
 
 BLACK = PatternFill("solid", fgColor=Color(theme=1))

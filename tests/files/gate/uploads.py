@@ -12,9 +12,9 @@ from PIL import ImageChops, ImageFilter
 
 from councils.keeping import PAPERS
 from councils.models import Distribution
-from files.services import store
-from history.writing import SYSTEM
-from printing.uploads.margins import grey_pictures
+from nerima_core.files.services import store
+from nerima_core.history.writing import SYSTEM
+from nerima_core.printing.uploads.margins import grey_pictures
 from tests.files.conftest import pdf
 
 PLACE = [66, 694, 191, 716]

@@ -4,9 +4,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from printing.prose.cleaning import BAR, clean
-from printing.prose.reading import Kind, read, words
-from printing.prose.setting import pieces
+from nerima_core.printing.prose.cleaning import BAR, clean
+from nerima_core.printing.prose.reading import Kind, read, words
+from nerima_core.printing.prose.setting import pieces
 
 ALPHABET = "区氏名、。 　\t\n\r\v｜|(（1１)）.．ア・•※【】＜＞①<b>&\u00a0\u200b\uf0b7o"
 

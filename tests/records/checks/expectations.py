@@ -3,9 +3,9 @@
 What a rule that reads the text cannot say as the list does is named with its reason, here and nowhere else.
 """
 
-from organization import demo
-from records.models import Proposal
-from records.review.checks.running import Checks, check_file
+from nerima_core.organization import demo
+from registry.records.models import Proposal
+from registry.records.review.checks.running import Checks, check_file
 
 # Key of the file → what is expected.
 EXPECTED = {

@@ -5,15 +5,15 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from history.writing import SYSTEM
-from organization.models import Role
-from records.proposals.services import drafting
-from records.proposals.services.errors import RecordIncomplete
-from records.proposals.services.steps import request_approval
-from records.review.checks import RULES, Level
-from records.review.checks.running import check_file
-from records.sheets.kinds import OUT_OF_PURPOSE, PROVISION
-from registry.services import abolish_activity
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.activities.services import abolish_activity
+from registry.records.proposals.services import drafting
+from registry.records.proposals.services.errors import RecordIncomplete
+from registry.records.proposals.services.steps import request_approval
+from registry.records.review.checks import RULES, Level
+from registry.records.review.checks.running import check_file
+from registry.records.sheets.kinds import OUT_OF_PURPOSE, PROVISION
 from tests.organization.factories import person
 from tests.printing.papers import fold
 from tests.records.checks.passages import excerpts

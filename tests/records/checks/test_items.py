@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from records.review.checks.items import Mark, missing, read_items, split_items
+from registry.records.review.checks.items import Mark, missing, read_items, split_items
 
 NAMES = [
     "氏名",

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 import pytest
 from pytest_django import DjangoDbBlocker
 
-from records.review.checks.comparing import comparisons
+from registry.records.review.checks.comparing import comparisons
 from tests.records.checks.expectations import (
     EXPECTED,
     checks_of,

@@ -4,12 +4,12 @@ import time
 
 import pytest
 
-from history.writing import SYSTEM
-from records.papers.services import papers
-from records.papers.services.papers import PaperEntry
-from records.review.checks import RULES, Level
-from records.review.checks.running import check_file
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
+from nerima_core.history.writing import SYSTEM
+from registry.records.papers.services import papers
+from registry.records.papers.services.papers import PaperEntry
+from registry.records.review.checks import RULES, Level
+from registry.records.review.checks.running import check_file
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from tests.printing.papers import fold
 from tests.records.checks.passages import excerpts
 from tests.records.factories import OUTSOURCING_VALUES, change_of, decided, draft, edited, migrated, the_record

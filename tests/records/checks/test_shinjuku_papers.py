@@ -5,10 +5,10 @@ from collections.abc import Iterator
 import pytest
 from pytest_django import DjangoDbBlocker
 
-from history.writing import SYSTEM
-from printing.models import SheetLayout
-from records.models import Checklist
-from records.papers.services.paper_parts import Answer, edit_checklist
+from nerima_core.history.writing import SYSTEM
+from nerima_core.printing.models import SheetLayout
+from registry.records.models import Checklist
+from registry.records.papers.services.paper_parts import Answer, edit_checklist
 from tests.records.checks.expectations import (
     checks_of,
     is_asked_what_the_council_asked,

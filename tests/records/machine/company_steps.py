@@ -4,12 +4,12 @@ from functools import partial
 
 from django.db import transaction
 
-from history.writing import SYSTEM
-from records.contracts.services import supervision
-from records.proposals.services import settling, steps
-from records.proposals.services.routes import offered_routes
-from records.sheets.kinds import OUTSOURCING
-from records.states import Route
+from nerima_core.history.writing import SYSTEM
+from registry.records.contracts.services import supervision
+from registry.records.proposals.services import settling, steps
+from registry.records.proposals.services.routes import offered_routes
+from registry.records.sheets.kinds import OUTSOURCING
+from registry.records.states import Route
 from tests.records.factories import OUTSOURCING_VALUES
 from tests.records.machine.proposal_steps import draft_change, is_latest, period
 from tests.records.machine.steps import step

@@ -4,10 +4,10 @@ from functools import partial
 
 from django.db import transaction
 
-from records.contracts import yearly_contracts
-from records.contracts.services import contracts, renewals
-from records.register.services import amending, refreshes
-from records.sheets.kinds import OUTSOURCING
+from registry.records.contracts import yearly_contracts
+from registry.records.contracts.services import contracts, renewals
+from registry.records.register.services import amending, refreshes
+from registry.records.sheets.kinds import OUTSOURCING
 from tests.records.machine.proposal_steps import is_latest
 from tests.records.machine.steps import REASON, by, plain, result, step
 from tests.records.machine.ward import written

@@ -5,9 +5,9 @@ from datetime import date
 from django.urls import reverse
 from django.utils import timezone
 
-from common.text import name_key
-from records.models import Partner
-from registry.models import ActivityVersion
+from nerima_core.common.text import name_key
+from registry.activities.models import ActivityVersion
+from registry.records.models import Partner
 from tests.file_register.factories import VALUES as FILE
 from tests.home.dashboards import tasks
 from tests.records.machine.contract_steps import CORRECTED, is_marked

@@ -5,9 +5,9 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 
 from councils.models import BlockKind, MeetingStatus, MinutesStatus, Result
-from file_register.kinds import FileStatus
-from records.states import UNDECIDED, Route, Status
-from registry.models import ActivityStatus
+from registry.activities.models import ActivityStatus
+from registry.file_register.kinds import FileStatus
+from registry.records.states import UNDECIDED, Route, Status
 from tests.records.machine import (  # noqa: F401
     company_steps,
     contract_steps,

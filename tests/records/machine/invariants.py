@@ -6,10 +6,10 @@ from itertools import pairwise
 from councils.meetings.discrepancies import discrepancies
 from councils.models import Result
 from councils.models.votes import APPROVALS, NO_DECISION
-from records.sheets.kinds import kind_of
-from records.states import RESULTS, SETTLED, UNDECIDED, WAITING, Route, Status
-from registry import links
-from registry.misfits import queries
+from registry.activities import links
+from registry.activities.misfits import queries
+from registry.records.sheets.kinds import kind_of
+from registry.records.states import RESULTS, SETTLED, UNDECIDED, WAITING, Route, Status
 from tests.home.dashboards import groups
 from tests.records.machine import owners
 from tests.records.machine.company_invariants import no_fact_of_one_company_shows_under_another

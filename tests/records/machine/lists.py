@@ -4,10 +4,10 @@ from collections import Counter
 from datetime import timedelta
 from itertools import pairwise
 
-from common import fiscal_year
-from registry.statistics import registration_status
-from reports.facts import STOCKS, stocks_on
-from reports.holdings import REGISTERS, holdings
+from nerima_core.common import fiscal_year
+from nerima_privacy.reports.facts import STOCKS, stocks_on
+from nerima_privacy.reports.holdings import REGISTERS, holdings
+from registry.activities.statistics import registration_status
 from tests.records.machine.rows import identity
 
 COLUMNS = [

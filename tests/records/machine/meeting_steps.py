@@ -11,7 +11,7 @@ from councils.meetings.services import attendance, convening, meeting_undos, mee
 from councils.minutes.services import minutes
 from councils.models import BlockKind, Method, Result
 from councils.models.votes import FITTING, NO_DECISION
-from records.states import Status
+from registry.records.states import Status
 from tests.records.machine.rows import route_of
 from tests.records.machine.steps import REASON, by, plain, result, step
 from tests.records.machine.ward import OPENS, TODAY

@@ -4,11 +4,11 @@ from functools import partial
 
 from django.utils import timezone
 
-from organization.models import OrganizationChange
-from organization.moves.cancellations import cancel_change
-from organization.reorganizing import NewDepartment
-from organization.reorganizing import reorganize as reorganize_departments
-from registry.transfers import services as transfers
+from nerima_core.organization.models import OrganizationChange
+from nerima_core.organization.moves.cancellations import cancel_change
+from nerima_core.organization.reorganizing import NewDepartment
+from nerima_core.organization.reorganizing import reorganize as reorganize_departments
+from registry.activities.transfers import services as transfers
 from tests.records.machine.register_steps import goes_on
 from tests.records.machine.steps import REASON, by, plain, result, step
 

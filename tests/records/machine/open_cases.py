@@ -6,12 +6,12 @@ from functools import partial
 from councils.agenda.services import agenda
 from councils.meetings.services import meetings, outcomes
 from councils.models import Result
-from file_register import services as files
-from records.proposals.services import settling, steps, undoing
-from records.states import UNDECIDED, Route, Status
-from registry import services as activities
-from registry.plans import services as plans
-from registry.procedure import filings
+from registry.activities import services as activities
+from registry.activities.plans import services as plans
+from registry.activities.procedure import filings
+from registry.file_register import services as files
+from registry.records.proposals.services import settling, steps, undoing
+from registry.records.states import UNDECIDED, Route, Status
 from tests.records.machine.meeting_steps import close, settle
 from tests.records.machine.steps import REASON
 

@@ -2,9 +2,9 @@
 
 from functools import cached_property
 
-from organization import rules
-from organization.models import Department, DepartmentKind, OrganizationChange, Role, Succession, User
-from records.sheets.kinds import OUT_OF_PURPOSE
+from nerima_core.organization import rules
+from nerima_core.organization.models import Department, DepartmentKind, OrganizationChange, Role, Succession, User
+from registry.records.sheets.kinds import OUT_OF_PURPOSE
 
 OFFICE = "情報公開課"
 

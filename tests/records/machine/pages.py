@@ -2,7 +2,7 @@
 
 from django.urls import reverse
 
-from reports.holdings import REGISTERS
+from nerima_privacy.reports.holdings import REGISTERS
 from tests.client import Client
 from tests.records.machine.lists import in_force
 

@@ -5,14 +5,14 @@ from functools import partial
 
 from django.db import transaction
 
-from file_register import services as files
-from records.proposals.services import drafting
-from records.register.services import amending
-from records.states import Route
-from registry import services as activities
-from registry.models import HANDED_ON
-from registry.plans import services
-from registry.procedure import filings
+from registry.activities import services as activities
+from registry.activities.models import HANDED_ON
+from registry.activities.plans import services
+from registry.activities.procedure import filings
+from registry.file_register import services as files
+from registry.records.proposals.services import drafting
+from registry.records.register.services import amending
+from registry.records.states import Route
 from tests.records.machine.proposal_steps import WITHDRAW
 from tests.records.machine.steps import REASON, by, plain, result, step
 from tests.registry.answers import request_plan_change

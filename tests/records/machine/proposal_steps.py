@@ -4,17 +4,17 @@ from functools import partial
 
 from django.db import transaction
 
-from records.contracts.services import contracts, partners, successions
-from records.importing.businesses import Business
-from records.importing.services import migrating
-from records.papers.services import papers
-from records.proposals.services import conditions, drafting, settling, steps, undoing
-from records.proposals.services.authorship import is_own_work
-from records.proposals.services.routes import offered_routes
-from records.register.services import amending, consents, endings, record_ends, reversals
-from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, kind_of
-from records.sheets.regimes import is_under_act
-from records.states import RESULTS, UNDECIDED, Route, Status
+from registry.records.contracts.services import contracts, partners, successions
+from registry.records.importing.businesses import Business
+from registry.records.importing.services import migrating
+from registry.records.papers.services import papers
+from registry.records.proposals.services import conditions, drafting, settling, steps, undoing
+from registry.records.proposals.services.authorship import is_own_work
+from registry.records.proposals.services.routes import offered_routes
+from registry.records.register.services import amending, consents, endings, record_ends, reversals
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, kind_of
+from registry.records.sheets.regimes import is_under_act
+from registry.records.states import RESULTS, UNDECIDED, Route, Status
 from tests.records.factories import VALUES
 from tests.records.machine.register_steps import department, goes_on, is_abolished
 from tests.records.machine.rows import Rows

@@ -4,13 +4,13 @@ from functools import partial
 
 from django.utils import timezone
 
-from file_register import services as files
-from file_register.kinds import PublicRegister
-from registry import corrections
-from registry import services as activities
-from registry.misfits import services as misfits
-from registry.models import UNDECIDED, ActivityStatus, ActivityTransfer
-from registry.procedure import filings
+from registry.activities import corrections
+from registry.activities import services as activities
+from registry.activities.misfits import services as misfits
+from registry.activities.models import UNDECIDED, ActivityStatus, ActivityTransfer
+from registry.activities.procedure import filings
+from registry.file_register import services as files
+from registry.file_register.kinds import PublicRegister
 from tests.file_register.factories import VALUES as FILE
 from tests.records.machine.steps import REASON, by, plain, result, step
 from tests.records.machine.ward import TODAY

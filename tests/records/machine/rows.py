@@ -7,15 +7,15 @@ from functools import cached_property
 from django.utils import timezone
 
 from councils.models import AgendaItem, Attendance, Meeting, Minutes, Outcome
-from file_register.models import FileActivity, FilePolicy, PersonalFile, PersonalFileVersion, PublicEntry
-from history.writing import SYSTEM
-from records.models import Paper, Partner, Proposal, RenewalBatch
-from records.sheets.kinds import KINDS, OUT_OF_PURPOSE, OUTSOURCING
-from records.states import SETTLED, WAITING, Route, Status
-from registry.coming import timeline_of
-from registry.copies.queries import waiting
-from registry.misfits import queries
-from registry.models import ActivityTransfer, ActivityVersion, EntryUpdate, PlanChange
+from nerima_core.history.writing import SYSTEM
+from registry.activities.coming import timeline_of
+from registry.activities.copies.queries import waiting
+from registry.activities.misfits import queries
+from registry.activities.models import ActivityTransfer, ActivityVersion, EntryUpdate, PlanChange
+from registry.file_register.models import FileActivity, FilePolicy, PersonalFile, PersonalFileVersion, PublicEntry
+from registry.records.models import Paper, Partner, Proposal, RenewalBatch
+from registry.records.sheets.kinds import KINDS, OUT_OF_PURPOSE, OUTSOURCING
+from registry.records.states import SETTLED, WAITING, Route, Status
 from tests.records.machine.owners import OrganizationRows
 
 

@@ -2,10 +2,10 @@
 
 from functools import partial
 
-from file_register.models import FilePolicy
-from organization import rules
-from organization.models import Department
-from registry.copies import services
+from nerima_core.organization import rules
+from nerima_core.organization.models import Department
+from registry.activities.copies import services
+from registry.file_register.models import FilePolicy
 from tests.records.machine.steps import REASON, by, plain, result, step
 from tests.records.machine.ward import TODAY
 

@@ -6,11 +6,11 @@ from councils.agenda.candidates import ROUTES
 from councils.agenda.services import agenda
 from councils.meetings.services import attendance, meetings
 from councils.models import BlockKind
-from records.proposals.services import settling, steps
-from records.proposals.services.routes import offered_routes
-from records.register.services import record_ends
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
-from records.states import Route
+from registry.records.proposals.services import settling, steps
+from registry.records.proposals.services.routes import offered_routes
+from registry.records.register.services import record_ends
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
+from registry.records.states import Route
 from tests.records.machine.meeting_steps import add_free_item
 from tests.records.machine.proposal_steps import draft, migration, sheet
 from tests.records.machine.steps import REASON

@@ -12,17 +12,17 @@ from django.db import connection
 from django.db.models import Model
 from django.utils import timezone
 
-from common import fiscal_year
-from history.errors import DomainError
-from history.verifying import verify
-from history.writing import request_id
-from notices.models import Notice
-from organization import rules
-from records.register.services.endings import send_reminders
-from registry.copies.jobs import finish_without_job
-from registry.misfits.rules import Misfit
-from registry.models import ActivityTransfer
-from registry.transfers.services import complete_due_transfers
+from nerima_core.common import fiscal_year
+from nerima_core.history.errors import DomainError
+from nerima_core.history.verifying import verify
+from nerima_core.history.writing import request_id
+from nerima_core.notices.models import Notice
+from nerima_core.organization import rules
+from registry.activities.copies.jobs import finish_without_job
+from registry.activities.misfits.rules import Misfit
+from registry.activities.models import ActivityTransfer
+from registry.activities.transfers.services import complete_due_transfers
+from registry.records.register.services.endings import send_reminders
 from tests.ending import end_transaction
 from tests.records.machine import invariants, lists, pages, plan_invariants
 from tests.records.machine.goals import KINDS_OF_STEP, WAYS, ended

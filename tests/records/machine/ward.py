@@ -6,11 +6,11 @@ from uuid import UUID
 
 from django.utils import timezone
 
-from common.fields import typed_date
-from common.wareki import format_date
-from history.writing import SYSTEM
-from organization.models import Role
-from records.contracts.services.partners import create_partner
+from nerima_core.common.fields import typed_date
+from nerima_core.common.wareki import format_date
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.records.contracts.services.partners import create_partner
 from tests.councils.factories import AppointmentFactory, TermFactory, internal_meeting
 from tests.file_register import factories as files
 from tests.organization.factories import DepartmentFactory, person

@@ -1,7 +1,7 @@
 import pytest
 
-from history.writing import SYSTEM
-from organization.models import Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
 from tests.organization.factories import person
 from tests.public.factories import ward
 from tests.registry.custom_fields.factories import browser

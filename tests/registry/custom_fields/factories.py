@@ -3,8 +3,8 @@
 from django.urls import reverse
 from lxml import html
 
-from history.writing import SYSTEM
-from registry.custom_fields.services import create_custom_field
+from nerima_core.history.writing import SYSTEM
+from registry.activities.custom_fields.services import create_custom_field
 from tests.client import Client
 
 

@@ -4,13 +4,13 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from common.tables.limits import MAX_COLUMNS
-from exchange import registers
-from file_register import services
-from history.bulk import create_all_as
-from history.writing import SYSTEM
-from organization.models import Role
-from registry.models import CustomField
+from nerima_core.common.tables.limits import MAX_COLUMNS
+from nerima_core.exchange import registers
+from nerima_core.history.bulk import create_all_as
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.activities.models import CustomField
+from registry.file_register import services
 from tests.file_register import factories as files
 from tests.organization.factories import person
 from tests.printing.papers import fold, pages_of

@@ -7,10 +7,10 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from django.utils import timezone
 
-from exchange.models import ImportRun
-from history.writing import SYSTEM
-from registry.models import ActivityVersion, CustomField
-from registry.procedure import filings
+from nerima_core.exchange.models import ImportRun
+from nerima_core.history.writing import SYSTEM
+from registry.activities.models import ActivityVersion, CustomField
+from registry.activities.procedure import filings
 from tests.exchange.conftest import table
 from tests.file_register import factories as files
 from tests.organization.factories import DepartmentFactory

@@ -12,15 +12,15 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from common import choosing
-from common.limits import MAX_TEXT
-from file_register import services as file_services
-from history.writing import SYSTEM
-from organization.models import Role
-from registry import corrections, services
-from registry.coming import merge_notes
-from registry.procedure import filings
-from registry.procedure.steps import Incomplete
+from nerima_core.common import choosing
+from nerima_core.common.limits import MAX_TEXT
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from registry.activities import corrections, services
+from registry.activities.coming import merge_notes
+from registry.activities.procedure import filings
+from registry.activities.procedure.steps import Incomplete
+from registry.file_register import services as file_services
 from tests.audits.sheet_history.pages import HistoryPage
 from tests.ending import end_transaction
 from tests.file_register import factories as files

@@ -2,18 +2,18 @@
 
 from datetime import timedelta
 
-from administration.layouts import services as layouts
-from administration.layouts.versions import own_letter_pattern
-from exchange import registers
-from exchange import services as imports
-from organization import access_changes
-from organization.models import Assignment, OrganizationChange, Role
-from organization.moves.cancellations import cancel_change
-from organization.moves.plans import Line
-from organization.reorganizing import NewDepartment, reorganize
-from organization.staffing import hand_over
-from printing.parts import PRINTED
-from signin.approvals import reject_access_change
+from nerima_core.administration.layouts import services as layouts
+from nerima_core.administration.layouts.versions import own_letter_pattern
+from nerima_core.exchange import registers
+from nerima_core.exchange import services as imports
+from nerima_core.organization import access_changes
+from nerima_core.organization.models import Assignment, OrganizationChange, Role
+from nerima_core.organization.moves.cancellations import cancel_change
+from nerima_core.organization.moves.plans import Line
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
+from nerima_core.organization.staffing import hand_over
+from nerima_core.printing.parts import PRINTED
+from nerima_core.signin.approvals import reject_access_change
 from tests.exchange.conftest import table
 from tests.organization.moving import preview_and_move
 from tests.registry.factories import registered_activity

@@ -1,9 +1,9 @@
 """特定個人情報保護評価."""
 
-from assessments.services import assessing, keeping, sheets, works
-from common.protection import Level
-from files.forms import Upload
-from files.kinds import FileType
+from nerima_core.common.protection import Level
+from nerima_core.files.forms import Upload
+from nerima_core.files.kinds import FileType
+from oversight.assessments.services import assessing, keeping, sheets, works
 from tests.assessments import factories
 from tests.files.conftest import SAMPLES
 from tests.reverses.pairs import REASON, Pair, start

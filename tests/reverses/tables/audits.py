@@ -2,12 +2,12 @@
 
 from datetime import timedelta
 
-from audits.rotation import services as rotations
-from audits.services import findings, papers, planning, results, trainings
-from audits.services.results import Said
-from common import fiscal_year
-from dispatches.services import approvals
-from printing.prose.filling import TO_FILL
+from nerima_core.common import fiscal_year
+from nerima_core.dispatches.services import approvals
+from nerima_core.printing.prose.filling import TO_FILL
+from oversight.audits.rotation import services as rotations
+from oversight.audits.services import findings, papers, planning, results, trainings
+from oversight.audits.services.results import Said
 from tests.audits import factories
 from tests.dispatches.desk import choose, dispatch_of, read_and_approve
 from tests.records.factories import token

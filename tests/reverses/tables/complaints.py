@@ -1,7 +1,7 @@
 """苦情."""
 
-from complaints import services
-from complaints.models import Result
+from oversight.complaints import services
+from oversight.complaints.models import Result
 from tests.complaints.factories import complaint
 from tests.incidents.factories import IncidentKindFactory
 from tests.reverses.pairs import REASON, Pair, start

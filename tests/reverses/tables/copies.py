@@ -2,7 +2,7 @@
 
 from disclosures.redaction.services import copies, originals
 from disclosures.redaction.services.marks import mark_whole_page
-from organization.models import Role
+from nerima_core.organization.models import Role
 from tests.disclosures.redaction import records
 from tests.files.conftest import pdf
 from tests.organization.factories import person

@@ -2,8 +2,6 @@
 
 from datetime import timedelta
 
-from common import fiscal_year
-from common.wareki import parse
 from incidents.cases import figures
 from incidents.cases.services import relations, reporting, reversals
 from incidents.duties.services import tellings
@@ -12,6 +10,8 @@ from incidents.publication.services import postings, yearly_tables
 from incidents.spreading.addressees import Whom
 from incidents.spreading.services import spread_answers, spreading
 from incidents.statements import services as statements
+from nerima_core.common import fiscal_year
+from nerima_core.common.wareki import parse
 from tests.incidents import factories
 from tests.organization.factories import DepartmentFactory, OrganFactory
 from tests.records.factories import token

@@ -2,9 +2,9 @@
 
 from datetime import timedelta
 
-from common.wareki import PartialDate
-from registry.coming import Plan
-from registry.plans import services
+from nerima_core.common.wareki import PartialDate
+from registry.activities.coming import Plan
+from registry.activities.plans import services
 from tests.records.factories import draft, the_record
 from tests.registry.test_misfits import notified
 from tests.reverses.pairs import REASON, Pair, start

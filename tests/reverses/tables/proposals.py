@@ -2,16 +2,16 @@
 
 from datetime import date, timedelta
 
-from records.papers.services import papers, supplements
-from records.planning.procedures import Plan
-from records.planning.services import linking, planning
-from records.proposals.services import conditions, copying, drafting, scheduling, settling, steps, undoing
-from records.register.services import reversals
-from records.review.services import checks
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
-from records.states import Route
-from registry.misfits import services as misfits
-from registry.services import withdraw_activity
+from registry.activities.misfits import services as misfits
+from registry.activities.services import withdraw_activity
+from registry.records.papers.services import papers, supplements
+from registry.records.planning.procedures import Plan
+from registry.records.planning.services import linking, planning
+from registry.records.proposals.services import conditions, copying, drafting, scheduling, settling, steps, undoing
+from registry.records.register.services import reversals
+from registry.records.review.services import checks
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
+from registry.records.states import Route
 from tests.councils.factories import internal_meeting
 from tests.records.factories import CONFIRMED, UNDER_THE_ACT, VALUES, token
 from tests.records.paper_factories import TEXTS, layout

@@ -2,17 +2,24 @@
 
 from datetime import date, timedelta
 
-from common.fields import typed_date
-from files.forms import Upload
-from files.kinds import FileType
-from records.contracts.services import contracts, partners, renewals, successions, supervision, supervision_files
-from records.contracts.yearly_contracts import contracts_of, open_batch
-from records.importing.businesses import Business
-from records.importing.services import completing, migrating
-from records.proposals.services import steps
-from records.register.services import amending, consents, endings, record_ends, reversals
-from records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING
-from records.surveys.services import answering, surveying
+from nerima_core.common.fields import typed_date
+from nerima_core.files.forms import Upload
+from nerima_core.files.kinds import FileType
+from registry.records.contracts.services import (
+    contracts,
+    partners,
+    renewals,
+    successions,
+    supervision,
+    supervision_files,
+)
+from registry.records.contracts.yearly_contracts import contracts_of, open_batch
+from registry.records.importing.businesses import Business
+from registry.records.importing.services import completing, migrating
+from registry.records.proposals.services import steps
+from registry.records.register.services import amending, consents, endings, record_ends, reversals
+from registry.records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING
+from registry.records.surveys.services import answering, surveying
 from tests.files.conftest import SAMPLES
 from tests.records.contracts import approve_as_shown
 from tests.records.factories import token

@@ -5,20 +5,20 @@ from datetime import date, timedelta
 import pytest
 from django.utils import timezone
 
-from file_register import services as files
-from file_register.scans import attach_file_scan, remove_file_scan
-from files.kinds import FileType
-from history.writing import SYSTEM
-from organization.reorganizing import reorganize
-from records.sheets.kinds import OUTSOURCING
-from registry import corrections
-from registry import services as activities
-from registry.copies import queries as copies
-from registry.copies.services import undo_entry_update, update_entries
-from registry.models import ActivityStatus
-from registry.procedure import filings
-from registry.scans import attach_activity_scan, remove_activity_scan
-from registry.transfers import services as transfers
+from nerima_core.files.kinds import FileType
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.reorganizing import reorganize
+from registry.activities import corrections
+from registry.activities import services as activities
+from registry.activities.copies import queries as copies
+from registry.activities.copies.services import undo_entry_update, update_entries
+from registry.activities.models import ActivityStatus
+from registry.activities.procedure import filings
+from registry.activities.scans import attach_activity_scan, remove_activity_scan
+from registry.activities.transfers import services as transfers
+from registry.file_register import services as files
+from registry.file_register.scans import attach_file_scan, remove_file_scan
+from registry.records.sheets.kinds import OUTSOURCING
 from tests.file_register.factories import VALUES as FILE
 from tests.file_register.factories import counted, policy, published, registered_file
 from tests.files.conftest import SAMPLES

@@ -2,13 +2,13 @@
 
 from datetime import date, timedelta
 
-from disposal.services import extending
-from disposal.services.drawing_up import draw_up_disposal
-from history.conflicts import Difference
-from public.site import services as site
-from reports.models import MatterKind
-from reports.services import errata
-from reports.visits import services as visits
+from nerima_core.history.conflicts import Difference
+from nerima_privacy.public.site import services as site
+from nerima_privacy.reports.models import MatterKind
+from nerima_privacy.reports.services import errata
+from nerima_privacy.reports.visits import services as visits
+from registry.disposal.services import extending
+from registry.disposal.services.drawing_up import draw_up_disposal
 from tests.disclosures.standing import closed
 from tests.public.factories import listed_export, publishing_by
 from tests.reports import factories

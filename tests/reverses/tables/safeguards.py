@@ -2,11 +2,11 @@
 
 from datetime import date, timedelta
 
-from exchange.rows import Place, Record
-from safeguards import attendance
-from safeguards.models import CourseAttendance, Designation
-from safeguards.services import courses, logs, plans, roster, self_checks
-from safeguards.services.self_checks import Said
+from nerima_core.exchange.rows import Place, Record
+from oversight.safeguards import attendance
+from oversight.safeguards.models import CourseAttendance, Designation
+from oversight.safeguards.services import courses, logs, plans, roster, self_checks
+from oversight.safeguards.services.self_checks import Said
 from tests.incidents.factories import IncidentKindFactory
 from tests.records.factories import token
 from tests.reverses.pairs import REASON, Pair, in_turn, start

@@ -2,20 +2,20 @@
 
 from datetime import timedelta
 
-from administration.layouts import services as layouts
-from audits.services import findings
 from councils import strike_outs
 from councils.agenda.services import agenda
 from councils.amendments import services as amendments
 from councils.follow_ups import services as follow_ups
 from councils.members.services import bodies, members
 from councils.minutes.services.importing import import_minutes
-from organization.strike_outs import strike_out
-from printing.models import SheetLayout
-from records.contracts.services.partners import PARTNER, create_partner
-from records.models import Party
-from records.review.services import inquiries
-from reports.strike_outs import MATTER
+from nerima_core.administration.layouts import services as layouts
+from nerima_core.organization.strike_outs import strike_out
+from nerima_core.printing.models import SheetLayout
+from nerima_privacy.reports.strike_outs import MATTER
+from oversight.audits.services import findings
+from registry.records.contracts.services.partners import PARTNER, create_partner
+from registry.records.models import Party
+from registry.records.review.services import inquiries
 from tests.audits import factories as audits
 from tests.councils.factories import an_amendment
 from tests.councils.sittings import sitting

@@ -1,0 +1,24 @@
+"""Export and import for the admins of `organization`, which stands below `exchange` and cannot add them itself."""
+
+from django.contrib import admin
+
+from nerima_core.organization import admin as plain
+from nerima_core.organization.models import Assignment, Department, User
+from nerima_core.web.register_admin import RegisterAdminMixin
+
+admin.site.unregister([Assignment, Department, User])
+
+
+@admin.register(Department)
+class DepartmentAdmin(RegisterAdminMixin, plain.DepartmentAdmin):
+    register = "departments"
+
+
+@admin.register(User)
+class UserAdmin(RegisterAdminMixin, plain.UserAdmin):
+    register = "users"
+
+
+@admin.register(Assignment)
+class AssignmentAdmin(RegisterAdminMixin, plain.AssignmentAdmin):
+    register, lookup = "users", "assignments"

@@ -1,0 +1,13 @@
+from django.apps import AppConfig
+
+
+class AdministrationConfig(AppConfig):
+    """The pages of the apps below `web`."""
+
+    name = "nerima_core.administration"
+
+    def ready(self) -> None:
+        """Register the job that issues first passwords."""
+        from nerima_core.administration.first_passwords import register_job
+
+        register_job()

@@ -1,0 +1,42 @@
+"""The admin of each master that has none of its own, from the master's declaration."""
+
+from typing import Any, cast
+
+from django.contrib import admin
+from django.db.models import QuerySet
+from django.utils import timezone
+
+from nerima_core.administration.master_data.presenting import columns_of, visible_rows
+from nerima_core.administration.master_data.registry import Master, all_masters
+from nerima_core.organization.admin_base import ReferenceAdmin
+from nerima_core.organization.http import SignedInRequest
+from nerima_core.web.list_admin import column_cell
+
+# These are edited under マスタ管理 alone.
+_LEFT_OUT = {
+    "approvalpolicy", "closedday", "copypolicy", "executionpolicy", "feeschedule", "leadtime", "loggedsystem",
+    "responsepolicy", "selfcheckitem", "synonymlist", "customfield",
+}  # fmt: skip
+
+
+class MasterAdmin(ReferenceAdmin):
+    """Listed as under マスタ管理."""
+
+    master: Master
+
+    def get_queryset(self, request: SignedInRequest) -> QuerySet:  # type: ignore[override]
+        return visible_rows(self.master, request.user)
+
+    def get_cells(self) -> list[Any]:
+        columns = columns_of(self.master, timezone.localdate(), may_edit=False)
+        return [column_cell(self.model, column) for column in columns if not column.is_extra]
+
+
+def register_masters() -> None:
+    """After the apps' own admins."""
+    for one in all_masters().values():
+        if one.model._meta.model_name not in _LEFT_OUT and not admin.site.is_registered(one.model):
+            options = {"form": one.form, "action": one.action, "list_filter": one.filters, "search_fields": one.search}
+            admin.site.register(one.model, MasterAdmin, master=one, **options)
+        if admin.site.is_registered(one.model):
+            cast(ReferenceAdmin, admin.site.get_model_admin(one.model)).master_code = one.code

@@ -1,0 +1,234 @@
+"""様式: the list of the layouts, and the page on which one is edited beside its sheet."""
+
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.urls import reverse
+from django.utils.safestring import SafeString
+
+from nerima_core.administration.layouts import services
+from nerima_core.administration.layouts.forms import LayoutForm
+from nerima_core.administration.layouts.versions import in_use_or_next, listed, own_letter_pattern, wrong_versions
+from nerima_core.common.templatetags.ui import chip
+from nerima_core.printing import faults
+from nerima_core.printing.catalog import for_layout
+from nerima_core.printing.errors import UnknownSheet
+from nerima_core.printing.models import SheetLayout
+from nerima_core.printing.seeds import OWN_LETTER, is_own_letter
+from nerima_core.web.columns import Column
+from nerima_core.web.editing import ActionView, ServiceFormView, ServiceView
+from nerima_core.web.filters import ChipFilter, SearchFilter
+from nerima_core.web.forms import ReasonForm
+from nerima_core.web.lists import ListView
+
+# The words, the look and the icon of each state, in the order of the list.
+_STATES = {
+    "wrong": ("要修正", "err", "alert"),
+    "default": ("初期値", "wait", "info"),
+    "adopted": ("採用済", "ok", "check"),
+    "ended": ("使用終了", "", ""),
+}
+_RANKS = {"wrong": -1, "ended": 1}
+
+
+@dataclass(frozen=True)
+class _Row:
+    layout: SheetLayout
+    kind: str
+    state: str
+
+    @classmethod
+    def of(cls, layout: SheetLayout, today: date, *, is_wrong: bool) -> "_Row":
+        try:
+            kind = for_layout(layout.code).title
+        except UnknownSheet:
+            kind = ""
+        if is_wrong:
+            return cls(layout, kind, "wrong")
+        if layout.valid_to and layout.valid_to <= today:
+            return cls(layout, kind, "ended")
+        return cls(layout, kind, "adopted" if layout.adopted_on else "default")
+
+    @property
+    def chip(self) -> SafeString:
+        return chip(*_STATES[self.state])
+
+
+def _page_of(layout: SheetLayout) -> str:
+    return reverse("edit_layout", args=[layout.code])
+
+
+class LayoutListView(ListView):
+    """様式の一覧."""
+
+    template_name = "administration/layouts.html"
+    title = "様式"
+    caption = "様式の一覧。種類の順。"
+    exportable = False
+    create = ("create_own_letter", "独自の通知書を追加")
+    columns = [
+        Column("様式", "layout.name", link=lambda row: _page_of(row.layout)),
+        Column("種類", "kind"),
+        Column("様式番号", "layout.form_label"),
+        Column("この版の期間", "layout.period"),
+        Column("状態", lambda row: _STATES[row.state][0], html=lambda row: row.chip),
+    ]
+    filters = [
+        SearchFilter(label="様式の名称で検索"),
+        ChipFilter("state", choices=[(state, words) for state, (words, _, _) in _STATES.items()]),
+    ]
+
+    def get_queryset(self) -> list[_Row]:
+        """What must be mended comes first, then the letters; what is out of use comes last."""
+        wrong = {one.code for one in wrong_versions(SheetLayout.objects.all())}
+        rows = [_Row.of(layout, self.today, is_wrong=layout.code in wrong) for layout in listed(self.today)]
+        self.counts = {("state", state): sum(row.state == state for row in rows) for state in _STATES}
+        return sorted(rows, key=lambda row: (_RANKS.get(row.state, 0), not row.layout.code.startswith("letter-")))
+
+    def filter_q(self, rows: list[_Row], words: str) -> list[_Row]:
+        """Every word is in the name, the kind or the number."""
+        return [
+            row for row in rows if all(one in f"{row.layout} {row.layout.name} {row.kind}" for one in words.split())
+        ]
+
+    def filter_state(self, rows: list[_Row], state: str) -> list[_Row]:
+        """Those in one state."""
+        return [row for row in rows if row.state == state]
+
+    def page_context(self, page: Any) -> dict[str, Any]:
+        """How many are still to be adopted."""
+        return {"defaults": self.counts["state", "default"]}
+
+
+class _OfLayout(ServiceView):
+    """On the layout that the address names: today's version, or that of `?version=`."""
+
+    list_page = ("様式", "layout_list")
+    versions: list[SheetLayout]
+
+    def get_object(self) -> SheetLayout:
+        self.versions = list(SheetLayout.objects.filter(code=self.kwargs["code"]).exclude(code=OWN_LETTER))
+        if not self.versions:
+            raise Http404
+        asked = (one for one in self.versions if str(one.pk) == self.request.GET.get("version"))
+        return next(asked, None) or in_use_or_next(self.versions, self.today)
+
+    @property
+    def subject(self) -> None:
+        return None
+
+    def get_next_url(self, result: Any) -> str:
+        return reverse("layout_list")
+
+
+class EditLayoutView(_OfLayout, ServiceFormView):
+    """様式の編集. A POST with `preview` saves nothing: it gives the sheet alone to htmx, else the whole page."""
+
+    template_name = "administration/edit_layout.html"
+    form_class = LayoutForm
+    form_takes = {"layout": "object", "today": "today"}
+    service = services.edit_layout
+    heading = "{object.name}"
+    submit_label = "新しい版として保存"
+    success_message = "様式「{result.name}」を保存しました（この版の期間：{result.period}）。"
+
+    def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        """Preview, or save."""
+        if "preview" not in request.POST:
+            return super().post(request, *args, **kwargs)
+        if "HX-Request" in request.headers:
+            return render(request, "administration/_layout_preview.html", _preview(self.get_form()))
+        return render(request, self.template_name, self.get_context_data())
+
+    def perform(self, form: LayoutForm) -> SheetLayout:
+        """The version that says what was typed."""
+        layout: SheetLayout = self.call_service(**form.arguments(), lock=form.cleaned_data["lock"])
+        return layout
+
+    def get_next_url(self, result: SheetLayout) -> str:
+        """The page of that version; today's needs no number, and so follows what others save meanwhile."""
+        return _page_of(result) + ("" if result.holds_on(self.today) else f"?version={result.pk}")
+
+    def page_context(self, form: LayoutForm) -> dict[str, Any]:
+        """The sheet, the versions and the state."""
+        layout, wrong = self.object, wrong_versions(self.versions)
+        return _preview(form) | {
+            "is_new": layout.code == OWN_LETTER,
+            "row": _Row.of(layout, self.today, is_wrong=layout in wrong),
+            "versions": [(one, one.holds_on(self.today), one in wrong) for one in reversed(self.versions)],
+            "may_end": is_own_letter(layout.code) and self.versions[-1].valid_to is None,
+            "may_undo": layout.adopted_on and not services.is_edited(layout.code),
+        }
+
+
+class CreateOwnLetterView(EditLayoutView):
+    """独自の通知書の追加: the same page, on the pattern."""
+
+    service = services.create_own_letter  # type: ignore[assignment]
+    heading = "独自の通知書の追加"
+    submit_label = "追加"
+    success_message = "「{result.name}」を追加しました。使用開始日から、開示等請求の通知書等で選択できます。"
+
+    def perform(self, form: LayoutForm) -> SheetLayout:
+        """The new layout."""
+        layout: SheetLayout = self.call_service(**form.arguments())
+        return layout
+
+    def get_object(self) -> SheetLayout:
+        """The pattern, which has no versions to show."""
+        self.versions = []
+        return own_letter_pattern(self.today)
+
+    def get_service_row(self) -> None:
+        """The pattern stays as it is."""
+
+
+class AdoptLayoutView(_OfLayout, ActionView):
+    """様式の採用."""
+
+    service = services.adopt_layout
+    success_message = "様式「{object.name}」を採用しました。"
+
+
+class UndoAdoptionView(_OfLayout, ServiceFormView):
+    """様式の採用の取消し."""
+
+    form_class = ReasonForm
+    service = services.undo_adoption
+    heading = "「{object.name}」の採用の取消し"
+    submit_label = "取消し"
+
+
+class EndOwnLetterView(_OfLayout, ActionView):
+    """独自の通知書の使用の終了."""
+
+    service = services.end_own_letter
+    success_message = "「{object.name}」の使用を終了します（{result.period}）。作成済みの通知書は変わりません。"
+
+
+class AdoptAllLayoutsView(ServiceFormView):
+    """様式の一括採用, after a question."""
+
+    service = services.adopt_all_layouts
+    list_page = ("様式", "layout_list")
+    heading = "初期値の様式の一括採用"
+    explanation = (
+        "初期値のままの様式を、現在の文言で採用します。ホームの要対応からなくなります。文言は、採用後も編集できます。"
+    )
+    submit_label = "一括採用"
+    success_message = "{result}件の様式を採用しました。"
+    success_url = "layout_list"
+
+
+def _preview(form: LayoutForm) -> dict[str, Any]:
+    """The sheet as typed; a wrong part is named, and shown as plain words."""
+    layout = {**form.typed()}
+    layout["title"] = layout["title"] or "（標題）"
+    found = faults.faults_of(layout)
+    return {
+        "problems": faults.in_words(layout, found),
+        "fragment": faults.try_sample(faults.without_braces(layout, found)),
+    }

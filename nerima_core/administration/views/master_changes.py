@@ -1,0 +1,81 @@
+"""マスタ管理: the page that changes a dated setting from a day on."""
+
+from datetime import date
+
+from django.contrib import messages
+from django.forms import ModelForm
+from django.http import Http404, HttpRequest, HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect
+from django.utils.functional import cached_property
+
+from nerima_core.administration.master_data import presenting
+from nerima_core.administration.master_data.change_forms import ChangeForm
+from nerima_core.administration.master_data.forms import form_for
+from nerima_core.administration.master_data.registry import Occasion, all_masters
+from nerima_core.administration.master_data.services import change_setting
+from nerima_core.administration.master_data.timelines import DatedRow, Timeline, present_row
+from nerima_core.administration.views.masters import EditMasterView
+from nerima_core.common.text import row_number
+from nerima_core.common.wareki import format_date
+from nerima_core.organization import rules
+
+
+class ChangeMasterView(EditMasterView):
+    """`?row=` names the row to start from, if not the one in force; `?occasion=` says what has happened."""
+
+    template_name = "administration/master_change.html"
+    service = staticmethod(change_setting)  # type: ignore[assignment]
+    heading = "{}の変更"
+    submit_label = "変更"
+
+    def dispatch(self, request: HttpRequest, *args: object, **kwargs: object) -> HttpResponseBase:
+        rules.require_action(self.user, self.master.action)
+        if not self.master.is_changeable:
+            raise Http404
+        if self.shown:
+            return super().dispatch(request, *args, **kwargs)
+        if not self.master.model.objects.exists():
+            return redirect(self.master.create_url)
+        messages.info(request, "対象の行の「変更」を選択してください。")
+        return redirect(self.master.list_url)
+
+    @cached_property
+    def shown(self) -> DatedRow | None:
+        """The form posts its row, because another may have come into force since it was opened."""
+        key = row_number(self.request.POST.get("row") or self.request.GET.get("row", ""))
+        if key is None:
+            return present_row(self.master, self.today)
+        row: DatedRow = get_object_or_404(presenting.visible_rows(self.master, self.user), pk=key)
+        return row
+
+    @cached_property
+    def occasion(self) -> Occasion | None:
+        code = self.request.GET.get("occasion")
+        return next((occasion for occasion in self.master.occasions if occasion.code == code), None)
+
+    def get_object(self) -> DatedRow | None:
+        return self.shown
+
+    def get_form_class(self) -> type[ModelForm]:
+        return form_for(self.master, base=ChangeForm)
+
+    def form_options(self) -> dict[str, object]:
+        return {"timeline": Timeline(self.master, self.object), "occasion": self.occasion}
+
+    def page_context(self, form: ChangeForm) -> dict[str, object]:
+        related = []
+        if self.occasion:
+            related = [(words, all_masters()[code]) for code, words in self.occasion.see_also.items()]
+        return {
+            "later_rows": form.timeline.rows_after(self.object.valid_from or date.min),
+            "related": [(words, master) for words, master in related if master.is_on],
+        }
+
+    def perform(self, form: ChangeForm) -> None:
+        self.row = self.call_service(master=self.master, **form.arguments())
+
+    def get_service_row(self) -> DatedRow | None:
+        return self.shown
+
+    def get_success_message(self, result: object) -> str:
+        return f"{self.master.title}の変更を登録しました。{format_date(self.row.valid_from)}から適用します。"

@@ -1,0 +1,15 @@
+"""共通: what every other app may use; no table of its own."""
+
+from django.apps import AppConfig
+from django.core import checks
+
+
+class CommonConfig(AppConfig):
+    name = "nerima_core.common"
+    verbose_name = "共通"
+
+    def ready(self) -> None:
+        from nerima_core.common import database_encoding, newer
+
+        checks.register(database_encoding.check, checks.Tags.database)
+        checks.register(newer.check, checks.Tags.database)

@@ -1,0 +1,154 @@
+"""業務登録番号: four digits, a hyphen, two digits, in every spelling of the papers (domain §1.3).
+
+A municipality may set another format (9 a digit, A a letter), or none.
+"""
+
+import re
+import unicodedata
+from dataclasses import dataclass
+from functools import lru_cache
+
+from django.core.exceptions import ValidationError
+from django.utils.functional import lazy
+
+from nerima_core.common import municipality
+from nerima_core.common.text import fold_dashes, fold_tildes
+from nerima_core.common.wareki.eras import WIDE_DIGITS
+
+# With its hyphen a number may lack leading zeros: a spreadsheet takes them off (701-1).
+_DIGITS = re.compile(r"([0-9]{3,4})-([0-9]{1,2})|([0-9]{4})([0-9]{2})")
+_FRAMED = re.compile(r"(?:業務)?(?:登録)?(?:番号)?:?第?(.*?)号?")
+_BRACKETED = re.compile(r"[(\[〔【](.*)[)\]〕】]")
+_CELL_BORDERS = re.compile(r"[\s_|]")
+LONGEST = 20
+# Where a number or a name may be typed, a text with hiragana or this ending is the name.
+_NAME = re.compile(r"[ぁ-ねは-ん、。]|[業事]務$")
+_EXAMPLES = re.compile("1309-14|0701-01")
+WIDE_HYPHEN = "－"  # U+FF0D, as the outsourcing records print it
+
+
+class BusinessNumberError(ValueError):
+    """業務登録番号の誤り: its text is the Japanese message for the person who typed."""
+
+
+@dataclass(frozen=True)
+class BusinessNumber:
+    """業務登録番号: the canonical NNNN-NN, and the text exactly as typed or printed."""
+
+    number: str
+    text: str
+
+    def __str__(self) -> str:
+        return self.number
+
+    @property
+    def wide(self) -> str:
+        """１３０９－１４, as in running text of the older papers."""
+        return self.number.translate(WIDE_DIGITS).replace("-", WIDE_HYPHEN)
+
+    @property
+    def boxes(self) -> list[str]:
+        """The seven cells of a sheet: four digits, an empty cell, two digits."""
+        return boxes(self.number)
+
+
+def parse(text: str) -> BusinessNumber:
+    """The number in the municipality's format, in any spelling; BusinessNumberError when it is none."""
+    return parse_as(text, municipality.last_read().number_format)
+
+
+@lru_cache(maxsize=64)  # a row of an import asks some times in a row
+def parse_as(text: str, number_format: str) -> BusinessNumber:
+    """As `parse`, in `number_format`. Width, blanks, dashes and the words around a number make no difference."""
+    if number_format == municipality.NUMBER_FORMAT:
+        return parse_standard(text)
+    bare = "".join(_narrow(text).split())
+    inside = _BRACKETED.fullmatch(bare)
+    bare = inside[1] if inside else bare
+    if number_format:
+        number = _fitted(bare, number_format) or _fitted(_unframed(bare), number_format)
+        advice = f"{with_example('1309-14', number_format)} の形式で入力してください。"
+    else:
+        number = _unframed(bare) if bare.startswith(("第", "業務登録番号")) else bare
+        if len(number) > LONGEST or _NAME.search(number) or not re.search("[0-9]", number):
+            number = ""
+        advice = f"数字を含む{LONGEST}文字以内の番号を入力してください。"
+    if not number:
+        raise BusinessNumberError(_unreadable(text) + advice)
+    return BusinessNumber(number, text)
+
+
+def _fitted(text: str, number_format: str) -> str:
+    """`text` as the format writes it, with the leading zeros that a spreadsheet takes off; empty if it does not fit."""
+    parts = re.findall("9+|.", "".join(_narrow(number_format).split()))
+    patterns = (
+        f"[0-9]{{1,{len(part)}}}" if part[0] == "9" else "[A-Z]" if part == "A" else re.escape(part) for part in parts
+    )
+    found = re.fullmatch("".join(f"({pattern})" for pattern in patterns), text, re.IGNORECASE)
+    if not found:
+        return ""
+    return "".join(typed.upper().zfill(len(part)) for typed, part in zip(found.groups(), parts, strict=True))
+
+
+def _narrow(text: str) -> str:
+    return fold_tildes(fold_dashes(unicodedata.normalize("NFKC", text))).replace("~", "-")
+
+
+def _unreadable(text: str) -> str:
+    shown = text.strip() if len(text.strip()) <= 20 else text.strip()[:20] + "…"
+    return f"「{shown}」は業務登録番号として読めません。"
+
+
+def with_example(text: str, number_format: str | None = None) -> str:
+    """A help text whose example (1309-14 or 0701-01) has the municipality's format."""
+    if number_format is None:
+        number_format = municipality.last_read().number_format
+    if number_format == municipality.NUMBER_FORMAT:
+        return text
+    return _EXAMPLES.sub(lambda _: re.sub("9+", lambda run: "1".zfill(len(run[0])), number_format) or "12", text)
+
+
+with_example_lazy = lazy(with_example, str)
+
+
+def parse_standard(text: str) -> BusinessNumber:
+    """The number in any spelling: 1309-14, （1309-14）, (1309-14), １３０９－１４, boxes 「1 3 0 9 _ 1 4」.
+
+    Also 701-1 for 0701-01, and with words around it: 第0701-01号, 業務登録番号0701-01. Any dash or
+    wave an IME offers stands for the hyphen, and the empty cell of the boxes may be a blank, a bar or nothing.
+    BusinessNumberError when it is no number; an empty text is none either (ask before: the number may be missing).
+    """
+    bare = _unframed(_CELL_BORDERS.sub("", _narrow(text)))
+    inside = _BRACKETED.fullmatch(bare)
+    digits = _DIGITS.fullmatch(_unframed(inside[1]) if inside else bare)
+    if not digits:
+        raise BusinessNumberError(_unreadable(text) + "数字4桁、「-」、数字2桁で入力してください（例：1309-14）。")
+    first, second = (digits[1], digits[2]) if digits[1] else (digits[3], digits[4])
+    return BusinessNumber(f"{first:0>4}-{second:0>2}", text)
+
+
+def _unframed(text: str) -> str:
+    """Without the words around a number."""
+    framed = _FRAMED.fullmatch(text)
+    return framed[1] if framed else text
+
+
+def boxes(number: str | None) -> list[str]:
+    """The seven cells of 第3号様式 for a number in any spelling; seven empty ones for no number (None or blank text).
+
+    BusinessNumberError for a text that is no number, and for every text where numbers have another format.
+    """
+    if municipality.last_read().number_format != municipality.NUMBER_FORMAT:
+        raise BusinessNumberError("この形式の業務登録番号は、ます目に入りません。")
+    if number is None or not number.strip():
+        return [""] * 7
+    canonical = parse(number).number
+    return [*canonical[:4], "", *canonical[5:]]
+
+
+def validate_business_number(text: str) -> None:
+    """For model and form fields: a ValidationError (code `business_number`) unless the text is a number."""
+    try:
+        parse(text)
+    except BusinessNumberError as error:
+        raise ValidationError("%(fault)s", "business_number", {"fault": str(error)}) from error

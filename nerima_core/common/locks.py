@@ -1,0 +1,36 @@
+"""A lock between all processes of an installation that needs no transaction and writes nothing."""
+
+import fcntl
+import os
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from pathlib import Path
+
+from django.db import Error
+from django.db.backends.base.base import BaseDatabaseWrapper
+
+from nerima_core.common.descriptors import not_inherited
+
+
+@contextmanager
+def advisory_lock(database: BaseDatabaseWrapper, number: int) -> Iterator[None]:
+    """On PostgreSQL, whose hosts share no disk. The lock ends with the block or with the connection."""
+    with database.cursor() as cursor:
+        cursor.execute("SELECT pg_advisory_lock(%s)", [number])
+    try:
+        yield
+    finally:
+        with suppress(Error), database.cursor() as cursor:  # a lost connection holds no lock
+            cursor.execute("SELECT pg_advisory_unlock(%s)", [number])
+
+
+@contextmanager
+def file_lock(path: Path, flags: int = 0) -> Iterator[None]:
+    """On SQLite, which has one host. The lock ends with the block or with the process."""
+    descriptor = os.open(path, os.O_RDONLY | flags, 0o600)
+    try:
+        with not_inherited(descriptor):
+            fcntl.flock(descriptor, fcntl.LOCK_EX)
+            yield
+    finally:
+        os.close(descriptor)

@@ -1,0 +1,82 @@
+"""新しいデータベース: one with migrations that this program does not have is refused before anything is written."""
+
+import pkgutil
+from collections.abc import Iterable
+from typing import Any
+
+from django.apps import apps
+from django.conf import settings
+from django.core.checks import Error
+from django.db import connections
+from django.db.migrations.loader import MigrationLoader
+from django.db.migrations.recorder import MigrationRecorder
+
+from nerima_core.common import database_encoding, upgrade_marker
+
+UNFINISHED_MOVE = "unfinished_database_move"  # the table that marks the target of operations.database_move
+REMOVED_APPS = frozenset({"import_export"})  # of earlier releases; add the label of an app that leaves INSTALLED_APPS
+
+
+def project_labels() -> set[str]:
+    """The labels of the project's own apps."""
+    return {config.label for config in apps.get_app_configs() if config.name in settings.PROJECT_APPS}
+
+
+def unknown(applied: Iterable[tuple[str, str]]) -> list[tuple[str, str]]:
+    """Those of the `applied` migrations, (app, name), that this program lacks, be it with their whole app.
+
+    An installed package may drop migrations of its own.
+    """
+    ignored = ({config.label for config in apps.get_app_configs()} - project_labels()) | REMOVED_APPS
+    strange = {key for key in {*applied} - _on_disk() if key[0] not in ignored}
+    if strange:  # perhaps squashed since
+        strange -= {old for new in MigrationLoader(None).disk_migrations.values() for old in new.replaces}
+    return sorted(strange)
+
+
+def is_migrated() -> bool:
+    """Whether the database has every migration of this program."""
+    return _on_disk() <= MigrationRecorder(connections["default"]).applied_migrations().keys()
+
+
+def refusals(*, will_migrate: bool = False, will_upgrade: bool = False) -> list[str]:
+    """Why neither pages nor worker may start: tables not UTF8, half moved or upgraded, later, or not migrated."""
+    manage = settings.MANAGE_COMMAND
+    if errors := database_encoding.check(["default"]):
+        return [f"{error.msg}{error.hint}" for error in errors]
+    if UNFINISHED_MOVE in connections["default"].introspection.table_names():
+        return [f"データベースの移行が完了していません。移行元で {manage} move_database をもう一度実行してください。"]
+    if errors := check(["default"]):
+        return [f"{error.msg}{error.hint}" for error in errors]
+    if not will_upgrade and (unfinished := upgrade_marker.read()):
+        return [str(unfinished)]
+    if will_migrate or is_migrated():
+        return []
+    return [f"データベースの表がないか、更新されていません。接続先を確認し、{manage} migrate を実行してください。"]
+
+
+def _on_disk() -> set[tuple[str, str]]:
+    """(app, name) by the names of the files: each start asks, and reading them builds every field of every table."""
+    return {
+        (config.label, module.name)
+        for config in apps.get_app_configs()
+        for module in pkgutil.iter_modules([f"{config.path}/migrations"])
+    }
+
+
+def check(databases: Iterable[str] | None = None, **kwargs: Any) -> list[Error]:
+    """What `migrate` asks first: a restored copy of a later version, or one of before the tables were counted anew."""
+    errors = []
+    for alias in databases or []:
+        if strange := unknown(MigrationRecorder(connections[alias]).applied_migrations()):
+            app, name = strange[-1]
+            errors.append(
+                Error(
+                    f"このデータベースは、このプログラムにないマイグレーション（{app}.{name} など {len(strange)} 件）で"
+                    "作られています。",
+                    hint="データベースと同じ版のプログラムを使ってください。見本の区だけのデータベースなら、"
+                    "ファイルを削除すると新しく作成されます。",
+                    id="common.E001",
+                )
+            )
+    return errors

@@ -1,0 +1,135 @@
+"""The kinds of values: what is surely no part of one, and what makes one doubtful."""
+
+import re
+import unicodedata
+from enum import Flag, auto
+from functools import cache, lru_cache
+
+from nerima_core.common.plausibility.neighbours import PAGE_NUMBER, TOTAL
+from nerima_core.common.text import as_seen, without_radicals
+from nerima_core.common.values.counts import QUALIFIER
+
+
+class Kind(Flag):
+    """NAME is any other text of one line."""
+
+    PERSON = auto()
+    ORGANISATION = auto()
+    NAME = auto()
+    COUNT = auto()
+    DATE = auto()
+    CHOICE = auto()
+    ITEMS = auto()
+    TEXT = auto()
+
+
+_PARTIES = Kind.PERSON | Kind.ORGANISATION
+_NAMES = _PARTIES | Kind.NAME
+_FIGURES = Kind.COUNT | Kind.DATE
+_ANY = _NAMES | _FIGURES | Kind.CHOICE | Kind.ITEMS | Kind.TEXT
+_UNUSUAL = re.compile("[※*＊†注\\[¹²³⁴-⁹₀-₉①-⑳⓫-⓾❶-➓\u00ad\u200b-\u200d\u2060\ufeff\u2e80-\u2fd5\u3099\u309a]")
+_VOICED = re.compile(".[\u3099\u309a]")
+_RAISED = r"(?<![mｍ⁰¹²³⁴-⁹])(?<!×10)[※*＊注]?⁽?[⁰¹²³⁴-⁹]+⁾?"  # but for m² and powers of ten
+_RAISED_MARK = re.compile(rf"(?<=\S){_RAISED}")
+_MARK = re.compile(
+    rf"(?<=[^\s*＊])[ 　]?(?:{_RAISED}|[（(\[［](?:[※*＊†]|注)\s?\d{{0,2}}[)）\]］]|\[\d\]"
+    r"|(?:※+|†|(?<![*＊])[*＊]|(?<![受発外])注(?=\d))\d{0,2}(?=[^\S\n]*(?:[、,，\n※（(]|\Z)))"
+)
+_SMALL = "[₀-₉①-⑳⓫-⓾❶-➓]"  # which a reader of figures would fold into the figure beside them
+_MARK_OF_FIGURE = re.compile(rf"(?<=\d){_SMALL}+(?=[人名件]?\s*\Z)")
+# The bytes of Japanese in UTF-8, which a text has again once it is written in the CP932 that it was misread as.
+_MISREAD = re.compile(rb"[\xe3-\xe9][\x80-\xbf]{2}[\xe3-\xe9][\x80-\xbf]{2}(?:(?<=\A.{6})\Z|[\xe3-\xe9][\x80-\xbf]{2})")
+_HALF_KANA = re.compile("[｡-ﾟ]")
+_COMMON, _RARE = 0x829F, 0x989F  # where kana and the kanji of JIS level 2 begin in CP932
+_KANJI = "一-鿿々"
+_SIGN = f"(?:{_SMALL}|[⑴-⒇★☆◆◇●▲△▼▽])"
+_GARBLED = "文字化けと思われる文字があります。"
+_NOTE = "注記やページ番号と思われる部分があります。"
+_CUT_OFF = "名称が途中で切れているようです。"
+_BEFORE_COUNT = "数の前に語句があります。概数は「約100」、下限は「100人以上」のように入力します。"
+_OTHER_KIND = "この項目の値ではないようです。"
+_EXAMPLE = "記入例または伏せ字と思われます。"
+_POSTS = "[会課部局室所校園社座学院係]長|委員|教授|講師|[護計理労書]士|医師|代[表理]|理事|議員|欠員|大学|協会|会社|法人"
+_FORM = "(?:株式|有限|合同)会社|(?:社団|財団|福祉|活動)法人|[（(][株有福][)）]|[㈱㈲]"
+_UNIT = "[社件名人者課部円]|団体|法人"
+_STAND_IN = "(?:該当)?なし|不明|同[上左右]記?|.*(?:の(?:とおり|通り)|参照)|別紙|(?i:null|nan|none|n/a|true|false)"
+# EUC-JP read as CP932 is half-width kana that nobody can pronounce.
+_NO_SYLLABLE = (
+    "[｡-ﾟ](?:(?<![ｳｶ-ﾄﾊ-ﾎ])ﾞ|(?<![ﾊ-ﾎ])ﾟ|(?<![ｷｼﾁﾆﾋﾐﾘﾃﾌﾞﾟ])[ｬｭｮ]|(?<![ｲｳｸｼﾁﾂﾃﾄﾌﾞ])[ｧ-ｫ]|(?<=[､･]).[､･].[､･]|[\uf8f0-\uf8f3])"
+)
+# A pattern for long texts begins with a character and looks behind afterwards, which is several times as quick.
+_DOUBTS = (
+    (_ANY, _NO_SYLLABLE, _GARBLED),
+    (_NAMES, r"\A(?:[｣ｰ-ﾏ][｡-ﾟ・] ?){3,}\Z|､.､|ｦ(?<!ｶｦ)", _GARBLED),  # or pairs that are common kanji and kana
+    (_PARTIES, r"\A(?:[ｰ-ﾏ][｡-ﾟ・] ?)+[ｰ-ﾚ･・]?\Z", _GARBLED),  # however few, the last perhaps cut in two
+    (_PARTIES, "[ァ-ヶ][一力口夕卜][ァ-ヶ]|[力口夕卜工]ー|会杜", "形の似た別の文字と思われる部分があります。"),
+    (_ANY, r"[\ufffd\ufffc]|[縺繧繝][^ぁ-ん縺繧繝]|[Â-ï][¡-¿]|\?\?|&#x?[0-9A-Fa-f]+;|\(cid:\d+\)", _GARBLED),
+    (_ANY, r"[Œƒ‚ˆ‰‹][¡-ÿ]|_x[0-9A-F]{4}_", _GARBLED),
+    (_ANY, rf"\?(?:(?<=[{_KANJI}ァ-ー].)(?=[{_KANJI}ァ-ー])|(?<![^\s、].)(?=[{_KANJI}]))", _GARBLED),
+    (_NAMES | Kind.COUNT | Kind.ITEMS, r"[?？](?:(?<![ぁ-んA-Za-z/].)|(?<=\?)(?=[ぁ-鿿]))", _GARBLED),
+    (_NAMES, r"[〓\u2e80-\u2fd5]|&(?:amp|nbsp|quot);", _GARBLED),
+    (_PARTIES, r"[?？□■]", _GARBLED),
+    (_ANY, r"^(?:#(?:REF!|N/A|VALUE!|DIV/0!|NAME\?|NUM!|##+)|\d\.\d+E\+\d+)$", "表計算ソフトのエラー表示などです。"),
+    (Kind.ITEMS | Kind.TEXT, rf"(?<=\n)(?!\d+/\d+$)(?:{PAGE_NUMBER})$", _NOTE),
+    (_NAMES, r"※", _NOTE),
+    (_FIGURES, rf"\d\s*{_SMALL}|{_SMALL}\s*\d", _NOTE),
+    (_PARTIES, rf"\A{_SIGN}|(?:{_SIGN}|[（(](?:\d\d?|再掲)[)）])\Z", _NOTE),
+    (_PARTIES, r"\A(?!未定).*[（(](?:旧|[^)）]*(?:\d年|変更|廃止|予定|続き))", _NOTE),
+    (Kind.ITEMS, r"(?<=\n)\d+$", _NOTE),
+    (_PARTIES, r"\A(?!.[)）])[^（(]*[)）]|(?:[（(][^)）]*|[…・]|\.{3}|式会|\A(?:株式|有限|合同)会社)\Z", _CUT_OFF),
+    (_PARTIES, rf"\A(?:{TOTAL}|{PAGE_NUMBER}|{_STAND_IN}|[（(][^（()）]*[)）])\Z", _OTHER_KIND),
+    (_PARTIES, rf"(?:\A|[\s全計他]|ほか)(?:[\d,]+|(?<=[全計])[一二三四五六七八九十]+)\s*(?:{_UNIT})\Z", _OTHER_KIND),
+    (_PARTIES, r"(?:[:：]|No\.|\d[-－])\s*\d+\Z|[\s合小]計(?:\Z|[（(])|@\w+\.|://", _OTHER_KIND),
+    (_PARTIES, r"(?:。|現在|一覧|名簿|名称|[者社先体]名|御中|\s[様殿])\Z", _OTHER_KIND),
+    (_NAMES, r"\A[（(【]?(?:記[入載])?例[)）】：:]", _EXAMPLE),
+    (_PARTIES, r"(?<![一二三四五六七八九〇])([○◯〇●△×])\1", _EXAMPLE),
+    (_PARTIES | Kind.ITEMS, r"\A(?:[RHS]|令和|平成)?\d[-\d\s,./年月日]*\Z", _OTHER_KIND),
+    (Kind.COUNT, r"\A(?:[RHS]?\d+([-./])\d+\1\d+|[-▲]\d+|\d+\.0*[1-9]\d*|\d+\s\d+)[人名件]?\Z", _OTHER_KIND),
+    (Kind.COUNT, rf"(?:{QUALIFIER}|[a-zａ-ｚ]{{2}}\.?)[\s:：]*\d", _BEFORE_COUNT),
+    (Kind.COUNT, r"^(?!(?:合?計|延べ?|約|およそ|\s)+\d)[^\W\d]\D*[\d,，]+$", _BEFORE_COUNT),  # and no unit behind it
+    (
+        Kind.ORGANISATION,
+        r"\A(?!未定|.*(?:[課部局室所校園館係]|センター|委員会))[^（(]*、",
+        "複数の相手方と思われます。",
+    ),
+    (Kind.ORGANISATION, rf"\A(?!未定|.*(?:企業体|JV|ＪＶ))(?>.*?(?:{_FORM})){{2}}", "複数の相手方と思われます。"),
+    (Kind.PERSON, rf"{_POSTS}|..者\Z|[\d、,，/／（(]|(?:[{_KANJI}]+\s+){{2}}\S", "氏名のほかの内容があるようです。"),
+)
+
+
+def normalised(text: str, kind: Kind) -> str:
+    """With ideographs for radicals, and without invisible characters and the marks of footnotes.
+
+    A text keeps a mark that is written on the line, and any value keeps the marks that its own lines explain.
+    """
+    if not _UNUSUAL.search(text):
+        return text
+    text = _VOICED.sub(lambda pair: unicodedata.normalize("NFC", pair[0]), as_seen(without_radicals(text)))
+    text = _MARK_OF_FIGURE.sub("", text) if kind in _FIGURES else text
+    is_explained = re.search(r"\n\s*[（(]?[※*＊†注⁽¹²³]", text)
+    return text if is_explained else (_RAISED_MARK if kind is Kind.TEXT else _MARK).sub("", text)
+
+
+def _is_debris(text: str) -> bool:
+    """Half-width kana among more rare kanji than common characters, as any other encoding looks in CP932."""
+    if not _HALF_KANA.search(text):
+        return False
+    codes = [int.from_bytes(one.encode("cp932", "ignore")) for one in text]
+    return sum(code >= _RARE for code in codes) > sum(_COMMON <= code < _RARE for code in codes)
+
+
+@cache
+def _doubts_of(kind: Kind) -> list[tuple[re.Pattern[str], str]]:
+    return [(re.compile(pattern, re.MULTILINE), words) for kinds, pattern, words in _DOUBTS if kind in kinds]
+
+
+@lru_cache(maxsize=4096)  # a column repeats its values
+def doubt(text: str, kind: Kind) -> str:
+    """A Japanese sentence that quotes the place and says why it may be wrong; empty for a plausible value."""
+    if _MISREAD.search(text.encode("cp932", "ignore")) or _is_debris(text):
+        return f"「{' '.join(text[:30].split())}」：{_GARBLED}"
+    for pattern, words in _doubts_of(kind):
+        if found := pattern.search(text):
+            around = text[max(found.start() - 20, 0) : found.start() + 30]
+            return f"「{' '.join(around.split())}」：{words}"
+    return ""

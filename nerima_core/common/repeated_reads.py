@@ -1,0 +1,67 @@
+"""A page that writes nothing reads each thing once, however many of its parts ask for it.
+
+@read_once
+def facts_of(incident, day): ...
+
+@shares_reads
+def view_incident(request, pk): ...
+"""
+
+from collections.abc import Callable, Hashable, Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
+from functools import wraps
+from inspect import unwrap
+from typing import Any, ParamSpec, TypeVar
+
+from django.http import HttpRequest, HttpResponseBase
+from django.template.response import SimpleTemplateResponse
+
+from nerima_core.common.contexts import set_to
+
+P = ParamSpec("P")
+T = TypeVar("T")
+_RESULTS: ContextVar[dict[Hashable, Any] | None] = ContextVar("repeated_reads", default=None)
+
+
+@contextmanager
+def reading_once() -> Iterator[None]:
+    """Around code that writes nothing. A block inside another shares its results."""
+    outer = _RESULTS.get()
+    with set_to(_RESULTS, {} if outer is None else outer):
+        yield
+
+
+def shares_reads(view: Callable[..., Any]) -> Callable[..., Any]:
+    """A view whose GET runs inside `reading_once`, its template included."""
+
+    @wraps(view)
+    def respond(request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
+        if request.method != "GET":
+            return view(request, *args, **kwargs)
+        with reading_once():
+            response = view(request, *args, **kwargs)
+            return response.render() if isinstance(response, SimpleTemplateResponse) else response
+
+    return respond
+
+
+def remember(function: Callable[..., T], result: T, *args: Hashable) -> None:
+    """Give a `read_once` function the result that the page has read in another way."""
+    if (results := _RESULTS.get()) is not None:
+        results[unwrap(function), args] = result
+
+
+def read_once(function: Callable[P, T]) -> Callable[P, T]:
+    """Inside `reading_once`, equal arguments give the first result, which callers must not modify."""
+
+    @wraps(function)
+    def read(*args: P.args, **kwargs: P.kwargs) -> T:
+        if (results := _RESULTS.get()) is None:
+            return function(*args, **kwargs)
+        if (key := (function, args, *kwargs.items())) not in results:
+            results[key] = function(*args, **kwargs)
+        result: T = results[key]
+        return result
+
+    return read

@@ -1,0 +1,213 @@
+"""番号付きの行: short tables that belong to one version (再委託の一覧, 根拠文書…), as one column.
+
+Such rows are what the sheet prints: they are copied with the version, compared with it, and have no life of their own.
+"""
+
+import json
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import dataclass, field
+from itertools import count, zip_longest
+from typing import Any
+
+from django import forms
+from django.core.exceptions import ValidationError
+from django.db import models
+
+from nerima_core.common import wareki
+from nerima_core.common.text import control_fault
+from nerima_core.common.wareki import BLANK, PartialDate, Precision
+
+MOST_ROWS = 50
+MOST_CHARACTERS = 500
+BLANK_ROWS = 5  # that 「…を追加」 can give without a script; saving offers more
+
+
+@dataclass(frozen=True)
+class Column:
+    """One column: its name in the row, its words, whether a row needs it, a date, a few characters, or of `choices`.
+
+    A column that `is_follow_up` is shown once an earlier cell holds one of its column's `asking` choices. One with a
+    `rare_case` is folded behind those words.
+    """
+
+    name: str
+    label: str
+    needed: bool = False
+    is_date: bool = False
+    is_short: bool = False
+    choices: Mapping[str, str] = field(default_factory=dict)
+    asking: Collection[str] = ()
+    is_follow_up: bool = False
+    rare_case: str = ""
+
+    def shown(self, row: Mapping[str, str]) -> str:
+        """The cell as a person reads it."""
+        text = row.get(self.name, "")
+        return self.choices.get(text, text)
+
+
+def date_in(row: Mapping[str, str], name: str) -> PartialDate:
+    """The date that stands in a cell; blank when none does, with its text when what is being typed is no date yet."""
+    if not row.get(name):
+        return BLANK
+    try:
+        return wareki.parse(row[name])
+    except wareki.DateTextError:
+        return PartialDate(None, None, Precision.BLANK, row[name])
+
+
+def checked(
+    rows: Iterable[Mapping[str, str]], columns: Iterable[Column], most: int = MOST_ROWS
+) -> list[dict[str, str]]:
+    """The rows without the empty ones, cells trimmed. ValidationError with the row's number for what cannot stand."""
+    columns = list(columns)
+    kept = [{c.name: str(row.get(c.name, "")).strip() for c in columns} for row in rows]
+    kept = [row for row in kept if any(row.values())]
+    if len(kept) > most:
+        raise ValidationError(f"行は{most}行までです。", "rows")
+    faults = [f"{n}行目：{fault}" for n, row in enumerate(kept, start=1) for c in columns for fault in _faults(c, row)]
+    if faults:
+        raise ValidationError([ValidationError(fault, "rows") for fault in faults])
+    return kept
+
+
+def _faults(column: Column, row: Mapping[str, str]) -> Iterable[str]:
+    text = row[column.name]
+    if not text:
+        if column.needed:
+            yield f"「{column.label}」を入力してください。"
+        return
+    if len(text) > MOST_CHARACTERS:
+        yield f"「{column.label}」は{MOST_CHARACTERS}文字以内で入力してください。"
+    elif fault := control_fault(text):
+        yield f"「{column.label}」に{fault}"
+    elif column.choices and text not in column.choices:
+        yield f"「{column.label}」は、選択肢の中から選択してください。"
+    elif column.is_date:
+        try:
+            wareki.parse(text)
+        except wareki.DateTextError as error:
+            yield str(error)
+
+
+class _Readable(json.JSONEncoder):
+    """Japanese stands in the column as it is, so that a search in the database finds it on both engines."""
+
+    def __init__(self, **kwargs: Any) -> None:
+        kwargs["ensure_ascii"] = False
+        super().__init__(**kwargs)
+
+
+class RowsField(models.JSONField):
+    """番号付きの行の列: a list of rows, each a mapping of the columns' names to texts."""
+
+    def __init__(self, verbose_name: str | None = None, columns: Iterable[Column] = (), **kwargs: Any) -> None:
+        self.columns = tuple(columns)
+        given: dict[str, Any] = {"default": list, "blank": True, "encoder": _Readable} | kwargs
+        super().__init__(verbose_name, **given)
+
+    def deconstruct(self) -> Any:
+        """In a migration a JSON column: which columns a row has is no matter of the table."""
+        name, _, args, kwargs = super().deconstruct()
+        kwargs.pop("encoder")
+        return name, "django.db.models.JSONField", args, kwargs
+
+    def validate(self, value: Any, model_instance: models.Model | None) -> None:
+        """Only rows that `checked` leaves as they are."""
+        if not isinstance(value, list) or not all(isinstance(row, dict) for row in value):
+            raise ValidationError("行の形式が正しくありません。", "rows")
+        if checked(value, self.columns) != value:
+            raise ValidationError("行の形式が正しくありません。", "rows")
+
+    def formfield(self, **kwargs: Any) -> Any:
+        """The table of input boxes."""
+        label, help_text = kwargs.get("label", self.verbose_name), kwargs.get("help_text", self.help_text)
+        return RowsFormField(columns=self.columns, label=label, help_text=help_text)
+
+    def in_words(self, value: list[Mapping[str, str]]) -> str:
+        """The rows as the trail and a comparison show them."""
+        return "\n".join(f"{number} {line}" for number, line in enumerate(self.lines(value), start=1))
+
+    def lines(self, value: Iterable[Mapping[str, str]]) -> list[str]:
+        """Each row as one line, cells apart by 「　」."""
+        return ["　".join(filter(None, (column.shown(row) for column in self.columns))) for row in value]
+
+
+@dataclass(frozen=True)
+class ShownRow:
+    """A row of the widget. A spare one waits behind 「…を追加」."""
+
+    cells: list[dict[str, Any]]
+    is_spare: bool
+
+
+class RowsWidget(forms.Widget):
+    """A table of input boxes: the rows that stand, or one empty row; a row is taken out by emptying it."""
+
+    template_name = "ui/_rows_input.html"
+    use_fieldset = True
+    row_name = "行"
+
+    def __init__(
+        self, columns: Iterable[Column], attrs: Any = None, blank_rows: int = BLANK_ROWS, most: int = MOST_ROWS
+    ) -> None:
+        self.columns, self.blank_rows, self.most = tuple(columns), blank_rows, most
+        super().__init__(attrs)
+
+    def input_names(self, name: str) -> list[str]:
+        """The names under which a browser sends the cells; each comes once a row."""
+        return [f"{name}.{column.name}" for column in self.columns]
+
+    def value_from_datadict(self, data: Any, files: Any, name: str) -> list[dict[str, str]]:
+        """The rows as typed, in their order, without the empty ones: a preview shows them before they are checked."""
+        if not hasattr(data, "getlist"):  # Django lets a form be bound to a plain dict
+            return list(data.get(name) or [])
+        cells = [data.getlist(each) for each in self.input_names(name)]
+        rows = zip_longest(*cells, fillvalue="")
+        names = [column.name for column in self.columns]
+        return [dict(zip(names, row, strict=True)) for row in rows if any(row)]
+
+    def value_omitted_from_data(self, data: Any, files: Any, name: str) -> bool:
+        """Whether nothing of the table was sent."""
+        return not any(each in data for each in (name, *self.input_names(name)))
+
+    def get_context(self, name: str, value: Any, attrs: Any) -> dict[str, Any]:
+        """What the template draws."""
+        context = super().get_context(name, value, attrs)
+        filled = [row for row in value or [] if any(row.values())]
+        blank_rows = min(self.blank_rows, self.most - len(filled))
+        rows: list[dict[str, Any]] = [*filled, *({} for _ in range(blank_rows))]
+        base = context["widget"]["attrs"].get("id", f"id_{name}")
+        context |= {"columns": self.columns, "most": self.most, "row_name": self.row_name}
+        context["offers_more"] = blank_rows > 0 and len(rows) < self.most
+        ids = (f"{base}_{number}" for number in count())
+        context["rows"] = []
+        for place, row in enumerate(rows):
+            cells = [self._cell(column, row, name, next(ids)) for column in self.columns]
+            context["rows"].append(ShownRow(cells, is_spare=place > 0 and not row))
+        return context
+
+    def _cell(self, column: Column, row: Mapping[str, str], name: str, cell_id: str) -> dict[str, Any]:
+        value = row.get(column.name, "")
+        return {"column": column, "value": value, "name": f"{name}.{column.name}", "id": cell_id}
+
+
+class RowsFormField(forms.Field):
+    """番号付きの行の入力らん: cleans to the rows that are not empty."""
+
+    def __init__(
+        self, *, columns: Iterable[Column], blank_rows: int = BLANK_ROWS, most: int = MOST_ROWS, **kwargs: Any
+    ) -> None:
+        self.columns, self.most = tuple(columns), most
+        kwargs.setdefault("required", False)
+        super().__init__(widget=RowsWidget(self.columns, blank_rows=blank_rows, most=most), **kwargs)
+        self.widget.row_name = self.label or RowsWidget.row_name
+
+    def to_python(self, value: Any) -> list[dict[str, str]]:
+        """The rows; ValidationError that names the row."""
+        return checked(value or [], self.columns, self.most)
+
+    def has_changed(self, initial: Any, data: Any) -> bool:
+        """Whether a row differs."""
+        typed = [row for row in data or [] if any(row.values())]
+        return not self.disabled and list(initial or []) != typed

@@ -1,0 +1,55 @@
+"""What the styles of an .xlsx say about a cell's text: its number format, its font, whether it is struck through."""
+
+from collections.abc import Iterable
+from typing import Any, NamedTuple
+
+from nerima_core.common.tables import number_formats, symbols
+from nerima_core.common.tables.excel_layout import MAIN, ON
+from nerima_core.common.tables.values import LONGEST_FORMAT
+
+TAGS = (f"{MAIN}numFmt", f"{MAIN}font", f"{MAIN}xf")
+
+
+class Style(NamedTuple):
+    """`symbol_font`: its name, where the font is one. `is_box`: TRUE and FALSE are drawn as a check box."""
+
+    number_format: str = "General"
+    is_struck: bool = False
+    symbol_font: str = ""
+    is_box: bool = False
+    changes_text: bool = False
+
+
+def read(elements: Iterable[Any]) -> list[Style]:
+    """By a cell's `s`, from the TAGS of styles.xml."""
+    formats, fonts, used = dict(number_formats.BUILT_IN), [], []
+    for one in elements:
+        among = one.getparent().tag.removeprefix(MAIN)
+        if among == "numFmts":
+            formats[int(one.get("numFmtId"))] = one.get("formatCode", "")[:LONGEST_FORMAT]
+        elif among == "fonts":
+            fonts.append((is_struck(one), symbol_font(one)))
+        elif among == "cellXfs":
+            is_box = next(one.iter("{*}xfComplement"), None) is not None
+            used.append((int(one.get("numFmtId", 0)), int(one.get("fontId", 0)), is_box))
+    styles = []
+    for key, font, is_box in used:
+        code, (struck, face) = formats.get(key, "General"), fonts[font] if font < len(fonts) else (False, "")
+        styles.append(Style(code, struck, face, is_box, bool(face) or number_formats.around_text(code) is not None))
+    return styles or [Style()]
+
+
+def symbol_font(font: Any) -> str:
+    """Of a `font`, or the `rPr` of a run; empty for one of letters."""
+    names = (one.get("val", "") for one in font.iterchildren(f"{MAIN}name", f"{MAIN}rFont"))
+    return next(filter(symbols.is_symbol_font, names), "")
+
+
+def level(font: Any) -> str:
+    """Of the `rPr` of a run: whether it is raised or lowered, as `raised` names it."""
+    return next((str(one.get("val", "")) for one in font.iterchildren(f"{MAIN}vertAlign")), "")
+
+
+def is_struck(font: Any) -> bool:
+    """Of a `font`, or the `rPr` of a run."""
+    return any(strike.get("val", "1") in ON for strike in font.iterchildren(f"{MAIN}strike"))

@@ -1,0 +1,204 @@
+"""A file as it is laid out: sheets of cells, with what is merged, hidden or struck through. No header is known here."""
+
+from bisect import bisect_left, bisect_right
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import dataclass, field
+from enum import StrEnum
+from itertools import islice
+from types import MappingProxyType
+from typing import Any, NamedTuple
+
+from nerima_core.common.tables import limits
+from nerima_core.common.tables.budget import Budget
+
+NOTHING: Mapping[int, Any] = MappingProxyType({})
+
+
+class Merge(NamedTuple):
+    """A merged range, both ends included; rows count from 1 and columns from 0."""
+
+    top: int
+    left: int
+    bottom: int
+    right: int
+
+
+class Covered(NamedTuple):
+    """A cell under a merged range: the range, and the text of its first cell."""
+
+    merge: Merge
+    text: str
+
+
+class AsideKind(StrEnum):
+    """What an `Aside` is; the value is its name on a page."""
+
+    PARAGRAPH = "表の外の文"
+    TEXT_BOX = "テキストボックス"
+    NOTE = "コメント"
+    FOOTNOTE = "脚注"
+    ENDNOTE = "文末脚注"
+    HEADER = "ヘッダー"
+    FOOTER = "フッター"
+    PICTURE = "図"  # also a shape without text, such as a circle drawn round an answer
+    SYMBOL = "記号用フォントの文字"  # one without a known meaning; 〓 stands for it in the text
+    HIDDEN = "隠し文字"  # also a value that its number format hides
+    DELETED = "変更履歴で削除された文字"
+    RUBY = "ふりがな"
+    # The reader could not render these; the cell has their words or their value.
+    RAISED = "上付き・下付きの文字"
+    FIELD = "Wordのフィールド"
+    FORMAT = "表示形式"
+    FORMULA = "計算されていない数式"
+
+    @property
+    def is_unread(self) -> bool:
+        """Whether the text of its cell may be other than what a reader sees."""
+        return self in (AsideKind.RAISED, AsideKind.FIELD, AsideKind.FORMAT, AsideKind.FORMULA)
+
+    @property
+    def is_shown(self) -> bool:
+        """Whether a reader sees it as content, so that somebody must say what becomes of it."""
+        return self not in (AsideKind.HIDDEN, AsideKind.DELETED, AsideKind.RUBY)
+
+
+class Aside(NamedTuple):
+    """Content that is in no cell's text.
+
+    `row` and `column` are of the cell that it lies on or was taken out of. Outside the grid `column` is None, and `row`
+    is the row that it follows: 0 before the table.
+    """
+
+    kind: AsideKind
+    text: str
+    row: int = 0
+    column: int | None = None
+
+
+@dataclass(slots=True)
+class SheetRow:
+    """A row with anything in it.
+
+    unstruck  position → what is left of a cell without its struck-through text
+    covered   position → the merged range that hides the cell
+    """
+
+    number: int
+    cells: list[str]
+    is_hidden: bool = False
+    unstruck: Mapping[int, str] = field(default_factory=lambda: NOTHING)
+    covered: Mapping[int, Covered] = field(default_factory=lambda: NOTHING)
+
+    def at(self, position: int) -> str:
+        """The cell's own text; empty beyond the row's end."""
+        return self.cells[position] if position < len(self.cells) else ""
+
+    def shown(self, position: int) -> str:
+        """What a reader sees at that place: a merged range shows its text in all its cells."""
+        return self.covered[position].text if position in self.covered else self.at(position)
+
+    def continues(self, position: int) -> bool:
+        """Whether the cell is merged with the one above it."""
+        return position in self.covered and self.covered[position].merge.top < self.number
+
+    @property
+    def width(self) -> int:
+        """With the cells that merged ranges cover."""
+        return max(len(self.cells), max(self.covered, default=-1) + 1)
+
+
+@dataclass
+class Sheet:
+    """A worksheet, a table of a Word file, or a CSV (which has no name).
+
+    Hidden sheets, rows and columns keep their text, and the caller leaves them out. A check box is ■ or □ in its cell.
+    A row that holds nothing but the lower part of a merged range is not among `rows`.
+    """
+
+    name: str
+    rows: list[SheetRow]
+    is_hidden: bool = False
+    hidden_columns: frozenset[int] = frozenset()
+    asides: list[Aside] = field(default_factory=list)
+
+
+@dataclass
+class Book:
+    """One file. `encoding` is a key of `common.tables.decoding.LABELS`; `warnings` are Japanese sentences."""
+
+    name: str
+    encoding: str
+    sheets: list[Sheet]
+    warnings: list[str] = field(default_factory=list)
+
+    @property
+    def is_text(self) -> bool:
+        """Whether a stray delimiter can have shifted the cells of a row."""
+        return self.encoding in ("cp932", "utf-8", "utf-8-sig", "utf-16")
+
+
+class SheetBuilder:
+    """Makes the sheets of one file, and refuses the file as soon as it passes a limit."""
+
+    def __init__(self, budget: Budget | None = None) -> None:
+        self.sheets: list[Sheet] = []
+        self.budget = budget or Budget()
+
+    def add(
+        self,
+        name: str,
+        rows: Iterable[SheetRow],
+        merges: Iterable[Merge] = (),
+        *,
+        hidden: bool = False,
+        hidden_columns: Iterable[int] = (),
+        asides: Iterable[Aside] = (),
+        complete: Callable[[list[SheetRow]], list[SheetRow]] | None = None,
+    ) -> None:
+        """The other arguments are read after `rows`, so one pass over a file may give all.
+
+        `complete` adds to the rows what a file keeps apart from its cells.
+        """
+        limits.check_sheets(len(self.sheets) + 1)
+        kept = [row for row in rows if self._counts(row)]
+        if complete is not None and (more := complete(kept)) is not kept:
+            self.budget.spend("rows", len(more) - len(kept))
+            kept = [row for row in more if any(row.cells)]
+        self._cover(kept, merges)
+        self.sheets.append(Sheet(name[: limits.MAX_NAME], kept, hidden, frozenset(hidden_columns)))
+        for aside in asides:
+            if text := aside.text.strip():
+                self.budget.spend("cells")
+                self.budget.spend("characters", len(text))
+                self.sheets[-1].asides.append(aside._replace(text=text))
+
+    def _counts(self, row: SheetRow) -> bool:
+        if not any(row.cells):
+            return False
+        if any(islice(row.cells, limits.MAX_COLUMNS, None)):
+            limits.check_columns(max(at for at, cell in enumerate(row.cells) if cell) + 1)
+        del row.cells[limits.MAX_COLUMNS :]
+        lengths = list(map(len, row.cells))
+        limits.check_text(max(lengths))
+        self.budget.spend("rows")
+        self.budget.spend("cells", len(lengths))
+        self.budget.spend("characters", sum(lengths))
+        return True
+
+    def _cover(self, rows: list[SheetRow], merges: Iterable[Merge]) -> None:
+        numbers = [row.number for row in rows]
+        covered: dict[int, dict[int, Covered]] = {}
+        for merge in merges:
+            first, end = bisect_left(numbers, merge.top), bisect_right(numbers, merge.bottom)
+            columns = range(merge.left, min(merge.right + 1, limits.MAX_COLUMNS))
+            if first >= end or numbers[first] != merge.top or not columns:
+                continue
+            cell = Covered(merge, rows[first].at(merge.left))
+            self.budget.spend("merged", (end - first) * len(columns))
+            self.budget.spend("characters", (end - first - 1) * len(cell.text))
+            for row in rows[first:end]:
+                hidden = columns[1:] if row.number == merge.top else columns
+                row.covered = own = covered.setdefault(row.number, {})
+                own.update(dict.fromkeys(hidden, cell))
+                for at in range(hidden.start, min(hidden.stop, len(row.cells))):
+                    row.cells[at] = ""  # LibreOffice keeps unseen text under a merged range

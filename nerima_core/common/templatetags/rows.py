@@ -1,0 +1,30 @@
+"""Tags for rows of fields that begin with one."""
+
+from collections.abc import Iterable
+
+from django import template
+from django.forms.boundfield import BoundField
+from django.utils.html import format_html
+from django.utils.safestring import SafeString
+
+from nerima_core.common.templatetags.ui import icon
+
+register = template.Library()
+
+
+@register.simple_block_tag
+def spare_row(content: SafeString, is_folded: bool, name: str) -> SafeString:
+    """`{% spare_row row.is_spare "文書" %}…{% endspare_row %}` folds a spare row behind the button 「文書を追加」.
+
+    The stylesheet shows only the first such button among its siblings, so each press gives one row, without a script.
+    """
+    if not is_folded:
+        return content
+    folded = '<details class="add-row"><summary class="btn btn-s btn-n">{}{}を追加</summary>{}</details>'
+    return format_html(folded, icon("plus"), name, content)
+
+
+@register.filter
+def is_spare(fields: Iterable[BoundField], is_first: bool) -> bool:
+    """`fields|is_spare:forloop.first` tells whether a row comes after the first and holds nothing."""
+    return not is_first and not any(field.value() or field.errors for field in fields)

@@ -1,0 +1,28 @@
+from django.apps import AppConfig
+
+
+class DispatchesConfig(AppConfig):
+    """決裁と発出: what letters, reports and notices of all apps have in common."""
+
+    name = "nerima_core.dispatches"
+    verbose_name = "決裁・発出"
+
+    def ready(self) -> None:
+        from django.db.models import Exists
+        from django.db.models.signals import post_migrate
+
+        from nerima_core.dispatches.models import Dispatch
+        from nerima_core.dispatches.services import approvals, orphans, upgrade
+        from nerima_core.dispatches.shares import register_shares
+        from nerima_core.history import actions
+        from nerima_core.history.signals import rows_written
+        from nerima_core.notices import auth, hourly
+
+        actions.register(upgrade.ACTION, "発出簿への登載")
+        actions.register(approvals.LAPSE, "内容の変更による決裁の失効")
+        actions.register(orphans.ACTION, "対象の取消し等による下書きの取りやめ")
+        rows_written.connect(orphans.after_write)
+        hourly.register(approvals.lapse_changed, "決裁済みの書類の確認")
+        auth.ANNOTATIONS["has_submitted_papers"] = Exists(Dispatch.objects.submitted())
+        register_shares()
+        post_migrate.connect(upgrade.after_migrate, sender=self)

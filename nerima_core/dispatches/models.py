@@ -1,0 +1,266 @@
+"""The municipality's way of approving, and one row for the approval, issue and sending of each paper."""
+
+from collections.abc import Iterable
+from datetime import date
+from typing import Any, ClassVar, Self
+
+from django.conf import settings
+from django.db import models
+from django.db.models import Q
+
+from nerima_core.common import municipality
+from nerima_core.common.repeated_reads import read_once
+from nerima_core.common.validators import reason_text
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches import kinds
+from nerima_core.history.casekeys import CaseKey
+from nerima_core.history.models import TrackedModel, TrackedQuerySet
+from nerima_core.history.sealed_rows import SealableCharField, SealableRow, SealableTextField
+from nerima_core.organization.models import Department
+from nerima_core.organization.scoping import DepartmentScoped
+
+
+class Mode(models.TextChoices):
+    """決裁の方法."""
+
+    IN_APPLICATION = "in_application", "このシステムで決裁する"
+    RECORDED = "recorded", "紙や文書管理システムで決裁し、決裁日と決裁者を記録する"
+    NONE = "none", "このシステムでは決裁を扱わない"
+
+
+class ApprovalPolicy(TrackedModel):
+    """決裁の方法. An upgrade leaves a row without a `mode`, which is the office's task to choose one."""
+
+    only = models.BooleanField(default=True, unique=True, editable=False)
+    mode = models.CharField(
+        "決裁の方法",
+        max_length=16,
+        choices=Mode,
+        help_text="通知書等、事故の書類、監査の資料、開催通知、運用状況および会議要録の公開に適用します。",
+    )
+
+    class Meta:
+        verbose_name = "決裁の方法"
+        verbose_name_plural = "決裁の方法"
+
+    def __str__(self) -> str:
+        return self.get_mode_display() or "未選択"
+
+
+@read_once
+def approval_mode() -> Mode:
+    """None until the municipality has chosen. The only officer has nobody to approve in the application."""
+    if municipality.last_read().has_one_officer:
+        return Mode.RECORDED
+    return Mode(ApprovalPolicy.objects.values_list("mode", flat=True).first() or Mode.NONE)
+
+
+class Status(models.TextChoices):
+    """How far a paper has come."""
+
+    DRAFT = "draft", "下書き"
+    DROPPED = "dropped", "取りやめ"
+    ISSUED = "issued", "未送付"
+    SENT = "sent", "送付済"
+    REPLACED = "replaced", "訂正済"
+    CANCELLED = "cancelled", "取消し"
+
+
+class Approval(models.TextChoices):
+    """決裁の状態; empty where none was asked for, or an edit has voided it."""
+
+    REQUESTED = "requested", "決裁待ち"
+    RETURNED = "returned", "差戻し"
+    APPROVED = "approved", "決裁済"
+    RECORDED = "recorded", "決裁済（記録）"
+    OWED = "owed", "事後決裁の記録待ち"
+
+
+class Way(models.TextChoices):
+    """送付の方法."""
+
+    LETTER = "letter", "郵送"
+    REGISTERED = "registered", "簡易書留"
+    RESTRICTED = "restricted", "本人限定受取"
+    VISIT = "visit", "手渡し・訪問"
+    MAIL = "mail", "電子メール"
+    FORM = "form", "報告フォーム"
+    WEB = "web", "ホームページ"
+    MEETING = "meeting", "会議での配付"
+    PHONE = "phone", "電話"
+    PUBLIC = "public", "公示送達"
+    OTHER = "other", "その他"
+
+
+POSTAL_WAYS = {way.value: way.label for way in (Way.LETTER, Way.REGISTERED, Way.RESTRICTED)}
+IN_FORCE = (Status.ISSUED, Status.SENT)
+OUT = (*IN_FORCE, Status.REPLACED, Status.CANCELLED)
+# The stage of a paper that came back (返戻). Its status is ISSUED again, so it counts as unsent everywhere.
+UNDELIVERED = "undelivered"
+IS_UNDELIVERED = Q(status=Status.ISSUED) & ~Q(returns=[])
+SUBMITTED = (Approval.REQUESTED, Approval.APPROVED)
+# The stage of a submitted draft whose addressee or content has changed, until it is submitted again.
+LAPSED = "lapsed"
+HAS_LAPSED = Q(status=Status.DRAFT, approval="") & ~Q(digest="")
+
+
+class DispatchQuerySet(TrackedQuerySet):
+    """Reads of dispatches."""
+
+    def of(self, kind: str, row: Any) -> Self:
+        """The newest first: a 開催通知 and minutes can go out several times."""
+        return self.filter(kind=kind, row=row).order_by("-pk")
+
+    def submitted(self) -> Self:
+        """The drafts that await or have their approval, but those of erased cases."""
+        return self.filter(status=Status.DRAFT, approval__in=SUBMITTED, key__erased_at=None)
+
+    def to_approve(self) -> Self:
+        """What waits for its approver, also a 速報 that went first."""
+        return self.filter(approval=Approval.REQUESTED, status__in=(Status.DRAFT, *IN_FORCE))
+
+
+class Dispatch(DepartmentScoped, SealableRow):
+    """決裁・発出の記録 of the paper `row` of a `kind`. What people type about a personal paper is under its key."""
+
+    kind = models.CharField("種類", max_length=20)
+    row = models.PositiveBigIntegerField("書類の番号")
+    case = models.PositiveBigIntegerField("対象の番号", null=True, blank=True)
+    title = models.CharField("件名", max_length=300)
+    status = models.CharField("状態", max_length=10, choices=Status, default=Status.DRAFT)
+    organ = models.CharField("実施機関", max_length=130)
+    paper_day = models.DateField("書類の日付")
+    number = models.CharField("文書番号", max_length=60, blank=True)
+    private_number = SealableCharField("文書番号（暗号化）", max_length=60, blank=True)
+    # What the page of issue adds to the paper, or leaves for the day of sending. Nothing personal.
+    options = models.JSONField("発出時の入力", default=dict, blank=True)
+    # A history.facts.Snapshot; of a paper with a key, digests under that key.
+    made_from = models.JSONField("作成時の内容", default=dict, blank=True, editable=False)
+
+    approval = models.CharField("決裁", max_length=10, choices=Approval, blank=True)
+    department = models.ForeignKey(
+        Department, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="起案した課"
+    )
+    requested_by = models.ForeignKey(
+        settings.AUTH_USER_MODEL, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="起案者"
+    )
+    lead = models.ForeignKey(
+        "self", models.PROTECT, null=True, blank=True, related_name="+", verbose_name="併せて決裁する書類"
+    )
+    digest = models.CharField("決裁の対象のハッシュ値", max_length=128, blank=True)
+    approved_on = models.DateField("決裁日", null=True, blank=True)
+    # Of a recorded approval that was typed on a later day than its own.
+    approval_typed_on = models.DateField("決裁を事後入力した日", null=True, blank=True, editable=False)
+    approved_by = models.CharField("決裁者", max_length=300, blank=True)
+    recorded_approver = SealableCharField("決裁者（記録）", max_length=100, blank=True)
+    comment = SealableTextField("決裁者のコメント", blank=True, validators=[reason_text])
+
+    issued_on = models.DateField("発出日", null=True, blank=True)
+    sent_on = models.DateField("送付日", null=True, blank=True)
+    way = models.CharField("送付の方法", max_length=10, choices=Way, blank=True)
+    tracking_number = SealableCharField("追跡番号", max_length=40, blank=True, default="")
+    # Each posting that came back, the oldest first: `sent_on`, `way` and `returned_on`.
+    returns = models.JSONField("返戻", default=list, blank=True, editable=False)
+    replaces = models.ForeignKey(
+        "self", models.PROTECT, null=True, blank=True, related_name="corrections", verbose_name="訂正する書類"
+    )
+    cancelled_on = models.DateField("取り消した日", null=True, blank=True)
+    reason = SealableTextField("取消しの理由", blank=True, validators=[reason_text])
+    key = models.ForeignKey(
+        CaseKey, models.PROTECT, null=True, blank=True, editable=False, related_name="+", verbose_name="鍵"
+    )
+
+    objects: ClassVar = DispatchQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = "決裁・発出の記録"
+        verbose_name_plural = "決裁・発出の記録"
+        indexes = [
+            models.Index(fields=["kind", "row"], name="dispatch_of_paper"),
+            models.Index(fields=["status", "approval"], name="dispatch_by_status"),
+            models.Index(fields=["paper_day"], name="dispatch_by_day"),
+        ]
+        constraints = [
+            models.UniqueConstraint(
+                name="dispatch_one_draft",
+                fields=["kind", "row"],
+                condition=Q(status="draft"),
+                violation_error_message="この書類は、決裁の手続中です。",
+            ),
+        ]
+
+    def __str__(self) -> str:
+        return self.title
+
+    def get_absolute_url(self) -> str:
+        """The paper's own page."""
+        return self.paper_kind.url(self)
+
+    @property
+    def paper_kind(self) -> "kinds.PaperKind":
+        """What its app has registered."""
+        return kinds.get(self.kind)
+
+    @property
+    def sealing_key(self) -> CaseKey | None:
+        """A row without typed texts needs no key, so it can be written after the erasure of its case."""
+        return self.key if self.key_id and (self.sealed or any(map(vars(self).get, self._sealable()))) else None
+
+    @property
+    def shown_number(self) -> str:
+        """文書番号, wherever it is stored."""
+        return self.number or self.private_number
+
+    @property
+    def approver(self) -> str:
+        """決裁者, however it was approved."""
+        return self.approved_by or self.recorded_approver
+
+    @property
+    def citation(self) -> str:
+        """「令和6年7月1日付け6総第1号」: how another paper names this one."""
+        return f"{format_date(self.paper_day)}付け{self.shown_number}"
+
+    @property
+    def counts_from(self) -> date | None:
+        """The day since which what it tells counts as told."""
+        return None if self.status == Status.CANCELLED else self.sent_on
+
+    @property
+    def returned_days(self) -> list[tuple[date, date]]:
+        """Of each posting that came back, the day on which it left and that of its return."""
+        return [(date.fromisoformat(one["sent_on"]), date.fromisoformat(one["returned_on"])) for one in self.returns]
+
+    @property
+    def return_note(self) -> str:
+        """The same in words."""
+        return "、".join(f"{format_date(out)}送付、{format_date(back)}返戻" for out, back in self.returned_days)
+
+    @property
+    def is_returned(self) -> bool:
+        """Whether its last posting came back, also if another paper has replaced it since."""
+        return bool(self.returns) and self.sent_on is None
+
+    @property
+    def stage(self) -> str:
+        """The approval of a draft, else the status, or UNDELIVERED or LAPSED."""
+        if self.status == Status.DRAFT and self.digest and not self.approval:
+            return LAPSED
+        if self.status == Status.ISSUED and self.returns:
+            return UNDELIVERED
+        return (self.approval or self.status) if self.status == Status.DRAFT else self.status
+
+    @property
+    def is_in_force(self) -> bool:
+        """Issued, and neither replaced nor cancelled."""
+        return self.status in IN_FORCE
+
+    @classmethod
+    def owned_by(cls, departments: Iterable[int]) -> Q:
+        """An audit paper is no department's to approve."""
+        return Q(department__in=departments) & ~cls.of_desk(kinds.AUDIT)
+
+    @classmethod
+    def of_desk(cls, desk: str) -> Q:
+        """The papers of the council, or those that 監査 approves."""
+        return Q(kind__in=[one.code for one in kinds.every() if one.desk == desk])

@@ -1,0 +1,41 @@
+"""Asks for a paper's 文書番号. It comes from the 文書管理, so the last one is shown and none is guessed."""
+
+from django import forms
+from django.db.models import Model, Q
+
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches import kinds
+from nerima_core.dispatches.kinds import Options, PaperKind
+from nerima_core.dispatches.models import OUT, SUBMITTED, Dispatch
+
+NUMBER = "document_number"
+
+
+def last_number_note(desk: str, organ: str) -> str:
+    """Name the last number that was typed at this desk for this 実施機関. A paper that awaits its 決裁 has used one."""
+    is_typed = Q()
+    for kind in kinds.every():
+        if kind.desk == desk:
+            is_typed |= kind.with_typed_number()
+    is_used = Q(status__in=OUT) | Q(approval__in=SUBMITTED)
+    has_number = ~Q(number="") | (~Q(private_number="") & Q(key__erased_at=None))
+    used = Dispatch.objects.filter(is_typed, is_used, has_number, organ=organ)
+    last = used.select_related("key").order_by("paper_day", "pk").last()
+    if last is None:
+        return ""
+    return f"{organ}の書類で最後に使用した番号は、{last.shown_number}（{format_date(last.paper_day)}）です。"
+
+
+def show_last_number(form: forms.BaseForm, name: str, kind: PaperKind, row: Model) -> None:
+    """For a paper whose own form has the field `name`."""
+    if name in form.fields and not (about := kind.describe(row, {})).number:
+        field = form.fields[name]
+        field.help_text = f"{last_number_note(kind.desk, about.organ)}{field.help_text}"
+
+
+def number_field(kind: PaperKind, row: Model, options: Options) -> forms.CharField:
+    about = kind.describe(row, options)
+    help_text = kind.blank_number_note
+    if not about.number:
+        help_text = last_number_note(kind.desk, about.organ) + help_text
+    return forms.CharField(label="文書番号", required=False, max_length=60, initial=about.number, help_text=help_text)

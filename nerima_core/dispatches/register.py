@@ -1,0 +1,54 @@
+"""Reads of the register of issued papers (発出簿)."""
+
+import unicodedata
+from collections.abc import Iterable
+from typing import Any
+
+from django.db.models import Q
+
+from nerima_core.common import fiscal_year
+from nerima_core.dispatches import kinds
+from nerima_core.dispatches.kinds import Options, PaperKind
+from nerima_core.dispatches.models import OUT, Dispatch
+
+
+def plain_number(number: str) -> str:
+    """「６総第 1号」 and 「6総第1号」 are one number."""
+    return "".join(unicodedata.normalize("NFKC", number).split())
+
+
+def with_same_number(kind: PaperKind, row: Any, options: Options) -> Dispatch | None:
+    """An issued paper of any kind that bears the 文書番号 of this draft, in its 実施機関 and fiscal year."""
+    about = kind.describe(row, options)
+    if not (number := plain_number(about.number)):
+        return None
+    year = fiscal_year.of(about.day)
+    days = fiscal_year.first_day(year), fiscal_year.last_day(year)
+    rows = Dispatch.objects.filter(status__in=OUT, organ=about.organ, paper_day__range=days)
+    rows = rows.exclude(Q(number="") & Q(private_number="")).select_related("key").order_by("pk")
+    return next((one for one in rows if plain_number(one.shown_number) == number), None)
+
+
+def reused_numbers(dispatches: Iterable[Dispatch]) -> set[int]:
+    """The primary keys of those whose number another issued paper of the same 実施機関 and year has. One query."""
+    listed = [one for one in dispatches if one.status in OUT and one.shown_number]
+    if not listed:
+        return set()
+    years = [fiscal_year.of(one.paper_day) for one in listed]
+    days = fiscal_year.first_day(min(years)), fiscal_year.last_day(max(years))
+    users: dict[tuple[str, int, str], list[int]] = {}
+    for one in Dispatch.objects.filter(status__in=OUT, paper_day__range=days).select_related("key"):
+        if one.number or (one.private_number and not (one.key and one.key.erased_at)):
+            series = one.organ, fiscal_year.of(one.paper_day), plain_number(one.shown_number)
+            users.setdefault(series, []).append(one.pk)
+    return {pk for pks in users.values() if len(pks) > 1 for pk in pks}
+
+
+def marks_of(dispatches: Iterable[Dispatch]) -> dict[int, str]:
+    """By primary key, what says that a paper's decision, incident or meeting was cancelled. A query for each kind."""
+    listed = list(dispatches)
+    marks = {
+        code: kinds.get(code).marks([one.row for one in listed if one.kind == code])
+        for code in {one.kind for one in listed}
+    }
+    return {one.pk: marks[one.kind][one.row] for one in listed if one.row in marks[one.kind]}

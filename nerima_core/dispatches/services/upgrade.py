@@ -1,0 +1,60 @@
+"""Brings a database of an earlier release in: its papers enter the register, and its office is asked about approval.
+
+Drafts whose subject is gone are dropped. It runs after `migrate`, because a migration cannot write tracked rows.
+A second run changes nothing.
+"""
+
+import sys
+from typing import Any
+
+from django.db import DEFAULT_DB_ALIAS, connection, transaction
+from django.db.migrations.recorder import MigrationRecorder
+
+from nerima_core.common import municipality, newer
+from nerima_core.dispatches import kinds
+from nerima_core.dispatches.models import OUT, ApprovalPolicy, Dispatch, Status
+from nerima_core.dispatches.services import orphans
+from nerima_core.dispatches.services.rows import describe, of_draft
+from nerima_core.history.casekeys import WardKeyMissing
+from nerima_core.history.keys import WrongKeys
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import User
+
+ACTION = "register_dispatch"
+
+
+def after_migrate(using: str, **kwargs: Any) -> None:
+    """`post_migrate`. Today's models fit only a database that has all migrations."""
+    if using != DEFAULT_DB_ALIAS or not newer.is_migrated():
+        return
+    try:
+        with transaction.atomic():
+            ask_for_policy()
+            register_issued()
+            with municipality.holding(reads_on_demand=True):
+                orphans.drop_all()
+    except (WrongKeys, WardKeyMissing):  # a restore is rehearsed without the municipality's keys
+        sys.stderr.write("鍵が合わないため、発出簿は更新していません。鍵を設定して migrate を実行してください。\n")
+
+
+def ask_for_policy() -> None:
+    """Of a municipality whose users are older than the setting."""
+    first = MigrationRecorder(connection).migration_qs.filter(app="dispatches").order_by("applied").first()
+    was_in_use = first is not None and User.history.filter(history_date__lt=first.applied).exists()
+    if was_in_use and not ApprovalPolicy.objects.exists():
+        ApprovalPolicy().save_as(SYSTEM, action="edit_reference", reason="決裁の設定の追加")
+
+
+@transaction.atomic
+def register_issued() -> None:
+    """Enter each issued paper that the register lacks, as sent on its day of issue."""
+    with municipality.holding(reads_on_demand=True):
+        for kind in kinds.every():
+            listed = Dispatch.objects.filter(kind=kind.code, status__in=OUT).values("row")
+            for row in kind.issued_rows().exclude(pk__in=listed).order_by("pk") if kind.ways else ():
+                dispatch = of_draft(kind, row)
+                describe(dispatch, row, {})
+                if dispatch.key is not None and dispatch.key.erased_at is not None:
+                    dispatch.private_number = ""
+                dispatch.status, dispatch.issued_on, dispatch.sent_on = Status.SENT, row.issued_on, row.issued_on
+                dispatch.save_as(SYSTEM, action=ACTION)

@@ -1,0 +1,130 @@
+"""What waits of outgoing papers. A line never quotes a comment, which may be encrypted."""
+
+from dataclasses import replace
+from typing import Any
+
+from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.urls import reverse
+
+from nerima_core.dispatches import kinds
+from nerima_core.dispatches.bundles import FOLLOWS_LEAD
+from nerima_core.dispatches.models import HAS_LAPSED, IN_FORCE, LAPSED, Approval, ApprovalPolicy, Dispatch, Status
+from nerima_core.dispatches.register import marks_of
+from nerima_core.organization.models import Role
+from nerima_core.web.tasks import Priority, Task, TaskSource, register
+from nerima_core.web.tasks.keys import approval_key, case_key, paper_key
+
+_VERBS = {
+    "書類を確認": "書類を見直す",
+    "作成": "訂正・再送の書類を作成する",
+    "発出": "書類を発出する",
+    "公開": "書類を公開する",
+    "再送": "返戻された書類を再送する",
+    "送付を登録": "書類を送付する",
+    "決裁を記録": "事後の決裁を記録する",
+}
+_IS_REISSUE = Q(kind=OuterRef("kind"), row=OuterRef("row"), approval__in=(Approval.APPROVED, Approval.RETURNED))
+# An unsent paper that is known to be wrong must not go out, so its correction takes over its task.
+_IS_BEING_CORRECTED = Exists(Dispatch.objects.filter(Q(replaces=OuterRef("pk")) | _IS_REISSUE, status=Status.DRAFT))
+
+
+class Dispatches(TaskSource):
+    counted_in, assumed_days, can_return = "dispatch_list", 1, True
+
+    def tasks(self, items: list[Any]) -> list[Task]:
+        marks = marks_of(items)
+        return [
+            replace(self.task_of(row, marks.get(row.pk, "")), case=case_key(*row.paper_kind.case_of(row)))
+            for row in items
+        ]
+
+    def task_of(self, row: Dispatch, mark: str) -> Task:
+        raise NotImplementedError
+
+    def notice_name(self, item: Dispatch, title: str) -> str:
+        return item.paper_kind.notice_name(item)
+
+
+@register
+class PapersToApprove(Dispatches):
+    code, title, order = "papers_to_approve", "決裁待ちの書類", 5
+    priority = Priority.REVIEW
+    verb, button = "書類を決裁する", "決裁"
+    actions, related = ("approve_dispatch",), ["requested_by"]
+    queryset = Dispatch.objects.to_approve().exclude(FOLLOWS_LEAD)
+
+    def own_rows(self) -> QuerySet:
+        return super().own_rows().exclude(requested_by=self.user)
+
+    def task_of(self, row: Dispatch, mark: str) -> Task:
+        parts = [mark, f"起案：{row.requested_by}" if row.requested_by else "", "発出済（事後決裁）" * row.is_in_force]
+        url = row.paper_kind.desk_url(row) or reverse("approve_dispatch", args=[row.pk])
+        return Task(
+            row.title, url, "　".join(filter(None, parts)), ("awaiting_head", "決裁待ち"), key=approval_key(row.pk)
+        )
+
+
+@register
+class PapersToSend(Dispatches):
+    code, title, order = "papers_to_send", "発出・送付を待つ書類", 6
+    actions = ("record_sending",)
+    queryset = Dispatch.objects.filter(
+        Q(status=Status.DRAFT, approval=Approval.APPROVED)
+        | Q(status__in=(Status.DRAFT, *IN_FORCE), approval__in=(Approval.RETURNED, Approval.OWED))
+        | Q(~_IS_BEING_CORRECTED, status=Status.ISSUED)
+        | Q(status=Status.DRAFT, approval="", replaces__status=Status.ISSUED)
+        | HAS_LAPSED
+    ).exclude(FOLLOWS_LEAD, status=Status.DRAFT)
+
+    def rows(self) -> QuerySet:
+        rows = super().rows()
+        for kind in kinds.every():
+            rows = rows.exclude(kind=kind.code, row__in=kind.held_back().values("pk"))
+        return rows
+
+    def own_rows(self) -> QuerySet:
+        """The office may help the secretariat out, whose papers do not wait for it."""
+        return super().own_rows().filter(Q(department__in=self.user.department_ids_today) | Q(department=None))
+
+    def task_of(self, row: Dispatch, mark: str) -> Task:
+        desk = row.paper_kind.desk_url(row)
+        if row.approval == Approval.RETURNED:
+            state = ("returned", "差戻し")
+            button = "書類を確認"
+            url = desk or row.get_absolute_url()
+        elif row.status == Status.DRAFT and not row.approval:
+            state = ("draft", "下書き")
+            button = "作成"
+            url = desk or row.get_absolute_url()
+        elif row.status == Status.DRAFT:
+            state = ("decided", "決裁済")
+            button = row.paper_kind.issue_label
+            url = desk or row.paper_kind.issue_url(row)
+        elif row.is_returned:
+            state, button, url = ("returned", "返戻"), "再送", row.get_absolute_url()
+        elif row.status == Status.ISSUED:
+            state = ("waiting", "未送付")
+            button = "送付を登録"
+            url = desk or reverse("record_sending", args=[row.pk])
+        else:
+            state, button, url = ("waiting", "事後決裁"), "決裁を記録", reverse("record_approval", args=[row.pk])
+        key = self.key_of(row) if row.is_returned else paper_key(row.pk)
+        if mark or row.stage == LAPSED:
+            key = self.key_of(row)  # its case's source knows nothing of this
+            state = ("returned", "要確認" if mark else "決裁無効")
+            button = "書類を確認"
+            url = row.get_absolute_url()
+            mark = mark or "宛先または内容が変わったため、決裁は無効です。"
+        return Task(row.title, url, mark, state, button=button, verb=_VERBS[button], key=key)
+
+
+@register
+class PolicyToChoose(TaskSource):
+    code, title, order = "approval_policy", "決裁の方法の設定", 200
+    verb, button, assumed_days = "決裁の方法を選択する", "設定", 7
+    actions, roles, counted_in = ("edit_reference",), [Role.OFFICE], "master_list"
+    queryset = ApprovalPolicy.objects.filter(mode="")
+
+    def task(self, row: ApprovalPolicy) -> Task:
+        url = reverse("create_master", args=["approval-policy"])
+        return Task("決裁の方法", url, "選択するまで、書類は決裁なしで発出されます。", ("waiting", "未選択"))

@@ -1,0 +1,159 @@
+"""An organisation chart (a column for each level) as rows of the departments' table (a row for each unit)."""
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from datetime import date
+from itertools import chain
+
+from nerima_core.exchange.department_tree import ABOVE
+from nerima_core.exchange.departments import DepartmentBook, key_of
+from nerima_core.exchange.drafts import Remark
+from nerima_core.exchange.questions import Question
+from nerima_core.exchange.rows import DITTO, Record
+from nerima_core.organization.models import Department, DepartmentKind
+
+ORGAN, BUREAU, DIVISION, SECTION = LEVELS = ("実施機関", "局", "部", "課")
+KIND, PARENT, NAME = "段階", "上位の組織", "名称"
+_KINDS = {
+    ORGAN: DepartmentKind.ORGAN,
+    BUREAU: DepartmentKind.BUREAU,
+    DIVISION: DepartmentKind.DIVISION,
+    SECTION: DepartmentKind.SECTION,
+}
+ASSEMBLY = "議会"
+# A word in a name, and the 実施機関 that such a unit may belong to instead of the head.
+_OTHER_ORGANS = {
+    "教育": "教育委員会", "選挙管理": "選挙管理委員会", "監査": "監査委員", "農業": "農業委員会", "議会": ASSEMBLY,
+    "消防": "消防長", "水道": "水道事業管理者", "病院": "病院事業管理者", "公平委員": "公平委員会",
+    "人事委員": "人事委員会", "固定資産評価": "固定資産評価審査委員会",
+}  # fmt: skip
+# Under another unit a name must say more: 農業振興課 and 教育施設課 are not asked about.
+_OWN_OFFICE = re.compile(
+    r"(?:委員会?|議会|監査|選挙管理)事務局|委員会$|^(?:教育|消防|[上下]*水道|病院)(?:事業)?本?[局部]$"
+)
+WHICH_ORGAN = "「{name}」は、どの実施機関の組織ですか（コマンドでは --match 実施機関:{name}=実施機関の名称）。"
+
+
+def _each_section(record: Record) -> Iterator[Record]:
+    """A cell may list the sections of a 部; a name that is only wrapped does not end as one on each line."""
+    names = [name.strip() for name in re.split(r"[\n、,，]", record.cells.get(SECTION, "")) if name.strip()]
+    if len(names) < 2 or not all(name.endswith(("課", "室", "所", "館", "局", "センター")) for name in names):
+        yield record
+        return
+    for name in names:
+        remark = Remark(NAME, f"1つのセルにある{len(names)}つの課を、別々の課と読みました。")
+        yield replace(record, cells=record.cells | {SECTION: name}, remarks=[*record.remarks, remark])
+
+
+class Chart:
+    """Gives each unit once, where the chart names it first. A unit above that is registered already gets no row."""
+
+    def __init__(self, book: DepartmentBook, today: date, answers: Mapping[str, str]) -> None:
+        """`answers`: a unit's name → its 実施機関."""
+        self.book, self.today = book, today
+        self.answers = {key_of(name): organ for name, organ in answers.items()}
+        organs = [row for row in book.rows.values() if row.kind == DepartmentKind.ORGAN and row.exists_on(today)]
+        heads = [row for row in organs if row.name.endswith(("長", "知事")) and not row.is_assembly]
+        self.head = heads[0].name if heads else ""
+        self.organs = [row.name for row in organs]
+        self.seen: set[tuple[str, ...]] = set()
+        self.above: dict[str, str] = {}
+
+    def rows(self, records: Sequence[Record]) -> Iterator[Record]:
+        """The other cells of a row belong to its lowest unit."""
+        for record in chain.from_iterable(map(_each_section, records)):
+            units = self._with_organ(record, self._units(record))
+            parent, path, own = "", (), record.stands_for
+            for level, name in units:
+                is_lowest = level == units[-1][0]
+                path = (*path, key_of(name))  # type: ignore[assignment]
+                standing = self._standing(level, name, parent)
+                question = None if standing else self._question(units[: len(path)])
+                if path not in self.seen and (is_lowest or standing is None):
+                    row = self._row(record, level, name, parent, standing, is_lowest=is_lowest)
+                    row.stands_for = {KIND: "", NAME: level, PARENT: units[len(path) - 2][0] if parent else ORGAN}
+                    row.stands_for = {key: own.get(label, label) for key, label in row.stands_for.items()}
+                    yield _asking(row, question) if question else row
+                elif is_lowest:
+                    continue  # a 課 stands again in the row of each of its 係
+                self.seen.add(path)
+                parent = self.book.path(standing) if standing else f"{parent or self._top(level)} {name}".strip()
+                parent = name if question else parent
+            if not units:
+                yield replace(record, cells={KIND: "", PARENT: "", NAME: ""})
+
+    def _units(self, record: Record) -> list[tuple[str, str]]:
+        """An empty cell left of the first name means the unit above it; a dash means none."""
+        units: list[tuple[str, str]] = []
+        is_leading = True
+        for level in (level for level in LEVELS if level in record.cells):
+            name = "".join(record.cells[level].splitlines()).strip()
+            is_leading = (
+                is_leading and (not name or level in record.given) and record.typed.get(level, "同上").strip() in DITTO
+            )
+            is_above = is_leading or record.typed.get(level, "").strip() in DITTO
+            if is_above and not name and (name := self.above.get(level, "")) and level != SECTION:
+                record.remarks.append(Remark(PARENT, f"{level}が空欄のため、上の行の「{name}」と読みました。"))
+            self.above[level] = name
+            if name and not (units and key_of(units[-1][1]) == key_of(name)):
+                units.append((level, name))
+        if units and units[-1][0] in (BUREAU, DIVISION) and units[-1][1].endswith(SECTION):
+            units[-1] = (SECTION, units[-1][1])  # 会計課 belongs to no 部, and is written in that column or across both
+        return units
+
+    def _with_organ(self, record: Record, units: list[tuple[str, str]]) -> list[tuple[str, str]]:
+        """Under the 実施機関 that the user has named for one of them; the units above that one are the head's."""
+        if not units or units[0][0] == ORGAN:
+            if ORGAN in record.corrected and len(units) > 1:
+                self.answers[key_of(units[1][1])] = units[0][1]
+            return units
+        for at, (_, name) in reversed(list(enumerate(units))):
+            if organ := self.answers.get(key_of(name)):
+                below = units if organ == self.head else units[at + (key_of(organ) == key_of(name)) :]
+                return [(ORGAN, organ), *below]
+        return units
+
+    def _question(self, units: Sequence[tuple[str, str]]) -> Question | None:
+        """About the last of `units`, where the chart names no 実施機関 and the name suggests one."""
+        *above, (_, name) = units
+        word = next((word for word in _OTHER_ORGANS if word in name), "")
+        is_settled = units[0][0] == ORGAN or any(word in upper for _, upper in above)
+        if not word or is_settled or (above and not _OWN_OFFICE.search(name)):
+            return None
+        likely = [organ for organ in self.organs if word in organ] or [_OTHER_ORGANS[word]]
+        choices = tuple(dict.fromkeys([*likely, *self.organs]))
+        return Question(ORGAN, WHICH_ORGAN.format(name=name), is_risky=True, value=name, choices=choices)
+
+    def _top(self, level: str) -> str:
+        return "" if level == ORGAN else self.head
+
+    def _standing(self, level: str, name: str, parent: str) -> Department | None:
+        there = self.book.bearers(f"{parent}{name}", self.today, [_KINDS[level]] if level == SECTION else ABOVE)
+        own = [row for row in there if row.lineage[-1].name == self.head] if len(there) > 1 else there
+        return own[0] if len(own) == 1 else None
+
+    def _row(
+        self, record: Record, level: str, name: str, parent: str, standing: Department | None, *, is_lowest: bool
+    ) -> Record:
+        row = replace(record, remarks=list(record.remarks)) if is_lowest else Record(record.place, {})
+        if standing is not None:
+            parent = self.book.path(standing.parent) if standing.parent else ""
+        elif not parent and (parent := self._top(level)):
+            words = f"実施機関の列がないため、「{name}」は「{parent}」の下に置きます。"
+            row.remarks.append(Remark(PARENT, words))
+        row.cells = row.cells | {
+            KIND: str(DepartmentKind(standing.kind if standing else _KINDS[level]).label),
+            PARENT: parent,
+            NAME: name,
+        }
+        if level == ORGAN and standing is None and name.endswith(ASSEMBLY):
+            row.cells.setdefault(ASSEMBLY, "該当")
+        return row
+
+
+def _asking(row: Record, question: Question) -> Record:
+    """Under nothing until it is answered."""
+    row.cells[PARENT], row.questions = "", [*row.questions, question]
+    row.remarks = [remark for remark in row.remarks if remark.column != PARENT]
+    return row

@@ -1,0 +1,86 @@
+"""取込みの確認: from files to what they would do to a register. Nothing is written here, and nothing is kept."""
+
+import hashlib
+import json
+from collections.abc import Sequence
+from datetime import date
+
+from nerima_core.common.tables import limits
+from nerima_core.common.tables.budget import Budget
+from nerima_core.common.tables.reading import read_as_seen
+from nerima_core.common.tables.shapes import TableError
+from nerima_core.common.tables.sheets import Book
+from nerima_core.exchange.drafts import Draft
+from nerima_core.exchange.errors import ColumnsMissing, NothingToImport, Unreadable
+from nerima_core.exchange.importing.books import Understood, understand
+from nerima_core.exchange.options import Options
+from nerima_core.exchange.registers import Register
+from nerima_core.exchange.resources import Checked, RegisterResource, Step, no_step
+
+
+def read(name: str, content: bytes) -> Book:
+    """`read_all` for one file."""
+    return read_all([(name, content)])[0]
+
+
+def read_all(files: Sequence[tuple[str, bytes]]) -> list[Book]:
+    """The sheets of each (name, content). Raises Unreadable with the words of common.tables."""
+    books, named, budget = [], "", Budget()
+    try:
+        limits.check_files([len(content) for _, content in files])
+        for name, content in files:
+            named = f"{name}：" if len(files) > 1 else ""
+            books.append(read_as_seen(name, content, budget))
+    except TableError as refusal:
+        raise Unreadable(f"{named}{refusal}") from refusal
+    return books
+
+
+def interpret(register: Register, books: Sequence[Book], options: Options) -> Understood:
+    """The entries of the files under the register's headings. Raises Unreadable."""
+    if not any(sheet.rows for book in books for sheet in book.sheets):
+        raise Unreadable("表にデータがありません。")
+    try:
+        return understand(books, register.resource().columns, options)
+    except TableError as refusal:
+        raise Unreadable(str(refusal)) from refusal
+
+
+def check(
+    register: Register,
+    table: Book | Understood,
+    *,
+    today: date,
+    options: Options | None = None,
+    locking: bool = False,
+    step: Step = no_step,
+) -> tuple[RegisterResource, Checked]:
+    """確認: the drafts of every row, and the resource that can write them. Raises a DomainError where none can be."""
+    options = options or Options()
+    found = table if isinstance(table, Understood) else interpret(register, [table], options)
+    if found.refusals:
+        raise Unreadable(found.refusals[0])
+    resource = register.resource()
+    labels = [*found.labels, *(label for label in options.constants if label not in found.labels)]
+    if missing := resource.missing(labels):
+        raise ColumnsMissing(missing, found=[*found.sources])
+    if not found.records:
+        raise NothingToImport(left_out=len(found.omitted))
+    checked = resource.check_records(
+        found.records, labels, options, today=today, encoding=found.encoding, locking=locking, step=step
+    )
+    return resource, checked
+
+
+def digest(checked: Checked) -> str:
+    """What a person has seen, as one word: the same file on the same register has the same."""
+    seen = hashlib.sha256()
+    for draft in checked.drafts:
+        seen.update(json.dumps(_seen(draft), ensure_ascii=False).encode())
+    return seen.hexdigest()
+
+
+def _seen(draft: Draft) -> list[object]:
+    changes = [[change.column, change.before, change.after] for change in draft.changes]
+    faults = [[fault.column, fault.message] for fault in draft.faults]
+    return [draft.line, draft.outcome, draft.words, draft.state.get("id"), changes, faults]

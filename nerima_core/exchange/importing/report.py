@@ -1,0 +1,127 @@
+"""What the reader did, in words and as data: the page and the command's JSON say the same."""
+
+import difflib
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from typing import Any, NamedTuple
+
+from nerima_core.exchange.drafts import Draft
+from nerima_core.exchange.importing.books import OUTSIDE, Understood, is_open
+from nerima_core.exchange.importing.headings import ALIKE, SERIAL, SYNONYM, is_scaled, looks_sensitive
+from nerima_core.exchange.options import LeftOut, Options
+from nerima_core.exchange.questions import Question
+from nerima_core.exchange.rows import Omitted, Source
+
+LISTED = 300  # rows left out that a page lists
+ASKED = 100  # unknown values that a page asks about at once
+REMEMBERED = "同じ見出しのファイルで保存した、列と値の対応、表の操作および回答を使いました。"
+SENSITIVE = "要配慮個人情報に関する列のようです。取り込まないと、その内容は台帳に残りません。"
+
+
+class Note(NamedTuple):
+    """Of the file as a whole, or of one of its columns."""
+
+    column: str
+    message: str
+
+
+def notes(found: Understood, options: Options) -> list[Note]:
+    """Everything but the rows that were left out, which are only counted here."""
+    told = [Note("", words) for words in (*found.warnings, *_swaps(found), *[REMEMBERED] * options.is_remembered)]
+    told += [
+        Note(source.target, f"列「{heading}」は「{source.target}」として読みました。")
+        for heading, source in found.sources.items()
+        if source.verdict in (SYNONYM, ALIKE)
+    ]
+    told += [Note(heading, _left_aside(found.sources[heading])) for heading in found.left_aside]
+    told += [
+        Note(label, f"「{label}」が空欄の行は「{text}」としました。登録済みの値は変えません。")
+        for label, text in options.constants.items()
+        if text
+    ]
+    if counts := omitted_counts(found.omitted):
+        told.append(Note("", f"取り込まない行またはシートがあります（{omitted_words(counts)}）。"))
+    return told
+
+
+def _swaps(found: Understood) -> Iterator[str]:
+    for layout in found.layouts:
+        if not layout.why and any(area.is_turned and not area.is_form for area in layout.areas):
+            yield f"{layout.name or layout.book.name}は、1列を1件として読みました。行番号は、左からの列の番号です。"
+
+
+def column_questions(found: Understood, options: Options) -> list[Question]:
+    """About each column that has content and goes nowhere; the message is its note."""
+    asked = [
+        Question(heading, _left_aside(source))
+        for heading, source in found.sources.items()
+        if is_open(source) and found.examples[heading] and heading != OUTSIDE
+    ]
+    if OUTSIDE in found.sources and is_open(found.sources[OUTSIDE]):
+        quoted = "".join(f"「{text}」" for text in list(dict.fromkeys(found.paragraphs))[:10])
+        asked.append(Question(OUTSIDE, f"{OUTSIDE}{quoted}は取り込みません。"))
+    return [question for question in asked if not options.accepts(question)]
+
+
+def _left_aside(source: Source) -> str:
+    words = f"列「{source.heading}」は{'連番のため、' if source.verdict == SERIAL else ''}取り込みません。"
+    if source.suggestion:
+        words += f"「{source.suggestion}」のことであれば、列の対応を指定してください。"
+    if is_scaled(source.heading):
+        words += "千人などの単位で書かれているためです。実数に直すと取り込めます。"
+    return words + (SENSITIVE if looks_sensitive(source.heading) else "")
+
+
+def omitted_counts(omitted: Sequence[Omitted]) -> dict[str, int]:
+    """By reason."""
+    return dict(Counter(str(one.why.value) for one in omitted))
+
+
+def omitted_words(counts: dict[str, int]) -> str:
+    """「表題・注記2件、取消線5件」."""
+    return "、".join(f"{LeftOut(why).label}{count:,}件" for why, count in counts.items())
+
+
+def omitted_place(one: Omitted) -> str:
+    """「健康部」の3行目, or the sheet."""
+    return f"{one.place}行目" if one.place.number else f"シート「{one.place.sheet}」"
+
+
+def as_json(found: Understood) -> dict[str, Any]:
+    """What the pages 列の対応 and 値の対応 show of the file."""
+    return {
+        "columns": [
+            {"heading": heading, "examples": found.examples[heading], "is_open": is_open(source)} | _column(source)
+            for heading, source in found.sources.items()
+        ],
+        "sheets": [name for name in found.sheets if name],
+        "headers": found.headers,
+        "omitted": [[omitted_place(one), one.why.label, one.text] for one in found.omitted[:LISTED]],
+        "omitted_counts": omitted_counts(found.omitted),
+        "dittos": found.dittos,
+    }
+
+
+def _column(source: Source) -> dict[str, str]:
+    return {name: getattr(source, name) for name in ("letter", "target", "verdict", "suggestion")}
+
+
+def unknown_values(drafts: Sequence[Draft]) -> Iterator[dict[str, Any]]:
+    """Each value that the register does not know, once, the most frequent first."""
+    choices = {(one.column, one.value): one.choices for draft in drafts for one in draft.unknown}
+    rows = Counter((one.column, one.value) for draft in drafts for one in draft.unknown)
+    for (column, value), count in rows.most_common(ASKED):
+        yield {"column": column, "value": value, "rows": count, "near": nearest(value, choices[column, value])}
+
+
+def nearest(value: str, choices: Sequence[str]) -> list[str]:
+    """What an unknown value most likely means."""
+    return difflib.get_close_matches(value[:100], choices, n=3, cutoff=0.4)
+
+
+def choices_of(drafts: Sequence[Draft]) -> dict[str, list[str]]:
+    """The register's heading → what its unknown values may mean."""
+    found: dict[str, dict[str, None]] = {}
+    for one in {(one.column, one.value): one for draft in drafts for one in draft.unknown}.values():
+        found.setdefault(one.column, {}).update(dict.fromkeys(one.choices))
+    return {column: list(choices) for column, choices in found.items()}

@@ -1,0 +1,103 @@
+"""What the review page draws: a part of the office's sheet, and the entries as they will be stored."""
+
+import re
+from collections.abc import Mapping, Sequence
+from datetime import date
+from typing import Any, NamedTuple
+
+from nerima_core.common.tables.shapes import column_letter
+from nerima_core.common.wareki import format_date
+from nerima_core.exchange.cells import Day
+from nerima_core.exchange.columns import Column
+from nerima_core.exchange.importing.fates import Fate
+from nerima_core.exchange.importing.operations import Range
+from nerima_core.exchange.models import ImportRow, ImportSheetPart
+
+_ISO_DAY = re.compile(r"\d{4}-\d\d-\d\d")
+_RANK = [Fate.OPEN, Fate.STORED, Fate.HEADING, Fate.LEFT_OUT]  # the first of its cells' fates is a row's
+
+
+def part_at(report: Mapping[str, Any], sheet: int | None, row: int, page: int) -> int | None:
+    """Which of the report's `parts` (sheet, first row, page) has that row; without a sheet, that page of entries."""
+    parts = list(enumerate(report.get("parts", ())))
+    if own := [(at, first) for at, (index, first, _) in parts if index == sheet]:
+        return max((at for at, first in own if first <= row), default=own[0][0])
+    read = [(at, own_page) for at, (index, _, own_page) in parts if not report["grid"][index]["why"]]
+    return next((at for at, own_page in read if own_page >= page), read[-1][0] if read else 0 if parts else None)
+
+
+def grid(part: ImportSheetPart, chosen: Range | None) -> dict[str, Any]:
+    """`rows`: (number, fate, cells), each cell a dict."""
+
+    def is_chosen(number: int, at: int) -> bool:
+        return chosen is not None and chosen.top <= number <= chosen.bottom and chosen.left <= at <= chosen.right
+
+    rows = []
+    for number, drawn in part.content["rows"]:
+        cells = [
+            {"at": at, "text": text, "fate": fate and Fate(fate), "words": words, "across": across, "down": down}
+            | {"is_chosen": is_chosen(number, at)}
+            for at, text, fate, words, across, down in drawn
+        ]
+        fates = {cell["fate"] for cell in cells}
+        rows.append((number, next((fate for fate in _RANK if fate in fates), None), cells))
+    letters = [column_letter(at) for at in range(part.content["width"])]
+    return {"rows": rows, "letters": letters, "is_turned": part.content["is_turned"], "last_row": rows[-1][0]}
+
+
+class Value(NamedTuple):
+    """One value of an entry.
+
+    edits      the heading that a correction of it names; empty where it cannot be corrected
+    text       what a correction starts from
+    file_text  None where the file has no such cell
+    fill       the name of its field, where it is empty and must not be
+    """
+
+    label: str
+    shown: str
+    edits: str
+    text: str
+    cell: str
+    file_text: str | None
+    faults: list[str]
+    before: str | None
+    is_corrected: bool
+    is_open: bool
+    fill: str
+
+
+def values(row: ImportRow, labels: Sequence[str], columns: Mapping[str, Column]) -> list[Value]:
+    """Under each heading."""
+    stored = dict(row.values)
+    return [_value(row, stored, columns[label]) for label in labels]
+
+
+def _value(row: ImportRow, stored: Mapping[str, str], column: Column) -> Value:
+    """A column that is stored within another, or cannot be read, shows the text that was read."""
+    label, origin = column.label, row.origin
+    edits = origin.get("stands_for", {}).get(label, label) if origin else ""
+    shown = stored.get(label, "")
+    cell, file_text, read = "", None, None
+    if own := origin.get("cells", {}).get(edits):
+        cell, file_text, read = (stored.get(edits, shown) if text is None else text for text in own)
+    faults = [(value, message) for name, value, message in row.faults if name == label]
+    if faults:
+        shown = faults[0][0]
+    elif not column.exported:
+        shown = shown or read or ""
+    elif isinstance(column.widget, Day):
+        shown = _ISO_DAY.sub(lambda day: format_date(date.fromisoformat(day[0]), "short"), shown)
+    return Value(
+        label=label,
+        shown=shown,
+        edits=edits,
+        text=read or shown,
+        cell=cell,
+        file_text=file_text,
+        faults=[message for _, message in faults],
+        before=next((before for name, before, _ in row.changes if name == label), None),
+        is_corrected=edits in origin.get("corrected", ()),
+        is_open=bool(faults) or label in origin.get("asked", ()),
+        fill=f"fill_{row.line}_{column.attribute}" if faults and edits and not (shown or read) else "",
+    )

@@ -1,0 +1,72 @@
+"""Discards the stored files of an import that hold passwords, and the cells that were read from them."""
+
+from collections.abc import Mapping
+from datetime import datetime, timedelta
+
+from django.db import transaction
+from django.db.models import QuerySet
+from django.utils import timezone
+
+from nerima_core.common import failures
+from nerima_core.exchange import registers
+from nerima_core.exchange.errors import HoldsPasswords
+from nerima_core.exchange.importing import passwords
+from nerima_core.exchange.models import ImportReading, ImportRun, RunState
+from nerima_core.files.errors import ContentChanged, Discarded
+from nerima_core.files.models import StoredFile
+from nerima_core.files.services import content_of, discard
+from nerima_core.history.writing import SYSTEM
+
+_REASON = "パスワードなどを含むファイルの廃棄"
+_AFTER_IMPORT = (
+    "保管していた「{name}」は、{place}にパスワードなどの秘密の情報があったため、廃棄しました。"
+    "取り込んだ内容は変わりません。以前のバックアップには残っているため、使用中のパスワードは変更してください。"
+)
+_RECENT = timedelta(days=7)
+
+
+def place_of_passwords(register: str, stored: StoredFile) -> str:
+    """Say where a stored file has a password. The result is empty if it has none, or if its content is gone."""
+    try:
+        content = content_of(stored)
+    except (Discarded, ContentChanged):
+        return ""
+    return passwords.place_in_file(registers.get(register), stored.name, content)
+
+
+def examine_stored_files(runs: QuerySet[ImportRun]) -> list[ImportRun]:
+    """Discard what holds passwords, and return the imports concerned."""
+
+    def examine(run: ImportRun) -> ImportRun | None:
+        places = {stored: place_of_passwords(run.register, stored) for stored in run.files}
+        return discard_files(run, places) if any(places.values()) else None
+
+    return [run for run in failures.each(runs.select_related("file").order_by("pk"), examine) if run]
+
+
+def examine_unchecked_files(now: datetime) -> None:
+    """A large workbook is stored unread, and the job that checks it may be stopped or never reach it."""
+    examine_stored_files(ImportRun.objects.filter(checked_on=None, uploaded_at__gte=now - _RECENT))
+
+
+@transaction.atomic
+def discard_files(run: ImportRun, places: Mapping[StoredFile, str]) -> ImportRun:
+    """Discard each file for which `places` names one. An unfinished import is cancelled."""
+    run = ImportRun.objects.select_for_update().get(pk=run.pk)
+    found = [stored for stored, place in places.items() if place]
+    kept = StoredFile.objects.filter(pk__in=[stored.pk for stored in found], discarded_at=None)
+    discard(kept, action="discard_file", actor=SYSTEM, at=timezone.now())
+    run.sheet_parts.all().delete()
+    for reading in ImportReading.objects.filter(run=run):
+        # The list of omitted rows quotes their cells too.
+        reading.report = {key: value for key, value in reading.report.items() if key in ("signature", "labels")}
+        reading.save()
+    if run.status == RunState.APPLIED:
+        run.found.update(origin={})
+        run.message = _AFTER_IMPORT.format(name=found[0].name, place=places[found[0]])
+    else:
+        run.found.all().delete()
+        run.new = run.changed = run.same = run.wrong = 0
+        run.status = RunState.CANCELLED
+        run.message = str(HoldsPasswords(found[0].name, places[found[0]]))
+    return run.save_as(SYSTEM, action="import_register", reason=_REASON)

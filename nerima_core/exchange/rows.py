@@ -1,0 +1,205 @@
+"""The entries that the reader makes of files, and what the user adds to them."""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from functools import cached_property
+from typing import Any, Self
+
+from nerima_core.common.text import name_key
+from nerima_core.exchange.cells import CustomChoices, Text
+from nerima_core.exchange.drafts import Remark
+from nerima_core.exchange.options import LeftOut
+from nerima_core.exchange.questions import Question
+
+DITTO = frozenset(
+    {"同上", "〃", "々", "仝", "″", "”", '"', "↑", "上に同じ", "上記に同じ", "同前", "前項に同じ", "上と同じ",
+     "（同上）", "(同上)"}
+)  # fmt: skip
+SUGGESTED, ASIDE = "suggested", "aside"
+CORRECTED = "指定された値に修正しました。"
+_PARTS = re.compile(r"([、,，;；\n])")
+
+
+@dataclass(frozen=True, slots=True)
+class Place:
+    """Where a row stands. `sheet` names the sheet, and the file before it, only where there are several.
+
+    In a swapped table `number` counts the columns, and `part` is the table's first row.
+    """
+
+    sheet: str
+    number: int
+    part: int = 0
+
+    def __str__(self) -> str:
+        return f"「{self.sheet}」の{self.number}" if self.sheet else str(self.number)
+
+
+class Line(int):
+    """A row's key, unique and rising through all sheets; in a message (`f"{line}行目"`) it reads as its place."""
+
+    place: Place
+
+    def __new__(cls, key: int, place: Place) -> Self:
+        line = super().__new__(cls, key)
+        line.place = place
+        return line
+
+    def __str__(self) -> str:
+        return str(self.place)
+
+    def __format__(self, spec: str) -> str:
+        return str(self)
+
+    def __reduce__(self) -> tuple[type[Self], tuple[int, Place]]:
+        return type(self), (int(self), self.place)
+
+
+@dataclass(slots=True)
+class Record:
+    """One entry of a file.
+
+    cells    heading → text; first under the file's headings, then under the register's
+    merged   the headings whose cells are merged with the row above
+    typed    heading → the text before 同上 or a dash was resolved
+    faults   heading → why its cell cannot be read
+    given    the headings whose cells the file does not say: they never overwrite
+    extent   its cells in the sheet: top, left, bottom, right
+    unplaced the file's heading → content that goes nowhere yet
+    corrected  heading → the file's text, where the clerk has given another
+    stands_for heading → the one that is corrected in its place, where a register makes its own rows; empty for none
+    """
+
+    place: Place
+    cells: dict[str, str]
+    merged: frozenset[str] = frozenset()
+    typed: Mapping[str, str] = field(default_factory=dict)
+    faults: Mapping[str, str] = field(default_factory=dict)
+    given: frozenset[str] = frozenset()
+    remarks: list[Remark] = field(default_factory=list)
+    questions: list[Question] = field(default_factory=list)
+    extent: tuple[int, int, int, int] = (0, 0, 0, 0)
+    unplaced: dict[str, str] = field(default_factory=dict)
+    corrected: Mapping[str, str] = field(default_factory=dict)
+    stands_for: Mapping[str, str] = field(default_factory=dict)
+
+    def file_text(self, label: str) -> str:
+        """What the file says under a heading of the register."""
+        if label in self.corrected:
+            return self.corrected[label]
+        return self.typed.get(label) or ("" if label in self.given else self.cells.get(label, ""))
+
+
+@dataclass
+class Source:
+    """A column of the file.
+
+    parts    its heading, from the upper header row down
+    letter   where it stands; empty in a 単票
+    target   the register's heading; empty where it is left aside
+    verdict  how that was found: a key of `exchange.importing.headings.VERDICTS`
+    suffix   what tells it from an earlier column with the same heading
+    """
+
+    parts: tuple[str, ...]
+    letter: str = ""
+    target: str = ""
+    verdict: str = ""
+    suggestion: str = ""
+    suffix: str = ""
+    is_ignored: bool = False  # its target is only exported
+
+    @property
+    def is_undecided(self) -> bool:
+        """Whether it goes nowhere only because its heading is unknown."""
+        return not self.target and self.verdict in (ASIDE, SUGGESTED)
+
+    @cached_property
+    def heading(self) -> str:
+        """「期間／開始」."""
+        return "／".join(self.parts) + self.suffix
+
+
+@dataclass(frozen=True, slots=True)
+class Omitted:
+    """A row that is not imported; a whole sheet has the number 0."""
+
+    place: Place
+    why: LeftOut
+    text: str
+
+
+def correct(records: Sequence[Record], corrections: Sequence[Mapping[str, Any]]) -> None:
+    """Put in the clerk's texts. A correction names its row by `sheet`, `row` and `part`, and has `column` and `text`.
+
+    With `alike` it holds for every row whose cell the file gives the same text, which it thus need not quote.
+    """
+    if not corrections:
+        return
+    by_row: dict[tuple[str, int], list[Record]] = defaultdict(list)
+    for record in records:
+        by_row[record.place.sheet, record.place.number].append(record)
+    planned = []
+    for one in corrections:
+        label, named = one["column"], by_row[one.get("sheet", ""), one["row"]]
+        named = [record for record in named if one.get("part", record.place.part) == record.place.part]
+        if named and one.get("alike"):
+            old = named[0].cells.get(label, "").strip()
+            named = [record for record in records if record.cells.get(label, "").strip() == old]
+        planned += [(record, label, one["text"]) for record in named]
+    for record, label, text in planned:
+        record.corrected = {label: record.file_text(label)} | dict(record.corrected)
+        record.cells[label] = text
+        record.typed = {name: old for name, old in record.typed.items() if name != label}
+        record.faults = {name: words for name, words in record.faults.items() if name != label}
+        record.given -= {label}
+        record.questions = [question for question in record.questions if question.column != label]
+        record.remarks = [*(remark for remark in record.remarks if remark.column != label), Remark(label, CORRECTED)]
+
+
+def correction_words(correction: Mapping[str, Any]) -> str:
+    """「5行目の登録年月日」."""
+    place = Place(correction.get("sheet", ""), correction["row"])
+    return f"{place}行目{'（同じ値の行を含む）' if correction.get('alike') else ''}の{correction['column']}"
+
+
+def fill_in(records: Sequence[Record], constants: Mapping[str, str]) -> None:
+    """Put each constant into the cells of its column that are missing or empty."""
+    for record in records if constants else ():
+        given = {
+            label: text
+            for label, text in constants.items()
+            if not record.cells.get(label) and label not in record.corrected
+        }
+        record.cells |= given
+        record.given |= frozenset(given)
+
+
+def match_values(
+    records: Sequence[Record], values: Mapping[str, Mapping[str, str]], widgets: Mapping[str, Text]
+) -> None:
+    """Replace what the user has matched: a whole cell, or one of the values that it lists."""
+    for label, pairs in values.items():
+        meant = {name_key(old): new for old, new in pairs.items()}
+        widget = widgets.get(label)
+        for record in records:
+            text = record.cells.get(label, "")
+            if name_key(text) in meant:
+                matched = meant[name_key(text)]
+            elif isinstance(widget, CustomChoices):
+                matched = widget.matched(text, meant)
+            else:
+                matched = "".join(meant.get(name_key(part), part) for part in _PARTS.split(text))
+            if matched != text:
+                record.cells[label] = matched
+                record.remarks.append(Remark(label, f"「{text[:40]}」は、指定のとおり「{matched[:40]}」と読みました。"))
+
+
+def lines_of(records: Sequence[Record]) -> Iterator[Line]:
+    """A key for each record: its row's number, as long as that rises."""
+    key = 0
+    for record in records:
+        key = max(key + 1, record.place.number)
+        yield Line(key, record.place)

@@ -1,0 +1,98 @@
+"""Looks once at the uploads that went out before there was a gate, because each may be a leak.
+
+It examines the uploads themselves: the packets that were made from them have lost their black boxes.
+The same chore has the outdated verdicts of an earlier release renewed (`verdicts.py`).
+"""
+
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import suppress
+from dataclasses import asdict
+from datetime import datetime
+
+from django.db import transaction
+from django.db.models import QuerySet
+from django_tasks import task
+
+from nerima_core.common.shutdown import stoppable
+from nerima_core.files.errors import ContentChanged, Discarded
+from nerima_core.files.gate.sent_uploads import SOURCES, Exposure, SentUpload, all_sent
+from nerima_core.files.gate.services import BACKGROUND_PRIORITY, WORKER_SECONDS, inspect_file
+from nerima_core.files.gate.verdicts import outdated_files
+from nerima_core.files.models import ExposureReview, StoredFile
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM, Actor
+from nerima_core.organization import rules
+
+_GONE = "元のファイルが廃棄されたか失われているため、検査できません。"
+
+
+def register(source: Callable[[], Iterable[SentUpload]]) -> None:
+    """An app that sends uploads out calls this while the application starts."""
+    SOURCES.append(source)
+
+
+def _is_listed() -> bool:
+    return ExposureReview.objects.filter(pk=ExposureReview.BEFORE_THE_GATE).exists()
+
+
+def queue_review(now: datetime) -> None:
+    """Queue each file by itself, so that other work need not wait for all of them."""
+    for stored in outdated_files():
+        inspect_sent.enqueue(stored.pk)
+    if _is_listed():
+        return
+    keys = sorted({sent.stored.pk for sent in all_sent()})
+    for key in keys:
+        inspect_sent.enqueue(key)
+    if keys:
+        list_exposures.enqueue()
+
+
+@task(priority=BACKGROUND_PRIORITY - 1)
+def inspect_sent(file_pk: int) -> None:
+    """Inspect one file for the review, which also names a file that is gone."""
+    with suppress(Discarded, ContentChanged), stoppable():
+        inspect_file(StoredFile.objects.get(pk=file_pk), seconds=WORKER_SECONDS)
+
+
+@task(priority=BACKGROUND_PRIORITY - 2)
+def list_exposures() -> None:
+    """Write the review, which is the office's task if it lists anything."""
+    if _is_listed():
+        return
+    with stoppable():
+        found = list(_exposures())
+    listed = {line["file"] for review in ExposureReview.objects.all() for line in review.exposures}
+    exposures = [asdict(exposure) for exposure in found if exposure.file not in listed]
+    review = ExposureReview(pk=ExposureReview.BEFORE_THE_GATE, exposures=exposures, is_open=bool(exposures))
+    review.store_as(SYSTEM, action="inspect_file")
+
+
+def _exposures() -> Iterator[Exposure]:
+    for sent in all_sent():
+        findings = _findings_that_left(sent)
+        if findings:
+            yield sent.exposure(findings)
+
+
+def _findings_that_left(sent: SentUpload) -> list[str]:
+    try:
+        inspection = inspect_file(sent.stored, seconds=WORKER_SECONDS)
+    except (Discarded, ContentChanged):
+        return [_GONE]
+    return sent.findings_that_left(inspection)
+
+
+def reviews() -> QuerySet[ExposureReview]:
+    """Return the reviews that list anything. The first is the one at hand."""
+    return ExposureReview.objects.exclude(exposures=[]).order_by("-is_open", "-pk")
+
+
+@transaction.atomic
+def conclude_review(*, conclusion: str, actor: Actor) -> ExposureReview:
+    """Record what the office made of the list, which ends its task."""
+    rules.require_action(actor, "review_exposures")
+    review = reviews().select_for_update().first()
+    if review is None:
+        raise DomainError("確認が必要なファイルはありません。")
+    return review.store_as(actor, action="review_exposures", conclusion=conclusion, is_open=False)

@@ -1,0 +1,45 @@
+"""The forms with which a person decides on a file's findings."""
+
+from django import forms
+
+from nerima_core.common.forms import WardForm
+from nerima_core.common.validators import reason_text
+from nerima_core.files.gate.models import Clearance
+from nerima_core.files.models import FileInspection
+
+_HOLD = "hold"
+_TEXT_AREA = forms.Textarea(attrs={"rows": 3, "class": "in-t"})
+
+
+class ClearanceForm(WardForm):
+    """Nothing is chosen beforehand, because this is a verdict."""
+
+    clearance = forms.ChoiceField(label="取扱い", widget=forms.RadioSelect)
+    reason = forms.CharField(label="理由", required=False, widget=_TEXT_AREA, validators=[reason_text])
+
+    def offer(self, inspection: FileInspection) -> None:
+        """Set the choices that the findings allow."""
+        choices = [(choice.value, choice.label) for choice in inspection.possible_clearances]
+        if inspection.handling:
+            choices.append((_HOLD, "配布・公表を保留"))
+        if Clearance.AS_IS in inspection.possible_clearances:
+            self.optional_notes = {"reason": "そのまま使用するときは必須"}
+        field = self.fields["clearance"]
+        assert isinstance(field, forms.ChoiceField)  # noqa: S101
+        field.choices = choices
+
+    def clean_clearance(self) -> str:
+        """The service takes an empty clearance to hold the file back."""
+        chosen: str = self.cleaned_data["clearance"]
+        return "" if chosen == _HOLD else chosen
+
+
+class ConclusionForm(WardForm):
+    """Asks what the office has made of the files that went out."""
+
+    conclusion = forms.CharField(
+        label="確認の結果",
+        widget=_TEXT_AREA,
+        validators=[reason_text],
+        help_text="ファイルごとに、漏えいに当たるかどうかと対応を入力します。氏名は入力しないでください。",
+    )

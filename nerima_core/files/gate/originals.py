@@ -1,0 +1,70 @@
+"""Says who gets the original of an upload that leaves the office, and gives its other readers the copy."""
+
+from io import BytesIO
+from typing import IO
+
+from django.utils import timezone
+
+from nerima_core.files import purposes
+from nerima_core.files.gate.queries import flagged, needs_inspection
+from nerima_core.files.gate.sent_uploads import SentUpload
+from nerima_core.files.gate.services import inspect_file
+from nerima_core.files.gate.verdicts import copy_name
+from nerima_core.files.models import StoredFile
+from nerima_core.files.services import open_content
+from nerima_core.history.errors import DomainError
+from nerima_core.organization import rules
+from nerima_core.organization.models import Assignment, User
+
+
+class NoCopy(DomainError):
+    """The reader may not have the original, and nothing can stand in for it."""
+
+    template = (
+        "「{}」は、非表示の内容を含むおそれがあり、閲覧用の写しもありません。"
+        "内容が必要なときは、ファイルを登録した課に問い合わせてください。"
+    )
+
+
+def needs_original(user: User, stored: StoredFile) -> bool:
+    """Say whether the user decides on the file, belongs to the 課 that uploaded it, or approves it."""
+    return (
+        rules.may(user, "clear_file")
+        or _is_of_uploading_department(user, stored)
+        or purposes.get(stored.purpose).approves(user, stored)
+    )
+
+
+def _is_of_uploading_department(user: User, stored: StoredFile) -> bool:
+    """The day of the upload counts, so the original does not follow its uploader to another 課."""
+    if stored.owner_id is None:
+        return False
+    assignments = Assignment.objects.as_of(timezone.localdate(stored.stored_at))
+    return bool(assignments.filter(user=stored.owner_id, department__in=user.department_ids_today).exists())
+
+
+def open_for(user: User, stored: StoredFile) -> tuple[str, IO[bytes]]:
+    """Return the name and content that one of the file's readers gets. Raises NoCopy and StillInspecting."""
+    purpose = purposes.get(stored.purpose)
+    if not purpose.is_gated or stored.discarded_at or needs_original(user, stored):
+        return stored.name, open_content(stored)
+    uploads = purpose.bound_from(stored)
+    if uploads is not None:
+        if not _went_out_concealing(uploads):
+            return stored.name, open_content(stored)
+    elif needs_inspection(stored):
+        inspection = inspect_file(stored)
+        if inspection.is_passed:
+            return stored.name, open_content(stored)
+        if inspection.copy:
+            return copy_name(stored), open_content(inspection.copy)
+    elif purpose.redraws:
+        return copy_name(stored), BytesIO(purpose.redraws(stored))
+    raise NoCopy(stored.name)
+
+
+def _went_out_concealing(uploads: list[SentUpload]) -> bool:
+    """A packet from before the gate holds what its uploads conceal."""
+    by_key = {sent.stored.pk: sent for sent in uploads}
+    doubtful = [file for file in flagged(sent.stored for sent in uploads) if not file.inspection.is_passed]
+    return any(by_key[file.stored.pk].findings_that_left(file.inspection) for file in doubtful)

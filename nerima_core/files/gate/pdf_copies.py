@@ -1,0 +1,89 @@
+"""The copy of a PDF that holds only what a reader sees: each page that conceals something becomes a picture."""
+
+from collections.abc import Sequence
+from io import BytesIO
+from pathlib import Path
+
+import pikepdf
+from PIL import Image
+
+from nerima_core.files.gate.findings import Concealed, Concealment, picture_pages
+from nerima_core.files.gate.pdf_attachments import drop_embedded_files
+from nerima_core.files.gate.pdf_fonts import trim_fonts
+from nerima_core.files.redaction.canvas import drop_font_bitmaps
+from nerima_core.files.redaction.covering import Sheet
+from nerima_core.files.redaction.flattening import flatten, refuse_marked, refuse_see_through
+from nerima_core.files.redaction.interpreter import Painting
+from nerima_core.printing.uploads.pages import to_bytes
+
+
+def make_copy(name: str, content: bytes, shown: bytes, findings: Sequence[Concealed], folder: Path) -> bytes:
+    """Copy `shown`, the pages of the upload `content`. Raises FileRefused where a picture would leak too."""
+    with pikepdf.open(BytesIO(content)) as original:
+        refuse_marked(name, original)
+    refuse_see_through(name, _pages_with(Concealment.UNEVEN_BAR, findings))
+    with pikepdf.open(BytesIO(shown)) as copy:
+        numbers = _pages_to_flatten(findings, len(copy.pages))
+        if not numbers:
+            return _trimmed(copy)
+        source = folder / "concealing.pdf"
+        _save_only(copy, numbers, source)
+        flattened = flatten(name, source, folder, colour=True, is_limited=True, allows_shades=True)
+        with pikepdf.open(flattened.pdf) as pictures:
+            _erase_traces(pictures, shown, picture_pages(findings))
+            for number in numbers:
+                _replace(copy, copy.pages[number - 1], pictures, pictures.pages[number - 1])
+            return _trimmed(copy)
+
+
+def _trimmed(copy: pikepdf.Pdf) -> bytes:
+    # Saving first drops what only the replaced pages had.
+    with pikepdf.open(BytesIO(to_bytes(copy))) as remaining:
+        drop_embedded_files(remaining)
+        trim_fonts(remaining)
+        return to_bytes(remaining)
+
+
+def _pages_to_flatten(findings: Sequence[Concealed], count: int) -> list[int]:
+    if any(finding.kind == Concealment.UNEXAMINED for finding in findings):
+        return list(range(1, count + 1))
+    return picture_pages(findings)
+
+
+def _pages_with(kind: Concealment, findings: Sequence[Concealed]) -> list[int]:
+    return sorted({finding.page for finding in findings if finding.page and finding.kind == kind})
+
+
+def _erase_traces(pictures: pikepdf.Pdf, shown: bytes, numbers: list[int]) -> None:
+    """A picture keeps a name that has nearly its ground's colour, and nobody looks at the copy before it goes out."""
+    with pikepdf.open(BytesIO(shown)) as drawn:
+        drop_font_bitmaps(drawn)
+        for number in numbers:
+            page = drawn.pages[number - 1]
+            (stream,) = pictures.pages[number - 1].Resources.XObject.as_dict().values()
+            picture = Image.open(BytesIO(stream.read_raw_bytes()))
+            erased = picture.copy()
+            Sheet(number, page, Painting.of(page, drawn, {})).erase_traces(erased)
+            if erased.tobytes() != picture.tobytes():
+                jpeg = BytesIO()
+                erased.save(jpeg, "JPEG")
+                stream.write(jpeg.getvalue(), filter=pikepdf.Name.DCTDecode)
+
+
+def _save_only(pdf: pikepdf.Pdf, numbers: list[int], path: Path) -> None:
+    """Tiny blank pages stand for the others, so that a refusal names the page by its own number."""
+    with pikepdf.new() as chosen:
+        for number in range(1, max(numbers) + 1):
+            if number in numbers:
+                chosen.pages.append(pdf.pages[number - 1])
+            else:
+                chosen.add_blank_page(page_size=(20, 20))
+        chosen.save(path)
+
+
+def _replace(pdf: pikepdf.Pdf, page: pikepdf.Page, pictures: pikepdf.Pdf, picture: pikepdf.Page) -> None:
+    """The page's own object is rewritten: a link from another page would keep a replaced one in the file."""
+    for key in set(page.obj.keys()) - {"/Type", "/Parent", "/UserUnit"}:
+        del page.obj[key]
+    for key in ("/MediaBox", "/Resources", "/Contents"):
+        page.obj[key] = pdf.copy_foreign(pictures.make_indirect(picture.obj[key]))

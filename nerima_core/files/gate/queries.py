@@ -1,0 +1,123 @@
+"""Reads what the gate knows already. Nothing here examines a file."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+from django.db.models import Exists, OuterRef, QuerySet, Subquery, Value
+from django.db.models.functions import Coalesce, NullIf
+from django.urls import reverse
+
+from nerima_core.files import purposes
+from nerima_core.files.gate.findings import Concealment, picture_pages
+from nerima_core.files.gate.models import EDITION
+from nerima_core.files.kinds import FileType
+from nerima_core.files.models import FileInspection, StoredFile
+
+HELD = ""
+# A picture is not among them: it goes out redrawn (records.papers.figures).
+_EXAMINED_TYPES = (FileType.PDF, FileType.XLSX)
+
+
+@dataclass(frozen=True)
+class FlaggedFile:
+    """Pairs an upload with the inspection that has found something in it."""
+
+    stored: StoredFile
+    inspection: FileInspection
+
+    @property
+    def url(self) -> str:
+        """Return the URL of the page with all its findings."""
+        return reverse("file_findings", args=[self.stored.pk])
+
+    @property
+    def summary(self) -> str:
+        """Name the file and its first finding."""
+        first, *others = self.inspection.concealed
+        more = f"（ほか{len(others):,}件）" if others else ""
+        if self.inspection.is_unjudged:
+            return f"「{self.stored.name}」は、内容の確認が必要です。{first}{more}。"
+        return f"「{self.stored.name}」に、非表示の内容の指摘があります。{first}{more}。"
+
+    @property
+    def is_workbook(self) -> bool:
+        return self.stored.type == FileType.XLSX
+
+    @property
+    def advice(self) -> str:
+        """Name the ways out for a held file."""
+        replacement = "指摘の内容を削除したファイル"
+        if self.is_workbook:
+            replacement = "ExcelでPDFとして保存したファイル"
+        if self.inspection.possible_clearances:
+            return f"{replacement}に差し替えるか、「検査の結果」で取扱いを登録する必要があります。"
+        return f"{replacement}に差し替えてください。"
+
+    @property
+    def state(self) -> str:
+        """Say how the file goes out now, as the end of a sentence about it."""
+        if self.inspection.uses_copy:
+            return f"{self.copy_words}を配布・公表に使用します。"
+        if self.inspection.is_passed:
+            return "支障がないため、そのまま使用します。"
+        if self.inspection.stays_online:
+            return "再検査の結果、確認が必要です。掲載中のものは、取扱いの登録まで掲載を続けます。"
+        if self.inspection.is_unjudged:
+            return "非表示の内容の有無を判定できません。配布・公表を保留しています。"
+        return f"非表示の内容の指摘が{len(self.inspection.findings):,}件あるため、配布・公表を保留しています。"
+
+    @property
+    def copy_words(self) -> str:
+        """Name the copy by the pages that are pictures in it."""
+        concealed = self.inspection.concealed
+        if any(finding.kind == Concealment.UNEXAMINED for finding in concealed):
+            return "全ページを画像にした写し"
+        numbers = picture_pages(concealed)
+        if not numbers:
+            return "非表示の内容を除いた写し（画像にしたページなし）"
+        return f"{_ranges(numbers)}ページ目を画像にした写し"
+
+
+def _ranges(numbers: list[int]) -> str:
+    """Write [1, 3, 4, 5] as 「1、3～5」."""
+    firsts = [number for number in numbers if number - 1 not in numbers]
+    lasts = [number for number in numbers if number + 1 not in numbers]
+    runs = zip(firsts, lasts, strict=True)
+    return "、".join(str(first) if first == last else f"{first}～{last}" for first, last in runs)
+
+
+def needs_inspection(stored: StoredFile) -> bool:
+    """Say whether the file must pass the gate before it goes out."""
+    return stored.discarded_at is None and stored.type in _EXAMINED_TYPES and purposes.get(stored.purpose).is_gated
+
+
+def known_inspection(stored: StoredFile) -> FileInspection | None:
+    """Return None for a file that has not been examined yet."""
+    return FileInspection.objects.select_related("copy").filter(digest=stored.digest, purpose=stored.purpose).first()
+
+
+def flagged(files: Iterable[StoredFile | None]) -> list[FlaggedFile]:
+    """Return those of `files` that have findings, cleared or not. It takes one query, and none without files."""
+    by_content = {(stored.digest, stored.purpose): stored for stored in files if stored and needs_inspection(stored)}
+    rows = FileInspection.objects.filter(has_findings=True, digest__in=[digest for digest, _ in by_content])
+    inspections = {(row.digest, row.purpose): row for row in rows}
+    return [FlaggedFile(stored, inspections[key]) for key, stored in by_content.items() if key in inspections]
+
+
+def clearance_of(path: str = "") -> Subquery:
+    """Give a file's `handling`, HELD, or None if it has no findings. `path` leads to the file, as "file__" does."""
+    rows = FileInspection.objects.filter(digest=OuterRef(f"{path}digest"), purpose=OuterRef(f"{path}purpose"))
+    handling = Coalesce(NullIf("clearance", Value("")), "interim")
+    return Subquery(rows.filter(has_findings=True).annotate(handled=handling).values("handled"))
+
+
+def held(files: QuerySet[StoredFile]) -> list[FlaggedFile]:
+    """Return those of `files` whose findings wait for a decision."""
+    return flagged(files.alias(clearance=clearance_of()).filter(clearance=HELD).order_by("pk"))
+
+
+def clean_keys(files: QuerySet[StoredFile]) -> set[int]:
+    """Return the keys of those of `files` in which this edition has found nothing."""
+    clean = FileInspection.objects.filter(digest=OuterRef("digest"), purpose=OuterRef("purpose"), has_findings=False)
+    clean = clean.filter(edition=EDITION)
+    return set(files.filter(Exists(clean)).values_list("pk", flat=True))

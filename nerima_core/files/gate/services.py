@@ -1,0 +1,145 @@
+"""Inspects an upload once, records how it is to go out, and gives the content that may go out."""
+
+from collections.abc import Collection
+
+from django.core.exceptions import ValidationError
+from django.db import IntegrityError, transaction
+from django_tasks import TaskResultStatus, task
+from django_tasks_db.models import DBTaskResult
+
+from nerima_core.common.shutdown import stoppable
+from nerima_core.files import purposes
+from nerima_core.files import services as files
+from nerima_core.files.gate.findings import UNEXAMINED, Result
+from nerima_core.files.gate.models import Clearance
+from nerima_core.files.gate.queries import FlaggedFile, needs_inspection
+from nerima_core.files.gate.verdicts import COPY_PURPOSE, current_inspection, record
+from nerima_core.files.kinds import FileType
+from nerima_core.files.models import FileInspection, StoredFile
+from nerima_core.files.redaction.apart import Ended
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
+
+REQUEST_SECONDS = 20
+WORKER_SECONDS = 45 * 60  # the queue takes an entry for lost after an hour
+BACKGROUND_PRIORITY = -10  # mails and prints go first
+
+
+class StillInspecting(DomainError):
+    """The file is too long for a request, and the worker has taken it over."""
+
+    is_passing = True
+    template = "「{}」は、非表示の内容がないか検査しています。数分後に、もう一度操作してください。"
+
+
+class FileHeld(DomainError):
+    """The file has findings and no safe copy, or a person holds it back."""
+
+    def __init__(self, flagged: FlaggedFile) -> None:
+        super().__init__(f"{flagged.summary}{flagged.advice}")
+
+
+def register_copies() -> None:
+    """Register the purpose of the copies, while the application starts."""
+    label = "配布・公表用の写し"
+    types = frozenset({FileType.PDF})
+    reach = purposes.Reach.GENERATED
+    purposes.register(purposes.Purpose(COPY_PURPOSE, label, types, 0, _may_read_copy, is_uploaded=False, reach=reach))
+
+
+def _may_read_copy(user: User, copy: StoredFile) -> bool:
+    inspection = FileInspection.objects.filter(copy=copy).first()
+    if inspection is None:
+        return False
+    uploads = StoredFile.objects.filter(digest=inspection.digest, purpose=inspection.purpose)
+    return any(files.may_read(user, upload) for upload in uploads)
+
+
+def inspect_file(stored: StoredFile, *, seconds: int = REQUEST_SECONDS) -> FileInspection:
+    """Examine the file unless that has been done. Best called outside a transaction, because it takes a while.
+
+    Raises StillInspecting where `seconds` do not suffice, unless they are WORKER_SECONDS.
+    """
+    inspection = current_inspection(stored)
+    if inspection:
+        return inspection
+    if seconds < WORKER_SECONDS and _is_queued(stored):
+        raise StillInspecting(stored.name)
+    try:
+        result = _examine(stored, seconds)
+    except Ended:
+        if seconds < WORKER_SECONDS:
+            inspect_later.enqueue(stored.pk)
+            raise StillInspecting(stored.name) from None
+        result = Result([UNEXAMINED])
+    try:
+        return record(stored, result)
+    except IntegrityError:  # another process was quicker
+        return FileInspection.objects.get(digest=stored.digest, purpose=stored.purpose)
+
+
+@task(priority=BACKGROUND_PRIORITY)
+def inspect_later(file_pk: int) -> None:
+    """Inspect a file in the worker."""
+    stored = StoredFile.objects.get(pk=file_pk)
+    if needs_inspection(stored):
+        with stoppable():
+            inspect_file(stored, seconds=WORKER_SECONDS)
+
+
+def _is_queued(stored: StoredFile) -> bool:
+    entries = DBTaskResult.objects.filter(task_path=inspect_later.module_path, args_kwargs__args__0=stored.pk)
+    return bool(entries.filter(status__in=[TaskResultStatus.READY, TaskResultStatus.RUNNING]).exists())
+
+
+def _examine(stored: StoredFile, seconds: int) -> Result:
+    from nerima_core.files.gate.examination import examine  # it loads the PDF and Excel libraries
+
+    # An issued report that is laid before the council is stored again as that meeting's paper.
+    if StoredFile.objects.filter(digest=stored.digest, purpose__in=purposes.generated()).exists():
+        return Result([])
+    return examine(stored.name, files.content_of(stored), FileType(stored.type), seconds)
+
+
+@transaction.atomic
+def clear_file(inspection: FileInspection, *, clearance: str, actor: Actor, reason: str = "") -> FileInspection:
+    """Record how a file with findings goes out; an empty `clearance` holds it back again. Raises ValidationError."""
+    rules.require_action(actor, "clear_file")
+    inspection = FileInspection.objects.select_for_update().get(pk=inspection.pk)
+    if clearance and clearance not in inspection.possible_clearances:
+        raise ValidationError({"clearance": "このファイルには選択できない取扱いです。選択し直してください。"})
+    inspection.interim = ""
+    if clearance != Clearance.AS_IS:
+        return inspection.store_as(actor, action="clear_file", reason=reason, clearance=clearance, grounds="")
+    if not reason.strip():
+        raise ValidationError({"reason": "そのまま使用するときは、支障がない理由を入力してください。"})
+    return inspection.store_as(actor, action="clear_file", reason=reason, clearance=clearance, grounds=reason)
+
+
+def require_cleared(stored: StoredFile) -> None:
+    """Raise FileHeld or StillInspecting unless the file may be distributed or published."""
+    inspection = inspect_file(stored)
+    if inspection.is_held:
+        raise FileHeld(FlaggedFile(stored, inspection))
+
+
+def outgoing_content(stored: StoredFile, known_clean: Collection[int] = ()) -> bytes:
+    """Return what may leave the office: the upload if it is clean or was let pass, else its copy.
+
+    `known_clean` from `clean_keys` spares a query a file. Raises FileHeld where there is no copy, and StillInspecting.
+    """
+    if stored.pk in known_clean:
+        return files.content_of(stored)
+    return files.content_of(outgoing_file(stored))
+
+
+def outgoing_file(stored: StoredFile) -> StoredFile:
+    """Return the file that holds `outgoing_content`, and raise as that does."""
+    inspection = inspect_file(stored)
+    if inspection.is_passed:
+        return stored
+    if inspection.copy is None:
+        raise FileHeld(FlaggedFile(stored, inspection))
+    return inspection.copy

@@ -1,0 +1,77 @@
+"""Holds a workbook's XML against the vocabulary, and the words beside its cells against what the cells show."""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterator
+from urllib.parse import unquote
+from xml.etree.ElementTree import Element
+
+from nerima_core.files.gate import workbook_vocabulary as vocabulary
+from nerima_core.files.gate.workbook_colours import local_name
+from nerima_core.files.gate.workbook_findings import WorkbookFindings
+from nerima_core.files.gate.workbook_formats import words_in
+
+_WORD = re.compile(r"[^\W\d_]+|\d{4,}")
+_ASCII = re.compile(r"[\x00-\x7f]+")
+_QUOTED = re.compile(r'"([^"]*)"')
+_FORMAT_ARGUMENT = re.compile(r"\b(?:g*e+|y+|m+|d+|h+|s+|a+|0+)\b", re.ASCII | re.IGNORECASE)  # as in TEXT()
+_HEADER_CODE = re.compile(r'&("[^"]*"|K.{6}|\d+|.)')
+_CELL_TEXT = {("c", "v"), ("si", "t"), ("is", "t"), ("r", "t"), ("rPh", "t")}
+
+
+class Markup:
+    """The caller adds the cells' texts to `shown`, and ends with `check_words`."""
+
+    def __init__(self, findings: WorkbookFindings) -> None:
+        self.shown: set[str] = set()
+        self._findings = findings
+        self._stored: dict[tuple[str, str], set[str]] = defaultdict(set)
+
+    def check(self, element: Element, kind: str, place: str, subject: str = "") -> None:
+        """Walk an element of a part of this `kind`. `subject` is what users call the element around it."""
+        name = local_name(element)
+        subject = subject or vocabulary.ELEMENT_NAMES.get(name, "")
+        if name not in vocabulary.ELEMENTS[kind]:
+            self._findings.add_unjudged(subject or "検査に対応していない設定", place)
+            return
+        if name == "tableStyleInfo" and not vocabulary.PLAIN_TABLE_STYLE.fullmatch(element.get("name", "")):
+            self._findings.add_unjudged("濃色または独自のテーブルスタイル", place)
+        if name not in vocabulary.PROGRAMS_OWN:
+            self._stored[place, subject or "設定"].update(_texts(element, name))
+        for child in element:
+            if len(child) or (name, local_name(child)) not in _CELL_TEXT:
+                self.check(child, kind, place, subject)
+
+    def check_words(self) -> None:
+        """Report the stored words that no cell shows."""
+        shown = "\n".join(self.shown.union(map(unquote, self.shown))).lower()  # a cell may show a link's address
+        known = vocabulary.COMMON_WORDS.union(_WORD.findall(shown))
+        for (place, subject), texts in self._stored.items():
+            words = set(_WORD.findall("\n".join(texts).lower())) - known
+            if any(word not in shown for word in words):
+                self._findings.add_unjudged(f"{subject}に、セルに表示されていない文字", place)
+
+
+def _texts(element: Element, name: str) -> Iterator[str]:
+    """Yield what a person may have written. Other ASCII is the programs' own language."""
+    for key, value in element.items():
+        if key == "formatCode":
+            yield words_in(value)
+        elif key == "Target" and element.get("TargetMode") == "External":
+            address = unquote(value)
+            yield _ASCII.sub(" ", address) if address.startswith(("http://", "https://")) else address
+        elif key in vocabulary.TYPED:
+            yield value
+        elif not value.isascii():
+            yield _ASCII.sub(" ", value)
+    if element.tail:
+        yield element.tail
+    if not element.text:
+        return
+    if name.endswith(("Header", "Footer")):
+        yield _HEADER_CODE.sub(" ", element.text)
+    elif name in vocabulary.TYPED:
+        yield element.text
+    else:
+        yield _ASCII.sub(" ", element.text)
+        yield from (_FORMAT_ARGUMENT.sub(" ", text) for text in _QUOTED.findall(element.text))

@@ -1,0 +1,119 @@
+"""The input and results of a job that hold personal data (一時ファイル).
+
+They are encrypted, belong to one person, and are deleted after LIFETIME. They lie in the file store, which all hosts
+share, and have no row: so backups and exports, which follow the rows, leave them out.
+"""
+
+import json
+from contextlib import suppress
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import Any, Self
+from uuid import UUID, uuid4
+
+from django.core.files.base import ContentFile
+from django.utils import timezone
+from django_tasks import task
+
+from nerima_core.common import failures
+from nerima_core.files.storage import store
+from nerima_core.history import casekeys
+from nerima_core.history.errors import DomainError
+from nerima_core.organization.models import User
+
+LIFETIME = timedelta(hours=2)
+LIFETIME_WORDS = "2時間"
+_ROOT = "private"
+_LABEL = "label"
+
+
+class Expired(DomainError):
+    """The folder is gone, or is somebody else's."""
+
+    default_message = (
+        f"このファイルは、保存期間（{LIFETIME_WORDS}）が経過したため削除しました。もう一度選択してください。"
+    )
+
+
+@dataclass(frozen=True)
+class PrivateFolder:
+    """Named parts, of which `key` tells nothing."""
+
+    key: UUID
+
+    @classmethod
+    def create(cls, owner: User) -> Self:
+        """An empty one; its deletion is queued."""
+        folder, now = cls(uuid4()), timezone.now()
+        folder.write_json(_LABEL, {"owner": owner.pk, "until": (now + LIFETIME).isoformat()})
+        delete_expired.using(run_after=now + LIFETIME).enqueue()
+        return folder
+
+    @classmethod
+    def of(cls, owner: User, key: UUID | str) -> Self:
+        """The folder, for its owner within its lifetime. Raises Expired."""
+        folder = cls(UUID(str(key)))
+        label = folder.read_json(_LABEL)
+        if label is None or label["owner"] != owner.pk or datetime.fromisoformat(label["until"]) <= timezone.now():
+            raise Expired
+        return folder
+
+    def write(self, part: str, content: bytes) -> None:
+        """In place of an earlier one."""
+        store().save(self._path(part), ContentFile(casekeys.encrypt_bytes(content)))
+
+    def read(self, part: str) -> bytes | None:
+        """None where there is no such part."""
+        try:
+            with store().open(self._path(part)) as file:
+                return casekeys.decrypt_bytes(file.read())
+        except FileNotFoundError:
+            return None
+
+    def write_json(self, part: str, value: Any) -> None:
+        """As `write`."""
+        self.write(part, json.dumps(value).encode())
+
+    def read_json(self, part: str) -> Any:
+        """As `read`."""
+        content = self.read(part)
+        return None if content is None else json.loads(content)
+
+    def delete(self) -> None:
+        """All parts."""
+        for part in _list(self._path(""))[1]:
+            store().delete(self._path(part))
+        with suppress(OSError):  # a job has just written another part: the next sweep takes it
+            store().delete(self._path("").rstrip("/"))
+
+    def _path(self, part: str) -> str:
+        return f"{_ROOT}/{self.key}/{part}"
+
+
+def sweep(now: datetime) -> None:
+    """Delete the folders whose time is over, and those that no longer say whose they are."""
+    failures.each(_list(f"{_ROOT}/")[0], lambda name: _delete_if_expired(name, now))
+
+
+def _delete_if_expired(name: str, now: datetime) -> None:
+    try:
+        folder, label = PrivateFolder(UUID(name)), None
+    except ValueError:
+        return  # not of our making
+    with suppress(casekeys.WardKeyMissing):
+        label = folder.read_json(_LABEL)
+    if label is None or datetime.fromisoformat(label["until"]) <= now:
+        folder.delete()
+
+
+@task()
+def delete_expired() -> None:
+    """The worker's entry for `sweep`."""
+    sweep(timezone.now())
+
+
+def _list(path: str) -> tuple[list[str], list[str]]:
+    try:
+        return store().listdir(path)
+    except FileNotFoundError:
+        return [], []

@@ -1,0 +1,318 @@
+"""Finds what a page stores and does not show, by drawing it with and without each layer of marks.
+
+What hides a mark does not matter: a box, a stroke, an image, a glyph, a form field, a clip, a mask, a blend mode or the
+colour of its background. What changes nothing in the drawing when it is taken out is hidden.
+"""
+
+from collections.abc import Iterator, Sequence
+from functools import cached_property
+from itertools import islice
+
+import pikepdf
+from PIL import Image, ImageChops
+
+from nerima_core.files.redaction import rasters
+from nerima_core.files.redaction.canvas import Canvas, Variant
+from nerima_core.files.redaction.findings import Box
+from nerima_core.files.redaction.layers import Overlap, crowded, layers_of, overlaps
+from nerima_core.files.redaction.marks import Kind, Mark, Piece, around
+from nerima_core.files.redaction.rasters import (
+    below,
+    busy,
+    count,
+    differing,
+    edges,
+    narrowed,
+    patches,
+    solid,
+    spread,
+    widened,
+)
+from nerima_core.files.redaction.shadows import is_decoration
+
+_HALF = 0.5  # a letter is hidden when that much of its strokes is
+_HATCHED = 0.65  # or when so much is, in however fine a mesh
+_MOSTLY = 0.85  # and a large drawing, which others may overlap, when that much is
+_WHOLLY = 0.99  # the areas of a chart lie behind each other
+_CODE = 0.11  # of its dots are edges, where a code has large modules
+_LARGE = 100.0  # points
+_SMALLEST_LETTER = 2.0  # points
+_HEADLINE = 24.0  # points: its strokes may be as wide as a box
+_SMALLEST = 20.0  # square points; less of an image is a dot or a rule
+_FEW = 30  # dots: the strokes of one small letter
+_BLACK = 48  # of 255
+_FLAT = 12  # of 255: the noise of a blanked place
+_INK = 48  # of 255: more than the noise of paper
+_PAPER = 200  # of 255
+_RULE_ENDS = 4  # dots
+_UNRULED = 0.6  # of a hidden part: closer lines are a hatching or a code
+_MOST_LAYERS = 12
+_COARSEST = 0.45  # dots a point
+# How much two marks must overlap to be drawn apart.
+_OVERLAP = {Kind.TEXT: 0.3, Kind.OUTLINE: 0.3, Kind.STENCIL: 0.0, Kind.IMAGE: 0.0}
+# Pale shapes on white are seen; dark ones on black are not.
+_LIGHTNESS = [value * value // 255 for value in range(256)]
+_PALEST = 24  # of that lightness: a tint of 5 % is seen, one of 4 % is not
+_TINT = 3  # of 255
+_PLACING = frozenset({"q", "Q", "cm", "Do", "BT", "ET", "Tf", "Tm", "Td", "TD", "Tr", "Tz", "Tj", "TJ", "g", "rg"})
+
+
+class Visibility:
+    """The hidden `letters`, `drawings` and parts of `images` of a page, and the places that are `unclear`."""
+
+    def __init__(self, canvas: Canvas) -> None:
+        self._canvas, self._marks = canvas, canvas.painting.marks
+        self.letters: set[Piece] = set()
+        self.drawings: list[Box] = []
+        self.images: list[Box] = []
+        self.unclear: list[Box] = []
+        self.overlaps: dict[Kind, list[Overlap]] = {}
+        self.traces: list[Image.Image] = []  # where hidden drawings and images still change the page a little
+        self.faint_letters: set[Piece] = set()
+        self._writing: list[tuple[Image.Image, Sequence[Mark]]] = []
+        if canvas.dots < _COARSEST:
+            self.unclear.append(canvas.sheet)
+        if not self._is_plain_scan():
+            self._judge()
+
+    @cached_property
+    def page(self) -> Image.Image:
+        """The page as it is."""
+        return self._canvas.draw([Variant()])[0]
+
+    @cached_property
+    def black(self) -> Image.Image:
+        """Its areas of solid black."""
+        return solid(below(self.page, _BLACK))
+
+    def _is_plain_scan(self) -> bool:
+        """One image that nothing can cover or clip need not be drawn."""
+        painted = [one for one in self._marks if one.kind is not Kind.INVISIBLE_TEXT]
+        if len(painted) != 1 or painted[0].kind is not Kind.IMAGE or painted[0].unmasked:
+            return False
+        painting = self._canvas.painting
+        is_in_form = painted[0] not in painting.root.objects["/X0"].segments
+        return (
+            not is_in_form and painting.operators <= _PLACING and self._canvas.sheet.holds(around(painted[0].pieces), 2)
+        )
+
+    def _layers(self, kind: Kind) -> list[list[Mark]]:
+        marks = [one for one in self._marks if one.kind is kind]
+        if kind is Kind.PLAIN:
+            return [layer] if (layer := crowded(marks)) else []
+        self.overlaps[kind] = list(overlaps(marks, self._canvas.box))
+        layers = layers_of(marks, self.overlaps[kind], _OVERLAP[kind])
+        if rest := [piece for layer in layers[_MOST_LAYERS:] for mark in layer for piece in mark.pieces]:
+            self.unclear.append(around(rest))
+        return layers[:_MOST_LAYERS]
+
+    def _judge(self) -> None:
+        judges = {
+            Kind.TEXT: self._text,
+            Kind.OUTLINE: self._paths,
+            Kind.PLAIN: self._paths,
+            Kind.STENCIL: self._stencils,
+        }
+        layers, images = [layer for kind in judges for layer in self._layers(kind)], self._layers(Kind.IMAGE)
+        variants = [Variant()] if layers else []
+        for layer in layers:
+            variants += [Variant({one: one.absent for one in layer}), _alone(layer)]
+        for layer in images:
+            variants += _as_boxes(layer)
+        drawings = iter(self._canvas.draw(variants) if variants else ())
+        if layers:
+            self.page = next(drawings)
+        for layer in layers:
+            judges[layer[0].kind](layer, next(drawings), next(drawings))
+        for layer in images:
+            self.images += self._hidden_parts(layer, list(islice(drawings, 3)))
+
+    def _text(self, layer: Sequence[Mark], without: Image.Image, alone: Image.Image) -> None:
+        strokes = below(alone, 128)
+        self._writing.append((strokes, layer))
+        unchanged = ImageChops.subtract(strokes, differing(self.page, without))
+        hidden = _apart(strokes, unchanged)
+        letters = [piece for mark in layer for piece in mark.pieces]
+        lost = {one for one in letters if self._is_lost(one, strokes, unchanged, hidden)}
+        self.letters |= self._lost_without_contours(layer, lost, strokes)
+        if lost:
+            changed = differing(self.page, without, 1)
+            self.faint_letters |= {letter for letter in lost if changed.crop(self._canvas.place(letter.box)).getbbox()}
+        if hidden and not lost:  # glyphs that stand elsewhere than their font says, or that it calls blanks
+            for letter in letters:
+                hidden.paste(0, self._canvas.place(letter.box.grown(letter.size / 3)))
+            self.unclear += self._clusters(hidden)
+
+    def _lost_without_contours(self, layer: Sequence[Mark], lost: set[Piece], strokes: Image.Image) -> set[Piece]:
+        """Acrobat makes a letter bold by a path around it, which is drawn over the whole of a thin stroke."""
+        contours = {mark: mark.absent for mark in self._marks if mark.is_contour}
+        if not lost or not contours:
+            return lost
+        absent = {mark: mark.absent for mark in layer}
+        page, without = self._canvas.draw([Variant(contours), Variant(contours | absent)])
+        unchanged = ImageChops.subtract(strokes, differing(page, without))
+        hidden = _apart(strokes, unchanged)
+        return {letter for letter in lost if self._is_lost(letter, strokes, unchanged, hidden)}
+
+    def _is_lost(self, letter: Piece, strokes: Image.Image, unchanged: Image.Image, hidden: Image.Image | None) -> bool:
+        place = self._canvas.place(letter.box)
+        own = strokes.crop(place)
+        if own.getbbox() is None or (letter.size < _SMALLEST_LETTER and letter.box.longest < _SMALLEST_LETTER):
+            return letter.text.isalnum()  # a blank, or a dot beside its place, hides nothing
+        if hidden is None or (lost := unchanged.crop(place)).getbbox() is None:
+            return False
+        return count(hidden.crop(place)) >= _HALF * count(own) or count(lost) >= _HATCHED * count(own)
+
+    def _paths(self, layer: Sequence[Mark], without: Image.Image, alone: Image.Image) -> None:
+        """A path is seen by its contour: the page changes there when the path is taken out."""
+        is_outline = layer[0].kind is Kind.OUTLINE
+        if is_outline:
+            self._writing.append((widened(below(alone, 128), 1), ()))
+        contours = edges(alone)
+        seen = widened(differing(self.page.point(_LIGHTNESS), without.point(_LIGHTNESS), _PALEST), 2)
+        self._note_trace(ImageChops.subtract(contours, seen), without)
+        if is_outline:
+            # A chart's slice is seen in a tint in which a letter's strokes are not.
+            seen = ImageChops.lighter(seen, widened(solid(differing(self.page, without, _TINT)), 3))
+            # A box and the letters under it may be one path.
+            seen = ImageChops.subtract(seen, narrowed(self.black, 4))
+        hidden = ImageChops.subtract(contours, seen)
+        pieces = [piece for mark in layer for piece in mark.pieces]
+        if outside := [one for one in pieces if not self._canvas.box.shared(one.box)]:
+            self.drawings.append(around(outside))
+        if hidden.getbbox() is None:
+            return
+        lost = busy(hidden) if is_outline else busy(hidden, _CODE)
+        for piece in (one for one in pieces if is_outline and not one.is_line):
+            place = self._canvas.place(piece.box.grown(1))
+            share = _WHOLLY if piece.is_polygon else _HALF if piece.box.longest <= _LARGE else _MOSTLY
+            if count(hidden.crop(place)) >= max(_FEW / 2, share * count(contours.crop(place))):
+                lost.paste(255, place)
+        for place, _ in patches(ImageChops.darker(hidden, self.black), 8) if is_outline else ():
+            if count(hidden.crop(place)) >= 2 * _FEW:  # under a black box, a part of a drawing is enough
+                lost.paste(255, place)
+        self.drawings += [self._canvas.box_at(place) for place, _ in patches(widened(lost, 6))]
+
+    def _stencils(self, layer: Sequence[Mark], without: Image.Image, alone: Image.Image) -> None:
+        ink = below(alone, 192)
+        self._writing.append((ink, ()))
+        if hidden := _apart(ink, ImageChops.subtract(ink, differing(self.page, without))):
+            self.images += self._clusters(ImageChops.subtract(hidden, widened(solid(ink), 1)))
+            self._note_trace(hidden, without)
+
+    def _note_trace(self, hidden: Image.Image, without: Image.Image) -> None:
+        self.traces.append(ImageChops.darker(hidden, differing(self.page, without, 1)))
+
+    def _clusters(self, hidden: Image.Image) -> Iterator[Box]:
+        """Places with as many hidden dots as a letter has."""
+        for place, _ in patches(widened(hidden, 3)):
+            if count(hidden.crop(place)) >= _FEW:
+                yield self._canvas.box_at(place)
+
+    def _hidden_parts(self, layer: Sequence[Mark], drawings: Sequence[Image.Image]) -> list[Box]:
+        """Telling a shadow is slow, so it is done only where something is hidden."""
+        boxes = list(self._images(layer, drawings))
+        pictures = [mark for mark in layer if not (boxes and is_decoration(self._canvas, mark))]
+        if len(pictures) == len(layer):
+            return boxes
+        return list(self._images(pictures, self._canvas.draw(_as_boxes(pictures)))) if pictures else []
+
+    def _images(self, layer: Sequence[Mark], drawings: Sequence[Image.Image]) -> Iterator[Box]:
+        """An image is seen where the page changes when it turns from black to white."""
+        black, white, bare = drawings
+        effect = ImageChops.difference(black, white)
+        area = below(bare, 128)
+        hidden = ImageChops.darker(area, below(effect, max(rasters.CONTRAST, spread(effect) // 3)))
+        masked = {one: one.unmasked for one in layer if one.unmasked}
+        if not masked and narrowed(hidden, 1).getbbox() is None:
+            return
+        self.traces.append(ImageChops.darker(hidden, rasters.at_least(effect, 1)))
+        hidden = ImageChops.subtract(hidden, self._thin_writing)
+        beyond = hidden.copy()
+        beyond.paste(0, self._canvas.place(self._canvas.sheet))
+        hidden = ImageChops.subtract(hidden, beyond)
+        # A close hatching covers like a box.
+        hatched = rasters.at_least(hidden.reduce(8), 160).resize(hidden.size, Image.Resampling.NEAREST)
+        found = list(
+            patches(ImageChops.lighter(hidden, ImageChops.subtract(hatched, widened(solid(hidden, 1), 7))), share=1)
+        )
+        found = [one for one in found if self._canvas.box_at(one[0]).area >= _SMALLEST]
+        if not (found or masked or narrowed(beyond, 1).getbbox()):
+            return
+        whole = Variant({**_alone(layer).replaced, **masked}, is_bare=True)
+        stored = self._canvas.draw([_alone(layer), *([whole] if masked else [])])
+        yield from (self._canvas.box_at(part[0]) for part in found if self._holds_something(stored, area, *part))
+        # Beyond the sheet a straightened scan has blank paper and the shadow of its edge.
+        paper = ImageChops.darker(rasters.at_least(stored[-1], _PAPER), narrowed(beyond, 1))
+        lost = ImageChops.darker(edges(stored[-1], _INK), widened(paper, 1))
+        if masked:
+            # poppler leaves a pale fringe of what a colour key takes out.
+            is_keyed = any(isinstance(one.image.get("/Mask"), pikepdf.Array) for one in masked)
+            contrast = 2 * _INK if is_keyed else rasters.CONTRAST
+            shown = widened(edges(stored[0], contrast), 6)
+            lost = ImageChops.lighter(lost, ImageChops.subtract(edges(stored[-1], contrast), shown))
+        yield from (self._canvas.box_at(place) for place, _ in patches(widened(busy(lost, rasters.WRITTEN), 6)))
+
+    @cached_property
+    def _thin_writing(self) -> Image.Image:
+        """Strokes that are written on an image; ■ and other solid glyphs cover it."""
+        thin = Image.new("L", self._writing[0][0].size if self._writing else self.page.size)
+        for strokes, marks in self._writing:
+            wide = solid(strokes)
+            for letter in (piece for mark in marks for piece in mark.pieces if piece.size > _HEADLINE):
+                own = strokes.crop(place := self._canvas.place(letter.box))
+                if letter.text.isalnum() and count(own) < 0.7 * (own := own.crop(own.getbbox())).width * own.height:
+                    wide.paste(0, place)
+            thin = ImageChops.lighter(thin, ImageChops.subtract(strokes, wide))
+        return thin
+
+    def _holds_something(
+        self, stored: Sequence[Image.Image], area: Image.Image, place: rasters.Place, patch: Image.Image
+    ) -> bool:
+        """Whether a hidden part of an image is neither blanked nor a copy of what the page shows there."""
+        framed = Image.new("L", (patch.width + 2, patch.height + 2))
+        framed.paste(patch, (1, 1))
+        inner = next((one for reach in (2, 1) if (one := narrowed(framed, reach)).getbbox()), framed)
+        inner = inner.crop((1, 1, patch.width + 1, patch.height + 1))
+        # An image that is blank all over may be one that poppler could not decode, unless it is a black cover or
+        # the background of a mixed-raster scan.
+        is_mixed = any(one.kind is Kind.STENCIL or one.unmasked for one in self._marks)
+        if not is_mixed and spread(stored[0], narrowed(area, 2)) < _FLAT and below(stored[0], _BLACK).getbbox() is None:
+            return True
+        shown = self.page.crop(place)
+        for picture in stored:
+            part = picture.crop(place)
+            rest = _beside_rules(picture, place, inner)
+            if spread(part, rest) >= _FLAT and ImageChops.darker(differing(part, shown, _FLAT), rest).getbbox():
+                return True
+        return False
+
+
+def _beside_rules(picture: Image.Image, place: rasters.Place, hidden: Image.Image) -> Image.Image:
+    """Leave out a few thin rules that come out on both sides, as a table's do in a call-out's flattened shadow."""
+    left, top, right, bottom = place
+    rest = hidden
+    for wider, size in (
+        ((left - _RULE_ENDS, top, right + _RULE_ENDS, bottom), (1, hidden.height)),
+        ((left, top - _RULE_ENDS, right, bottom + _RULE_ENDS), (hidden.width, 1)),
+    ):
+        ink = below(picture.crop(wider), _PAPER).resize(size, Image.Resampling.BOX)
+        lines = rasters.at_least(ink, 255).resize(hidden.size, Image.Resampling.NEAREST)
+        rest = ImageChops.subtract(rest, widened(ImageChops.subtract(lines, solid(lines, 2)), 1))
+    return rest if count(rest) >= _UNRULED * count(hidden) else hidden
+
+
+def _apart(strokes: Image.Image, unchanged: Image.Image) -> Image.Image | None:
+    """The unchanged strokes that are not a dot beside one that is read, as a letter's shadow is. None: all are read."""
+    if unchanged.getbbox() is None:
+        return None
+    return ImageChops.subtract(strokes, widened(ImageChops.subtract(strokes, unchanged), 1))
+
+
+def _as_boxes(images: Sequence[Mark]) -> list[Variant]:
+    black, white = (dict.fromkeys(images, b"q %d g 0 0 1 1 re f Q" % grey) for grey in (0, 1))
+    return [Variant(black), Variant(white), Variant(black, is_bare=True)]
+
+
+def _alone(layer: Sequence[Mark]) -> Variant:
+    return Variant({one: one.alone for one in layer}, is_bare=True)

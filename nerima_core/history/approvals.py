@@ -1,0 +1,62 @@
+"""What the trail says of a row under review: why it was filed, who handed it on, and who approved it."""
+
+from collections.abc import Collection, Sequence
+from typing import TypeVar
+
+from nerima_core.common.templatetags.ui import moment_text
+from nerima_core.history import actions
+from nerima_core.history.models import TrackedModel
+
+Line = tuple[str, str]
+Row = TypeVar("Row", bound=TrackedModel)
+SIGNATURES = ("提出者", "課長の承認")
+LAST_RETURN = "前回の差戻し"
+_TOLD = ("action", "actor_name", "history_date", "history_change_reason")
+
+
+def _typed(action: str, reason: str) -> str:
+    return actions.typed_reason(action, actions.label(action), reason)
+
+
+def change_reasons(versions: Sequence[TrackedModel]) -> list[Line]:
+    """Those with which these drafts of a 変更 were begun, each once; a query for each table."""
+    reasons: list[str] = []
+    for model in dict.fromkeys(type(one) for one in versions):
+        begun = model.history.filter(id__in=[one.pk for one in versions if type(one) is model], history_type="+")
+        changes = begun.filter(replaces__isnull=False, ends_on=None).order_by("history_id")
+        reasons += (_typed(*one) for one in changes.values_list("action", "history_change_reason"))
+    return [("変更の理由", one) for one in dict.fromkeys(reasons) if one]
+
+
+def as_returned(rows: Sequence[Row], returns: Collection[str]) -> dict[Row, Row]:
+    """Return each row as it stood at the last of the actions `returns`; a query for each table."""
+    found: dict[Row, Row] = {}
+    for model in dict.fromkeys(type(row) for row in rows):
+        by_key = {row.pk: row for row in rows if type(row) is model}
+        trail = model.history.filter(id__in=by_key, action__in=returns).order_by("history_id")
+        last = {write.id: write for write in trail}
+        found |= {by_key[pk]: write.instance for pk, write in last.items()}
+    return found
+
+
+def approval_lines(
+    row: TrackedModel, *, hands_on: Collection[str], approves: str, returns: Collection[str] = ()
+) -> list[Line]:
+    """Describe its last handing on in one query, since a return makes earlier approvals void. A draft has none.
+
+    The last of the actions `returns` follows with its reason, against which the reviewer reads the changes.
+    """
+    if (status := row.serializable_value("status")) == "draft":
+        return []
+    writes = row.history.filter(action__in=[*hands_on, approves, *returns]).order_by("-history_id")
+    lines: list[Line] = []
+    approval = "承認待ち" if status == "awaiting_head" else "なし（このシステムでは承認を経ていません）"
+    for action, name, when, reason in writes.values_list(*_TOLD):
+        text = f"{name}（{moment_text(when)}）\n{_typed(action, reason)}".strip()  # the reason names a 決裁 on paper
+        if action in returns:
+            return [*lines, (LAST_RETURN, text)]
+        if action == approves:
+            approval = text
+        elif not lines:
+            lines = list(zip(SIGNATURES, (text, approval), strict=True))
+    return lines

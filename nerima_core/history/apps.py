@@ -1,0 +1,42 @@
+from typing import Any
+
+from django.apps import AppConfig
+from django.db import connections, transaction
+from django.db.models.signals import post_migrate, pre_migrate
+
+
+class HistoryConfig(AppConfig):
+    """履歴: the append-only trail of every register."""
+
+    name = "nerima_core.history"
+    verbose_name = "履歴"
+
+    def ready(self) -> None:
+        from nerima_core.history import checks, signals  # noqa: F401  (connects the receivers)
+
+        pre_migrate.connect(_put_triggers_away, sender=self)
+        post_migrate.connect(_close_the_trail, sender=self)
+
+
+def _put_triggers_away(using: str, **kwargs: Any) -> None:
+    from nerima_core.history import triggers
+
+    triggers.drop(connections[using])
+
+
+def _close_the_trail(using: str, **kwargs: Any) -> None:
+    """Every table of the trail refuses changes from here on; what stood before there was a chain is its beginning."""
+    from nerima_core.history import chain, deleted, triggers
+    from nerima_core.history.links import Link
+
+    connection = connections[using]
+    there = set(connection.introspection.table_names())
+    tables = {name: model for name, model in chain.tables().items() if name in there}
+    if Link._meta.db_table not in there:
+        return
+    if not Link.objects.exists():
+        with transaction.atomic(using=using):
+            for model in tables.values():
+                chain.await_link(model, model.objects.order_by("pk").values_list("pk", flat=True))
+    triggers.install(connection, [*tables, Link._meta.db_table])
+    deleted.reserve_keys(connection, [(model.instance_type, name) for name, model in tables.items()])

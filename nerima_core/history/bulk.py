@@ -1,0 +1,88 @@
+"""まとめて書く: many rows of one table with their history rows, in a few statements. The only writes in bulk.
+
+For imports: row by row each write costs two statements and a transaction of its own. What `save_as` guarantees holds
+here too: an actor, a reason, one history row for each row, all or nothing.
+"""
+
+from collections.abc import Sequence
+from itertools import groupby
+from typing import Any
+
+from django.db import connection, models, transaction
+from django.utils import timezone
+
+from nerima_core.common.batches import batched
+from nerima_core.history import actions, unchanged
+from nerima_core.history.chain import await_link
+from nerima_core.history.signals import describe, rows_written
+from nerima_core.history.writing import Actor, Write, writing
+
+BATCH = 500  # rows a statement; SQLite allows 32,766 parameters
+
+
+@transaction.atomic
+def create_all_as(rows: Sequence[Any], actor: Actor, *, action: str, reason: str = "") -> None:
+    """Insert `rows`, new ones of one table that were cleaned already, as `actor` for `action`; fills their keys.
+
+    Raises ReasonRequired, and IntegrityError for what the database refuses; then none of them is there.
+    """
+    if rows:
+        write = Write(actor, action, actions.reason_or_label(action, reason))
+        with writing(write):
+            models.QuerySet(type(rows[0])).bulk_create(rows, batch_size=BATCH)
+        _leave_trail(rows, write, "+")
+
+
+@transaction.atomic
+def save_all_as(rows: Sequence[Any], actor: Actor, *, action: str, reason: str = "") -> None:
+    """Write every field of `rows`, standing ones of one table that were cleaned already. Raises as `create_all_as`."""
+    if rows:
+        write = Write(actor, action, actions.reason_or_label(action, reason))
+        key = rows[0]._meta.pk.name
+        fields = [field.name for field in rows[0]._meta.concrete_fields if not field.primary_key]
+        # INSERT … ON CONFLICT, because bulk_update builds a CASE for every field of every row: some fifty times slower.
+        with writing(write):
+            models.QuerySet(type(rows[0])).bulk_create(
+                rows, batch_size=BATCH, update_conflicts=True, unique_fields=[key], update_fields=fields
+            )
+        _leave_trail(rows, write, "~")
+
+
+@transaction.atomic
+def delete_all_as(rows: Sequence[models.Model], actor: Actor, *, action: str, reason: str = "") -> None:
+    """Delete `rows` of one table; their last history rows hold all that they said. Only for a strike-out."""
+    if rows:
+        _leave_trail(rows, Write(actor, action, actions.reason_or_label(action, reason)), "-")
+        doomed: models.QuerySet = models.QuerySet(type(rows[0])).filter(pk__in=[row.pk for row in rows])
+        doomed._raw_delete(doomed.db)  # `delete` would add history rows of its own
+
+
+def _leave_trail(rows: Sequence[Any], write: Write, kind: str) -> None:
+    """A strike-out destroys the key at once, so its reason stays in clear: nothing else says why the rows are gone."""
+    unchanged.release(write.action)
+    is_keyed = kind != "-" and write.reason != actions.label(write.action)
+    for key, group in groupby(rows, lambda row: row.text_key if is_keyed else None):
+        _copy(list(group), write, kind, is_keyed=key is not None)
+    with writing(write):
+        rows_written.send(type(rows[0]), rows=rows)
+
+
+def _copy(rows: Sequence[Any], write: Write, kind: str, *, is_keyed: bool) -> None:
+    """One history row for each, copied within the database: it has all the values already."""
+    model: Any = rows[0].history.model
+    entry = model(history_date=timezone.now(), history_type=kind, history_user_id=write.actor.pk)
+    describe(entry, write, rows[0] if is_keyed else None)
+    copied = [field.column for field in model.tracked_fields]
+    own = [one for one in model._meta.concrete_fields if not one.primary_key and one.column not in copied]
+    said = [one.get_db_prep_save(getattr(entry, one.attname), connection) for one in own]
+    quoted = ", ".join(f'"{column}"' for column in copied)
+    for batch in batched([row.pk for row in rows], BATCH):
+        statement = f"""
+            INSERT INTO "{model._meta.db_table}" ({quoted}, {", ".join(f'"{one.column}"' for one in own)})
+            SELECT {quoted}, {", ".join(["%s"] * len(own))} FROM "{rows[0]._meta.db_table}"
+            WHERE "{rows[0]._meta.pk.column}" IN ({", ".join(["%s"] * len(batch))})
+            ORDER BY "{rows[0]._meta.pk.column}" RETURNING "{model._meta.pk.column}"
+        """  # noqa: S608  names of columns
+        with connection.cursor() as cursor:
+            cursor.execute(statement, [*said, *batch])
+            await_link(model, [key for (key,) in cursor.fetchall()])

@@ -1,0 +1,73 @@
+"""Reads from the trail that an accepted version was called off. Its row alone looks like a withdrawn draft."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date, datetime
+from itertools import pairwise
+from typing import Protocol
+
+from django.utils import timezone
+
+from nerima_core.common.wareki import format_date
+
+CALL_OFF_START = "call_off_start"
+LATE_CALL_OFF = "call_off_late"
+STRIKE_DUPLICATE = "strike_duplicate"
+ACTIONS = (CALL_OFF_START, LATE_CALL_OFF, STRIKE_DUPLICATE)
+
+
+class State(Protocol):
+    """This is what a history row of any version has."""
+
+    action: str
+    history_date: datetime
+    replaces_id: int | None
+    valid_from: date | None
+    ends_on: date | None
+
+
+@dataclass(frozen=True)
+class CallOff:
+    """取りやめ: `event` was to happen on `planned_on`, and was called off on `on`."""
+
+    event: str
+    planned_on: date | None
+    on: date
+    is_duplicate: bool
+
+    @property
+    def label(self) -> str:
+        """Return the words for a chip, or for the mark on a sheet."""
+        if self.is_duplicate:
+            return "重複した登録の取消し"
+        return f"{self.event}の取りやめ"
+
+    @property
+    def sentence(self) -> str:
+        """Return the note for the staff's page."""
+        if self.is_duplicate:
+            return f"重複した登録のため、{format_date(self.on)}に取り消されました。"
+        since = f"{format_date(self.planned_on)}からの" if self.planned_on else ""
+        return f"{since}{self.event}は、取りやめになりました（{format_date(self.on)}受理）。"
+
+
+def call_off_in(states: Sequence[State]) -> CallOff | None:
+    """Return the call-off that still holds after the history rows of one version, which come oldest first."""
+    found = None
+    planned_on = None
+    for before, after in pairwise(states):
+        planned_on = before.valid_from or planned_on
+        was_marked = getattr(before, "is_called_off", False)  # only records have the mark
+        is_marked = getattr(after, "is_called_off", False)
+        if after.valid_from or (was_marked and not is_marked):
+            found = None
+        elif (is_marked and not was_marked) or (before.valid_from and after.action in ACTIONS):
+            on = timezone.localdate(after.history_date)
+            found = CallOff(_event(after), planned_on, on, after.action == STRIKE_DUPLICATE)
+    return found
+
+
+def _event(state: State) -> str:
+    if state.ends_on:
+        return "終了"
+    return "変更" if state.replaces_id else "開始"

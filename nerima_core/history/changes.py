@@ -1,0 +1,302 @@
+"""変更の記録: a row's history as a person reads it, field by field in Japanese labels."""
+
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import dataclass, replace
+from datetime import date, datetime
+from itertools import accumulate, zip_longest
+from typing import Any
+
+from django.db import models
+
+from nerima_core.common import fiscal_year, last_days
+from nerima_core.common.templatetags.ui import moment_text
+from nerima_core.common.wareki import format_date
+from nerima_core.history import actions, deleted
+from nerima_core.history.keyed_texts import Decrypted
+from nerima_core.history.versions import VersionModel
+
+
+@dataclass(frozen=True)
+class Change:
+    """One field that a write changed; both sides as a person reads them."""
+
+    label: str
+    before: str
+    after: str
+
+
+@dataclass(frozen=True)
+class Entry:
+    """One write: when, who, what, why, and the fields it changed (`SHOWN_AT_CREATION` for the row's first).
+
+    `row` is the tracked row, `before` and `after` are its history rows.
+    """
+
+    when: datetime
+    actor_name: str
+    actor_department: str
+    actor_role: str
+    action: str
+    action_label: str
+    reason: str
+    subject: str
+    changes: list[Change]
+    row: Any = None
+    before: Any = None
+    after: Any = None
+
+    @property
+    def typed_reason(self) -> str:
+        """Empty where nobody gave one."""
+        return actions.typed_reason(self.action, self.action_label, self.reason)
+
+
+# Columns that follow from the write itself; a reader wants the fields of the form.
+UNREAD_FIELDS = {"lock", "text_digest", "token", "undo_log", "coverage", "unaffected_coverage", "change_rows"}
+# These repeat other fields as JSON. A row's own page has the step and its reason, and only the auditor reads them.
+_SNAPSHOT_FIELDS = {"published_facts", "waived_updates"}
+
+
+def entries(rows: Iterable[models.Model], subjects: Mapping[models.Model, str] | None = None) -> list[Entry]:
+    """The history of `rows` (tracked instances), newest first. One query for each table that they stand in.
+
+    With `subjects`, the words for each row, what one request wrote by one action is one entry about several rows.
+    Names behind foreign keys are asked only where `rows` do not bring them along (`select_related`).
+    """
+    rows = list(rows)
+    trails = trails_of(rows)
+    found: list[tuple[datetime, int, Entry]] = []
+    for row in rows:
+        trail = _last_of_each_step(trails[type(row), row.pk])
+        names = Names(row)
+        subject = (subjects or {}).get(row, row.trail_subject)  # type: ignore[attr-defined]
+        # A clock that was set back does not turn the order round.
+        reached = accumulate((written.history_date for written in trail), max)
+        for before, after, at in zip([None, *trail], trail, reached, strict=False):
+            found.append((at, after.history_id, _entry(row, before, after, names, subject)))
+    if subjects:
+        return _grouped(found)
+    found.sort(key=lambda item: item[:2], reverse=True)
+    return [entry for *_, entry in found]
+
+
+def _last_of_each_step(trail: list[Any]) -> list[Any]:
+    """A step may save a row several times. The row's first write always stays."""
+
+    def step(written: Any) -> tuple[object, ...]:
+        return written.request_id, written.history_user_id, written.action, written.history_change_reason
+
+    return [
+        written
+        for written, following in zip_longest(trail, trail[1:])
+        if written is trail[0] or not (written.request_id and following and step(written) == step(following))
+    ]
+
+
+def between(pairs: Iterable[tuple[Any, Any]]) -> list[list[Change]]:
+    """What each second history row of `pairs` changed in the first; in None, what was first written."""
+    pairs = list(pairs)
+    if not pairs:
+        return []
+    names = Names(pairs[0][1].instance_type())
+    for field in pairs[0][1].tracked_fields:
+        if field.remote_field is not None:
+            keys = {getattr(row, field.attname) for pair in pairs for row in pair if row}
+            names.learn(field.remote_field.model, keys)
+    told = [_changes(before, after, names) for before, after in pairs]
+    return [[change for change in changes if change.before or change.after] for changes in told]
+
+
+def trails_of(rows: Iterable[Any]) -> dict[tuple[type, Any], list[Any]]:
+    """The history rows of each row, oldest first."""
+    keys: dict[Any, list[Any]] = {}
+    for row in rows:
+        keys.setdefault(type(row), []).append(row.pk)
+    found: dict[tuple[type, Any], list[Any]] = {(model, pk): [] for model, pks in keys.items() for pk in pks}
+    for model, pks in keys.items():
+        for entry in model.history.filter(**{f"{model._meta.pk.attname}__in": pks}).order_by("history_id"):
+            found[model, getattr(entry, model._meta.pk.attname)].append(entry)
+    return found
+
+
+def _grouped(found: list[tuple[datetime, int, Entry]]) -> list[Entry]:
+    """One entry for each request and action; what no request wrote (a command) stays by itself."""
+    main: dict[tuple[str, int], Entry] = {}
+    for *_, entry in found:
+        if not actions.is_accessory(entry.action):
+            main.setdefault((entry.after.request_id, entry.after.history_user_id), entry)
+    groups: dict[object, list[tuple[datetime, int, Entry]]] = {}
+    for number, (when, serial, entry) in enumerate(found):
+        request = entry.after.request_id
+        if request and actions.is_accessory(entry.action):
+            lead = main.get((request, entry.after.history_user_id), entry)
+            reason = entry.typed_reason or lead.reason
+            entry = replace(entry, action=lead.action, action_label=lead.action_label, reason=reason)
+        groups.setdefault((request, entry.action) if request else number, []).append((when, serial, entry))
+    newest_first = sorted(groups.values(), key=lambda group: max(item[:2] for item in group), reverse=True)
+    return [joined(_telling([entry for *_, entry in group])) for group in newest_first]
+
+
+def _telling(parts: list[Entry]) -> list[Entry]:
+    """Leave out the rows of which a step only renewed the bookkeeping, if it did more."""
+    return [part for part in parts if part.changes or not part.after.instance_type.BOOKKEEPING] or parts
+
+
+def joined(parts: list[Entry]) -> Entry:
+    """The parts as one; a change that is the same on all of them is told once, others with the row's words."""
+    if len(parts) == 1:
+        return parts[0]
+    subjects = list(dict.fromkeys(part.subject for part in parts))
+    told: dict[Change, list[str]] = {}
+    for part in parts:
+        for change in part.changes:
+            told.setdefault(change, []).append(part.subject)
+    changes = [
+        change
+        if set(where) == set(subjects)
+        else replace(change, label=f"{'、'.join(dict.fromkeys(where))}　{change.label}".lstrip())
+        for change, where in told.items()
+    ]
+    reason = next((part.reason for part in parts if part.typed_reason), parts[0].reason)
+    return replace(parts[0], subject="、".join(subjects), changes=changes, reason=reason)
+
+
+def _entry(row: models.Model, before: Any, after: Any, names: "Names", subject: str) -> Entry:
+    return Entry(
+        when=after.history_date,
+        actor_name=after.actor_name,
+        actor_department=after.actor_department,
+        actor_role=after.actor_role,
+        action=after.action,
+        action_label=after.action_label,
+        reason=after.history_change_reason,
+        subject=subject,
+        changes=_changes_on_page(row, before, after, names) if before else _first_values(after, names),
+        row=row,
+        before=before,
+        after=after,
+    )
+
+
+def bookkeeping_of(model: Any) -> set[str]:
+    """Return the names of the fields that only the stored values show."""
+    return {*_SNAPSHOT_FIELDS, *model.BOOKKEEPING}
+
+
+def _first_values(after: Any, names: "Names") -> list[Change]:
+    shown = after.instance_type.SHOWN_AT_CREATION
+    if not shown:
+        return []
+    others = [field.name for field in after.tracked_fields if field.name not in shown]
+    return [change for change in _changes(None, after, names, others) if change.after]
+
+
+def _changes_on_page(row: models.Model, before: Any, after: Any, names: "Names") -> list[Change]:
+    """The end of a setting's period is shown as its form asks for it."""
+    old, new = (getattr(state, last_days.STORED, None) for state in (before, after))
+    if old == new or isinstance(row, VersionModel):
+        return _changes(before, after, names, bookkeeping_of(after.instance_type))
+    end = Change(last_days.last_day_label(type(row)), last_days.last_day_text(old), last_days.last_day_text(new))
+    return [*_changes(before, after, names, [last_days.STORED]), end]
+
+
+def _changes(before: Any, after: Any, names: "Names", without: Collection[str] = ()) -> list[Change]:
+    changed = []
+    is_deleted = after.history_type == "-"  # such a row repeats the last values
+    for field in after.tracked_fields:
+        old, new = getattr(before, field.attname, None), getattr(after, field.attname)
+        if states := after.instance_type.PROPOSED_IN.get(field.name):  # shown with the step that settles it
+            old = None if getattr(before, "status", None) in states else old
+            new = old if after.status in states else new
+        if is_deleted:
+            old, new = new, None
+        if hasattr(field, "changed_parts") and field.name not in without:  # one column that holds several fields
+            changed += [Change(*part) for part in field.changed_parts(old or {}, new or {})]
+        elif old != new and field.name not in UNREAD_FIELDS and field.name not in without and not field.primary_key:
+            label = label_of(after.instance_type, field)
+            changed.append(Change(label, names.shown(field, old), names.shown(field, new)))
+    return changed
+
+
+def label_of(model: Any, field: models.Field) -> str:
+    """Return the label that a change of `field` has."""
+    return str(model.TRAIL_LABELS.get(field.name, field.verbose_name))
+
+
+def words_between(history: Any, before: Mapping[str, Any], after: Mapping[str, Any]) -> list[Change]:
+    """Where two canonical forms (history.chain.content_of) of a row of the table `history` differ."""
+    live, fields = history.instance_type, {field.attname: field for field in history._meta.concrete_fields}
+    fields |= {field.attname: field for field in live._meta.concrete_fields if field.attname in fields}
+    names = Names(live())
+    return [
+        Change(str(field.verbose_name), *(names.shown(field, field.to_python(side[name])) for side in (before, after)))
+        for name, field in fields.items()
+        if name in before and name in after and before[name] != after[name]
+    ]
+
+
+def text_of(row: models.Model, field: models.Field) -> str:
+    """The present value of a field, as its history would show it."""
+    return Names(row).shown(field, field.value_from_object(row))
+
+
+def _plain(value: object) -> str:
+    """Named lists, such as the answers to choices, one a line."""
+    if isinstance(value, dict) and all(isinstance(one, list) for one in value.values()):
+        return "\n".join(f"{name}：{'、'.join(map(str, one))}" for name, one in value.items())
+    return str(value)
+
+
+class Names:
+    """Texts of values; the names behind foreign keys are those that `row` has at hand, others are asked once each."""
+
+    def __init__(self, row: models.Model | None = None) -> None:
+        self._known: dict[tuple[type, Any], str] = {}
+        if row is None:
+            return
+        for field in row._meta.concrete_fields:
+            if field.remote_field is not None and field.is_cached(row):  # type: ignore[attr-defined]
+                target = getattr(row, field.name)
+                self._known[field.remote_field.model, field.value_from_object(row)] = (
+                    "" if target is None else str(target)
+                )
+
+    def learn(self, model: Any, keys: Collection[Any]) -> None:
+        """Ask for the names of many rows at once."""
+        found = deleted.in_bulk(model, [key for key in keys if (model, key) not in self._known])
+        self._known |= {(model, key): str(target) for key, target in found.items()}
+
+    def shown(self, field: models.Field, value: Any) -> str:
+        """`value` of `field` as a person reads it; an empty text for nothing."""
+        if value in (None, "", {}):
+            return ""
+        if field.remote_field is not None:
+            return self._related(field.remote_field.model, value)
+        if field.flatchoices:
+            return str(dict(field.flatchoices).get(value, value))
+        if field.name == "fiscal_year":
+            return fiscal_year.label(value)
+        if isinstance(value, datetime):
+            return moment_text(value)
+        if isinstance(value, date):
+            return format_date(value)
+        if isinstance(value, bool):
+            return "はい" if value else "いいえ"
+        if hasattr(field, "in_words"):
+            return field.in_words(value)
+        texts = getattr(field.model, "CODE_LISTS", {}).get(field.name, {})
+        value = value.split(",") if texts and isinstance(value, str) else value
+        if isinstance(value, list):
+            # What a check of the trail found is a list of rows, each of several texts.
+            return "、".join(
+                " ".join(map(str, item.values())) if isinstance(item, dict) else str(texts.get(item, item))
+                for item in value
+            )
+        return value if isinstance(value, Decrypted) else _plain(value)
+
+    def _related(self, model: Any, pk: Any) -> str:
+        key = (model, pk)
+        if key not in self._known:
+            target = deleted.in_bulk(model, [pk]).get(pk)
+            self._known[key] = str(target) if target is not None else str(pk)
+        return self._known[key]

@@ -1,0 +1,14 @@
+"""The system check that `migrate` and `check --database default` run on the keys."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from django.core.checks import CheckMessage, Tags, Warning, register
+
+from nerima_core.history import keys
+
+
+@register(Tags.database)
+def check_keys(databases: Sequence[str] | None = None, **kwargs: Any) -> list[CheckMessage]:
+    """Warnings only: `migrate` signs nothing, and a restore is rehearsed without the ward's keys."""
+    return [Warning(line, id="history.W001") for line in keys.warnings()] if databases else []

@@ -1,0 +1,56 @@
+"""区の鍵: make a new one, and put the keys of all cases under the first of them (docs/configure.md)."""
+
+from argparse import ArgumentParser
+from typing import Any
+
+from cryptography.fernet import Fernet
+from django.conf import settings
+from django.core.management.base import BaseCommand, CommandError
+from django.db import transaction
+
+from nerima_core.history import keys
+from nerima_core.history.casekeys import CaseKey, WardKeyMissing, bind_ward_keys, count_unopened, rewrap_others
+
+
+class Command(BaseCommand):
+    """区の鍵をつくる、かけ直す。 Exit codes: 0 done, 1 a case that none of the keys opens."""
+
+    help = "CASE_KEYS の鍵を作成します（new）。案件の鍵を先頭の鍵で再暗号化します（rewrap）。"
+    requires_system_checks: list[str] = []  # they ask for the key that is being made
+
+    def add_arguments(self, parser: ArgumentParser) -> None:
+        """What to do."""
+        parser.add_argument(
+            "what",
+            choices=["new", "rewrap", "accept"],
+            help="new: 作成して表示。rewrap: 再暗号化。accept: 以前の鍵を失った場合に、現在の鍵で運用を継続",
+        )
+
+    def handle(self, *args: Any, **options: Any) -> None:
+        """One line: the key, or how many were put under the first one."""
+        if options["what"] == "accept":
+            self._accept()
+            return
+        self.stdout.write(Fernet.generate_key().decode() if options["what"] == "new" else f"{_rewrap()}件")
+
+    def _accept(self) -> None:
+        keys.require_history_key()
+        if "CASE_KEYS" in settings.MISSING_KEYS:
+            raise CommandError(f"先に、case_keys new の鍵を {settings.KEY_FILES['CASE_KEYS']} に保存してください。")
+        bind_ward_keys()
+        self.stdout.write(f"現在の鍵で運用を続けます。開けない案件の鍵：{count_unopened():,}件")
+
+
+@transaction.atomic
+def _rewrap() -> int:
+    """All keys that are not erased, or none of them."""
+    case_keys = list(CaseKey.objects.select_for_update().exclude(secret=None))
+    for key in case_keys:
+        try:
+            key.rewrap()
+        except WardKeyMissing as refusal:
+            raise CommandError(f"{refusal}（{key}）どの鍵も再暗号化していません。") from refusal
+    try:
+        return len(case_keys) + rewrap_others()
+    except WardKeyMissing as refusal:
+        raise CommandError(f"{refusal}どの鍵も再暗号化していません。") from refusal

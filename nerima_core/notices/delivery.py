@@ -1,0 +1,122 @@
+"""Delivery of one mail (メールの送信), and whose fault a failure is: the recipient's or the server's."""
+
+import re
+import smtplib
+import ssl
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from email.utils import parseaddr
+from typing import cast
+
+from django.conf import settings
+from django.core import mail
+from django.core.mail.backends import smtp
+from django.core.mail.message import sanitize_address
+
+from nerima_core.notices.smtp_replies import blames_recipient, reply_of
+
+# Seconds for the reply to a complete message: a server may scan it first. The worker does nothing else meanwhile.
+ACKNOWLEDGEMENT_TIMEOUT = 60
+_ACCEPTED = 250  # reply codes
+_FORWARDED = 251
+_SEND_THE_MESSAGE = 354
+_REFUSALS = range(400, 600)
+
+
+class Undelivered(Exception):
+    """A final failure. Its text is one line, "address reason", which `notices.queue` reads from the traceback."""
+
+
+class ServerFault(OSError):
+    """The server did not take the mail, and may later. Its text is one line without the recipient, read likewise."""
+
+
+class ServerUnavailable(ServerFault):
+    """It failed before it knew of the mail, so any other mail would fail too."""
+
+
+class _Unacknowledged(Exception):
+    """The server has the whole message and did not say what became of it: another attempt could be another copy."""
+
+
+class _Connection(smtplib.SMTP):
+    _code = 0  # of the last reply
+
+    def getreply(self) -> tuple[int, bytes]:
+        is_acknowledgement, self._code = self._code == _SEND_THE_MESSAGE, 0
+        if self.sock:
+            least = ACKNOWLEDGEMENT_TIMEOUT if is_acknowledgement else 0
+            self.sock.settimeout(max(least, settings.EMAIL_TIMEOUT))
+        try:
+            self._code, text = super().getreply()
+        except OSError as error:
+            if is_acknowledgement:
+                raise _Unacknowledged from error
+            raise
+        if is_acknowledgement and self._code != _ACCEPTED and self._code not in _REFUSALS:
+            raise _Unacknowledged
+        return self._code, text
+
+
+class _TlsConnection(_Connection, smtplib.SMTP_SSL):
+    pass
+
+
+class _Backend(smtp.EmailBackend):
+    @property
+    def connection_class(self) -> type[smtplib.SMTP]:
+        return _TlsConnection if self.use_ssl else _Connection
+
+    @property
+    def ssl_context(self) -> ssl.SSLContext:
+        return ssl.create_default_context(cafile=settings.EMAIL_CA_FILE or None)
+
+
+def deliver(address: str, subject: str, text: str, *, key: str) -> None:
+    """`key` makes the Message-ID, by which a server knows a repeated mail. Raises Undelivered, and OSError to retry."""
+    backend, domain = mail.get_connection(), _sender().rpartition("@")[2]
+    message = mail.EmailMessage(subject, text, to=[address], headers={"Message-ID": f"<{key}@{domain}>"})
+    if type(backend) is smtp.EmailBackend:
+        with _session(address) as server:
+            server.send_messages([message])
+    else:
+        backend.send_messages([message])
+
+
+def probe(address: str) -> None:
+    """Go as far as the recipient, and send nothing. Raises what `deliver` does."""
+    with _session(address) as server:
+        connection = cast("smtplib.SMTP", server.connection)
+        connection.ehlo_or_helo_if_needed()
+        code, reply = connection.mail(sanitize_address(settings.DEFAULT_FROM_EMAIL, "utf-8"))
+        if code != _ACCEPTED:
+            raise smtplib.SMTPSenderRefused(code, reply, _sender())
+        code, reply = connection.rcpt(sanitize_address(address, "utf-8"))
+        if code not in (_ACCEPTED, _FORWARDED):
+            raise smtplib.SMTPRecipientsRefused({address: (code, reply)})
+
+
+@contextmanager
+def _session(address: str) -> Iterator[_Backend]:
+    backend = _Backend()
+    if backend.password and not (backend.use_tls or backend.use_ssl):
+        raise ServerUnavailable("EMAIL_USE_TLS=false のため、パスワードを送信していません")
+    fault: type[ServerFault] = ServerUnavailable
+    try:
+        backend.open()
+        fault = ServerFault
+        yield backend
+    except _Unacknowledged as error:
+        raise Undelivered(f"{address} 送信後に応答がなく、届いたかどうか不明。原因はメールサーバー側") from error
+    except OSError as error:  # smtplib's errors are of this class
+        _, words = reply_of(error)
+        if blames_recipient(error, sender=_sender(), recipient=address):
+            raise Undelivered(f"{address} {words[:200]}") from error
+        raise fault(re.sub(re.escape(address), "宛先", words, flags=re.IGNORECASE)[:200]) from error
+    finally:
+        with suppress(OSError):  # a failed QUIT changes nothing of what became of the mail
+            backend.close()
+
+
+def _sender() -> str:
+    return parseaddr(settings.DEFAULT_FROM_EMAIL)[1]

@@ -1,0 +1,40 @@
+"""What the worker does for the tasks that send a signal. An exception here fails the task."""
+
+from django.dispatch import receiver
+from django.utils import timezone
+
+from nerima_core.common.shutdown import stoppable
+from nerima_core.notices import chores, hourly, housekeeping, jobs, nightly
+from nerima_core.notices.models import Job
+from nerima_core.notices.signals import chore_due, hour_due, job_due, night_due
+
+
+@receiver(job_due)
+def do_job(job_pk: int, **kwargs: object) -> None:
+    """Run the job, then the day's housekeeping if it is still to do and no print would wait for it."""
+    jobs.run(job_pk)
+    if not jobs.is_interactive(Job.objects.get(pk=job_pk)):
+        housekeeping.tidy_daily(timezone.now())
+
+
+@receiver(night_due)
+def do_night(**kwargs: object) -> None:
+    """Run the nightly work."""
+    with stoppable():
+        nightly.run(timezone.now())
+
+
+@receiver(hour_due)
+def do_hour(is_start: bool = False, **kwargs: object) -> None:
+    """Run the hourly work."""
+    if is_start:
+        hourly.run_at_start(timezone.now())
+    else:
+        hourly.run(timezone.now())
+
+
+@receiver(chore_due)
+def do_chore(name: str, **kwargs: object) -> None:
+    """Try a chore again."""
+    with stoppable():
+        chores.repeat(name, timezone.now())

@@ -1,0 +1,45 @@
+"""The permissions of complaints: the office handles them; an auditor sees the facts and the looks, but no text.
+
+A department sees only what was referred to it.
+"""
+
+from nerima_core.organization.permissions.grants import DEPARTMENT, EDITS, READS, Grant, Rule, own, ward
+from nerima_core.organization.roles import Role
+
+OPEN, ANSWERED, CANCELLED = "open", "answered", "cancelled"
+
+
+def _office(*states: str) -> dict[Role, Grant]:
+    return {Role.OFFICE: ward(*states), Role.SYSTEM: ward(*states)}
+
+
+_SEE = {**_office(), Role.AUDITOR: ward()}
+_NOT_ERASED = _office(OPEN, ANSWERED, CANCELLED)
+_STANDING = _office(OPEN, ANSWERED)
+
+COMPLAINTS: dict[str, Rule] = {
+    "complaint_list": Rule("苦情の一覧", _SEE),
+    "view_complaint": Rule("苦情の閲覧", _SEE),
+    "read_complaint": Rule("苦情の内容の閲覧", _NOT_ERASED, only=READS),
+    "look_at_complainant": Rule("申出者の閲覧", _NOT_ERASED, only=READS),
+    "receive_complaint": Rule("苦情の受付", _office(), reverse="cancel_complaint"),
+    "edit_complaint": Rule("苦情の編集", _office(OPEN), only=EDITS),
+    "edit_complainant": Rule("申出者の編集", _office(OPEN), only=EDITS),
+    "add_complaint_note": Rule("経過の追加", _office(OPEN), reverse="remove_complaint_note"),
+    "remove_complaint_note": Rule("経過の取消し", _office(OPEN), needs_reason=True, reverse="add_complaint_note"),
+    "answer_complaint": Rule("苦情への回答の登録", _office(OPEN), reverse="reopen_complaint"),
+    "cancel_complaint": Rule("苦情の取消し", _office(OPEN), needs_reason=True, reverse="reopen_complaint"),
+    "reopen_complaint": Rule("対応の再開", _office(ANSWERED, CANCELLED), needs_reason=True, reverse="answer_complaint"),
+    "refer_complaint": Rule("苦情の所管課への照会", _STANDING, reverse="cancel_complaint_referral"),
+    "view_complaintreferral": Rule("苦情の照会の閲覧", {**dict.fromkeys(DEPARTMENT, own()), **_office()}),
+    "answer_complaint_referral": Rule(
+        "苦情の照会への回答", {**dict.fromkeys(DEPARTMENT, own(OPEN, ANSWERED)), **_STANDING}, only=EDITS
+    ),
+    "cancel_complaint_referral": Rule("苦情の照会の取消し", _STANDING, needs_reason=True, reverse="refer_complaint"),
+    "report_complaint_incident": Rule("苦情からの事故の報告", _STANDING, reverse="cancel_incident"),
+    "link_complaint_incident": Rule("苦情と事故の関連付け", _STANDING, only=EDITS),
+    "dismiss_complaint_leak": Rule("苦情の報告不要", _STANDING, needs_reason=True, reverse="undo_leak_dismissal"),
+    "undo_leak_dismissal": Rule(
+        "苦情の報告不要の取消し", _STANDING, needs_reason=True, reverse="dismiss_complaint_leak"
+    ),
+}

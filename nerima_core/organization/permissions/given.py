@@ -1,0 +1,53 @@
+"""What is given to a 課 is its staff's to do, whatever else their role is; without any staff, the office's."""
+
+from dataclasses import replace
+
+from nerima_core.organization.permissions.grants import Grant, Rule, Scope
+from nerima_core.organization.permissions.safeguards import SAFEGUARDS
+from nerima_core.organization.roles import Role
+
+# By the action that settles it, the others that it takes. The IT section's staff have them as a clerk has.
+GIVEN = {
+    "confirm_provision": ["object_to_provision", "undo_provider_answer"],
+    "answer_survey": ["submit_survey", "survey_sheet_list", "view_surveysheet", "print_survey_sheet"],
+    "answer_followup": ["view_followup", "undo_followup_answer"],
+    "report_measure": ["view_measure"],
+    "answer_spread": ["spread_answer_list", "view_spreadanswer"],
+    "answer_referral": [
+        *("referral_list", "view_referral", "view_disclosurerequest", "read_request_subject", "identify_person"),
+        *("view_document", "original_picture", "download_original", "attach_original", "remove_original"),
+    ],
+    "record_remedy": [],
+    "answer_complaint_referral": ["view_complaintreferral"],
+    "confirm_disposal": [
+        *("disposal_list", "view_disposal", "view_disposalitem", "extend_retention", "take_back_retention"),
+    ],
+    "improve_visit_finding": ["visit_finding_list", "view_visitfinding"],
+    "report_improvement": [
+        *("finding_list", "view_auditfinding", "audit_list", "view_audit", "audit_precheck"),
+        *("answer_audit", "attach_audit_evidence", "add_finding", "edit_finding", "print_audit", "print_improvement"),
+    ],
+    "answer_self_check": [
+        *(action for action in SAFEGUARDS if action not in ("report_log_incident", "link_log_incident")),
+        *("rotation_list", "inspection_list"),  # the figures of a 課's board lead there
+    ],
+    "report_remedy": [],
+}
+OF_ITS_STAFF = {action for deed, others in GIVEN.items() for action in (deed, *others)}
+# Answers that the office enters for a 課 without an account. It never approves or consents in a 課's place.
+_ANSWERS = {"answer_survey", "submit_survey", "answer_spread", "answer_referral", "record_remedy"}
+# A task with one of these actions is the office's while no account of its 課 has the action.
+STOOD_IN_FOR = {
+    *GIVEN,
+    *("approve_activity", "approve_personal_file", "approve_proposal", "approve_renewal", "approve_self_check"),
+    *("submit_activity", "submit_personal_file", "submit_papers", "answer_inquiry", "decide_disposal"),
+    *("approve_dispatch", "approve_plan_change"),
+}
+
+
+def with_whoever_is_given_it(action: str, rule: Rule) -> Rule:
+    """`rule` with the grants that follow from a clerk's."""
+    if action not in OF_ITS_STAFF or not (clerks := rule.grants.get(Role.CLERK)):
+        return rule
+    office = {Role.OFFICE: Grant(Scope.UNSTAFFED, clerks.states, clerks.besides)} if action in _ANSWERS else {}
+    return replace(rule, grants={Role.IT: clerks, **office, **rule.grants})

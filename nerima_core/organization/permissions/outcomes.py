@@ -1,0 +1,173 @@
+"""The actions whose outcome is notified to whoever asked and to the row's departments (notices.outcomes)."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
+
+from nerima_core.common.publication import PENDING
+from nerima_core.organization.permissions.states import SUBMITTED, WAITING
+from nerima_core.organization.roles import Role
+
+
+@dataclass(frozen=True)
+class Subject:
+    """A kind of row. `name` is a format string over `row`; the other texts are paths of attributes.
+
+    departments  each leads to a department, or to the rows that name several
+    page         a route and its argument, where the row has no URL of its own
+    request      the action by which somebody asks; whoever last did it is notified, in whatever department
+    lead         the path and subject of a row that it may take a step with, whose notice then stands for both
+    """
+
+    model: str
+    name: str
+    departments: tuple[str, ...] = ("department",)
+    page: tuple[str, str] | None = None
+    request: str = ""
+    lead: "tuple[str, Subject] | None" = None
+
+
+@dataclass(frozen=True)
+class Outcome:
+    """`words` follow the subject's name, and then those of the `facts` (label: path) that the row has.
+
+    An action may write several rows, and a row twice. The write that counts is the one that alters the field
+    `changes` (to the value `to`, if given); without `changes`, any.
+
+    `task` is the code of the task that the row has become for its department; the notice is read once that is done.
+    `handlers` are the roles whose task it was, by the state that it leaves; they hear of it too.
+    """
+
+    subject: Subject
+    words: str
+    facts: Mapping[str, str] = field(default_factory=dict)
+    changes: str = "status"
+    to: str = ""
+    task: str = ""
+    before_upload: str = ""  # in place of `words` where the public pages are carried out as files
+    handlers: Mapping[str, tuple[Role, ...]] = field(default_factory=dict)
+
+
+_ACTIVITY = Subject(
+    "registry.ActivityVersion",
+    "業務「{row.name}」{row.matter}",
+    page=("view_activity", "activity_id"),
+    request="submit_activity",
+)
+_FILE_NAME, _FILE_PAGE = "個人情報ファイル「{row.name}」{row.matter}", ("view_personalfile", "file_id")
+_LEAD = ("filed_with", _ACTIVITY)
+_FILE = Subject(
+    "file_register.PersonalFileVersion", _FILE_NAME, page=_FILE_PAGE, request="submit_personal_file", lead=_LEAD
+)
+_ENTRY = Subject(
+    "file_register.PublicEntry", "個人情報ファイル「{row.version.name}」", ("version.department",), _FILE_PAGE
+)
+_PROPOSAL = Subject("records.Proposal", "案件「{row.title}」", ("owner",), ("view_proposal", "pk"))
+_RETURNED = replace(_PROPOSAL, page=("resume_proposal", "pk"))
+_USE = Subject(
+    "records.OutOfPurposeUseVersion",
+    "案件「{row.proposal.title}」",
+    ("proposal.owner",),
+    ("view_proposal", "proposal_id"),
+)
+# An incident is named by its number: its title may tell of a person, and a notice leaves by mail.
+_INCIDENT = Subject(
+    "incidents.Incident", "事故{row.receipt_number}", ("department", "departments"), request="report_incident"
+)
+_STATEMENT = Subject("incidents.Statement", "事故{row.incident.receipt_number}", ("incident.department", "shares"))
+_AUDIT = Subject("audits.Audit", "{row}")
+_FINDING = Subject("audits.AuditFinding", "{row.outside_name}の指摘事項", request="report_improvement")
+_SELF_CHECK = Subject("safeguards.SelfCheck", "{row}")
+_REMEDY = Subject("safeguards.SelfCheckAnswer", "自己点検の改善事項「{row}」", request="report_remedy")
+_ASSESSMENT = Subject("assessments.Assessment", "{row}", ("work.departments",), ("view_assessedwork", "work_id"))
+_FOLLOW_UP = Subject("councils.FollowUp", "審議会の要対応事項")
+_REFERRAL = Subject("complaints.ComplaintReferral", "{row}", request="refer_complaint")
+_ANOMALY = Subject("safeguards.LogReview", "{row}のログの異常", ("system.department",))
+_PLAN = Subject("registry.PlanChange", "{row}", request="submit_plan_change")
+
+_UNREGISTERED = "の登録が取り消され、情報公開課の審査待ちに戻りました。"
+_ENTERED = f"の公表が登録されました。{PENDING}"
+_LISTED = Outcome(_ENTRY, "が公表されました。", {"公表日": "published_on"}, changes="", before_upload=_ENTERED)
+_PUBLISHED = Outcome(_INCIDENT, "が公表されました。", changes="published_on", before_upload=_ENTERED)
+_DAY = {"予定日": "planned_on"}
+_REVIEWERS = {SUBMITTED: (Role.OFFICE,), **dict.fromkeys(WAITING, (Role.OFFICE, Role.SECRETARIAT))}
+
+OUTCOMES: dict[str, Outcome] = {
+    "approve_activity": Outcome(_ACTIVITY, "を課長が承認し、情報公開課に提出しました。"),
+    "return_activity": Outcome(_ACTIVITY, "が差し戻されました。", task="activity_drafts"),
+    "register_activity": Outcome(
+        _ACTIVITY,
+        "が登録されました。",
+        {"業務登録番号": "activity.number", "効力発生日": "valid_from"},
+        to="registered",
+    ),
+    "undo_activity_registration": Outcome(_ACTIVITY, _UNREGISTERED, to="submitted"),
+    "withdraw_activity": Outcome(_ACTIVITY, "が取り下げられました。", handlers=_REVIEWERS),
+    "withdraw_personal_file": Outcome(_FILE, "が取り下げられました。", handlers=_REVIEWERS),
+    "approve_personal_file": Outcome(_FILE, "を課長が承認し、情報公開課に提出しました。"),
+    "return_personal_file": Outcome(_FILE, "が差し戻されました。", task="file_drafts"),
+    "register_personal_file": Outcome(_FILE, "が登録されました。", {"効力発生日": "valid_from"}, to="registered"),
+    "undo_file_registration": Outcome(_FILE, _UNREGISTERED, to="submitted"),
+    "approve_plan_change": Outcome(_PLAN, "を課長が承認し、情報公開課に提出しました。"),
+    "accept_plan_change": Outcome(_PLAN, "が受理されました。"),
+    "withdraw_plan_change": Outcome(
+        _PLAN,
+        "は、差戻しまたは取下げにより終了しました。予定は変わりません。",
+        {"理由": "return_reason"},
+        handlers=_REVIEWERS,
+    ),
+    "undo_plan_change": Outcome(_PLAN, "の受理が取り消され、元の予定に戻りました。"),
+    "publish_file_entry": _LISTED,
+    "publish_migrated_files": _LISTED,
+    "correct_file_entry": Outcome(
+        _ENTRY, "の公表内容が修正されました。", changes="", before_upload=f"の修正が登録されました。{PENDING}"
+    ),
+    "remove_file_entry": Outcome(
+        _ENTRY, "の公表が終了しました。", changes="removed_on", before_upload=f"の消除が登録されました。{PENDING}"
+    ),
+    "approve_proposal": Outcome(_PROPOSAL, "を課長が承認し、情報公開課に提出しました。"),
+    "send_back_proposal": Outcome(_RETURNED, "を課長が差し戻しました。", task="drafts"),
+    "return_proposal": Outcome(_RETURNED, "を情報公開課が差し戻しました。", task="drafts"),
+    "accept_proposal": Outcome(_PROPOSAL, "が受理されました。", to="accepted"),
+    "withdraw_proposal": Outcome(_PROPOSAL, "が取り下げられました。", handlers=_REVIEWERS),
+    "schedule_proposal": Outcome(_PROPOSAL, "が、審議会の会議の議題になりました。"),
+    "unschedule_proposal": Outcome(_PROPOSAL, "は、会議の議題から外れ、付議待ちに戻りました。"),
+    "confirm_provision": Outcome(_USE, "の目的外利用を、提供課が確認しました。", changes="confirmation"),
+    "object_to_provision": Outcome(_USE, "の目的外利用に、提供課から異議がありました。", changes="confirmation"),
+    "undo_provider_answer": Outcome(
+        _USE, "の目的外利用について、提供課の回答が取り消されました。", changes="confirmation"
+    ),
+    "report_followup": Outcome(_FOLLOW_UP, "への回答を、審議会に報告しました。"),
+    "drop_followup": Outcome(_FOLLOW_UP, "は、対応不要となりました。"),
+    "report_incident": Outcome(_INCIDENT, "の報告がありました。内容を直ちに確認してください。", changes=""),
+    "accept_incident": Outcome(_INCIDENT, "の報告を、情報公開課が受け付けました。"),
+    "undo_incident_acceptance": Outcome(_INCIDENT, "の受付が取り消されました。"),
+    "issue_statement": Outcome(_STATEMENT, "の書類が発出されました。", {"書類": "get_kind_display"}),
+    "publish_incident": _PUBLISHED,
+    "publish_batch": _PUBLISHED,
+    "close_incident": Outcome(_INCIDENT, "の対応が終了しました。"),
+    "reopen_incident": Outcome(_INCIDENT, "の対応が再開されました。"),
+    "cancel_incident": Outcome(_INCIDENT, "の報告が取り消されました。"),
+    "undo_incident_cancellation": Outcome(_INCIDENT, "の報告が復元されました。"),
+    "review_assessment": Outcome(_ASSESSMENT, "の第三者点検が終わりました。", changes="reviewed_on"),
+    "submit_assessment": Outcome(_ASSESSMENT, "の評価書を、委員会に提出しました。", changes="submitted_on"),
+    "publish_assessment": Outcome(
+        _ASSESSMENT, "の評価書が公表されました。", {"公表日": "published_on"}, before_upload="の公表が登録されました。"
+    ),
+    "drop_assessment": Outcome(_ASSESSMENT, "は、取りやめになりました。"),
+    "answer_complaint_referral": Outcome(_REFERRAL, "に、回答がありました。", changes="answer"),
+    "cancel_complaint_referral": Outcome(_REFERRAL, "は、取り消されました。", changes="is_removed"),
+    "dismiss_log_anomaly": Outcome(_ANOMALY, "は、報告不要となりました。", changes="dismissal_reason"),
+    "undo_anomaly_dismissal": Outcome(_ANOMALY, "は、確認待ちに戻りました。", changes="dismissal_reason"),
+    "plan_audit": Outcome(_AUDIT, "が計画されました。", _DAY, changes=""),
+    "edit_audit": Outcome(_AUDIT, "の予定日が変更されました。", _DAY, changes="planned_on"),
+    "drop_audit": Outcome(_AUDIT, "は、取りやめになりました。"),
+    "reopen_audit": Outcome(_AUDIT, "の結果の確定が取り消されました。"),
+    "withdraw_finding": Outcome(_FINDING, "は、取り消されました。"),
+    "confirm_improvement": Outcome(_FINDING, "の改善が確認されました。"),
+    "undo_improvement_confirmation": Outcome(_FINDING, "の改善の確認が取り消されました。"),
+    "return_improvement": Outcome(_FINDING, "の改善の報告が差し戻されました。", task="audit_findings"),
+    "approve_self_check": Outcome(_SELF_CHECK, "が承認され、提出されました。"),
+    "return_self_check": Outcome(_SELF_CHECK, "が差し戻されました。", task="self_checks"),
+    "confirm_remedy": Outcome(_REMEDY, "の改善が確認されました。"),
+    "return_remedy": Outcome(_REMEDY, "の改善の報告が差し戻されました。", task="self_check_remedies"),
+}

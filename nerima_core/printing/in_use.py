@@ -1,0 +1,44 @@
+"""この画面の様式: the layouts that a request has read, whichever view did so."""
+
+from contextvars import ContextVar
+
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+
+from nerima_core.common.contexts import set_to
+from nerima_core.common.middleware import Middleware
+from nerima_core.printing.catalog import Layout
+from nerima_core.printing.errors import BrokenLayout
+from nerima_core.printing.faults import WORDING_ERRORS, faults_of, in_words
+from nerima_core.printing.models import SheetLayout
+from nerima_core.printing.part_names import name_of
+
+_read: ContextVar[list[SheetLayout] | None] = ContextVar("layouts_in_use", default=None)
+
+
+def note_read(layout: SheetLayout) -> None:
+    """The request has read this version."""
+    if (read := _read.get()) is not None and layout not in read:
+        read.append(layout)
+
+
+def refusal_of(layout: Layout) -> BrokenLayout | None:
+    """Why this layout cannot be printed; None where it can."""
+    problems = in_words(layout, faults_of(layout))
+    return BrokenLayout(name_of(layout["code"], layout["title"]), problems[0]) if problems else None
+
+
+class LayoutsInUseMiddleware(Middleware):
+    """Keeps the notes of a request, and answers 409 where a view fails on a stored wording that is wrong."""
+
+    def __call__(self, request: HttpRequest) -> HttpResponse:
+        with set_to(_read, []):
+            return self.get_response(request)
+
+    def process_exception(self, request: HttpRequest, exception: Exception) -> HttpResponse | None:
+        """The page that names the part; None leaves any other fault to Django."""
+        if isinstance(exception, WORDING_ERRORS):
+            for layout in _read.get() or ():
+                if refusal := refusal_of(layout.as_mapping()):
+                    return render(request, "409.html", {"message": str(refusal)}, status=409)
+        return None

@@ -1,0 +1,130 @@
+"""様式の版の初期登録: the seeds, written into a new database and followed by one that is in use."""
+
+from collections.abc import Collection, Iterable
+from datetime import date
+from typing import Any
+
+from django.db import transaction
+from django.utils import timezone
+
+from nerima_core.common import municipality
+from nerima_core.common.municipality import Municipality
+from nerima_core.history.writing import Actor
+from nerima_core.printing.merging import edited_paths, merged
+from nerima_core.printing.models import SheetLayout
+from nerima_core.printing.parts import PRINTED, Path
+from nerima_core.printing.rewording import PLACEHOLDER, TEXTS, reworded, worded
+from nerima_core.printing.seeds import read_seeds
+
+__all__ = ["ACTIONS", "SEED", "read_seeds", "reword_layouts", "seed_layouts"]
+
+SEED = "seed_sheet_layout"
+ACTIONS = {SEED: "様式の版の初期登録"}
+_REWORDED = "自治体の名称などに合わせた文言の変更"
+_UPDATED = "初期値の更新"
+Seed = dict[str, Any]
+
+
+@transaction.atomic
+def seed_layouts(actor: Actor, ours: Municipality | None = None) -> list[SheetLayout]:
+    """様式の版の初期登録: bring the layouts to what the seeds say, but for the parts that the office has edited.
+
+    In the words of `ours`, else of the municipality of this database. Answers the versions that are new or say
+    something new. Papers that have gone out keep their wording (printing.as_issued).
+    """
+    stored: dict[str, list[SheetLayout]] = {}
+    for layout in SheetLayout.objects.select_for_update():
+        stored.setdefault(layout.code, []).append(layout)
+    written = []
+    for seed in worded(read_seeds(), ours or municipality.current()):
+        versions = stored.setdefault(seed["code"], [])
+        overlapping = [one for one in versions if _start(one) < _end(seed) and _start(seed) < _end(one)]
+        if behind := [one for one in overlapping if one.seed_digest != seed["seed_digest"]]:
+            edited = edited_paths(SheetLayout.history.filter(code=seed["code"]).order_by("history_id"), SEED)
+            for layout in behind:
+                paths = edited.get(layout.pk, frozenset())
+                written += _follow(_within(layout, seed, versions, actor), seed, paths, actor)
+        if not overlapping:
+            written.append(SheetLayout(**seed).save_as(actor, action=SEED))
+        elif behind and _start(seed) < (first := min(map(_start, versions))):
+            written.append(SheetLayout(**seed | {"valid_to": first}).save_as(actor, action=SEED))
+    return written
+
+
+def _start(one: SheetLayout | Seed) -> date:
+    return (one["valid_from"] if isinstance(one, dict) else one.valid_from) or date.min
+
+
+def _end(one: SheetLayout | Seed) -> date:
+    return (one["valid_to"] if isinstance(one, dict) else one.valid_to) or date.max
+
+
+def _within(layout: SheetLayout, seed: Seed, versions: list[SheetLayout], actor: Actor) -> SheetLayout:
+    """The piece of `layout` in the period of `seed`; what lies outside becomes a version of its own."""
+    for day in (_start(seed), _end(seed)):
+        if _start(layout) < day < _end(layout):
+            rest = layout.continued(day)
+            layout.save_as(actor, action=SEED, reason=_UPDATED)
+            versions.append(rest.save_as(actor, action=SEED, reason=_UPDATED))
+            layout = rest if day == _start(seed) else layout
+    return layout
+
+
+def _follow(layout: SheetLayout, seed: Seed, edited: Collection[Path], actor: Actor) -> list[SheetLayout]:
+    """Not validated: a part that the office has stored wrong must not stop an upgrade; its page names it."""
+    old = {name: getattr(layout, name) for name in PRINTED}
+    new = merged(old, {name: seed[name] for name in PRINTED}, edited)
+    for name, value in new.items():
+        setattr(layout, name, value)
+    layout.seed_digest = seed["seed_digest"]
+    if new != old:
+        layout.revised_at = timezone.now()
+    layout.save_as(actor, action=SEED, reason=_UPDATED)
+    return [layout] if new != old else []
+
+
+@transaction.atomic
+def reword_layouts(
+    actor: Actor, ours: Municipality, earlier: Iterable[Municipality] = (), *, since: date | None = None
+) -> list[SheetLayout]:
+    """Put what is still as it was seeded, for 練馬区 or one of `earlier`, into the words of `ours`.
+
+    With `since`, the days before it keep their wording. Answers the layouts that say something new.
+    """
+    stored = list(SheetLayout.objects.exclude(valid_to__lte=since) if since else SheetLayout.objects.all())
+    if not stored:
+        return []
+    seeds = read_seeds()
+    now, before = worded(seeds, ours), [seeds, *(worded(seeds, one) for one in (PLACEHOLDER, *earlier))]
+    written = []
+    for layout in stored:
+        if (at := _seed_of(layout, seeds)) is None:
+            continue
+        old = {name: getattr(layout, name) for name in TEXTS}
+        new = reworded(old, [one[at] for one in before], now[at])
+        if new != old:
+            written.append(_rewrite(layout, new, since, actor))
+    return written
+
+
+def _seed_of(layout: SheetLayout, seeds: list[dict[str, Any]]) -> int | None:
+    """The place of the seed that was in use when `layout` began."""
+    begun = [
+        (seed["valid_from"] or date.min, at)
+        for at, seed in enumerate(seeds)
+        if seed["code"] == layout.code and (seed["valid_from"] or date.min) <= (layout.valid_from or date.min)
+    ]
+    return max(begun)[1] if begun else None
+
+
+def _rewrite(layout: SheetLayout, texts: dict[str, Any], since: date | None, actor: Actor) -> SheetLayout:
+    if since and _start(layout) < since:
+        successor = layout.continued(since)
+        layout.save_as(actor, action=SEED, reason=_REWORDED)
+        layout = successor
+    for name, value in texts.items():
+        setattr(layout, name, value)
+    if since:
+        layout.revised_at = timezone.now()
+    layout.clean_fields()
+    return layout.save_as(actor, action=SEED, reason=_REWORDED)

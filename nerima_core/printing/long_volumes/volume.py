@@ -1,0 +1,60 @@
+"""A volume of sheets that are printed already, with contents, page numbers and bookmarks."""
+
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+from typing import IO
+
+import pikepdf
+
+from nerima_core.common import progress
+from nerima_core.printing import batch, pdf
+from nerima_core.printing.gathering import Gatherer
+from nerima_core.printing.long_volumes.binder import Binder
+from nerima_core.printing.stamping import stamp
+
+SHEETS_AT_ONCE = 50
+LINES_AT_ONCE = 200  # of the contents
+
+PrintedSheet = tuple[batch.Entry, Path]
+
+
+def write(file: IO[bytes], sheets: Sequence[PrintedSheet], heading: batch.Heading) -> None:
+    """Write the volume of at least one sheet into an empty file. Equal sheets give equal bytes."""
+    binder = Binder(file)
+    lines: list[batch.Listed] = []
+    for chunk in batch.chunks(sheets, SHEETS_AT_ONCE):
+        progress.report()
+        lines += _add_sheets(binder, chunk, heading.title)
+    for content in _contents(heading, lines):
+        with binder.adding(content, binder.contents) as copier:
+            for link, line in batch.contents_links(copier.source.pages, lines):
+                link.Dest = binder.destination(line, copier)
+    binder.finish(heading.title, lines)
+
+
+def _add_sheets(binder: Binder, sheets: Sequence[PrintedSheet], title: str) -> list[batch.Listed]:
+    first_page = len(binder.sheets.pages) + 1
+    with pikepdf.new() as joined:
+        gatherer = Gatherer(joined)
+        lines = [batch.Listed(entry, first_page + gatherer.append(path.read_bytes()).start) for entry, path in sheets]
+        content = gatherer.write(title)
+    with binder.adding(content, binder.sheets) as copier:
+        pages = list(copier.source.pages)
+        # A sheet of several pages has its own numbers in the middle.
+        stamp(pages, [{"right": str(first_page + index)} for index in range(len(pages))])
+    return lines
+
+
+def _contents(heading: batch.Heading, lines: Sequence[batch.Listed]) -> Iterator[bytes]:
+    """The last page of each part is begun again in the next one, so that no page stays half empty."""
+    start = 0
+    first_page = 1
+    while start < len(lines):
+        end = start + LINES_AT_ONCE
+        document = batch.lay_out_contents(heading, lines[start:end], first_line=start, first_page=first_page)
+        if end < len(lines) and len(document.pages) > 1:
+            document = document.copy(document.pages[:-1])
+            end = 1 + max(int(link[1].removeprefix(batch.LINK)) for page in document.pages for link in page.links)
+        yield pdf.written(document)
+        start = end
+        first_page += len(document.pages)

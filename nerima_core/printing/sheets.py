@@ -1,0 +1,99 @@
+"""様式の登録簿: the sheets that the applications above can print. They register in their AppConfig.ready."""
+
+from collections.abc import Mapping
+from datetime import date
+from functools import cache
+from typing import Any
+
+from django.template.loader import render_to_string
+from django.utils.safestring import SafeString
+
+from nerima_core.common.repeated_reads import read_once
+from nerima_core.common.text import SOFT_BREAK
+from nerima_core.printing import as_issued, glyphs, in_use
+from nerima_core.printing.catalog import Context, Issued, Layout, Sheet, Values, all_sheets, for_layout, get, register
+from nerima_core.printing.errors import NoLayout
+from nerima_core.printing.faults import WORDING_ERRORS
+from nerima_core.printing.models import SheetLayout
+
+__all__ = [
+    "Context",
+    "Issued",
+    "Layout",
+    "Layouts",
+    "Sheet",
+    "Values",
+    "all_sheets",
+    "for_layout",
+    "get",
+    "layout_for",
+    "register",
+    "render_fragment",
+]
+
+
+def render_fragment(
+    sheet: Sheet, values: Values, layout: Layout | SheetLayout, baseline: Values | None = None, *, standing: str = ""
+) -> SafeString:
+    """The sheet as HTML, the same for screen, preview, comparison and paper; what differs from `baseline` is marked.
+
+    Raises BrokenLayout for a stored wording that cannot be filled.
+    """
+    if isinstance(layout, SheetLayout):
+        in_use.note_read(layout)
+    mapping = layout if isinstance(layout, Mapping) else layout.as_mapping()
+    try:
+        html = render_to_string(sheet.template, sheet.context(values, mapping, baseline) | {"standing": standing})
+    except WORDING_ERRORS as error:
+        if refusal := in_use.refusal_of(mapping):
+            raise refusal from error
+        raise
+    return SafeString(glyphs.with_line_breaks(html)) if SOFT_BREAK.search(html) else html
+
+
+class Layouts:
+    """様式の版 of one sheet, read once for any number of rows."""
+
+    def __init__(self, sheet: Sheet) -> None:
+        self._sheet = sheet
+        self._all = list(SheetLayout.objects.filter(code=sheet.code))
+        self._moments = cache(as_issued.moments)
+        self._past = cache(as_issued.Past)
+
+    def of(self, row: Any, *, today: date) -> SheetLayout:
+        """As `layout_for`, without a statement for each row."""
+        day, issued = self._sheet.form_date(row) or today, self._sheet.issued
+        # Periods of one sheet never overlap (SheetLayout.clean), so at most one is found.
+        layout = next((one for one in self._all if one.holds_on(day)), None)
+        if layout is None:
+            raise NoLayout(self._sheet.title, day)
+        if layout.revised_at and issued and (key := issued.key(row)):
+            moment = self._moments(issued).get(key)
+            if moment and moment < layout.revised_at:
+                return self._past(layout.code).layout(day, moment) or layout
+        return layout
+
+
+def layout_for(sheet: Sheet, row: Any, *, today: date) -> SheetLayout:
+    """The layout in use on the form's day; a form without one (a draft) uses today's. NoLayout when there is none.
+
+    For a paper that has gone out, the layout as it was stored then.
+    """
+    day = sheet.form_date(row) or today
+    code = sheet.layout_code(row) if sheet.layout_code else sheet.code
+    layout = layout_on(code, day)
+    if layout is None:
+        raise NoLayout(sheet.title, day)
+    in_use.note_read(layout)
+    if layout.revised_at and sheet.issued and (key := sheet.issued.key(row)):
+        moment = as_issued.moments(sheet.issued, [key]).get(key)
+        if moment and moment < layout.revised_at:
+            return as_issued.Past(code).layout(day, moment) or layout
+    return layout
+
+
+@read_once
+def layout_on(code: str, day: date) -> SheetLayout | None:
+    """As it is stored now."""
+    layout: SheetLayout | None = SheetLayout.objects.as_of(day).filter(code=code).order_by("valid_from").last()
+    return layout

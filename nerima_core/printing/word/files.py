@@ -1,0 +1,41 @@
+"""A sheet's fragment as a .docx file. It has no macro and no link."""
+
+from datetime import UTC, date, datetime, time
+from io import BytesIO
+
+from nerima_core.printing.pdf import Pictures
+from nerima_core.printing.word.blank import LANGUAGE, TEXT_WIDTH, new_document
+from nerima_core.printing.word.cascade import Node, styled, writable
+from nerima_core.printing.word.flow import blocks_of
+from nerima_core.printing.word.writing import Writer
+
+_LONGEST_PROPERTY = 255
+
+
+def as_docx(
+    fragment: str, *, author: str, day: date, title: str = "", number: str = "", pictures: Pictures = None
+) -> bytes:
+    """The file of `fragment` (printing.sheets.render_fragment), with `author`, `day` and `title` as its properties.
+
+    `number` heads the continuation pages. Without them, the title is the first heading and the number the first
+    `data-number`.
+    """
+    body = styled(fragment)
+    number = writable(number) or _number_in(body)
+    document = new_document(f"{number}（つづき）" if number else "")
+    Writer(document, pictures or {}).write(blocks_of(body, TEXT_WIDTH))
+    properties = document.core_properties
+    properties.title = writable(title or _title_in(body))[:_LONGEST_PROPERTY]
+    properties.author = properties.last_modified_by = writable(author)[:_LONGEST_PROPERTY]
+    properties.created = properties.modified = datetime.combine(day, time(), UTC)
+    properties.language, properties.comments = LANGUAGE, ""
+    document.save(content := BytesIO())
+    return content.getvalue()
+
+
+def _title_in(body: Node) -> str:
+    return next((" ".join(node.text.split()) for node in body.walk() if node.tag == "h1"), "")
+
+
+def _number_in(body: Node) -> str:
+    return next((number for node in body.walk() if (number := node.attributes.get("data-number"))), "")

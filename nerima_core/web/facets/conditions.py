@@ -1,0 +1,177 @@
+"""What the query string asks of one column.
+
+f.所管課=収納課&f.所管課=税務課   one of these values; of a date, fiscal years
+f.件名.has=健診 委託              every word
+f.期限.from=R8.4&f.期限.to=R8.9   both included; dates or numbers
+f.期限.empty=1                    or empty; 0: or not empty
+"""
+
+import json
+import re
+import unicodedata
+from dataclasses import dataclass
+from datetime import date
+from functools import reduce
+from operator import or_
+from typing import Any
+
+from django.db.models import Q
+from django.http import QueryDict
+
+from nerima_core.common import wareki
+from nerima_core.common.fields import MAX_TYPED
+from nerima_core.common.text import search_key, spellings
+from nerima_core.web.columns import Kind
+from nerima_core.web.facets.definitions import DAYS, EMPTY, FILLED, Facet, as_day
+
+PREFIX = "f."
+PARTS = ("", ".has", ".from", ".to", ".empty")
+_MOST_VALUES, _LONGEST = 300, 200
+_NAMED = 3  # values that a chip spells out
+_NUMBER = re.compile(r"(-?[0-9]{1,15})[件人回枚]?")
+_YEAR = re.compile(r"[1-8][0-9]{3}")
+
+
+class Unreadable(ValueError):
+    """A condition that is not understood; its text says why."""
+
+
+@dataclass(frozen=True)
+class Condition:
+    """A row passes with one of `tokens`, all `words` and within the range, or else by being as `blanks` allow."""
+
+    facet: Facet
+    tokens: tuple[str, ...]
+    words: tuple[str, ...]
+    lowest: Any
+    highest: Any
+    blanks: tuple[str, ...]  # EMPTY, FILLED
+
+    def as_q(self, name: str) -> Q:
+        """For rows that have the facet's expression under `name`."""
+        empty = Q((f"{name}__isnull", True)) | (Q((name, "")) if self.facet.is_text else Q())
+        filled = Q((f"{name}__isnull", False)) & (~Q((name, "")) if self.facet.is_text else Q())
+        found = self._among(name)
+        for word in self.words:
+            narrow = unicodedata.normalize("NFKC", word)
+            # PostgreSQL would turn each long text into capitals, also for a word that has none.
+            lookup = "contains" if narrow.upper() == narrow.lower() else "icontains"
+            found &= reduce(or_, (Q((f"{name}__{lookup}", one)) for one in spellings(word)))
+        for lookup, limit in (("gte", self.lowest), ("lte", self.highest)):
+            if limit is not None:
+                found &= Q((f"{name}__{lookup}", limit))
+        if self.highest is not None and self.facet.is_text:
+            found &= filled  # a blank partial date is "", which lies before every day
+        return reduce(or_, (filled if blank else empty for blank in self.blanks), found)
+
+    def _among(self, name: str) -> Q:
+        if self.facet.column.is_multiple:
+            return reduce(or_, (Q((f"{name}__contains", json.dumps(token))) for token in self.tokens), Q())
+        if self.facet.kind in DAYS:
+            years = ((date(int(one), 4, 1), date(int(one) + 1, 3, 31)) for one in self.tokens)
+            return reduce(or_, (Q((f"{name}__range", days)) for days in years), Q())
+        values = [one == "1" for one in self.tokens] if self.facet.kind is Kind.YES_NO else self.tokens
+        return Q((f"{name}__in", values)) if values else Q()
+
+    def holds(self, value: Any) -> bool:
+        """As `as_q`, for a computed value."""
+        if value is None or value == "":
+            return EMPTY in self.blanks
+        if FILLED in self.blanks or not self._parts():
+            return FILLED in self.blanks
+        place = as_day(value) if isinstance(value, date) else value
+        return (
+            (not self.tokens or self.facet.token(value) in self.tokens)
+            and all(search_key(word) in search_key(str(value)) for word in self.words)
+            and (self.lowest is None or self.lowest <= place)
+            and (self.highest is None or place <= self.highest)
+        )
+
+    def describe(self, *, in_full: bool = False) -> str:
+        """「要配慮個人情報：あり」."""
+        parts = ["かつ".join(self._parts(in_full)), *map(self.facet.label, self.blanks)]
+        return f"{self.facet.column.condition_label}：{'、または'.join(filter(None, parts))}"
+
+    def _parts(self, in_full: bool = False) -> list[str]:
+        names = [self.facet.label(token) for token in self.tokens]
+        among = "、".join(names) if in_full or len(names) <= _NAMED else f"{names[0]}ほか{len(names) - 1}件"
+        limits = (
+            f"{wareki.format_date(limit)}{of_day}" if isinstance(limit, date) else f"{limit:,}{of_number}"
+            for limit, of_day, of_number in ((self.lowest, "から", "以上"), (self.highest, "まで", "以下"))
+            if limit is not None
+        )
+        words = "".join(f"「{word}」" for word in self.words)
+        return [part for part in (among, words and f"{words}を含む", "".join(limits)) if part]
+
+
+def names_of(column: str) -> list[str]:
+    """The parameters of a column's condition."""
+    return [f"{PREFIX}{column}{part}" for part in PARTS]
+
+
+def column_in(parameter: str) -> str:
+    """Return the name of the column whose condition the parameter is a part of."""
+    name = parameter.removeprefix(PREFIX)
+    column, dot, part = name.rpartition(".")
+    return column if dot + part in PARTS else name
+
+
+def read_condition(facet: Facet, query: QueryDict) -> Condition:
+    """Raises Unreadable."""
+    values, has, start, end, empty = ([one for one in query.getlist(n) if one] for n in names_of(facet.column.name))
+    words = " ".join(has).split()
+    is_wordy = facet.kind in (Kind.TEXT, Kind.LONG_TEXT, Kind.CHOICE) and not facet.labels
+    if (words and not is_wordy) or set(empty) - {"0", "1"} or any("\0" in one for one in (*values, *words)):
+        raise Unreadable("この項目には使用できない条件です。")
+    if len(values) > _MOST_VALUES or len(" ".join(words)) > _LONGEST:
+        raise Unreadable(f"選択できる値は{_MOST_VALUES}個まで、入力できる語句は{_LONGEST}文字までです。")
+    lowest, highest = (_limit(facet, texts[-1], at) if texts else None for at, texts in enumerate((start, end)))
+    if lowest is not None and highest is not None and highest < lowest:
+        raise Unreadable("範囲の終わりが、始めより前になっています。")
+    tokens = tuple(dict.fromkeys(_checked(facet, token) for value in values for token in _tokens_for(facet, value)))
+    blanks = tuple(token for token, text in ((EMPTY, "1"), (FILLED, "0")) if text in empty)
+    return Condition(facet, tokens, tuple(words), lowest, highest, blanks)
+
+
+def _tokens_for(facet: Facet, value: str) -> list[str]:
+    """A choice is named by its stored code or by its label."""
+    if value in facet.labels or facet.kind is not Kind.CHOICE:
+        return [value]
+    typed = unicodedata.normalize("NFKC", value)
+    named = [token for token, label in facet.labels.items() if token and unicodedata.normalize("NFKC", label) == typed]
+    return named or [value]
+
+
+def _checked(facet: Facet, token: str) -> str:
+    if facet.kind is Kind.NUMBER:
+        return str(_number(token))
+    if facet.kind in DAYS:
+        is_known = bool(_YEAR.fullmatch(token))
+    elif facet.column.has_only_choices:
+        is_known = token in facet.labels
+    else:
+        is_known = token in facet.labels or (facet.is_text and facet.kind not in (Kind.YES_NO, Kind.LONG_TEXT))
+    if not is_known:
+        raise Unreadable("選択肢にない値です。")
+    return token
+
+
+def _limit(facet: Facet, text: str, side: int) -> Any:
+    """A month or a 年度 begins a range with its first day, and ends one with its last."""
+    if facet.kind is Kind.NUMBER:
+        return _number(text)
+    if facet.kind not in DAYS:
+        raise Unreadable("この項目には、範囲を指定できません。")
+    try:
+        day = wareki.parse(text[:MAX_TYPED])
+    except wareki.DateTextError as error:
+        raise Unreadable(str(error)) from error
+    if (limit := (day.start, day.end)[side]) is None:
+        raise Unreadable("日付は、「R8.4.1」「令和8年4月」「令和8年度」のように入力します。")
+    return limit
+
+
+def _number(text: str) -> int:
+    if not (found := _NUMBER.fullmatch(unicodedata.normalize("NFKC", text).replace(",", "").strip())):
+        raise Unreadable("整数で入力します。")
+    return int(found[1])

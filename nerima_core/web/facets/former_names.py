@@ -1,0 +1,37 @@
+"""Keeps saved lists and links working after a column was renamed."""
+
+from collections.abc import Sequence
+
+from django.http import QueryDict
+
+from nerima_core.common import choosing
+from nerima_core.web.columns import Column
+from nerima_core.web.facets.conditions import PREFIX, column_in, names_of
+from nerima_core.web.facets.queries import SORT, TALLY
+
+_NAMING = (SORT, TALLY, choosing.NAME)  # the parameters whose values are columns
+
+
+def with_present_names(params: QueryDict, columns: Sequence[Column]) -> QueryDict:
+    """Former names are looked up only where `params` has a name that no column has now."""
+    named = {column_in(key) for key in params if key.startswith(PREFIX)}
+    named |= {value.removeprefix("-") for key in _NAMING for value in params.getlist(key) if value}
+    unknown = named - {column.name for column in columns}
+    if not unknown:
+        return params
+    renamed = params.copy()
+    for column in columns:
+        for former in unknown.intersection(column.former_names()):
+            _rename(renamed, former, column.name)
+    return renamed
+
+
+def _rename(params: QueryDict, former: str, present: str) -> None:
+    for old_key, new_key in zip(names_of(former), names_of(present), strict=True):
+        if old_key in params:
+            params.setlist(new_key, params.getlist(new_key) + params.getlist(old_key))
+            del params[old_key]
+    values = {former: present, f"-{former}": f"-{present}"}
+    for key in _NAMING:
+        if key in params:
+            params.setlist(key, [values.get(value, value) for value in params.getlist(key)])

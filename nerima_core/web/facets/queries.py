@@ -1,0 +1,207 @@
+"""A list's rows under the conditions and in the order of the query string, and their counts by a column."""
+
+import re
+from collections import Counter
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+from typing import Any
+
+from django.db.models import CharField, Count, F, QuerySet, Value
+from django.db.models.functions import Cast, Concat, StrIndex
+from django.http import QueryDict
+from django.utils.functional import cached_property
+
+from nerima_core.common import choosing
+from nerima_core.common.text import search_key
+from nerima_core.web.columns import Column, Kind
+from nerima_core.web.facets.conditions import PREFIX, Condition, Unreadable, column_in, names_of, read_condition
+from nerima_core.web.facets.definitions import Facet, computed_facet, holds_encrypted, plain, stored_facet
+
+SORT, TALLY, PICK = "sort", "tally", "pick"
+_DIGITS = re.compile(r"([0-9]{1,18})")
+
+
+class ListQuery:
+    """`rows` are all that the list would show without it, so no count can tell of any other.
+
+    The database does the work for a column with an expression. For the others, and for rows that are no queryset,
+    the rows are loaded once, and only when such a column is asked about; `view` says what the columns read of them.
+    """
+
+    def __init__(self, params: QueryDict, columns: Sequence[Column], rows: Any, view: Any) -> None:
+        self.params, self.columns, self.rows, self._view = params, columns, rows, view
+        self._is_stored = isinstance(rows, QuerySet) and not rows.query.combinator
+        self._facets: dict[str, Facet] = {}
+        self._values: dict[str, dict[Any, Any]] = {}
+        self.offered = {column.name: column for column in columns if self._is_offered(column)}
+        self.conditions: dict[str, Condition] = {}
+        self.errors: dict[str, str] = {}
+        self._read_conditions()
+        self.is_descending = params.get(SORT, "").startswith("-")
+        self.sorted_by = name if (name := params.get(SORT, "").removeprefix("-")) in self.offered else ""
+
+    def _is_offered(self, column: Column) -> bool:
+        if column.expression is False:
+            return False
+        model: Any = getattr(self.rows, "model", None)
+        if model is None or not holds_encrypted(model) or column.plain:
+            return True
+        return stored_facet(column, self.rows) is not None
+
+    def _read_conditions(self) -> None:
+        given = {key for key, texts in self.params.lists() if key.startswith(PREFIX) and "".join(texts).strip()}
+        for name, column in self.offered.items() if given else ():
+            if given.intersection(names := names_of(name)):
+                given.difference_update(names)
+                try:
+                    self.conditions[name] = read_condition(self.facet(name), self.params)
+                except Unreadable as error:
+                    self.errors[name] = f"「{column.condition_label}」の条件は、適用していません。{error}"
+        if given:
+            unknown = "".join(sorted({f"「{column_in(key)}」" for key in given}))
+            self.errors[""] = (
+                f"この一覧では絞り込めない項目{unknown}の条件は、適用していません。条件を指定し直してください。"
+            )
+
+    @cached_property
+    def kept(self) -> list[tuple[str, str]]:
+        """Its parameters, for the links and forms of the list's other filters."""
+        names = [*(key for name in self.conditions for key in names_of(name)), SORT, TALLY]
+        return [(key, text) for key in names for text in self.params.getlist(key) if text]
+
+    def facet(self, name: str) -> Facet:
+        """Of an offered column."""
+        if name not in self._facets:
+            column = self.offered[name]
+            stored = stored_facet(column, self.rows) if self._is_stored else None
+            self._facets[name] = stored or computed_facet(column, [] if column.kind else [*self._of(name).values()])
+        return self._facets[name]
+
+    # Computed values
+
+    @cached_property
+    def _loaded(self) -> dict[Any, Any]:
+        """What the columns read, by primary key, or by place in a plain list."""
+        rows = list(self._view.with_details(self.rows))
+        keys = [row.pk for row in rows] if self._is_stored else range(len(rows))
+        return dict(zip(keys, self._view.present(rows), strict=True))
+
+    def _of(self, name: str) -> dict[Any, Any]:
+        if name not in self._values:
+            self._values[name] = {key: plain(self.offered[name].plain_value(row)) for key, row in self._loaded.items()}
+        return self._values[name]
+
+    def _keys(self, conditions: dict[str, Condition]) -> list[Any]:
+        columns = [(condition, self._of(name)) for name, condition in conditions.items()]
+        return [key for key in self._loaded if all(condition.holds(values[key]) for condition, values in columns)]
+
+    def _in_order(self, keys: Iterable[Any]) -> list[Any]:
+        values, keys = self._of(self.sorted_by), list(keys)
+        filled = [key for key in keys if values[key] not in (None, "")]
+        is_text = any(isinstance(values[key], str) for key in filled)
+        filled.sort(key=lambda key: _natural(values[key]) if is_text else values[key], reverse=self.is_descending)
+        return filled + [key for key in keys if values[key] in (None, "")]
+
+    # The rows
+
+    def result(self) -> Any:
+        """Filtered and sorted; a queryset stays one."""
+        if self._is_stored:
+            return self.sort(self._filtered(self.conditions))
+        if not (self.conditions or self.sorted_by):
+            return self.rows
+        rows, keys = list(self.rows), self._keys(self.conditions)
+        return [rows[key] for key in (self._in_order(keys) if self.sorted_by else keys)]
+
+    def _filtered(self, conditions: dict[str, Condition]) -> Any:
+        rows, computed = self.rows, {}
+        for at, (name, condition) in enumerate(conditions.items()):
+            if condition.facet.expression is None:
+                computed[name] = condition
+            else:
+                rows = rows.alias(**{f"facet_{at}": condition.facet.expression}).filter(condition.as_q(f"facet_{at}"))
+        return rows.filter(pk__in=self._keys(computed)) if computed else rows
+
+    def sort(self, rows: Any) -> Any:
+        """A queryset in the order asked for. Empty cells come last, and equal ones keep the list's own order."""
+        if not self.sorted_by:
+            return rows
+        order = self.offered[self.sorted_by].order or self.facet(self.sorted_by).order
+        if order is None:
+            places = "".join(f",{key}" for key in self._in_order(self._loaded))
+            key = Concat(Value(","), Cast("pk", CharField()), Value(","))
+            first = StrIndex(Value(f"{places},"), key).asc()
+        else:
+            # By name: Django mixes up the tables of nested subqueries in an ordering that paging nests once more.
+            rows, named = rows.alias(facet_order=order), F("facet_order")
+            first = named.desc(nulls_last=True) if self.is_descending else named.asc(nulls_last=True)
+        return rows.order_by(first, *(rows.query.order_by or rows.model._meta.ordering), "pk")
+
+    def counts(self, name: str, *, without_own: bool = False) -> Counter[str]:
+        """The rows by their token in a column, each once; `without_own`: as if it had no condition."""
+        facet = self.facet(name)
+        conditions = {other: one for other, one in self.conditions.items() if other != name or not without_own}
+        if facet.expression is None:
+            keys = (
+                self._filtered(conditions).values_list("pk", flat=True) if self._is_stored else self._keys(conditions)
+            )
+            values = self._of(name)
+            return Counter(facet.token(values[key]) for key in keys if key in values)
+        if without_own and facet.column.is_counted_together and name not in self.conditions:
+            return self._joint_counts[name]
+        groups = self._filtered(conditions).order_by().values(facet_value=facet.expression)
+        found: Counter[str] = Counter()
+        for group in groups.annotate(facet_count=Count("pk", distinct=True)):
+            for token in facet.tokens(group["facet_value"]):
+                found[token] += group["facet_count"]
+        return found
+
+    @cached_property
+    def _joint_counts(self) -> dict[str, Counter[str]]:
+        facets = [self.facet(name) for name, column in self.offered.items() if column.is_counted_together]
+        expressions = {f"facet_value_{index}": facet.expression for index, facet in enumerate(facets)}
+        groups = self._filtered(self.conditions).order_by().values(**expressions)
+        found: dict[str, Counter[str]] = {facet.column.name: Counter() for facet in facets}
+        for group in groups.annotate(facet_count=Count("pk", distinct=True)):
+            for facet, alias in zip(facets, expressions, strict=True):
+                for token in facet.tokens(group[alias]):
+                    found[facet.column.name][token] += group["facet_count"]
+        return found
+
+    # The columns
+
+    @cached_property
+    def shown(self) -> list[Column]:
+        """The usual columns and the extra ones that are chosen; without a choice, those that sort or still vary."""
+        wanted = set(self.params.getlist(choosing.NAME))
+        if not any(column.name in wanted for column in self.columns):
+            wanted = {self.sorted_by, *(name for name, one in self.conditions.items() if not _is_one_value(one))}
+        return [column for column in self.columns if not column.is_extra or column.name in wanted]
+
+    def with_cells(self, page: Sequence[Any] | None = None) -> list[Column]:
+        """`shown`, ready for the rows of `page`, or for all; one query for those that have only an expression."""
+        facets = [self.facet(column.name) for column in self.shown if not column.value]
+        if not facets:
+            return self.shown
+        rows = self._filtered(self.conditions) if page is None else self.rows.filter(pk__in=[row.pk for row in page])
+        named = {f"cell_{at}": facet.expression for at, facet in enumerate(facets)}
+        found = {one["facet_key"]: one for one in rows.order_by().values(facet_key=F("pk"), **named)}
+
+        def filled(facet: Facet, name: str) -> Column:
+            return replace(facet.column, value=lambda row: facet.shown(found.get(row.pk, {}).get(name)))
+
+        ready = {facet.column.name: filled(facet, name) for facet, name in zip(facets, named, strict=True)}
+        return [ready.get(column.name, column) for column in self.shown]
+
+
+def _is_one_value(condition: Condition) -> bool:
+    if condition.facet.column.is_multiple:
+        return False
+    is_exact = condition.facet.kind in (Kind.CHOICE, Kind.YES_NO, Kind.YEAR) and not condition.words
+    return is_exact and len(condition.tokens) + len(condition.blanks) == 1
+
+
+def _natural(value: Any) -> list[Any]:
+    """第2回 before 第10回, and 900人 before 1,000人."""
+    parts = _DIGITS.split(search_key(str(value)).replace(",", ""))
+    return [int(part) if at % 2 else part for at, part in enumerate(parts)]

@@ -1,0 +1,20 @@
+"""The column for the end of a setting's period."""
+
+from django.db.models import Model
+
+from nerima_core.common.last_days import STORED, last_day, last_day_label
+from nerima_core.web.columns import DATE, Column, Kind
+
+
+def last_day_column(model: type[Model]) -> Column:
+    """The page shows the last day. Files and conditions keep the released heading, which means the day after."""
+    return Column(
+        last_day_label(model),
+        lambda row: last_day(row.valid_to),
+        DATE,
+        expression=STORED,
+        expression_label=f"{last_day_label(model)}の翌日",
+        kind=Kind.DATE,
+        export_label=str(model._meta.get_field(STORED).verbose_name),  # type: ignore[union-attr]
+        export_value=STORED,
+    )

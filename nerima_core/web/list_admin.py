@@ -1,0 +1,106 @@
+"""A read-only table in the admin: listed by its staff list's columns, and a row shown in the sections of its sheet."""
+
+from collections.abc import Callable, Iterable, Sequence
+from contextlib import suppress
+from typing import Any
+
+from django.contrib.admin.utils import NotRelationField, get_fields_from_path
+from django.core.exceptions import FieldDoesNotExist
+from django.db.models import CharField, F, Field, Model, QuerySet, Subquery, TextField
+from django.http import HttpRequest
+from django.utils import timezone
+
+from nerima_core.common import wareki
+from nerima_core.history.changes import UNREAD_FIELDS
+from nerima_core.history.versions import in_force_on
+from nerima_core.organization.admin_base import ReadOnlyAdmin, text_cell
+from nerima_core.organization.models import User
+from nerima_core.web.columns import Column
+
+_INTERNAL = {*UNREAD_FIELDS, "position", "answers", "lowest", "highest", "moved", "agenda_lock", "series"}
+
+
+class ListAdmin(ReadOnlyAdmin):
+    """Every value is the text that the trail shows: in 和暦, and no link.
+
+    columns   the staff list's, but for those that its view computes; `list_display` names further fields
+    named_by  for a row without a name of its own: the versions whose newest gives it one, as `row_name`
+    sections  headings with field names; the other fields follow under `rest`
+    """
+
+    columns: Sequence[Column] = ()
+    list_display: list[Any] = []
+    sections: Sequence[tuple[str, Sequence[str]]] = ()
+    named_by: QuerySet | None = None
+    rest = "手続・効力"
+
+    def get_queryset(self, request: HttpRequest) -> QuerySet:
+        rows = super().get_queryset(request)
+        if self.named_by is None:
+            return rows
+        newest = self.named_by.order_by(F("valid_from").desc(nulls_last=True), "-pk")
+        return rows.annotate(row_name=Subquery(newest.values("name")[:1]))
+
+    def get_cells(self) -> list[Any]:
+        cells = [column_cell(self.model, one) for one in self._columns]
+        return [*cells, *(self.list_cell(name) for name in self.list_display)]
+
+    def get_list_select_related(self, request: HttpRequest) -> bool | list[str] | tuple[str, ...]:
+        shown = [name for name in self.list_display if self.opts.get_field(name).is_relation]
+        return self.list_select_related or [f"{name}__parent" if name == "department" else name for name in shown]
+
+    def get_search_fields(self, request: HttpRequest) -> list[str]:
+        """The texts that the list shows, too."""
+        fields = {path: _field(self.model, path) for path in [*map(_path, self._columns), *self.list_display]}
+        texts = [path for path, one in fields.items() if isinstance(one, CharField | TextField) and not one.choices]
+        return [*self.search_fields, *texts]
+
+    def get_search_results(self, request: HttpRequest, queryset: QuerySet, search_term: str) -> tuple[QuerySet, bool]:
+        """A day also finds the versions that were in force on it."""
+        found, has_duplicates = super().get_search_results(request, queryset, search_term)
+        with suppress(wareki.DateTextError):
+            typed = wareki.parse(search_term)
+            if "valid_from" in self.list_display and typed.start and typed.start == typed.end:
+                found |= queryset.filter(in_force_on(typed.start), valid_from__isnull=False)
+        return found, has_duplicates
+
+    def get_fieldsets(self, request: HttpRequest, obj: Model | None = None) -> list[Any]:
+        fields = [one.name for one in self.opts.concrete_fields if one.editable and not one.primary_key]
+        left, fieldsets = [name for name in fields if name not in {*_INTERNAL, *(self.exclude or ())}], []
+        for heading, names in [*self.sections, (self.rest if self.sections else None, fields)]:
+            if own := [name for name in names if name in left]:
+                fieldsets.append((heading, {"fields": [self.field_cell(name) for name in own]}))
+                left = [name for name in left if name not in own]
+        return fieldsets
+
+    @property
+    def _columns(self) -> Iterable[Column]:
+        stored = [one for one in self.columns[1:] if not one.is_extra and (one.expression or _path(one))]
+        return [*self.columns[:1], *stored]
+
+
+class VersionAdmin(ListAdmin):
+    """The staff page of an activity or a file shows the version of one day, so the link names the version's own."""
+
+    def get_staff_url(self, user: User, row: Model) -> str:
+        url = super().get_staff_url(user, row)
+        first_day = row.serializable_value("valid_from")
+        if url and first_day and (row.serializable_value("valid_to") or first_day > timezone.localdate()):
+            return f"{url}?as_of={first_day.isoformat()}"
+        return url
+
+
+def column_cell(model: type[Model], column: Column) -> Callable[[Model], str]:
+    """For `list_display`; it sorts where the column is a field."""
+    return text_cell(column.label, column.text, _path(column) if _field(model, _path(column)) else None)
+
+
+def _field(model: type[Model], path: str) -> Field | None:
+    with suppress(FieldDoesNotExist, NotRelationField):
+        return get_fields_from_path(model, path)[-1]
+    return None
+
+
+def _path(column: Column) -> str:
+    paths = [one for one in (column.expression, column.value) if isinstance(one, str)]
+    return paths[0].replace(".", "__") if paths else ""

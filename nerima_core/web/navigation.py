@@ -1,0 +1,57 @@
+"""Where a page stands for a user: the marked line of the menu, the way from there, and the pages below it."""
+
+from dataclasses import dataclass
+from functools import lru_cache
+
+from django.template.loader import render_to_string
+
+from nerima_core.web.menu import PAGES, lists_of, query_of
+from nerima_core.web.role_menus import allowed_pages, menu_of, parents_of
+from nerima_core.web.routes import url_of
+
+_WITH_OWN_BUTTON = {"finding_list"}  # on its parent
+
+
+@dataclass(frozen=True)
+class Place:
+    """`current` is the action that the menu marks; `crumb` and `related` are HTML, of a top-level page only."""
+
+    current: str = ""
+    crumb: str = ""
+    related: str = ""
+
+
+@lru_cache(maxsize=2048)
+def place_of(route: str, roles: frozenset[str], off: frozenset[str] = frozenset()) -> Place:
+    """A page outside the menu marks the line from which it is reached."""
+    parents = parents_of(roles, off)
+    lists = [page for page in lists_of(route) if page in allowed_pages(roles, off)]
+    if not lists:
+        return Place()
+    way = [lists[0]]
+    while way[0] in parents:
+        way.insert(0, parents[way[0]])
+    if route not in PAGES:
+        return Place(way[0])
+    children = [page for page, parent in parents.items() if parent == route and page not in _WITH_OWN_BUTTON]
+
+    def rendered(template: str, pages: list[str]) -> str:
+        links = [(PAGES[page].label, _url(page, roles)) for page in pages]
+        return render_to_string(template, {"links": links, "here": PAGES[route].label}) if links else ""
+
+    return Place(way[0], rendered("ui/_crumbs.html", way[:-1]), rendered("ui/_related_pages.html", children))
+
+
+@lru_cache(maxsize=512)
+def rendered_menu(roles: frozenset[str], off: frozenset[str], current: str, count: int | None) -> str:
+    """The menu, rendered once for the same roles, modules, page and count. Without a count, the page fetches it."""
+
+    def links(pages: tuple[str, ...]) -> list[tuple[str, str, bool]]:
+        return [(PAGES[page].short or PAGES[page].label, _url(page, roles), page == current) for page in pages]
+
+    entries = [(entry, links(entry.pages), links(entry.others)) for entry in menu_of(roles, off)]
+    return render_to_string("ui/_nav.html", {"entries": entries, "current": current, "count": count})
+
+
+def _url(page: str, roles: frozenset[str]) -> str:
+    return url_of(PAGES[page].route or page) + query_of(page, roles)

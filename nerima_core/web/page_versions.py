@@ -1,0 +1,137 @@
+"""Whoever approves, approves what they saw: the version that a page carries, and what has changed since.
+
+The version is the last link of the audit trail when the request began. It is read with the user (notices.auth), so
+it costs no query and is never newer than what the page shows. Links are numbered in the order of the commits.
+"""
+
+from collections.abc import Callable, Collection, Iterable, Iterator
+from contextlib import contextmanager
+from typing import Any
+
+from django.apps import apps
+from django.core.signing import BadSignature, Signer
+from django.db import transaction
+from django.db.models import Model, Q
+from django.http import HttpRequest
+from django.utils.text import Truncator
+
+from nerima_core.history import changes
+from nerima_core.history.dependants import Relation, with_parts
+from nerima_core.history.errors import StalePage
+from nerima_core.history.facts import FactsChanged
+from nerima_core.history.links import Link
+from nerima_core.history.sealed import STAND_IN, HoldsSealed
+from nerima_core.organization import rules
+from nerima_core.organization.middleware import page_action
+from nerima_core.organization.permissions.shown import SHOWN
+from nerima_core.web.routes import Route
+
+FIELD = "version_token"  # static/js/buffer.js expects a field that ends in "token" to differ each time
+IsKnown = Callable[[Any], bool]  # of a row's last history row: whether the user needs no telling of it
+
+
+def token(request: HttpRequest, path: str) -> str:
+    """The version of the page being rendered, for its form that posts to `path`."""
+    return _signer(request, path).sign(str(getattr(request.user, "trail_position", None) or 0))
+
+
+def _signer(request: HttpRequest, path: str) -> Signer:
+    """Signed, because an invented version would reveal earlier texts that the user never had before them."""
+    return Signer(salt=f"{FIELD}:{request.user.pk}:{path}")
+
+
+def is_required(request: HttpRequest, route: Route | None = None) -> bool:
+    """Whether the request must carry the version of its page. `route`: of a form inside another page."""
+    return request.method == "POST" and _action(request, route) in SHOWN
+
+
+def _action(request: HttpRequest, route: Route | None) -> str:
+    return route.name if route else page_action(request)
+
+
+def check(
+    request: HttpRequest, rows: Iterable[Model], route: Route | None = None, is_known: IsKnown = lambda entry: False
+) -> None:
+    """Raise StalePage if `rows` or their parts differ from the version sent. What was changed back does not."""
+    if not is_required(request, route):
+        return
+    signer = _signer(request, route.path if route else request.path)
+    try:
+        position = int(signer.unsign(request.POST.get(FIELD, "")))
+    except BadSignature:
+        raise StalePage from None
+    newer = Link.objects.filter(sequence__gt=position)
+    if not (tables := set(newer.values_list("table", flat=True).distinct())):
+        return
+    parts = [_part(request, name) for name in SHOWN[_action(request, route)]]
+    found: list[changes.Change] = []
+    for model, keys in with_parts(rows, parts).items():
+        if (table := model.history.model._meta.db_table) in tables:  # type: ignore[attr-defined]
+            written = set(newer.filter(table=table).values_list("row", flat=True))
+            parents = {part.name for part in parts if part.model is model}
+            found += _differences(model, keys, written, parents, is_known)
+    if found:
+        raise StalePage(found)
+
+
+@contextmanager
+def guard(request: HttpRequest, get_rows: Callable[[], Iterable[Model]], route: Route | None = None) -> Iterator[None]:
+    """Around a service: roll it back and raise StalePage if facts differ, or somebody wrote before it had its locks.
+
+    The check comes last, under the locks that the service took in its own order. It does not see the service's
+    writes, which get their links at the commit.
+    """
+    if not is_required(request, route):
+        yield
+        return
+    rows = list(get_rows())
+    with transaction.atomic():
+        try:
+            yield
+        except FactsChanged as changed:
+            raise StalePage([one for one in changed.found if one.before or one.after], str(changed)) from changed
+        check(request, rows, route)
+
+
+def _part(request: HttpRequest, name: str) -> Relation:
+    """A part that has a rule of its own counts only where the user may see it."""
+    label, _, key = name.rpartition(".")
+    model = apps.get_model(label)
+    if (action := f"view_{model._meta.model_name}") not in rules.RULES:
+        return Relation(model, key)
+    visible = rules.permitted(model._default_manager.all(), request.user, action)  # type: ignore[arg-type]
+    return Relation(model, key, Q(pk__in=visible.values("pk")))
+
+
+def _differences(
+    model: type[Model], keys: Collection[int], written: set[int], parents: set[str], is_known: IsKnown
+) -> Iterator[changes.Change]:
+    """Of each row with a `written` history row: the last of these against the one before the first."""
+    trail = model.history.order_by("history_id")  # type: ignore[attr-defined]
+    before, after = {}, {}
+    for entry in trail.filter(id__in=trail.filter(id__in=keys, history_id__gte=min(written)).values("id")):
+        if entry.pk in written:
+            after[entry.id] = entry
+        elif entry.id not in after:
+            before[entry.id] = entry
+    pairs = [(before.get(key), entry) for key, entry in after.items() if not is_known(entry)]
+    for (old, new), changed in zip(pairs, changes.between(pairs), strict=True):
+        fields = {changes.label_of(model, field): field for field in new.tracked_fields}
+        shared_columns = [field for field in new.tracked_fields if hasattr(field, "changed_parts")]
+        subject = new.instance.trail_subject + ("" if old else "（追加）")
+        if old and len(keys) > 1 and not issubclass(model, HoldsSealed):
+            subject += f"「{Truncator(str(new.instance)).chars(30)}」"
+        for one in changed:
+            field = fields.get(one.label) or shared_columns[0]  # a custom field has no column of its own
+            label = f"{subject}　{one.label}"
+            name, is_json = field.name, any(isinstance(getattr(row, field.attname, ""), dict) for row in (old, new))
+            is_default = old is None and field.has_default() and getattr(new, field.attname) == field.get_default()
+            is_noise = old is None and (name == "position" or getattr(new, field.attname) is False)
+            if name in parents or name.endswith(("lock", "digest")) or is_default or is_noise:
+                continue
+            if STAND_IN in (one.before, one.after):
+                yield changes.Change(label, one.before, one.after and f"変更あり{STAND_IN}")
+            elif is_json and not hasattr(field, "in_words"):
+                yield changes.Change(label, one.before and "変更前の内容", one.after and "変更あり")
+            else:
+                yield changes.Change(label, one.before, one.after)

@@ -1,0 +1,18 @@
+"""Tells the user which other rows a save has changed."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+from django.contrib import messages
+from django.http import HttpRequest
+
+from nerima_core.history import side_effects
+
+
+@contextmanager
+def side_effects_as_message(request: HttpRequest) -> Iterator[None]:
+    """The next page names what the block's services report. A refusal must leave the block: it undoes the writes."""
+    with side_effects.collected() as names:
+        yield
+    if names:
+        messages.info(request, f"保存に伴い、つぎの内容も変更しました：{'、'.join(names)}")

@@ -1,0 +1,56 @@
+"""The order in which a page shows the steps of a case: the finished ones folded, the present one, then the rest."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from django.utils import timezone
+
+from nerima_core.common.countdown import Countdown
+from nerima_core.web.steps import Step, awaited, current
+
+
+@dataclass(frozen=True)
+class StepRow:
+    """`position` is the step's place in its app's list, by which links name it. `number` counts as the page shows."""
+
+    step: Step
+    position: int
+    number: int
+    is_present: bool
+
+    @property
+    def state(self) -> str:
+        if self.step.done:
+            return "done"
+        if self.is_present:
+            return "now" if self.step.button else "held"
+        return "open" if self.step.is_open and self.step.button else "later"
+
+    @property
+    def button_class(self) -> str:
+        if self.is_present:
+            return "btn-expected" if self.is_waiting else "btn-p"
+        return "btn-s" if self.step.is_open else "btn-s btn-n"
+
+    @property
+    def is_waiting(self) -> bool:
+        return self.step.is_open and self.step.wait is not None and not self.step.body
+
+    @property
+    def countdown(self) -> Countdown | None:
+        return self.step.countdown(timezone.localdate())
+
+
+def arrange(steps: Sequence[Step]) -> tuple[list[StepRow], list[StepRow]]:
+    """Return the finished or unneeded rows, and the open ones."""
+    present = current(steps) or awaited(steps)
+    ordered = sorted(enumerate(steps, start=1), key=lambda entry: (entry[1].is_open, entry[1] is not present))
+    finished: list[StepRow] = []
+    remaining: list[StepRow] = []
+    number = 0
+    for position, step in ordered:
+        if step.done or step.is_open:
+            number += 1
+        rows = remaining if step.is_open else finished
+        rows.append(StepRow(step, position, number, is_present=step is present))
+    return finished, remaining

@@ -1,0 +1,128 @@
+"""What users are reminded of on a day: a task has arrived, its deadline is near, or it has passed."""
+
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from datetime import date, timedelta
+from enum import Enum
+from hashlib import sha256
+
+from nerima_core.common.wareki import format_date
+from nerima_core.organization.charge_holders import holders
+from nerima_core.organization.models import Role, User
+from nerima_core.web.tasks import queries
+from nerima_core.web.tasks.registry import sources_for
+from nerima_core.web.tasks.sources import Task, TaskSource, row_of
+
+HEAD_DAYS = 3  # before a legal deadline, or on the last open day before that
+
+
+class Kind(Enum):
+    """One notice each, under this heading."""
+
+    LEGAL = "法定の期限のお知らせ"
+    DEADLINE = "期限のお知らせ"
+    ARRIVAL = "新しい要対応"
+
+
+@dataclass(frozen=True)
+class Alert:
+    """One line of a notice. It is sent unless all its `stages` were; `since` is the day on which the last began."""
+
+    source: TaskSource
+    item: object
+    task: Task
+    stages: Sequence[str]
+    deadline: date | None = None
+    since: date = date.min
+    is_for_head: bool = False
+
+    @property
+    def kind(self) -> Kind:
+        if self.deadline is None:
+            return Kind.ARRIVAL
+        return Kind.LEGAL if self.source.is_legal else Kind.DEADLINE
+
+    @property
+    def subject(self) -> str:
+        """Tells it from other tasks, and stays when its row is edited."""
+        url = self.source.reminded_url(self.task)
+        return f"{self.source.code} {getattr(row_of(self.item) or self.item, 'pk', '')} {url}"
+
+    @property
+    def keys(self) -> set[str]:
+        return {key_of(f"{self.subject} {self.deadline} {stage}") for stage in self.stages}
+
+    @property
+    def is_late(self) -> bool:
+        return self.deadline is not None and self.deadline < self.source.day
+
+    @property
+    def label(self) -> str:
+        return self.source.calendar.label if self.deadline and self.source.calendar else self.source.title
+
+    def __str__(self) -> str:
+        what = f"{self.label}「{self.source.notice_name(self.item, self.task.title)}」"
+        if self.deadline is None:
+            return f"{what}：{self.task.verb}"
+        day = format_date(self.deadline, "weekday")
+        when = f"の期限（{day}）を経過しました" if self.is_late else f"の期限は、{day}です"
+        if until := self.source.countdown(self.deadline).until:  # the home counts to this day
+            when += f"。閉庁日のため、{format_date(until, 'weekday')}までに対応してください"
+        return f"{what}{when}。つぎの処理：{self.task.verb}"
+
+
+def key_of(text: str) -> str:
+    """What is stored of a reminder: it says nothing of the case."""
+    return sha256(text.encode()).hexdigest()[:32]
+
+
+def alerts_of(user: User, day: date, is_wanted: Callable[[TaskSource], bool]) -> Iterator[tuple[User, Alert]]:
+    """Of the user's tasks in these sources, each with its recipient: the user, or a head."""
+    sources = [its for one in sources_for(user, day) if is_wanted(one) and (its := one.for_reminders())]
+    for found in queries.find(sources, ahead=True):
+        source, heads = found.source, _heads(found.source)
+        for item, task in found.read_all():
+            yield from ((user, alert) for alert in _alerts(source, item, task))
+            yield from ((head, alert) for head in heads for alert in _head_alerts(source, item, task))
+
+
+def _heads(source: TaskSource) -> set[User]:
+    """Of the departments in which the user has a legal task. A stand-in's head may not see the case."""
+    if not source.is_legal:
+        return set()
+    held = [one for action in source.actions for one in source.user.assignments_for(action)]
+    departments = {one.department for one in held if not one.stands_in_for_id}
+    return {head for one in departments for head in holders([Role.HEAD], source.day, one)}
+
+
+def _deadlines(source: TaskSource, item: object, task: Task | None) -> Iterator[tuple[date, Task]]:
+    """The calendar knows all of an item's, also before it is a task (`task` is None); else the task knows its own."""
+    if task and task.is_awaited and not source.is_legal:
+        return
+    dues = [due for due in source.dates(item) if not due.is_event]
+    for due in dues:
+        yield due.day, replace(task or Task("", "", verb=source.verb), title=due.title, url=due.url)
+    if not dues and task and task.countdown and task.day:
+        yield task.day, task
+
+
+def _alerts(source: TaskSource, item: object, task: Task | None) -> Iterator[Alert]:
+    day = source.day
+    for deadline, line in _deadlines(source, item, task):
+        if deadline < day:
+            yield Alert(source, item, line, ["late"], deadline)
+            continue
+        times = sorted(source.reminder_days(item), reverse=True)
+        left = source.countdown(deadline).days  # to the last open day, as the home counts
+        if due := [days for days in times if left <= days]:
+            stages = [str(nth) for nth in range(len(due))]  # not by their days, which may be changed
+            yield Alert(source, item, line, stages, deadline, deadline - timedelta(days=due[-1]))
+    if task and not task.is_awaited and source.announces_arrival:
+        yield Alert(source, item, task, [f"new {getattr(item, 'turn', '')}"])
+
+
+def _head_alerts(source: TaskSource, item: object, task: Task | None) -> Iterator[Alert]:
+    for deadline, line in _deadlines(source, item, task):
+        if source.countdown(deadline - timedelta(days=HEAD_DAYS)).days <= 0:
+            stage = "late" if deadline < source.day else "head"
+            yield Alert(source, item, replace(line, step_url=""), [stage], deadline, source.day, is_for_head=True)

@@ -1,0 +1,41 @@
+"""Expressions for when a row became a task, read from the audit trail."""
+
+from datetime import date, datetime
+from functools import cache
+
+from django.db.models import OuterRef, QuerySet, Subquery
+from django.utils import timezone
+
+from nerima_core.history.models import TrackedModel
+
+
+@cache
+def first_written(model: type[TrackedModel], *same: str) -> Subquery:
+    """Return when the row first had its present values in the fields `same`; without any, when it was created."""
+    trail = model.history.filter(id=OuterRef("pk"), **{name: OuterRef(name) for name in same})
+    return first_of(trail)
+
+
+def first_of(trail: QuerySet) -> Subquery:
+    """Return the time of the first of these history rows."""
+    return Subquery(trail.order_by("history_id").values("history_date")[:1])
+
+
+@cache
+def last_written(model: type[TrackedModel]) -> Subquery:
+    return last_of(model.history.filter(id=OuterRef("pk")))
+
+
+def last_of(trail: QuerySet) -> Subquery:
+    return Subquery(trail.order_by("-history_id").values("history_date")[:1])
+
+
+def local_day(moment: date | None) -> date | None:
+    if isinstance(moment, datetime):
+        return timezone.localdate(moment)
+    return moment
+
+
+def latest(*moments: date | None) -> date | None:
+    """Return the day of the last of those moments that are known."""
+    return max(filter(None, map(local_day, moments)), default=None)

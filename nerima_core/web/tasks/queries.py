@@ -1,0 +1,229 @@
+"""What the sources hold: whether anything at all, then how many for one user, then the rows that are shown."""
+
+from collections import defaultdict
+from collections.abc import Callable, Hashable, Iterable
+from dataclasses import dataclass, replace
+from datetime import date
+from functools import cache, lru_cache, partial
+from operator import methodcaller
+from typing import Any, TypeVar
+
+from django.db.models import Count, Model, OuterRef, Q, QuerySet, Subquery, Value
+
+from nerima_core.common import municipality
+from nerima_core.history.casekeys import CaseKey
+from nerima_core.history.memo import Memo, Probes
+from nerima_core.history.rechecks.results import RecheckResult
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
+from nerima_core.web.tasks.arrivals import last_written, local_day
+from nerima_core.web.tasks.keys import case_key_of
+from nerima_core.web.tasks.registry import sources_for
+from nerima_core.web.tasks.sources import USERS_A_DAY, Due, Task, TaskSource, row_of
+
+T = TypeVar("T")
+# A key has no history, but its erasure is also written to its case, which outdates the kept tasks.
+# A recheck's result only says which rows need no comparison.
+IGNORED_TABLES = [CaseKey._meta.db_table, RecheckResult._meta.db_table]
+_MEMOS: dict[str, Memo[Any]] = defaultdict(lambda: Memo(ignoring=IGNORED_TABLES, room=USERS_A_DAY))
+_TOTALS: Memo[dict[Hashable, int]] = Memo(room=USERS_A_DAY)
+_ANSWERS = Probes(room=USERS_A_DAY)
+
+
+@dataclass(frozen=True)
+class Found:
+    """What waits in one source. There may be thousands, so only a computed source has its `items` at hand."""
+
+    source: TaskSource
+    rows: QuerySet
+    total: int
+    items: list[Any] | None = None
+
+    def read(self, limit: int) -> list[Task]:
+        """The first tasks."""
+        if self.items is not None:  # no query reads them, so a memo would never see them change
+            return self._tasks(self.items[:limit])
+        purpose = self.source.code, min(limit, self.total)
+        return _kept(self.source, purpose, lambda: self._tasks(list(self._in_order()[:limit])))
+
+    def read_all(self) -> list[tuple[Any, Task | None]]:
+        """Every item with its task; None where it is as yet only in the calendar."""
+        rows = self._in_order()
+        if isinstance(rows, QuerySet) and self.source.can_return and hasattr(rows.model.history.model, "status"):
+            before = rows.model.history.filter(~Q(status=OuterRef("status")), id=OuterRef("pk")).order_by("-history_id")
+            rows = rows.annotate(turn=Subquery(before.values("history_id")[:1]))  # a new one with each change of state
+        items = list(rows)
+        pressing = [item for item in items if self.source.is_pressing(item)]
+        ahead = [(item, None) for item in items if not self.source.is_pressing(item)]
+        return [*zip(pressing, self._tasks(pressing), strict=True), *ahead]
+
+    def _in_order(self) -> QuerySet | list[Any]:
+        if self.items is not None:
+            return self.items
+        rows = _with_arrival(self.source, self.rows)
+        if self.source.can_return:
+            model: type = rows.model
+            rows = rows.annotate(arrived_at=last_written(model))
+        ordered: QuerySet = self.source.read(rows)
+        return ordered
+
+    def _tasks(self, items: list[Any]) -> list[Task]:
+        """Each with what it leaves to its source."""
+        source, tasks = self.source, []
+        for item, task in zip(items, source.tasks(items), strict=True):
+            fields: dict[str, Any] = {"verb": task.verb or source.verb, "button": task.button or source.button}
+            fields["key"], fields["case"] = _keys(source, row_of(item), task)
+            fields["since"] = task.since or _since(source, row_of(item), task)
+            if not source.counted_in and not task.verb:
+                is_late = source.late_verb and task.countdown and task.countdown.days < 0
+                fields |= {"verb": source.late_verb, "button": source.late_button, "is_awaited": not is_late}
+            fields["button"] = fields["button"] or fields["verb"].removesuffix("する")
+            tasks.append(replace(task, **fields))
+        return tasks
+
+
+def _with_arrival(source: TaskSource, rows: QuerySet) -> QuerySet:
+    arrival = source.arrival(rows.model)
+    if arrival is not None:
+        rows = rows.annotate(arose_at=arrival)
+    return rows
+
+
+def _keys(source: TaskSource, row: Model | None, task: Task) -> tuple[str, str]:
+    """Return the keys of the task and of its case. A task without a row is a case of its own."""
+    if row is None:
+        key = task.key or f"{source.code}:{task.url}"
+        return key, task.case or key
+    return task.key or source.key_of(row), task.case or case_key_of(row, source.case_field)
+
+
+def _since(source: TaskSource, row: Model | None, task: Task) -> date | None:
+    arose_at = getattr(row, "arose_at", None)
+    if source.arose and arose_at:
+        return local_day(arose_at)
+    if arrived_at := getattr(row, "arrived_at", None):
+        return local_day(arrived_at)
+    if task.day and not task.countdown:
+        return task.day
+    return local_day(arose_at)
+
+
+def find(sources: Iterable[TaskSource], *, ahead: bool = False) -> list[Found]:
+    """Those of `sources` in which something waits. `ahead`: with the items that are as yet only in the calendar."""
+    sources = list(sources)
+    left = {source for its in open_by_module(sources).values() for source in its}
+    return find_own([source for source in sources if source in left], ahead=ahead)
+
+
+def open_by_module(sources: Iterable[TaskSource]) -> dict[str, list[TaskSource]]:
+    """Those in which anything waits for anybody. Most are empty most of the time, and all users share the answer."""
+    sources = list(sources)
+    if not sources:
+        return {}
+    probes = {source: _probe_of(source) for source in sources if source.has_rows and source.is_on()}
+    found = _ANSWERS.with_rows(list(probes.values()), sources[0].shared("trail", dict))
+    by_module: dict[str, list[TaskSource]] = defaultdict(list)
+    for source in sources:
+        if source not in probes or probes[source] in found:
+            by_module[source.memo_group].append(source)
+    return by_module
+
+
+def _probe_of(source: TaskSource) -> QuerySet:
+    options = source.options | source.probe_options()
+    kind: type = type(source)
+    return _probe(kind, tuple(options.items()), source.day, municipality.last_read())
+
+
+@lru_cache(maxsize=512)  # building a probe takes longer than asking it
+def _probe(kind: type, options: tuple[tuple[str, object], ...], day: date, town: Hashable) -> QuerySet:
+    source: TaskSource = kind(User(), day, {}, **dict(options))
+    return source.probe()
+
+
+def find_own(sources: list[TaskSource], *, ahead: bool = False, key: Hashable = None) -> list[Found]:
+    """As `find`, of sources that are known to be open. Under a `key` their counts are kept: most edits change none."""
+    own = cache(methodcaller("own_rows"))
+    count = partial(_count, [source for source in sources if source.has_rows], own)
+    totals = _TOTALS.get(key, count, sources[0].shared("trail", dict)) if key else count()
+    found = [
+        _computed(source, own(source), ahead) if source.is_computed else Found(source, own(source), totals[source.key])
+        for source in sources
+        if totals.get(source.key) or not source.has_rows
+    ]
+    return [one for one in found if one.total]
+
+
+def find_blocked(sources: list[TaskSource]) -> list[Found]:
+    """Return those of `sources` in which something waits for an account."""
+    rows = {source: source.blocked_rows() for group in open_by_module(sources).values() for source in group}
+    totals = _count(list(rows), lambda source: rows[source])
+    return [Found(source, rows[source], totals[source.key]) for source in rows if totals.get(source.key)]
+
+
+def _count(sources: list[TaskSource], own: Callable[[TaskSource], QuerySet]) -> dict[Hashable, int]:
+    """By the key of their source; one query."""
+    total = Count("pk", distinct=True)
+    parts = [own(one).order_by().values(nth=Value(nth)).annotate(total=total) for nth, one in enumerate(sources)]
+    if not parts:
+        return {}
+    rows = parts[0].union(*parts[1:], all=True).order_by()  # Django 6.1 would apply the first model's ordering
+    return {sources[row["nth"]].key: row["total"] for row in rows}
+
+
+def _computed(source: TaskSource, rows: QuerySet, ahead: bool) -> Found:
+    read = partial(_kept, source, "items", lambda: source.read(_with_arrival(source, rows)))
+    # Sources of one memo share them. They are of one group, so the first has told the home's memo what was read.
+    items = source.shared(f"items of {source.memo}", read) if source.memo else read()
+    if not (ahead and source.calendar):
+        items = [item for item in items if source.is_pressing(item)]
+    return Found(source, rows, len(items), items)
+
+
+def _kept(source: TaskSource, purpose: Hashable, read: Callable[[], T]) -> T:
+    if not source.memo:
+        return read()
+    key = purpose, source.day, rules.reach(source.user), municipality.last_read()
+    found: T = _MEMOS[source.memo].get(key, read, trail=source.shared("trail", dict))
+    return found
+
+
+def offered(user: User, day: date) -> list[TaskSource]:
+    """The sources in which anything can wait for `user`."""
+    return [source for source in sources_for(user, day) if source.is_on() and source.is_offered()]
+
+
+def dues(user: User, day: date) -> list[Due]:
+    """Everything that is open on `day` and has a date, in the order of the dates."""
+    sources = [source for source in sources_for(user, day) if source.is_on() and source.is_in_calendar()]
+    by_module = open_by_module(source for source in sources if not source.has_later_dates)
+    groups = [*by_module.items(), *((source.code, [source]) for source in sources if source.has_later_dates)]
+    viewer = user.pk, frozenset(user.writer_ids_today), rules.reach(user)
+    found: list[Due] = []
+    for name, group in groups:
+        key = viewer, day, municipality.last_read(), *(source.key for source in group)
+        found += _MEMOS[f"dates of {name}"].get(key, partial(_dates, group), trail=group[0].shared("trail", dict))
+    return sorted(found, key=lambda due: (due.day, due.category.order, due.title))
+
+
+def cancelled_dues(user: User, day: date) -> list[Due]:
+    """Return the entries that a calendar file must take back."""
+    sources = [source for source in sources_for(user, day) if source.is_on() and source.is_in_calendar()]
+    return [
+        replace(due, is_cancelled=True, outside_title=f"（中止）{source.notice_name(item, due.title)}")
+        for source in sources
+        for item in source.cancelled_items()
+        for due in source.dates(item)
+    ]
+
+
+def _dates(sources: list[TaskSource]) -> list[Due]:
+    return [due for source in sources for due in _kept(source, "dates", partial(_read_dates, source))]
+
+
+def _read_dates(source: TaskSource) -> list[Due]:
+    return [
+        replace(due, is_legal=source.is_legal, outside_title=source.notice_name(item, due.title))
+        for item in source.calendar_items()
+        for due in source.dates(item)
+    ]

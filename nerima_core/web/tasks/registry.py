@@ -1,0 +1,58 @@
+"""The task sources of all apps."""
+
+from datetime import date
+from functools import cache
+from typing import Any, TypeVar, cast
+
+from django.core.exceptions import ImproperlyConfigured
+from django.db.models import QuerySet
+from django.utils.module_loading import autodiscover_modules
+
+from nerima_core.common import municipality
+from nerima_core.organization.models import User
+from nerima_core.organization.permissions import RULES
+from nerima_core.web.menu import PAGES
+from nerima_core.web.tasks.sources import TaskSource
+from nerima_core.web.tasks.unattended import with_fallback
+
+Source = TypeVar("Source", bound=type[TaskSource])
+_SOURCES: list[tuple[type[TaskSource], dict[str, Any]]] = []
+
+
+def register(source: Source, **options: Any) -> Source:
+    """A class decorator. Called with `options`, which replace attributes, it registers one class several times.
+
+    Raises ImproperlyConfigured for a source that would silently be nobody's task, or be counted nowhere.
+    """
+    declared = source(User(), date.min, {}, **options)
+    missing = [name for name in ("code", "order", "actions", "counted_in") if not hasattr(declared, name)]
+    if missing:
+        raise ImproperlyConfigured(f"{source.__name__} lacks {', '.join(missing)}")
+    actions = {*declared.actions, *(declared.calendar.actions if declared.calendar else ())}
+    if unknown := (actions - RULES.keys()) | ({declared.counted_in} - {None, *PAGES}):
+        raise ImproperlyConfigured(f"{source.__name__} names what is no action or no list of the menu: {unknown}")
+    _SOURCES.append((with_fallback(cast(type, source), declared.actions), options))
+    return source
+
+
+@cache
+def _discover() -> None:
+    """On first use, so that a command that shows no tasks does not import them."""
+    autodiscover_modules("tasks")
+
+
+def sources_for(user: User, day: date) -> list[TaskSource]:
+    """All sources, in their order."""
+    _discover()
+    shared: dict[Any, Any] = {}
+    return sorted((source(user, day, shared, **options) for source, options in _SOURCES), key=lambda one: one.order)
+
+
+def open_rows(code: str, day: date) -> list[QuerySet]:
+    """For a 督促: what is open of each source with this code, whoever's task it is. Raises LookupError."""
+    municipality.current()  # a job has not read which modules are on
+    sources = [source for source in sources_for(User(), day) if source.code == code]
+    found = [source.rows() if source.is_on() else source.rows().none() for source in sources]
+    if not found:
+        raise LookupError(code)
+    return found

@@ -1,0 +1,227 @@
+"""Sends each alert once to each user, who gets one notice for all of a kind (docs/tasks.md)."""
+
+from collections import defaultdict
+from collections.abc import Callable, Iterator
+from datetime import date, datetime, timedelta
+from functools import cached_property
+
+from django.db import transaction
+from django.db.models import Model
+from django.urls import reverse
+from django.utils import timezone
+
+from nerima_core.common import failures, municipality
+from nerima_core.history.models import TrackedModel
+from nerima_core.notices.models import Notice, Reminder
+from nerima_core.notices.services import tell
+from nerima_core.organization.charge_holders import holders
+from nerima_core.organization.models import Role, User
+from nerima_core.web.tasks.alerts import Alert, Kind, alerts_of, key_of
+from nerima_core.web.tasks.notices import read_done
+from nerima_core.web.tasks.snapshots import Snapshot
+from nerima_core.web.tasks.sources import TaskSource, row_of
+
+NAMED = 3  # tasks of one source that a notice names; it names every legal deadline
+_KEPT = timedelta(days=366)  # so that a task that is settled and opened again does not remind twice
+_ONE_STEP = timedelta(minutes=1)  # a service may notify before it writes
+Wanted = Callable[[TaskSource], bool]
+
+
+def send_all(day: date) -> None:
+    """The night's round. What is urgent aside, a user gets one notice of a kind a day; the rest waits a day."""
+    send_hourly.forget()
+    send_hourly(day)
+
+
+def send_deadlines(day: date, is_wanted: Wanted) -> int:
+    """Only of the deadlines of these sources. Returns of how many tasks somebody was reminded."""
+    municipality.current()  # a job has not read which modules are on
+    return len({alert.subject for alert in _Round(day, is_wanted).run() or ()})
+
+
+class _Hourly:
+    """A round that reads everything once a day, and afterwards the sources in which an open row is new or written."""
+
+    def __init__(self, is_watched: Wanted, *, deadlines_only: bool = False) -> None:
+        self.is_watched, self.is_round = is_watched, not deadlines_only
+        self.forget()
+
+    def forget(self) -> None:
+        """Have the next round read everything."""
+        self._seen: Snapshot | None = None
+        self._unfinished: tuple[_Round, Snapshot] | None = None
+
+    def __call__(self, day: date, gives_way: Callable[[], bool] = lambda: False) -> bool:
+        """False where `gives_way` has interrupted it; the next call goes on from there."""
+        municipality.current()  # a job has not read which modules are on
+        unfinished, self._unfinished = self._unfinished, None
+        its_round, rows = unfinished if unfinished and unfinished[0].day == day else self._next(day)
+        if its_round.run(gives_way) is None:
+            self._unfinished = its_round, rows
+            return False
+        self._seen = rows
+        return True
+
+    def _next(self, day: date) -> tuple["_Round", Snapshot]:
+        if self.is_round:
+            read_done(day)
+        rows = Snapshot.of(day, self.is_watched)
+        if self._seen is None or self._seen.day != day:
+            is_wanted = (lambda source: True) if self.is_round else self.is_watched
+            return _Round(day, is_wanted, is_round=self.is_round, is_complete=self.is_round), rows
+        changed = rows.changed_since(self._seen)
+        return _Round(day, (lambda source: source.key in changed) if changed else None, is_round=self.is_round), rows
+
+
+send_hourly = _Hourly(lambda source: not source.is_computed)  # computed sources are most of the cost
+send_legal = _Hourly(lambda source: source.is_legal, deadlines_only=True)
+
+
+class _Round:
+    """Collects the alerts user by user, and then sends them. With None for `is_wanted` it reads nobody."""
+
+    def __init__(
+        self, day: date, is_wanted: Wanted | None, *, is_round: bool = False, is_complete: bool = False
+    ) -> None:
+        self.day, self.is_wanted, self.is_complete = day, is_wanted or (lambda source: False), is_complete
+        self.unread = holders(Role, day) if is_wanted else []
+        self.deliveries: dict[User, _Delivery] = {}
+        self.is_round = is_round
+
+    def run(self, gives_way: Callable[[], bool] = lambda: False) -> list[Alert] | None:
+        """What was sent; None where it gave way. One user's fault does not keep the others' alerts back."""
+        try:
+            failures.each(self._users(gives_way), self._collect)
+        except Exception:
+            self._send()
+            raise
+        return None if self.unread else self._send()
+
+    def _users(self, gives_way: Callable[[], bool]) -> Iterator[User]:
+        while self.unread:
+            yield self.unread.pop(0)
+            if gives_way():
+                return
+
+    def _collect(self, user: User) -> None:
+        for recipient, alert in alerts_of(user, self.day, self.is_wanted):
+            if self.is_round or alert.deadline:
+                self._delivery(recipient).alerts.append(alert)
+        self._delivery(user).is_complete = self.is_complete
+
+    def _delivery(self, user: User) -> "_Delivery":
+        return self.deliveries.setdefault(user, _Delivery(user, self.day, is_round=self.is_round))
+
+    def _send(self) -> list[Alert]:
+        due = [one for one in self.deliveries.values() if one.alerts or one.is_complete]
+        return [alert for alerts in failures.each(due, _Delivery.send) for alert in alerts]
+
+
+class _Delivery:
+    """One user's alerts of a day. `is_complete`: these are all, so any other task is settled."""
+
+    def __init__(self, user: User, day: date, *, is_round: bool) -> None:
+        self.user, self.day, self.is_round = user, day, is_round
+        self.yesterday = day - timedelta(days=1)
+        self.alerts: list[Alert] = []
+        self.is_complete = False
+        self._writers: dict[type, dict[int, int]] = {}
+
+    @transaction.atomic
+    def send(self) -> list[Alert]:
+        """Send what is not recorded, and record it. The user is locked, so two runs at once send nothing twice."""
+        User.objects.select_for_update().get(pk=self.user.pk)
+        fresh = self._fresh()
+        reminded = {alert.subject for alert in fresh if alert.deadline}
+        marks, sent = {}, []
+        for kind in Kind:
+            done: list[Alert] = []
+            news: list[Alert] = []
+            for alert in (one for one in fresh if one.kind is kind):
+                is_known = self._is_known(alert) or (kind is Kind.ARRIVAL and alert.subject in reminded)
+                (done if is_known else news).append(alert)
+            today = key_of(f"{kind.name} {self.day}")
+            is_urgent = kind is Kind.LEGAL or any(one.deadline == self.day or one.source.is_urgent for one in news)
+            if news and (today not in self.recorded or is_urgent or not self.is_round):
+                tell(self.user, *_notice(kind, news), _tasks(news))
+                marks[today] = self.day
+                done += news
+                sent += news
+            marks |= {key: self.day + _KEPT if one.deadline else self.day for one in done for key in one.keys}
+        self._record(marks)
+        return sent
+
+    @cached_property
+    def recorded(self) -> dict[str, date]:
+        return dict(Reminder.objects.filter(user=self.user).values_list("key", "kept_until"))
+
+    def _fresh(self) -> list[Alert]:
+        """Each once. A head who has the task too is reminded as its owner."""
+        own = {alert.subject for alert in self.alerts if alert.deadline and not alert.is_for_head}
+        alerts = [alert for alert in self.alerts if not (alert.is_for_head and alert.subject in own)]
+        return list({min(alert.keys): alert for alert in alerts if alert.keys - self.recorded.keys()}.values())
+
+    def _is_known(self, alert: Alert) -> bool:
+        """Whether the user did it, had a notice of it, or had it before an upgrade."""
+        upgraded_on = self.recorded.get(Reminder.UPGRADE)
+        if alert.deadline is None:
+            return bool(upgraded_on) or self._was_notified(alert, self.yesterday) or self._wrote(row_of(alert.item))
+        if upgraded_on is None:
+            return False
+        if alert.is_late:
+            return alert.deadline < upgraded_on
+        # The earlier notice may have been about anything on that page, which is too little for the law's days.
+        return alert.kind is not Kind.LEGAL and self._was_notified(alert, alert.since)
+
+    def _was_notified(self, alert: Alert, since: date) -> bool:
+        """A notice from before a row came back was about its last turn."""
+        times = [self._notified[url] for url in (alert.task.url, alert.task.step_url) if url in self._notified]
+        if alert.deadline is None and (arrived_at := getattr(alert.item, "arrived_at", None)):
+            times = [time for time in times if time > arrived_at - _ONE_STEP]
+        return any(timezone.localdate(time) >= since for time in times)
+
+    @cached_property
+    def _notified(self) -> dict[str, datetime]:
+        """By URL, the time of the last notice."""
+        notices = Notice.objects.filter(user=self.user, created_at__date__gte=self.day - _KEPT).exclude(url="")
+        return dict(notices.order_by("pk").values_list("url", "created_at"))
+
+    def _wrote(self, row: object) -> bool:
+        """Whether the last write to `row` is recent and the user's."""
+        if not isinstance(row, TrackedModel):
+            return False
+        if (model := type(row)) not in self._writers:
+            recent = model.history.filter(history_date__date__gte=self.yesterday).order_by("history_id")
+            self._writers[model] = dict(recent.values_list("id", "history_user_id"))
+        return self._writers[model].get(row.pk) == self.user.pk
+
+    def _record(self, marks: dict[str, date]) -> None:
+        new = marks.keys() - self.recorded.keys()
+        Reminder.objects.bulk_create(Reminder(user=self.user, key=key, kept_until=marks[key]) for key in new)
+        if self.is_complete:
+            current = {key for alert in self.alerts for key in alert.keys}
+            over = [key for key, until in self.recorded.items() if until < self.day and key not in current]
+            Reminder.objects.filter(user=self.user, key__in=[*over, Reminder.UPGRADE]).delete()
+
+
+def _tasks(alerts: list[Alert]) -> list[tuple[str, Model]]:
+    """None where one has no row, since nothing would tell when that is done."""
+    tasks = [(alert.source.code, row_of(alert.item)) for alert in alerts]
+    return tasks if all(row for _, row in tasks) else []
+
+
+def _notice(kind: Kind, alerts: list[Alert]) -> tuple[str, str]:
+    """Its text and URL."""
+    if len(alerts) == 1:
+        return f"{kind.value}：{alerts[0]}", alerts[0].task.step_url or alerts[0].task.url
+    by_title: dict[str, list[Alert]] = defaultdict(list)
+    for alert in sorted(alerts, key=lambda one: (one.deadline or date.max, one.source.order)):
+        by_title[alert.label].append(alert)
+    lines = [f"{kind.value}（{len(alerts):,}件）"]
+    for title, its in by_title.items():
+        named = its if kind is Kind.LEGAL else its[:NAMED]
+        lines += [f"・{alert}" for alert in named]
+        if more := len(its) - len(named):
+            lines.append(f"・{title}　ほか{more:,}件")
+    # A head's home does not have the tasks of the staff.
+    return "\n".join(lines), alerts[0].task.url if alerts[0].is_for_head else reverse("home")

@@ -1,0 +1,42 @@
+"""What is open in the whole ward at one moment, so that a round of reminders can tell which sources have news."""
+
+from collections.abc import Callable, Hashable
+from datetime import date
+from typing import NamedTuple
+
+from django.db.models import OuterRef, QuerySet, Subquery
+
+from nerima_core.organization.models import Assignment, User
+from nerima_core.organization.models.users import in_service
+from nerima_core.web.tasks import queries
+from nerima_core.web.tasks.registry import sources_for
+from nerima_core.web.tasks.sources import TaskSource
+
+_Rows = set[tuple[int, int]]  # each row's key, and that of its last write
+
+
+class Snapshot(NamedTuple):
+    """`rows`: by the key of their source. `roles`: the role assignments, which say whose tasks they are."""
+
+    day: date
+    rows: dict[Hashable, _Rows]
+    roles: _Rows
+
+    @classmethod
+    def of(cls, day: date, is_wanted: Callable[[TaskSource], bool]) -> "Snapshot":
+        """One query for each source in which anything waits."""
+        wanted = [one for one in sources_for(User(), day) if is_wanted(one) and one.is_on() and not one.is_live]
+        found = [source for its in queries.open_by_module(wanted).values() for source in its]
+        roles = _written(Assignment.objects.as_of(day).filter(in_service("user__")))
+        return cls(day, {source.key: _written(source.rows()) for source in found}, roles)
+
+    def changed_since(self, before: "Snapshot") -> set[Hashable]:
+        """The sources that have a new or a changed row; all where somebody has a new role or has lost one."""
+        if self.roles != before.roles:
+            return set(self.rows)
+        return {key for key, rows in self.rows.items() if rows - before.rows.get(key, set())}
+
+
+def _written(rows: QuerySet) -> _Rows:
+    trail = rows.model.history.filter(id=OuterRef("pk")).order_by("-history_id")
+    return set(rows.order_by().values_list("pk", Subquery(trail.values("history_id")[:1])))

@@ -1,0 +1,311 @@
+"""The components of staff pages. Load with `{% load components %}`; each tag's docstring shows its use."""
+
+from collections.abc import Callable, Iterable, Sequence
+from html import escape
+from typing import Any
+from urllib.parse import urlsplit
+
+from django import template
+from django.forms import BaseForm
+from django.template import Context
+from django.urls import Resolver404, reverse
+from django.utils import timezone
+from django.utils.html import format_html, format_html_join
+from django.utils.safestring import SafeString, mark_safe
+
+from nerima_core.common import sent_texts
+from nerima_core.common.municipality import localize
+from nerima_core.common.templatetags import ui
+from nerima_core.organization import rules
+from nerima_core.organization.models import Role, User
+from nerima_core.organization.permissions.shown import SHOWN
+from nerima_core.web import page_versions, step_rows
+from nerima_core.web.columns import Column
+from nerima_core.web.routes import Route, may_follow
+from nerima_core.web.steps import Button, Step
+from nerima_core.web.templatetags.tokens import csrf_token
+
+register = template.Library()
+
+_FINAL = "この操作は取り消せません。"
+RELATED_PANELS: list[Callable[[User, object], str]] = []  # higher apps add theirs while they start
+
+
+@register.simple_tag(takes_context=True)
+def action_link(context: Context, action: str, *rest: Any, icon: str = "", css: str = "btn-n", about: Any = "") -> str:
+    """`{% action_link "edit_training" training "編集" icon="pen" %}`: a link for whom the permission table allows it.
+
+    Between the action and the label stand the route's arguments; a row stands for its key, and is what the table is
+    asked about. Where the view has asked for all actions of the page in one query, its answer `may` holds instead.
+    `about` tells screen readers which of several rows is meant.
+    """
+    url = _permitted_url(context, action, rest[:-1])
+    return url and format_html('<a class="btn {}" href="{}">{}</a>', css, url, _label(rest[-1], icon, about))
+
+
+@register.simple_tag(takes_context=True)
+def action_button(
+    context: Context, action: str, *rest: Any, icon: str = "", css: str = "btn-n", about: Any = "", opens: bool = False
+) -> str:
+    """`{% action_button "settle_audit" audit "確定する" css="btn-p" %}`: as `action_link`, but it sends a POST.
+
+    `opens`: the POST only opens the step's form, so it is for that page to say whether the step is final.
+    """
+    url = _permitted_url(context, action, rest[:-1])
+    return url and _post_form(context, url, _label(rest[-1], icon, about), css, "" if opens else final_mark(action))
+
+
+@register.simple_tag(takes_context=True)
+def post_button(context: Context, action: str, *rest: Any, icon: str = "", css: str = "btn-n", about: Any = "") -> str:
+    """As `action_button`, under a condition of the template's own."""
+    return _post_form(context, _url(action, rest[:-1]), _label(rest[-1], icon, about), css, final_mark(action))
+
+
+@register.simple_tag
+def link_button(action: str, *rest: Any, icon: str = "", css: str = "btn-n", about: Any = "") -> str:
+    """As `action_link`, for everybody who sees the page, or under a condition of the template's own."""
+    return format_html(
+        '<a class="btn {}" href="{}">{}</a>', css, _url(action, rest[:-1]), _label(rest[-1], icon, about)
+    )
+
+
+@register.simple_block_tag(takes_context=True)
+def notice_for(context: Context, content: SafeString, action: str, row: Any = None) -> str:
+    """`{% notice_for "edit_statement" row %}…{% endnotice_for %}`: hidden from a department that cannot act on it.
+
+    Auditors and the other ward-wide roles still read it.
+    """
+    user = context["user"]
+    if not content.strip() or user.roles_today - {Role.CLERK, Role.HEAD}:
+        return content
+    return content if (rules.may(user, action) if row is None else rules.may_on(user, action, row)) else ""
+
+
+register.filter("may_follow", may_follow)
+
+
+def _permitted_url(context: Context, action: str, arguments: Sequence[Any]) -> str:
+    row = next((one for one in arguments if hasattr(one, "pk")), None)
+    if row is None:
+        allowed = rules.may(context["user"], action)
+    else:
+        allowed = action in (context["may"] if "may" in context else rules.allowed(context["user"], [action], row))
+    return _url(action, arguments) if allowed else ""
+
+
+def _url(action: str, arguments: Sequence[Any]) -> str:
+    return reverse(action, args=[getattr(one, "pk", one) for one in arguments])
+
+
+def _label(label: Any, icon: str, about: Any) -> SafeString:
+    hidden = format_html('<span class="vh">：{}</span>', about) if about else ""
+    return format_html("{}{}{}", ui.icon(icon) if icon else "", label, hidden)
+
+
+def _post_form(context: Context, url: str, label: SafeString, css: str, mark: str) -> SafeString:
+    form = '<form method="post" action="{}">{}{}<button class="btn {}" type="submit">{}</button>{}</form>'
+    return format_html(form, url, csrf_token(context), version_field(context, url), css, label, mark)
+
+
+@register.simple_tag(takes_context=True)
+def version_field(context: Context, url: str = "") -> str:
+    """`{% version_field %}`: the page's version, in a form whose action checks it; `url` where it posts elsewhere."""
+    request, route = context.get("request"), _inline_route(context)
+    if request is None or _action_of(url := url or (route or request).path) not in SHOWN:
+        return ""
+    token = page_versions.token(request, urlsplit(url).path)
+    return format_html('<input type="hidden" name="{}" value="{}">', page_versions.FIELD, token)
+
+
+@register.simple_tag
+def label_field(form: BaseForm | None) -> str:
+    """`{% label_field form %}`: lets a page show what was typed after this form is gone (common.sent_texts)."""
+    field = '<input type="hidden" name="{}" value="{}">'
+    return format_html(field, sent_texts.FIELD, sent_texts.labels_of(form)) if form else ""
+
+
+def _inline_route(context: Context) -> Route | None:
+    """Of a form inside another page (dispatches.desk)."""
+    return context.get("route") if context.get("inline") else None
+
+
+def _action_of(url: str) -> str:
+    try:
+        return Route.of(url).name
+    except Resolver404:
+        return ""
+
+
+@register.simple_tag(takes_context=True)
+def final_note(context: Context, action: str = "") -> str:
+    """`{% final_note %}`: that the page's step, or `action`, cannot be undone, and why; else its rule's caution."""
+    route = _inline_route(context)
+    match = route.match if route else getattr(context.get("request"), "resolver_match", None)
+    rule = rules.RULES.get(action or (match and match.url_name) or "")
+    if rule is None or not (words := localize(_FINAL + rule.final if rule.final else rule.caution)):
+        return ""
+    return format_html('<p class="note note-warn">{}<span>{}</span></p>', ui.icon("alert", "warn"), words)
+
+
+@register.simple_tag
+def final_mark(action: str) -> str:
+    """`{% final_mark "cancel_job" %}`: the same in short, behind a button that acts at once."""
+    reason = _why_final(action)
+    mark = ' <span class="warnline" title="{0}">取り消せません<span class="vh">。{0}</span></span>'
+    return reason and format_html(mark, reason)
+
+
+def _why_final(action: str) -> str:
+    return localize(rules.RULES[action].final) if action in rules.RULES else ""
+
+
+@register.filter
+def final_words(button: Button | None) -> str:
+    """Of a step's one-click button; a link leaves it to the page that it opens."""
+    if button is None or not button.post or button.only_asks:
+        return ""
+    reason = _why_final(_action_of(button.url))
+    return reason and _FINAL + reason
+
+
+@register.inclusion_tag("ui/_crumbs.html")
+def breadcrumbs(steps: Sequence[str], here: str) -> dict[str, Any]:
+    """`{% breadcrumbs view.get_breadcrumbs heading %}`: as the tag `crumbs`, with the steps in a list."""
+    return ui.crumbs(*steps, here)
+
+
+@register.simple_block_tag
+def panel(content: str, key: str, heading: Any, css: str = "") -> SafeString:
+    """`{% panel "answers" "回答" %}…{% endpanel %}`: a section under its heading, whose id is `key`."""
+    section = '<section class="{}" aria-labelledby="{}"><header><h2 id="{}">{}</h2></header>{}</section>'
+    return format_html(section, f"panel {css}".strip(), key, key, heading, content)
+
+
+@register.simple_tag(takes_context=True)
+def related_panels(context: Context, subject: object) -> SafeString:
+    """`{% related_panels partner %}`: what higher apps hold about a row, as far as the user may see it."""
+    return format_html_join("", "{}", ((one(context["user"], subject),) for one in RELATED_PANELS))
+
+
+@register.inclusion_tag("web/_steps.html", takes_context=True)
+def steps(context: Context, listed: Sequence[Step], heading: str, key: str = "steps") -> dict[str, Any]:
+    """`{% steps steps "対応の手順" %}`: the steps of a case, with the next one as the primary button."""
+    finished, remaining = step_rows.arrange(listed)
+    done = [row.step for row in finished if row.step.done]
+    return {
+        "request": context.get("request"),
+        "key": key,
+        "heading": heading,
+        "finished": finished,
+        "remaining": remaining,
+        "done": done,
+        "unneeded": len(finished) - len(done),
+        "today": timezone.localdate(),
+    }
+
+
+@register.simple_block_tag
+def more_actions(content: str, label: str = "その他の操作") -> SafeString:
+    """`{% more_actions %}{% action_link … %}{% endmore_actions %}`: rare actions in a menu; nothing without any."""
+    if not content.strip():
+        return SafeString()
+    return format_html(
+        '<details class="menu" data-menu><summary class="btn btn-n">{}{}</summary>'
+        '<div class="menu-box menu-actions">{}</div></details>',
+        label,
+        ui.icon("chevd"),
+        content,
+    )
+
+
+@register.simple_block_tag
+def about(content: str) -> SafeString:
+    """`{% about %}<p>…</p>{% endabout %}`: a list's explanation, folded beside its heading."""
+    return format_html(
+        '<details class="menu about" data-menu><summary>{}説明</summary><div class="menu-box">{}</div></details>',
+        ui.icon("info"),
+        content,
+    )
+
+
+@register.simple_block_tag
+def table(content: str, caption: Any, *headings: str) -> SafeString:
+    """`{% table "回答の一覧" "課" "件数|r" %}<tr>…</tr>{% endtable %}`; behind a bar stand a heading's classes."""
+    parts = (heading.partition("|") for heading in headings)
+    cells = ((format_html(' class="{}"', css) if css else "", label) for label, _, css in parts)
+    return format_html(
+        '<div class="scroll"><table class="tbl tbl-c"><caption class="vh">{}</caption>'
+        "<thead><tr>{}</tr></thead><tbody>{}</tbody></table></div>",
+        caption,
+        format_html_join("", '<th scope="col"{}>{}</th>', cells),
+        content,
+    )
+
+
+@register.simple_tag
+def term(label: str, value: Any) -> SafeString:
+    """`{% term "実施日" audit.held_on|wareki %}`: one entry of a <dl>."""
+    return format_html("<dt>{}</dt><dd>{}</dd>", label, value)
+
+
+@register.simple_tag(takes_context=True)
+def tabs(context: Context, label: str, key: int, *pages: str) -> SafeString:
+    """`{% tabs "この業務の見方" pk "内容" "view_activity" "履歴" "activity_history" %}`: the pages of one row."""
+    here = context["request"].resolver_match.url_name
+    links = [
+        (reverse(route, args=[key]), mark_safe(' aria-current="page"') if route == here else "", name)
+        for name, route in zip(pages[::2], pages[1::2], strict=True)
+    ]
+    anchors = format_html_join("", '<a href="{}"{}>{}</a>', links)
+    return format_html('<nav class="seg sec" aria-label="{}">{}</nav>', label, anchors)
+
+
+@register.filter
+def fitting(filters: Iterable[dict[str, Any]]) -> dict[str, list[dict[str, Any]]]:
+    """`list.filters|fitting`: those that fit beside a list's heading or are switched on, and the rest."""
+    parts: dict[str, list[dict[str, Any]]] = {"first": [], "more": []}
+    room = 24  # characters, in a window of 1366 px
+    for one in filters:
+        room -= len(str(one["label"])) + 1
+        parts["first" if room >= 0 or one["pressed"] else "more"].append(one)
+    return parts
+
+
+@register.simple_tag
+def options(choices: Iterable[tuple[Any, Any, bool]]) -> SafeString:
+    """`{% options select.options %}`: without a template loop, because a ward has hundreds of departments."""
+    option = '<option value="{}"{}>{}</option>'.format
+    drawn = (option(escape(str(value)), " selected" * chosen, escape(str(label))) for value, label, chosen in choices)
+    return SafeString("".join(drawn))
+
+
+@register.simple_tag
+def link_items(links: Iterable[tuple[Any, str]]) -> SafeString:
+    """`{% link_items links %}`: an <li> for each label and URL; without a loop, which costs every list time."""
+    return SafeString("".join(f'<li><a href="{escape(url)}">{escape(str(label))}</a></li>' for label, url in links))
+
+
+@register.simple_tag(takes_context=True)
+def headings(context: Context, columns: Iterable[Column]) -> SafeString:
+    """`{% headings columns %}`: the <th>s of a list, each with the link that sorts by it."""
+    facets = (context.get("list") or {}).get("facets") or {}
+    links = ((column, facets.get("sorts", {}).get(column.name, ("", ""))) for column in columns)
+    drawn = (column.heading_cell(url, direction if facets.get("order") else None) for column, (url, direction) in links)
+    return mark_safe("".join(drawn))  # noqa: S308  a column escapes its texts
+
+
+@register.simple_tag
+def pick_row(columns: Sequence[Column], row: Any) -> SafeString:
+    """`{% pick_row columns row %}`: the cell with the box that chooses a row, named by its main column."""
+    return ui.pick(row.pk, _main(columns).text(row))
+
+
+def _main(columns: Sequence[Column]) -> Column:
+    return next((column for column in columns if column.is_main), columns[0])
+
+
+@register.simple_tag
+def cells(columns: Sequence[Column], row: Any) -> SafeString:
+    """`{% cells columns row %}`: the cells of one row of a list."""
+    main = _main(columns)
+    return mark_safe("".join([column.cell(row, is_main=column is main) for column in columns]))  # noqa: S308  as above

@@ -1,0 +1,52 @@
+"""The words that differ between two texts. Load with `{% load marks %}`."""
+
+from itertools import groupby
+
+from django import template
+from django.utils.html import format_html, format_html_join
+from django.utils.safestring import SafeString
+
+from nerima_core.printing.marks import Run, runs
+
+register = template.Library()
+
+_SHORT = 2  # lines
+_SAME = SafeString('<span class="muted">（同じ行は省略）</span>')
+_GONE = "<del>{}</del>"
+
+
+@register.simple_tag
+def marked_cells(before: str, after: str) -> SafeString:
+    """`{% marked_cells one.before one.after %}`: two cells, with the words that went struck out, the new underlined."""
+    new = _marked(runs(str(after), str(before)), '<b class="chg">{}</b>')
+    return format_html("<td>{}</td><td>{}</td>", former_text(before, after), new)
+
+
+@register.simple_tag
+def former_text(before: str, after: str) -> SafeString:
+    """Return `before` with the words that went struck out."""
+    return _marked(runs(str(before), str(after)), _GONE)
+
+
+def _marked(pieces: list[Run], mark: str) -> SafeString:
+    """A long run of unchanged lines is cut to its last, which often heads the next."""
+    if not pieces:
+        return SafeString('<span class="muted">空欄</span>')
+    shown = []
+    for is_changed, run in groupby(_lines(pieces), key=lambda line: any(piece.changed for piece in line)):
+        lines = [_html(line, mark) for line in run]
+        shown += lines if is_changed or len(lines) <= _SHORT else [_SAME, lines[-1]]
+    return format_html_join(SafeString("<br>"), "{}", zip(shown))
+
+
+def _lines(pieces: list[Run]) -> list[list[Run]]:
+    lines: list[list[Run]] = [[]]
+    for piece in pieces:
+        first, *others = piece.text.replace("\r", "").split("\n")
+        lines[-1].append(Run(first, piece.changed and bool(first)))
+        lines += [[Run(text, piece.changed)] for text in others]
+    return lines
+
+
+def _html(line: list[Run], mark: str) -> SafeString:
+    return format_html_join("", "{}", ((format_html(mark if run.changed else "{}", run.text),) for run in line))

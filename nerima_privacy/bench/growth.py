@@ -1,0 +1,73 @@
+"""How pages and the move to PostgreSQL grow from 500 rows a register to those of the run."""
+
+import os
+import shutil
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+from django.conf import settings
+from django.db import connection
+from django.urls import reverse
+
+from nerima_privacy.bench import councils
+from nerima_privacy.bench.processes import MANAGE, Usage, usage
+from nerima_privacy.bench.rows import BenchWard
+from nerima_privacy.bench.timing import MEGABYTES, Line, line, milliseconds
+from nerima_privacy.bench.visitors import Visitor
+
+FEW = 500
+ROUNDS, IMPORT_ROUNDS = 15, 3
+TO_FEW, MEMORY_TO_FEW = 2.0, 1.5
+_MOST_MOVED = 10_000  # rows a register; more would take an hour
+
+
+@dataclass(frozen=True)
+class Sample:
+    """What was measured at one size; `move` only on SQLite."""
+
+    rows: int
+    times: dict[str, list[float]]
+    move: Usage | None
+
+
+def sample(ward: BenchWard, rows: int, *, of_run: int) -> Sample:
+    """Measure the database as it is now, with `rows` a register."""
+    office, rounds = Visitor(ward.office), min(ROUNDS, ward.most_rounds)
+    pages = {"情報の流れ": "flow_map", "はじめの画面（情報公開課）": "home", "期限の暦": "due_calendar"}
+    times = {name: _warm(partial(office.get, reverse(page)), rounds) for name, page in pages.items()}
+    # A day that nobody has asked for is grouped anew, as today is after a change.
+    days = (f"{reverse('flow_map')}?as_of=2025-01-{day:02}" for day in range(1, 32))
+    times["情報の流れ（変更後の初回）"] = _warm(lambda: office.get(next(days)), rounds)
+    times["会議要録の取込み"] = [councils.import_time() for _ in range(min(IMPORT_ROUNDS, rounds))]
+    return Sample(rows, times, _move() if connection.vendor == "sqlite" and of_run <= _MOST_MOVED else None)
+
+
+def growth_lines(few: Sample, many: Sample) -> Iterator[Line]:
+    """The two sides are minutes apart, so these lines need a quiet machine."""
+    for name, times in many.times.items():
+        yield line(f"{name}／{few.rows}件のとき", times, few.times[name], target=TO_FEW)
+    if few.move and many.move:
+        name, linear = "PostgreSQLへの移行", many.rows / few.rows
+        yield line(f"{name}／{few.rows}件のとき", [many.move.milliseconds], [few.move.milliseconds], target=linear)
+        memory = [many.move.megabytes], [few.move.megabytes]
+        yield line(f"{name}：メモリーの最大／{few.rows}件のとき", *memory, target=MEMORY_TO_FEW, unit=MEGABYTES)
+
+
+def _warm(call: Callable[[], object], rounds: int) -> list[float]:
+    call()
+    return [milliseconds(call) for _ in range(rounds)]
+
+
+def _move() -> Usage:
+    """Into a throw-away cluster, with the run's own folder as VAR_DIR: verifying writes the trail's anchor there."""
+    storages: Any = settings.STORAGES
+    folder = Path(storages["files"]["OPTIONS"]["location"]).parent
+    for path in settings.KEY_FILES.values():
+        shutil.copy(path, folder / path.name)
+    environment = os.environ | {"VAR_DIR": str(folder)}
+    source = f"DATABASE_URL=sqlite:///{connection.settings_dict['NAME']}"
+    command = ["env", source, *MANAGE, "move_database", "--to", "$DATABASE_URL"]
+    return usage(command, inside=["bash", str(settings.BASE_DIR / "bin" / "with-postgresql")], environment=environment)

@@ -1,0 +1,29 @@
+"""Blank forms (白紙の様式) of the four kinds of records, in the layout in force today."""
+
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404
+from django.utils import timezone
+from django.views.decorators.http import require_GET
+
+from nerima_core.printing import output, pdf, sheets
+from nerima_core.printing.answering import answer_pdf
+from nerima_core.printing.models import SheetLayout
+from nerima_core.web.routes import url_of
+from registry.records.sheets.kinds import KINDS
+
+RECORDS = {kind.sheet_code: kind for kind in KINDS.values()}
+
+
+@require_GET
+def print_blank_form(request: HttpRequest, code: str) -> HttpResponse:
+    """The PDF of a form with nothing filled in and room to write; its grounds are the Act's, as on a new draft."""
+    if code not in RECORDS:
+        raise Http404
+    layout = get_object_or_404(SheetLayout.objects.as_of(timezone.localdate()), code=code)
+    values = {"act_grounds": [ground.value for ground in RECORDS[code].act_grounds]}
+    fragment = f'<div class="blank-form">{sheets.render_fragment(sheets.get(code), values, layout)}</div>'
+
+    def printed(allow_missing: bool) -> bytes:
+        return pdf.render(output.checked([fragment], allow_missing=allow_missing), title=str(layout))
+
+    return answer_pdf(request, printed, name=code, record=layout, back=url_of(RECORDS[code].list_page))

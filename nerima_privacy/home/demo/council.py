@@ -1,0 +1,145 @@
+"""A sample 期 of the council with its members, and three meetings: one held, one to open and one to prepare."""
+
+from collections.abc import Sequence
+from datetime import date, time
+
+from councils.agenda.lawful import GROUNDS
+from councils.agenda.services import agenda
+from councils.meetings.services import attendance, meetings, outcomes
+from councils.members.services import members
+from councils.models import (
+    AgendaItem,
+    Answer,
+    Appointment,
+    Attendance,
+    BlockKind,
+    Body,
+    Meeting,
+    Member,
+    Office,
+    Result,
+    Subject,
+    Term,
+)
+from councils.papers import services as papers
+from councils.papers.filings import add_filing_papers
+from nerima_core.common import fiscal_year
+from nerima_core.history.bulk import create_all_as, save_all_as
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.demo import SAMPLE
+from nerima_privacy.home.demo.scenario import ACTION, Scenario, letter, token
+from registry.activities.demo import MARK
+from registry.records.models import Proposal
+
+# The samples count terms of two years on from the one term that a source names.
+KNOWN_TERM, KNOWN_YEAR, TERM_YEARS = 7, 2012, 2
+OPENS_AT, CLOSES_AT = time(14), time(15, 30)
+DAYS_AHEAD = 24
+PAPERS_DUE_IN_DAYS = 2  # so soon that the coming meeting is a row of the secretariat's home
+PAPERS_DUE_DAYS_AGO = 21  # before any waiting matter arose, so that each waits for the coming meeting
+
+
+def load_council(scenario: Scenario, proposals: Sequence[Proposal]) -> None:
+    """`proposals` are reported to the coming meeting."""
+    _end_known_term()
+    term = _term(scenario)
+    _held_meeting(scenario, term)
+    _todays_meeting(scenario, term)
+    _coming_meeting(scenario, term, proposals)
+    term.body.store_as(SYSTEM, action=ACTION, hears_activities_from=scenario.ago(90))
+
+
+def _end_known_term() -> None:
+    """No source says when it ended; without an end its real members would sit in today's council."""
+    term = Term.objects.get(body__key="council", number=KNOWN_TERM)
+    term.ends_on = fiscal_year.last_day(KNOWN_YEAR + TERM_YEARS - 1)
+    term.source_note += f"。{SAMPLE}：期の終期"
+    term.full_clean()
+    term.save_as(SYSTEM, action=ACTION)
+
+
+def _term(scenario: Scenario) -> Term:
+    passed = (scenario.year - KNOWN_YEAR) // TERM_YEARS
+    first = KNOWN_YEAR + passed * TERM_YEARS
+    # Late in March the coming meeting is in the next fiscal year, and still of this term.
+    last = max(first + TERM_YEARS - 1, fiscal_year.of(scenario.ahead(DAYS_AHEAD)))
+    term = Term(
+        body=Body.objects.get(key="council"),
+        number=KNOWN_TERM + passed,
+        starts_on=fiscal_year.first_day(first),
+        ends_on=fiscal_year.last_day(last),
+        source_note=f"{SAMPLE}：期の番号、期間および委員",
+    )
+    term.full_clean()
+    term.save_as(SYSTEM, action=ACTION)
+    categories = [category for category, count in scenario.data["members"].items() for _ in range(count)]
+    people = [Member(body=term.body, surname=f"見本{letter(n)}", source_note=SAMPLE) for n in range(len(categories))]
+    create_all_as(people, SYSTEM, action=ACTION)
+    seats = [
+        Appointment(member=member, term=term, category=categories[place], position=place, source_note=SAMPLE)
+        for place, member in enumerate(people)
+    ]
+    create_all_as(seats, SYSTEM, action=ACTION)
+    for seat, office in zip(seats, (Office.CHAIR, Office.VICE_CHAIR), strict=False):
+        members.hold_office(seat, office=office, actor=SYSTEM)
+    return term
+
+
+def _held_meeting(scenario: Scenario, term: Term) -> None:
+    meeting = _meeting(term, "held", scenario.ago(14), None)
+    block = agenda.add_block(meeting, kind=BlockKind.REPORT, actor=SYSTEM)
+    item = agenda.add_item(block, title=f"{MARK}個人情報保護に関する研修の実施状況について", actor=SYSTEM)
+    _add_paper(item, "研修の実施状況を報告する。")
+    meeting = meetings.open_meeting(meeting, actor=SYSTEM)
+    for row in meeting.attendances.all():
+        attendance.record_presence(row, came=row.position != 4, actor=SYSTEM)
+    attendance.take_chair(meeting, office=Office.CHAIR, actor=SYSTEM)
+    outcomes.record_outcome(item, result=Result.REPORTED, actor=SYSTEM)
+    meetings.close_meeting(meeting, starts_at=OPENS_AT, ends_at=CLOSES_AT, actor=SYSTEM, observers=0)
+
+
+def _todays_meeting(scenario: Scenario, term: Term) -> None:
+    """On the day of loading even where that is a holiday, because no meeting opens before its day."""
+    meeting = _meeting(term, "today", scenario.today, scenario.before(PAPERS_DUE_DAYS_AGO))
+    block = agenda.add_block(meeting, kind=BlockKind.REPORT, actor=SYSTEM)
+    presenter = scenario.departments["disclosure"].name
+    for report in scenario.data["reports_of_today"]:
+        item = agenda.add_item(block, title=f"{MARK}{report['title']}", presenter=presenter, actor=SYSTEM)
+        _add_paper(item, report["text"])
+    _note_answers(attendance.call_members(meeting, actor=SYSTEM))
+
+
+def _coming_meeting(scenario: Scenario, term: Term, proposals: Sequence[Proposal]) -> None:
+    meeting = _meeting(term, "coming", scenario.ahead(DAYS_AHEAD), scenario.ahead(PAPERS_DUE_IN_DAYS))
+    block = agenda.add_block(meeting, kind=BlockKind.CONSULTATION, actor=SYSTEM)
+    presenter = scenario.departments["disclosure"].name
+    item = agenda.add_item(block, title=f"{MARK}安全管理措置の基準の見直しについて", presenter=presenter, actor=SYSTEM)
+    agenda.give_number(item, ground=GROUNDS[Subject.AUDIT], actor=SYSTEM)
+    _add_paper(item, "書類の持出しと廃棄に関する基準の見直しについて、意見を求める。")
+    for proposal in proposals:
+        add_filing_papers(agenda.put_on_agenda(meeting, proposal, kind=BlockKind.REPORT, actor=SYSTEM), actor=SYSTEM)
+    _note_answers(attendance.call_members(meeting, actor=SYSTEM)[:-3])
+
+
+def _note_answers(answered: list[Attendance]) -> None:
+    for row in answered:
+        row.answer = Answer.ABSENT if row.position == 6 else Answer.COMING
+    save_all_as(answered, SYSTEM, action=ACTION)
+
+
+def _meeting(term: Term, key: str, held_on: date, papers_due_on: date | None) -> Meeting:
+    return meetings.create_meeting(
+        body=term.body,
+        term=term,
+        held_on=held_on,
+        starts_at=OPENS_AT,
+        place="区役所の会議室（見本）",
+        papers_due_on=papers_due_on,
+        token=token("meeting", key),
+        actor=SYSTEM,
+        source_note=SAMPLE,
+    )
+
+
+def _add_paper(item: AgendaItem, text: str) -> None:
+    papers.add_paper(item, title=item.title, text=text, is_ready=True, actor=SYSTEM)

@@ -1,0 +1,138 @@
+"""Loading a demo ward: the real papers, the samples around today, and what is left to finish after the commit."""
+
+import json
+import uuid
+from contextlib import nullcontext
+from datetime import date, timedelta
+from pathlib import Path
+
+from django.conf import settings
+from django.db import transaction
+from django.utils import timezone
+from django_tasks import task
+
+from nerima_core.dispatches.models import ApprovalPolicy, Mode
+from nerima_core.dispatches.services.upgrade import register_issued
+from nerima_core.files import issued
+from nerima_core.history.writing import SYSTEM, request_id
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
+from nerima_privacy.home.demo import (
+    assessments,
+    audits,
+    council,
+    incidents,
+    proposals,
+    registers,
+    reports,
+    requests,
+    surveys,
+)
+from nerima_privacy.home.demo.custom_fields import load_custom_fields
+from nerima_privacy.home.demo.oversight import load_oversight
+from nerima_privacy.home.demo.past import past_stories
+from nerima_privacy.home.demo.safeguards import load_safeguards
+from nerima_privacy.home.demo.scenario import Scenario
+from nerima_privacy.home.demo.settings import load_settings
+from nerima_privacy.home.demo.timeline import Story, Timeline, Turn
+from oversight.audits.models import TrailCheck
+from oversight.audits.services.trail_checks import check_trail
+from oversight.audits.trail import indexing
+from registry.disposal.services.drawing_up import draw_up_disposal
+from registry.records.demo.demo import load_ward
+
+_READ_AFTER = timedelta(days=6)
+
+
+def load_demo(ward: str, *, in_background: bool = False) -> None:
+    """The papers and the samples, whole or not at all; then `finish`.
+
+    `in_background` leaves that, and the PDFs of issued papers, to the worker. Raises DatabaseFilled.
+    """
+    today = timezone.localdate()
+    with transaction.atomic(), issued.printed_later() if in_background else nullcontext():
+        load_ward(ward)
+        if not _fixture(ward).exists():
+            _ask_for_approvals()
+            return
+        load_samples(ward, today)
+        if in_background:
+            finish.enqueue(ward, today.isoformat())
+    if not in_background:
+        finish.call(ward, today.isoformat())
+
+
+@transaction.atomic
+def load_samples(ward: str, today: date) -> None:
+    """Add the samples to the demo ward `ward` as `records.demo.demo.load_ward` has left it."""
+    scenario = scenario_of(ward, today)
+    with request_id(uuid.uuid4().hex):
+        load_settings(scenario)
+        load_custom_fields(scenario)
+        proposals.settle_old_proposals(scenario)
+        requests.finish_old_requests(scenario)
+        proposals.fill_in_first_activity(scenario)
+        registers.load_records(scenario)
+        registers.load_files(scenario)
+        registers.settle_file_duties(scenario)
+        requests.load_finished_requests(scenario)
+        incidents.load_closed_incidents(scenario)
+        surveys.load_last_survey(scenario)
+        Notice.objects.filter(read_at=None).update(read_at=timezone.now())  # of what is over
+
+        proposals.load_activity(scenario)
+        assessments.load_assessments(scenario)
+        audits.load_audits(scenario)
+        surveys.load_open_survey(scenario)
+        incidents.load_open_incidents(scenario)
+        _play_stories(scenario)
+        reports.carry_over_earlier_years(scenario)
+        council.load_council(scenario, proposals.scheduled_proposals(scenario))
+        load_oversight(scenario)
+        register_issued()
+        _ask_for_approvals()
+
+
+@task()
+def finish(ward: str, loaded_on: str) -> None:
+    """Issue last year's report, verify and index the trail. All need the committed chain, and no first page needs them.
+
+    The queue may run it twice, and a user may be quicker: what is done already stays.
+    """
+    scenario = scenario_of(ward, date.fromisoformat(loaded_on))
+    with request_id(uuid.uuid4().hex):
+        reports.issue_last_report(scenario)
+        if not TrailCheck.objects.exists():
+            check_trail(in_full=True, actor=SYSTEM, begun_at=timezone.now())
+    indexing.complete()
+
+
+def _ask_for_approvals() -> None:
+    ApprovalPolicy(mode=Mode.IN_APPLICATION).save_as(SYSTEM, action="load_demo")
+
+
+def _play_stories(scenario: Scenario) -> None:
+    """Load all that the demo's users did themselves."""
+    timeline = Timeline(scenario)
+    timeline.add(registers.import_linkages(scenario), *past_stories(scenario), *proposals.stories(scenario))
+    timeline.add(_draw_up_disposal(scenario))
+    requests.load_open_requests(scenario, timeline)
+    load_safeguards(scenario, timeline)
+    timeline.play()
+    old_notices = Notice.objects.filter(read_at=None, created_at__lt=timezone.now() - _READ_AFTER)
+    old_notices.update(read_at=timezone.now())
+
+
+def _draw_up_disposal(scenario: Scenario) -> Story:
+    day = scenario.ago(2)
+    officer = yield Turn(Role.OFFICE, day)
+    draw_up_disposal(on=day, due_on=scenario.ahead(28), actor=officer)
+
+
+def scenario_of(ward: str, today: date) -> Scenario:
+    """The samples of a ward that has a fixture of them."""
+    return Scenario(ward, json.loads(_fixture(ward).read_text(encoding="utf-8")), today)
+
+
+def _fixture(ward: str) -> Path:
+    return Path(settings.BASE_DIR) / "fixtures" / "demo" / f"{ward}-today.json"

@@ -1,0 +1,150 @@
+"""Sample proposals, one at each stage, and the sample steps that settle those of the real papers."""
+
+from collections.abc import Mapping
+from datetime import date, timedelta
+from typing import Any
+from uuid import UUID
+
+from nerima_core.common.wareki import PartialDate
+from nerima_core.history.writing import SYSTEM, Actor
+from nerima_core.organization.demo import SAMPLE
+from nerima_core.organization.models import Role, User
+from nerima_privacy.home.demo.registers import GROUND_REASON, categories
+from nerima_privacy.home.demo.scenario import ACTION, Scenario, token
+from nerima_privacy.home.demo.timeline import Story, Turn
+from registry.activities import services as registry
+from registry.activities.cells.states import SEE_COMMENTS
+from registry.activities.demo import ALL_FIELDS_NOTE, MARK
+from registry.records.contracts.inspections import INSPECTION, overdue_inspections
+from registry.records.contracts.services import supervision
+from registry.records.interview.script import questions
+from registry.records.interview.services import answer_questions
+from registry.records.models import ActGround, OutsourcingVersion, Proposal
+from registry.records.proposals.services import drafting, settling, steps
+from registry.records.review.commenting import places_of
+from registry.records.review.services.comments import comment_on_proposal
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING
+from registry.records.states import Route, Status
+
+# Under the Act, which lets the council be told of a proposal that it can no longer be asked about.
+OLD_ONES_REPORTED_ON = date(2023, 5, 22)
+
+
+def settle_old_proposals(scenario: Scenario) -> None:
+    """Report what the papers leave accepted, and inspect what they leave in force. Neither changes a sheet."""
+    for proposal in Proposal.objects.filter(status=Status.ACCEPTED).order_by("pk"):
+        proposal.source_note += f"。{SAMPLE}：審議会への報告とその日付"
+        proposal.save_as(SYSTEM, action=ACTION)
+        if any(record.route == Route.CONSULTATION for record in proposal.records()):
+            settling.report_instead(proposal, actor=SYSTEM)
+        settling.report_proposal(proposal, on=OLD_ONES_REPORTED_ON, actor=SYSTEM)
+    for due in overdue_inspections(OutsourcingVersion.objects.all(), scenario.today):
+        text = f"{MARK}作業場所と書類の保管状況を確認した。"
+        values = {"kind": INSPECTION, "on": scenario.ago(45), "by_whom": f"{MARK}所管課の職員", "text": text}
+        record = OutsourcingVersion.objects.get(pk=due.record)
+        supervision.add_supervision(record, values=values, token=token("inspection", due.record), actor=SYSTEM)
+
+
+def fill_in_first_activity(scenario: Scenario) -> None:
+    """Give real wording to the 業務 that a visitor finds at the top of 収納課's choice."""
+    item = scenario.data["first_activity"]
+    scenario.activity(item["business"]).store_as(SYSTEM, action=ACTION, **item["values"])
+
+
+def stories(scenario: Scenario) -> list[Story]:
+    return [_file(scenario, item) for item in scenario.data["proposals"]]
+
+
+def scheduled_proposals(scenario: Scenario) -> list[Proposal]:
+    """Return those that are to go on the coming meeting's agenda."""
+    tokens = [_token(item) for item in scenario.data["proposals"] if item["stage"] == "scheduled"]
+    return list(Proposal.objects.filter(token__in=tokens).order_by("pk"))
+
+
+def _token(item: Mapping[str, Any]) -> UUID:
+    return token("proposal", item["title"])
+
+
+def _file(scenario: Scenario, item: Mapping[str, Any]) -> Story:
+    """Take a proposal as far as its stage. The office acts a day after the department."""
+    stage = item["stage"]
+    day = scenario.ago(item["days"])
+    department = scenario.activity(item["business"]).department
+    clerk = yield Turn(Role.CLERK, day, department)
+    proposal = _draft(scenario, item, clerk)
+    if stage == "draft":
+        return
+    steps.request_approval(proposal, actor=clerk)
+    if stage == "awaiting_head":
+        return
+    head = yield Turn(Role.HEAD, day, department, hour=14)
+    steps.approve_proposal(proposal, actor=head, on=day)
+    if stage == "submitted":
+        return
+    officer = yield Turn(Role.OFFICE, scenario.ago(item["days"] - 1), hour=16)
+    if stage == "returned":
+        _return(proposal, item["comments"], officer)
+    else:
+        settling.accept_proposal(proposal, actor=officer, routes=dict.fromkeys(proposal.records(), Route.REPORT))
+
+
+def _return(proposal: Proposal, comments: Mapping[str, str], officer: User) -> None:
+    (record,) = proposal.records()
+    places = [place for place in places_of(record) if place.name in comments]
+    comment_on_proposal(proposal, part=record, places=places, texts=comments, actor=officer)
+    steps.return_proposal(proposal, reason=SEE_COMMENTS, actor=officer)
+
+
+def _draft(scenario: Scenario, item: Mapping[str, Any], clerk: Actor) -> Proposal:
+    activity = scenario.activity(item["business"])
+    key = _token(item)
+    proposal = drafting.create_proposal(
+        title=f"{MARK}{item['title']}",
+        department=activity.department,
+        token=key,
+        actor=clerk,
+        source_note=ALL_FIELDS_NOTE,
+    )
+    (record,) = drafting.add_records(proposal, kind=KINDS[item["kind"]], activities=[activity], token=key, actor=clerk)
+    values = item["values"] | categories(activity) | _values_of_kind(scenario, item)
+    chosen = {}
+    if item["stage"] != "draft":
+        chosen = scenario.data["answers"][item["kind"]] | item.get("answers", {})
+    answers = {questions()[name]: codes for name, codes in chosen.items()}
+    answer_questions(record, questions=[], values=values, answers=answers, lock=record.lock, actor=clerk)
+    return proposal
+
+
+def _values_of_kind(scenario: Scenario, item: Mapping[str, Any]) -> dict[str, Any]:
+    first_day = scenario.ahead(75).replace(day=1)
+    start = PartialDate.of(first_day)
+    if "months" in item:
+        after = (first_day + timedelta(days=31 * item["months"])).replace(day=1)
+        return {"period_from": start, "period_to": PartialDate.of(after - timedelta(days=1))}
+    if item["kind"] == LINKAGE.code:
+        return {"linked_on": start}
+    if item["kind"] == OUTSOURCING.code:
+        return {"continues_from": start}
+    provider = scenario.activity(item["from"])
+    return {
+        "continues_from": start,
+        "providing_number": provider.activity.number,
+        "providing_department": provider.department,
+        "providing_department_name": provider.department.sheet_name,
+        "providing_activity_name": provider.name,
+        "kinds": ["family_register"],
+        "grounds": [ActGround.INTERNAL.value],
+        "ground_reason": GROUND_REASON.removeprefix(MARK),
+    }
+
+
+def load_activity(scenario: Scenario) -> None:
+    """A 業務登録 that waits for the office."""
+    item = scenario.data["activity"]
+    department = scenario.departments[item["department"]]
+    values: dict[str, Any] = {name: f"{MARK}{item[name]}" for name in ("name", "purpose", "subjects")}
+    values |= {"items": item["items"], "responsible": department.head_title, "item_kinds": ["social_status"]}
+    version = registry.create_activity(
+        department=department, values=values, token=token("activity"), actor=SYSTEM, source_note=ALL_FIELDS_NOTE
+    )
+    registry.submit_activity(version, actor=SYSTEM)

@@ -1,0 +1,92 @@
+"""What every part of the sample data needs: the day of loading, the fixture, and the rows that it names."""
+
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
+from datetime import date, datetime, time, timedelta
+from functools import cached_property
+from typing import Any
+from unittest.mock import patch
+from uuid import UUID, uuid4, uuid5
+
+from django.db import connection
+from django.utils import timezone
+
+from nerima_core.common import fiscal_year
+from nerima_core.common.working_days import is_closed, rolled
+from nerima_core.history.writing import SYSTEM, request_id
+from nerima_core.organization.charge_holders import holders
+from nerima_core.organization.demo import read_samples, read_ward
+from nerima_core.organization.models import Department, Role
+from registry.activities.demo import samples
+from registry.activities.models import ActivityVersion
+
+ACTION = "load_demo"
+_TOKENS = UUID("8a1f5c52-6b0e-4d0b-9c57-2e4f7d3a9b61")
+
+
+def token(*parts: object) -> UUID:
+    """The same submission token in every loading."""
+    return uuid5(_TOKENS, "/".join(map(str, parts)))
+
+
+def letter(place: int) -> str:
+    """Ａ, Ｂ, …: what stands in the place of a name."""
+    return chr(ord("Ａ") + place % 26)
+
+
+class Scenario:
+    """The fixture `data` of the demo ward `ward`, to be placed around `today`."""
+
+    def __init__(self, ward: str, data: Mapping[str, Any], today: date) -> None:
+        self.ward, self.data, self.today = ward, data, today
+        self.year = fiscal_year.of(today)
+        self.last_year, self._begun = self.year - 1, timezone.now()
+
+    @contextmanager
+    def acting(self, role: Role, day: date, department: Department | None = None, hour: int = 10) -> Iterator[Any]:
+        """The demo's user of that role, or the system where there is none, with the clock set back to `day`.
+
+        The clock is replaced for the whole process, which only loads the demo: the trail itself takes no date.
+        """
+        now, start = timezone.now, timezone.make_aware(datetime.combine(day, time(hour)))
+        with patch.object(timezone, "now", lambda: min(start + (now() - self._begun), now())), request_id(uuid4().hex):
+            yield next(iter(holders([role], self.today, department)), SYSTEM)
+        connection.finish()  # type: ignore[attr-defined]  # or the chain would hold the steps by table, not by time
+
+    def before(self, days: int) -> date:
+        """Return the last working day at least so long ago."""
+        day = self.today - timedelta(days=days)
+        while is_closed(day):
+            day -= timedelta(days=1)
+        return day
+
+    def ago(self, days: int) -> date:
+        """A working day about so long ago, but in this fiscal year: last year's report counts no open case."""
+        return max(self.before(days), fiscal_year.first_day(self.year))
+
+    def ahead(self, days: int) -> date:
+        """The first working day at least so far ahead."""
+        return rolled(self.today + timedelta(days=days))
+
+    def into(self, year: int, days: int) -> date:
+        """The first working day so far into a fiscal year; today where that has not come yet."""
+        return min(rolled(fiscal_year.first_day(year) + timedelta(days=days)), self.today)
+
+    @cached_property
+    def departments(self) -> dict[str, Department]:
+        """By the keys of the ward's fixture."""
+        by_name = {row.name: row for row in Department.objects.select_related("parent__parent")}
+        return {item["key"]: by_name[item["name"]] for item in read_ward(self.ward)["departments"]}
+
+    @cached_property
+    def activities(self) -> dict[tuple[str, str], ActivityVersion]:
+        """The sample activities in force since before April 2022, by theme and kind of work."""
+        rows = ActivityVersion.objects.as_of(self.today).filter(valid_from__lt=fiscal_year.first_day(2022))
+        by_name = {row.name: row for row in rows.select_related("activity", "department__parent__parent")}
+        made = samples(read_samples(self.ward))
+        return {(one.theme, one.work["word"]): by_name[one.name] for one in made if one.name in by_name}
+
+    def activity(self, key: list[str]) -> ActivityVersion:
+        """The activity that the fixture names as [theme, kind of work]."""
+        theme, work = key
+        return self.activities[theme, work]

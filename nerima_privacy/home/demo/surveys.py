@@ -1,0 +1,46 @@
+"""Sample 状況調査: last year's, which gives the report its 延べ人数, and this year's, which is open."""
+
+from datetime import date
+
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.demo import SAMPLE
+from nerima_privacy.home.demo.scenario import Scenario, token
+from registry.activities.demo import MARK
+from registry.records.models import Survey, SurveySheet
+from registry.records.surveys.services import answering, surveying
+
+OF_THE_PAPERS = 200  # persons, for a use of the real papers that is still in force
+
+
+def load_last_survey(scenario: Scenario) -> None:
+    """Answered by every department, and closed."""
+    opened_on, due_on = scenario.into(scenario.year, 3), scenario.into(scenario.year, 35)
+    survey = _open(scenario.last_year, opened_on, due_on)
+    for sheet in survey.sheets.all():
+        _answer(scenario, sheet, due_on)
+    surveying.close_survey(survey, actor=SYSTEM, on=due_on)
+
+
+def load_open_survey(scenario: Scenario) -> None:
+    """One department has submitted its sheet."""
+    survey = _open(scenario.year, scenario.ago(7), scenario.ahead(21))
+    _answer(scenario, survey.sheets.get(department=scenario.departments["tax"]), scenario.ago(1))
+
+
+def _open(year: int, on: date, due_on: date) -> Survey:
+    key = token("survey", year)
+    return surveying.open_survey(year=year, due_on=due_on, token=key, actor=SYSTEM, on=on, source_note=SAMPLE)
+
+
+def _answer(scenario: Scenario, sheet: SurveySheet, on: date) -> None:
+    persons = {
+        (kind, scenario.activity(item["business"]).name): item["persons"]
+        for kind in ("uses", "provisions")
+        for item in scenario.data[kind]
+    }
+    answers = {}
+    for row in sheet.rows.all():
+        number = persons.get(("uses" if row.use_id else "provisions", row.activity_name), OF_THE_PAPERS)
+        answers[row.pk] = answering.Answer(number, 12, None, f"{MARK}毎月1回", "", row.lock)
+    answering.answer_survey(sheet, answers=answers, actor=SYSTEM)
+    answering.submit_survey(sheet, actor=SYSTEM, on=on)

@@ -1,0 +1,62 @@
+"""The one write of the eight questions."""
+
+from django.db import transaction
+from django.utils import timezone
+
+from disclosures.kinds import RequestKind
+from disclosures.models import TermPolicy
+from disclosures.models.policies import STATUTORY_DAYS
+from nerima_core.common import municipality, publication
+from nerima_core.dispatches.models import ApprovalPolicy
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization import rules, services
+from nerima_core.organization.models import Assignment, Role, User, Ward
+from nerima_core.printing.layouts import seed_layouts
+from nerima_core.printing.models import SheetLayout
+from nerima_privacy.home.first_run.answers import Answers
+from nerima_privacy.home.starting import enter_choices
+
+ACTION = "answer_first_questions"
+_REASON = "初期設定"
+
+
+def is_started() -> bool:
+    """Whether the questions were answered, or the municipality was set up without them."""
+    return Assignment.objects.filter(role=Role.OFFICE).exists() or Ward.objects.exclude(started_on=None).exists()
+
+
+@transaction.atomic
+def start_municipality(answers: Answers, *, actor: User) -> Ward:
+    """All that the answers set, or nothing. Raises NotPermitted, DomainError, ValidationError."""
+    rules.require_action(actor, ACTION)
+    User.objects.select_for_update().earliest("pk")  # there may be no municipality to wait on for a second click
+    if is_started():
+        raise DomainError("初期設定は完了しています。変更は、「設定」の各画面で行ってください。")
+    ward = Ward.objects.first() or Ward(**({} if answers.name == municipality.MODEL_WARD else municipality.NEUTRAL))
+    ward.name, ward.kind, ward.office = answers.name, "", answers.office
+    ward.has_one_officer, ward.started_on = answers.has_one_officer, timezone.localdate()
+    ward.head_approves_filings = True
+    if ward.pk is None:
+        ward.publication_method = publication.UNDECIDED
+    services.save_ward(ward, actor=actor, reason=_REASON)
+    if not SheetLayout.objects.exists():  # `migrate` alone leaves a new database empty
+        seed_layouts(SYSTEM, ward.facts)
+    services.choose_modules(used=answers.modules_used, actor=actor)
+    office = services.section_named(answers.office, actor=actor)
+    if answers.roles:  # `create_admin` knew no 課, and has put the administrator beside the head
+        for charge in actor.assignments.filter(role=Role.ADMIN, department=office.parent):
+            charge.department = office
+            charge.save_as(actor, action="edit_organization", reason=_REASON)
+    for role in answers.roles:
+        services.assign(actor, office, role, valid_from=ward.started_on, actor=actor, reason=_REASON)
+    policy = ApprovalPolicy.objects.first() or ApprovalPolicy()
+    policy.mode = answers.approval
+    policy.save_as(actor, action=ACTION)
+    enter_choices(actor)
+    if answers.term != "unknown":
+        term = TermPolicy.objects.of(RequestKind.DISCLOSURE, ward.started_on)
+        term.days, term.is_confirmed = answers.days or STATUTORY_DAYS, True
+        term.basis = "法の施行条例" if answers.days else term.basis
+        term.save_as(actor, action=ACTION)
+    return ward

@@ -1,0 +1,156 @@
+"""The home's list (要対応): what a user must do, the most urgent first, and what others owe."""
+
+from collections import Counter, defaultdict
+from collections.abc import Hashable, Sequence
+from datetime import date
+from functools import partial
+from typing import NamedTuple
+
+from nerima_core.common import municipality
+from nerima_core.history.memo import Memo
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
+from nerima_core.web.tasks import Priority, TaskSource, queries
+from nerima_core.web.tasks.registry import sources_for
+from nerima_core.web.tasks.sources import MANY, USERS_A_DAY, prefetch_departments
+from nerima_privacy.home.worklist import heads
+from nerima_privacy.home.worklist.piles import ROWS, Batch, Pile, by_week, pile_of
+from nerima_privacy.home.worklist.rows import Row, Tier, row_for, urgency
+
+LEAST_READ = 10  # of one source, so that a long one hides no other
+
+
+class Inbox(NamedTuple):
+    """`own`: the user's tasks. `awaited`: what others owe, and is not late."""
+
+    own: Pile
+    awaited: Pile
+
+    def counts(self) -> dict[str, int]:
+        """Return this week's rows as "home", and by their list how many cases wait."""
+        counts: Counter[str | None] = Counter()
+        counted = set()
+        for row in self.own.rows:
+            if row.folded or row.task.case not in counted:  # a case has a row for each pressing duty
+                counts[row.source.counted_in] += row.size
+            if not row.folded:
+                counted.add(row.task.case)
+        for source, count in self.own.rest.items():
+            counts[source.counted_in] += count
+        return {page: count for page, count in counts.items() if page} | {"home": self.own.current.total}
+
+
+class _Reading(NamedTuple):
+    own: list[Batch]
+    awaited: Batch
+
+
+_MEMOS: dict[str, Memo[list[_Reading]]] = defaultdict(lambda: Memo(ignoring=queries.IGNORED_TABLES, room=USERS_A_DAY))
+
+
+def inbox_of(user: User, day: date, room: int = ROWS, trail: dict[int, object] | None = None) -> Inbox:
+    """A group of sources is read again only after a write to their tables. `trail`: as for `Memo.get`."""
+    sources = _sources(user, day)
+    if sources and trail is not None:
+        sources[0].shared("trail", lambda: trail)
+    whose = user.pk, frozenset(user.writer_ids_today), rules.reach(user)
+    readings: list[_Reading] = []
+    for module, group in queries.open_by_module(source for source in sources if not source.is_live).items():
+        key = whose, day, room, municipality.last_read(), *(source.key for source in group)
+        readings += _MEMOS[module].get(key, partial(_read, group, room, key), trail=group[0].shared("trail", dict))
+    readings += _read([source for source in sources if source.is_live], room)
+    return _arranged(readings, room)
+
+
+def _sources(user: User, day: date) -> list[TaskSource]:
+    sources = []
+    for source in sources_for(user, day):
+        if not source.is_on():
+            continue
+        if source.is_offered():
+            sources.append(source)
+        elif watched := heads.watched_by_office_head(source):
+            sources.append(watched)
+    return sources
+
+
+def _arranged(readings: Sequence[_Reading], room: int) -> Inbox:
+    own = pile_of([batch for reading in readings for batch in reading.own], room)
+    awaited = pile_of([reading.awaited for reading in readings], room)
+    return Inbox(own, awaited)
+
+
+def _read(sources: list[TaskSource], room: int, key: Hashable = None) -> list[_Reading]:
+    waiting = queries.find_own(sources, key=key)
+    totals = [found.total for found in waiting if found.source.counted_in]
+    shares = (most for most in range(LEAST_READ, room) if sum(min(total, most) for total in totals) >= room)
+    share = next(shares, room)
+    return [_reading(found, _limit(found, room, share)) for found in waiting]
+
+
+def _limit(found: queries.Found, room: int, share: int) -> int:
+    source = found.source
+    if source.late_verb:  # only reading a row tells whether it has become a 督促
+        return found.total
+    if not source.counted_in:
+        return room * LEAST_READ // ROWS
+    return room if source.is_legal or source.priority is Priority.PROMPT else share
+
+
+def _reading(found: queries.Found, limit: int) -> _Reading:
+    source = found.source
+    if heads.is_watched(source):
+        return _watched_reading(found, limit)
+    is_left_to_staff = heads.is_left_to_staff(source)
+    if is_left_to_staff and source.counted_in:  # any of them may be late
+        limit = found.total
+    rows = sorted((row_for(source, task, rank) for rank, task in enumerate(found.read(limit))), key=urgency)
+    if is_left_to_staff:
+        rows = [heads.as_seen_by_head(row) for row in rows]
+    departments = []
+    if found.items and found.total > MANY:
+        prefetch_departments(found.items)
+        departments = [source.department_of(item) for item in found.items]
+    own = Batch(source, [row for row in rows if not row.task.is_awaited], departments=departments)
+    awaited = Batch(source, [row for row in rows if row.task.is_awaited])
+    unread = range(len(rows), found.total)
+    if source.counted_in:
+        return _Reading(by_week(own._replace(unread=unread)), awaited)
+    return _Reading(by_week(own), awaited._replace(unread=unread))
+
+
+def _watched_reading(found: queries.Found, limit: int) -> _Reading:
+    """Only the legal deadlines that are late or near, and the duties that have no day."""
+    source = found.source
+    rows = (row_for(source, task, rank) for rank, task in enumerate(found.read(limit)))
+    pressing = (row for row in rows if row.tier is Tier.LEGAL or row.is_pressing_duty)
+    near = [heads.as_seen_by_office_head(row) for row in pressing if not row.task.is_awaited]
+    unread = range(limit, found.total) if len(near) == limit else ()
+    return _Reading([Batch(source, near, unread)], Batch(source, []))
+
+
+def folded_row(inbox: Inbox, code: str, key: str) -> Row | None:
+    """Return the row that stands for many tasks of a source. Its first task, `key`, may have been settled since."""
+    rows = [row for pile in inbox for row in pile.rows if row.folded and row.source.code == code]
+    return min(rows, key=lambda row: row.task.key != key, default=None)
+
+
+def by_department(
+    user: User, day: date, code: str, department: str = "", folded: Row | None = None
+) -> list[tuple[str, list[Row]]]:
+    """Return the tasks of the sources with this code under their departments; with `folded`, only that row's."""
+    sources = [source for source in queries.offered(user, day) if source.code == code]
+    ranks = None
+    if folded:
+        sources = [source for source in sources if source.key == folded.source.key]
+        ranks = set(folded.folded)
+    rows: dict[str, list[Row]] = defaultdict(list)
+    for found in queries.find(sources):
+        pairs = found.read_all()
+        prefetch_departments(item for item, _task in pairs)
+        for rank, (item, task) in enumerate(pairs):
+            name = found.source.department_of(item)
+            if task and department in ("", name) and (ranks is None or rank in ranks):
+                rows[name].append(row_for(found.source, task, rank))
+    groups = [(name, sorted(group, key=urgency)) for name, group in rows.items()]
+    return sorted(groups, key=lambda group: urgency(group[1][0]))

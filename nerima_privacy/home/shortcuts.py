@@ -1,0 +1,89 @@
+"""The home's ways to start: the buttons beside its heading, and the links of a department and of an auditor."""
+
+from dataclasses import dataclass
+
+from nerima_core.organization import modules, rules
+from nerima_core.organization.models import Role, User
+from nerima_core.organization.paper_approvals import works_alone
+from nerima_core.web.menu import PAGES
+from nerima_core.web.routes import url_of
+from registry.records.planning.forms import intentions
+from registry.records.sheets.kinds import KINDS
+
+_ICONS = {"outsourcing": "out", "linkage": "link", "out-of-purpose": "flow", "provision": "people"}
+_REGISTERS = ["activity_list", "personal_file_list", *(kind.list_page for kind in KINDS.values())]
+_SUBJECTS = {
+    "activity_list": "業務の登録",
+    "personal_file_list": "ファイル簿",
+    "request_list": "開示等請求",
+    "incident_list": "事故の報告",
+    "meeting_list": "審議会",
+}
+_FILINGS = [
+    ("create_activity", "個人情報を扱う業務を始める", "docs", "業務登録"),
+    ("create_personal_file", "名簿やデータベースを作る", "plus", "個人情報ファイル"),
+    ("choose_change", "登録した内容を変更する", "pen", "変更、廃止"),
+]
+
+
+@dataclass(frozen=True)
+class Shortcut:
+    """A link. `note` is its second line, `css` its look."""
+
+    label: str
+    url: str
+    icon: str = ""
+    note: str = ""
+    css: str = ""
+
+
+def purpose() -> str:
+    """Return the sentence that tells a new user what the product is for, without the modules that are off."""
+    subjects = "、".join(words for route, words in _SUBJECTS.items() if modules.is_on(route))
+    return f"個人情報保護の事務（{subjects or '記録'}）を、期限とともに管理するシステムです。"
+
+
+def is_clerk(user: User) -> bool:
+    """Return whether the home begins with what the user can file. The office's own clerks begin with its tasks."""
+    return Role.CLERK in user.roles_today and Role.OFFICE not in user.roles_today
+
+
+def buttons(user: User, *, is_setting_up: bool = False) -> list[Shortcut]:
+    """None is the primary one, which is that of the first task. A new ward is offered only what cannot wait."""
+    is_secretary = Role.SECRETARIAT in user.roles_today and rules.may(user, "create_meeting")
+    has_report_button = rules.may(user, "report_incident") and not is_clerk(user)
+    routine = [
+        (rules.may(user, "move_staff"), Shortcut("一括異動", url_of("move_staff"), "out")),
+        (rules.may(user, "edit_organization"), Shortcut("担当と異動", url_of("people_list"), "people")),
+        (Role.ADMIN in user.roles_today, Shortcut("管理サイト", url_of("admin:index"), "db")),
+        (is_secretary, Shortcut("会議を登録", url_of("create_meeting"), "plus")),
+    ]
+    pressing = [
+        (has_report_button, Shortcut("事故を報告", url_of("report_incident"), "alert", css="btn-d")),
+        (rules.may(user, "receive_request"), Shortcut("請求を受付", url_of("receive_request"), "plus")),
+    ]
+    offered = pressing if is_setting_up else routine + pressing
+    return [button for is_shown, button in offered if is_shown]
+
+
+def starts(user: User) -> list[Shortcut]:
+    """Named by what the department intends, with the form that it takes; none for other roles."""
+    if user.roles_today.isdisjoint([Role.CLERK, Role.HEAD]) and not works_alone(user):
+        return []
+    filings = [Shortcut(words, url_of(route), *look) for route, words, *look in _FILINGS if rules.may(user, route)]
+    if rules.may(user, "find_procedures"):
+        guide = url_of("find_procedures")
+        for code, words in intentions():
+            filings.append(Shortcut(words, f"{guide}?kind={code}", _ICONS[code], KINDS[code].label))
+        filings.append(Shortcut("必要な手続を調べる", guide, "info", "マイナンバーを扱う場合、分からない場合"))
+    if is_clerk(user) and rules.may(user, "report_incident"):
+        filings.append(Shortcut("事故を報告", url_of("report_incident"), "alert", "誤送付、紛失など", "is-alert"))
+    return filings
+
+
+def lookups(user: User) -> list[Shortcut]:
+    """For an auditor: each register is one page from the home, and so a record of a past day is three."""
+    if not rules.may(user, "unusual_changes"):
+        return []
+    routes = [route for route in _REGISTERS if rules.may(user, route)]
+    return [Shortcut(PAGES[route].label, url_of(route)) for route in routes]

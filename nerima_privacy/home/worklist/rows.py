@@ -1,0 +1,151 @@
+"""One row of the home: its day, and its place among the others."""
+
+from collections.abc import Sequence
+from datetime import date, timedelta
+from enum import IntEnum
+from functools import lru_cache
+from typing import NamedTuple
+
+from nerima_core.common.working_days import rolled
+from nerima_core.web.tasks import Priority, Task, TaskSource
+from nerima_core.web.tasks.sources import WEEK
+
+_FRIDAY = 4
+_WORKING_DAYS_AHEAD = 3
+
+
+class Tier(IntEnum):
+    LEGAL = 0
+    OVERDUE = 1
+    TODAY = 2
+    PAST_TARGET = 3
+    AHEAD = 4
+
+
+class Row(NamedTuple):
+    """A task, `days` before its deadline or else its `target` day (目安). `rank` is its place in its source."""
+
+    source: TaskSource
+    task: Task
+    rank: int
+    days: int
+    target: date | None
+    following: Sequence["Row"] = ()  # the other tasks of its case
+    folded: Sequence[int] = ()  # the ranks of the tasks of its source for which it stands
+    departments: Sequence[tuple[str, int, str]] = ()  # of those, where known: name, number and URL
+
+    @property
+    def size(self) -> int:
+        return len(self.folded) or 1
+
+    @property
+    def is_legal(self) -> bool:
+        """Return whether the law's clock runs, or may run although its last day is not known yet."""
+        return self.source.is_legal and (self.task.countdown is not None or self.days <= 0)
+
+    @property
+    def is_returned(self) -> bool:
+        return self.task.state[0] == "returned"
+
+    @property
+    def day(self) -> date | None:
+        """Return the last day on which it can be done in time."""
+        if self.task.countdown:
+            return self.source.day + timedelta(days=self.days)
+        return self.target
+
+    @property
+    def days_late(self) -> int:
+        return -self.days
+
+    @property
+    def priority(self) -> Priority:
+        if self.source.is_legal:
+            return Priority.PROMPT
+        return self.task.priority or self.source.priority
+
+    @property
+    def is_prompt(self) -> bool:
+        return self.priority is Priority.PROMPT and (self.task.countdown is None or self.days <= WEEK)
+
+    @property
+    def is_due_soon(self) -> bool:
+        """A task without a day is, if its source allows no time."""
+        if self.is_prompt and self.task.countdown:
+            return True
+        today = self.source.day
+        if self.task.begins_on and (self.task.begins_on - today).days <= days_in_view(today):
+            return True
+        return self.days <= (days_in_view(today) if self.day else 0)
+
+    @property
+    def is_current(self) -> bool:
+        """Return whether it is a row of the home, and not inside a folded line."""
+        if self.task.is_awaited or self.priority is Priority.HOUSEKEEPING:
+            return False
+        if self.task.is_handed_over:
+            return True
+        return self.is_due_soon or self.is_prompt or self.is_returned or self.priority is Priority.REVIEW
+
+    @property
+    def is_pressing_duty(self) -> bool:
+        """Return whether it is a legal duty that is late, due within a week, or owed without a day."""
+        return bool(self.task.duty) and self.is_current
+
+    @property
+    def tier(self) -> Tier:
+        if self.is_legal and self.days <= WEEK:
+            return Tier.LEGAL
+        if self.days > 0:
+            return Tier.AHEAD
+        if self.days == 0:
+            return Tier.TODAY
+        return Tier.OVERDUE if self.task.countdown else Tier.PAST_TARGET
+
+
+def row_for(source: TaskSource, task: Task, rank: int) -> Row:
+    """A task of unknown age has no day, and stands where a new one would."""
+    if (task.priority or source.priority) is Priority.HOUSEKEEPING:
+        return Row(source, task, rank, source.assumed_days, None)
+    if task.countdown:
+        return Row(source, task, rank, task.countdown.days, None)
+    if task.is_undated:  # it is never late, and comes right after today's work
+        return Row(source, task, rank, 1, None)
+    target = task.target or _target(source, task)
+    if target is None:
+        return Row(source, task, rank, source.assumed_days, None)
+    target = max(target, task.not_before or target)
+    return Row(source, task, rank, (target - source.day).days, target)
+
+
+def _target(source: TaskSource, task: Task) -> date | None:
+    start = task.since or task.day
+    if start is None:
+        return None
+    allowed = source.assumed_days
+    if task.state[0] == "returned":
+        allowed = min(WEEK, allowed)
+    return source.target_from(start, allowed)
+
+
+def urgency(row: Row) -> tuple[int, int, bool, int, int]:
+    """Among passed targets, what allowed the least time comes first: a possible leak, before a year-old draft."""
+    tier = row.tier
+    if tier is Tier.PAST_TARGET:
+        return tier, row.source.assumed_days, True, row.days, row.source.order
+    if row.task.countdown:
+        return tier, row.days, False, row.source.order, row.rank
+    return tier, max(row.days, 0), True, row.source.order, row.rank
+
+
+def next_friday(today: date) -> date:
+    return today + timedelta(days=(_FRIDAY - today.weekday()) % WEEK)
+
+
+@lru_cache(maxsize=4)
+def days_in_view(today: date) -> int:
+    """Return the days until Friday, or until the third working day from now if that is later."""
+    last = today
+    for _ in range(_WORKING_DAYS_AHEAD):
+        last = rolled(last + timedelta(days=1))
+    return (max(last, next_friday(today)) - today).days

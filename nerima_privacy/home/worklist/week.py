@@ -1,0 +1,103 @@
+"""Puts this week's rows under their headings, and folds the other tasks by kind."""
+
+from collections import Counter, defaultdict
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from nerima_core.web.tasks import Priority
+from nerima_privacy.home.worklist.piles import Pile
+from nerima_privacy.home.worklist.rows import Row, next_friday
+
+_LATE = "期限超過"
+_SOON = "期限が近いもの"
+_RETURNED = "差戻し"
+_PROMPT = "速やかに行うもの"
+_HANDED_OVER = "届いた照会・回答"
+_REVIEW = "審査・承認待ち"
+_SATURDAY = 5
+_FEW = 5
+
+HOUSEKEEPING = "データの整備"
+_OTHERS = "その他"
+# By the app of a task's source, in the order of the lines.
+_KINDS = {
+    **dict.fromkeys(["disclosures", "incidents", "complaints"], "請求・事故・苦情"),
+    **dict.fromkeys(["registry", "file_register", "records", "disposal"], "台帳・手続"),
+    "councils": "審議会",
+    **dict.fromkeys(["safeguards", "assessments", "audits", "reports", "public"], "点検・報告"),
+}
+
+
+def sections(rows: Sequence[Row], today: date) -> list[tuple[str, list[Row]]]:
+    """Return the headings that have rows. `rows` come in the order of their urgency."""
+    headings = (_LATE, _SOON, _RETURNED, _PROMPT, _HANDED_OVER, _REVIEW)
+    groups: dict[str, list[Row]] = {heading: [] for heading in headings}
+    for row in rows:
+        groups[_heading(row)].append(row)
+    groups[_SOON].sort(key=lambda row: row.days)
+    words = {_SOON: _week_heading(groups[_SOON], today)}
+    return [(words.get(heading, heading), group) for heading, group in groups.items() if group]
+
+
+def _heading(row: Row) -> str:
+    if row.days < 0:
+        return _LATE
+    if row.is_due_soon:
+        return _SOON
+    if row.is_returned:
+        return _RETURNED
+    if row.is_prompt:
+        return _PROMPT
+    return _HANDED_OVER if row.task.is_handed_over else _REVIEW
+
+
+def _week_heading(rows: Sequence[Row], today: date) -> str:
+    """Late in the week, and for a legal deadline, the rows reach into the next one."""
+    friday = next_friday(today)
+    last = max([friday, *(row.day for row in rows if row.day)])
+    words = "今週" if last == friday and today.weekday() != _SATURDAY else _SOON
+    return f"{words}（{last.month}月{last.day}日まで）"
+
+
+@dataclass(frozen=True)
+class Fold:
+    """One folded line."""
+
+    kind: str
+    rows: list[Row]
+    is_open: bool
+
+    @property
+    def total(self) -> int:
+        return sum(row.size for row in self.rows)
+
+    @property
+    def nearest_day(self) -> date | None:
+        return min((row.day for row in self.rows if row.day), default=None)
+
+    @property
+    def counts(self) -> list[tuple[str, int]]:
+        """Return the number of its tasks by their source's title, the nearest first."""
+        counts: Counter[str] = Counter()
+        for row in self.rows:
+            counts[row.source.title] += row.size
+        return list(counts.items())
+
+
+def folds(own: Pile) -> list[Fold]:
+    """A few later tasks are shown open where nothing else is: closed lines would save no room."""
+    groups: dict[str, list[Row]] = defaultdict(list)
+    for row in own.rows:
+        if not row.is_current:
+            groups[_kind(row)].append(row)
+    later = sum(len(rows) for kind, rows in groups.items() if kind != HOUSEKEEPING)
+    is_open = not own.current.rows and later <= _FEW
+    kinds = dict.fromkeys([*_KINDS.values(), _OTHERS, HOUSEKEEPING])
+    return [Fold(kind, groups[kind], is_open and kind != HOUSEKEEPING) for kind in kinds if kind in groups]
+
+
+def _kind(row: Row) -> str:
+    if row.priority is Priority.HOUSEKEEPING:
+        return HOUSEKEEPING
+    return _KINDS.get(row.source.app_label, _OTHERS)

@@ -1,0 +1,99 @@
+"""How the last backup ended. Noted in VAR_DIR, and on PostgreSQL for the other hosts too, which make none."""
+
+import json
+import shutil
+import socket
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import Any
+
+from django.conf import settings
+from django.core.cache import cache
+from django.db import Error, connection
+from django.utils import timezone
+
+from nerima_core.common import attempts, scratch
+from nerima_privacy.operations.backups import archives
+
+LEAST_SHARE, LEAST_BYTES, AMPLE_BYTES = 0.1, 2**29, 50 * 2**30
+_KEY = "last-backup"
+
+
+@dataclass(frozen=True)
+class Backups:
+    """When the last whole one was made; when a later one failed; whether their disk was nearly full then."""
+
+    made_at: datetime | None
+    failed_at: datetime | None
+    is_cramped: bool
+
+
+def scarce_room(folder: Path) -> int | None:
+    """The free bytes of a disk that is nearly full, else None."""
+    try:
+        total, _, free = shutil.disk_usage(folder)
+    except OSError:
+        return None
+    return free if free < max(LEAST_BYTES, min(total * LEAST_SHARE, AMPLE_BYTES)) else None
+
+
+@contextmanager
+def recorded(folder: Path) -> Iterator[None]:
+    """Note how the block ends, which makes a backup in `folder`. What is not noted leaves the attempt's marker."""
+    has_failed = True
+    try:
+        yield
+        has_failed = False
+    finally:
+        made_at = archives.last_made()
+        note = {
+            "host": socket.gethostname(),
+            "at": timezone.now().timestamp(),
+            "made_at": made_at and made_at.timestamp(),
+            "has_failed": has_failed,
+            "is_cramped": scarce_room(folder) is not None,
+        }
+        with suppress(OSError):
+            with scratch.whole_file(_path()) as file:
+                file.write(json.dumps(note).encode())
+            _marker().unlink(missing_ok=True)
+            _path().chmod(0o644)  # root may have made this one by hand
+        if connection.vendor == "postgresql":
+            with suppress(Error):
+                cache.set(_KEY, note, None)
+
+
+def has_succeeded() -> bool:
+    """Return whether a backup was ever made. Only a host that has made none asks the others."""
+    return (archives.last_made() or read().made_at) is not None
+
+
+def read() -> Backups:
+    """One query on PostgreSQL, none on SQLite."""
+    notes: list[dict[str, Any]] = []
+    made = [archives.last_made()]
+    with suppress(OSError, ValueError):
+        notes.append(json.loads(_path().read_bytes()))
+    if began := attempts.abandoned_at(_marker()):
+        notes.append({"at": began, "has_failed": True, "is_cramped": False})
+    shared = cache.get(_KEY) if connection.vendor == "postgresql" else None
+    if shared and shared["host"] != socket.gethostname():
+        notes.append(shared)
+        made.append(shared["made_at"] and datetime.fromtimestamp(shared["made_at"], UTC))
+    made_at = max(filter(None, made), default=None)
+    if not notes:
+        return Backups(made_at, None, is_cramped=False)
+    last = max(notes, key=lambda note: note["at"])
+    at = datetime.fromtimestamp(last["at"], UTC)
+    return Backups(made_at, at if last["has_failed"] and not (made_at and made_at > at) else None, last["is_cramped"])
+
+
+def _marker() -> Path:
+    return Path(settings.LAST_BACKUP).with_name(attempts.BACKUP)
+
+
+def _path() -> Path:
+    return Path(f"{settings.LAST_BACKUP}-outcome")

@@ -1,0 +1,23 @@
+"""The custom fields (独自項目) that are public. No other custom value or label reaches this app."""
+
+from collections.abc import Iterable
+
+from nerima_privacy.public.fields import PublicField
+from registry.activities.models import CustomField, FiledVersion
+from registry.activities.models.custom_fields import defined_fields
+
+
+def public_fields(fields: Iterable[CustomField]) -> tuple[PublicField, ...]:
+    return tuple(PublicField(field.name, field.label) for field in fields)
+
+
+def texts(version: FiledVersion, fields: Iterable[CustomField]) -> dict[str, str]:
+    return {field.name: field.text_in(version.custom_values) for field in fields}
+
+
+def to_index(versions: Iterable[FiledVersion]) -> list[CustomField]:
+    """Return the public fields of their register, or none where no version has a value to find."""
+    for version in versions:
+        if version.custom_values:
+            return [field for field in defined_fields(version.REGISTER) if field.is_public]
+    return []

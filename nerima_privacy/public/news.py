@@ -1,0 +1,82 @@
+"""The front page's 新着情報, in which a register's changes of one day are one line.
+
+One cause, such as a moved counter or a renamed department, changes hundreds of entries, and not the same item in each.
+"""
+
+from collections import defaultdict
+from collections.abc import Hashable
+from dataclasses import dataclass
+
+from django.db.models import Exists, F, OuterRef, Q
+
+from nerima_core.history.memo import Memo
+from nerima_privacy.public import activities, assessments, councils, files, incidents, opinions
+from nerima_privacy.public.entries import CHANGES, Event
+from nerima_privacy.public.setting import Setting
+from nerima_privacy.public.site.catalog import memo_key
+from registry.activities import sheets
+from registry.activities.models import ActivityStatus, ActivityVersion
+from registry.file_register.models import PublicEntry
+
+
+@dataclass(frozen=True)
+class Line:
+    events: list[Event]
+
+    @property
+    def registers(self) -> list[str]:
+        return list(dict.fromkeys(event.register for event in self.events))
+
+    @property
+    def shown_items(self) -> list[str]:
+        return list(dict.fromkeys(item for event in self.events for item in event.shown_items))
+
+
+_LINES: Memo[list[Line]] = Memo(room=4)
+
+
+def lines(setting: Setting, limit: int) -> list[Line]:
+    """Return the newest lines. On one day, incidents come first."""
+    return _LINES.get((memo_key(setting), limit), lambda: _lines(setting, limit))
+
+
+def _lines(setting: Setting, limit: int) -> list[Line]:
+    events = [*incidents.newest(setting, limit)]
+    events += councils.newest(limit)
+    if setting.has_opinions:
+        events += opinions.newest(limit)
+    if setting.has_assessments:
+        events += assessments.newest(setting, limit)
+    events += [*_of_files(setting, limit), *_of_activities(setting, limit)]
+    grouped: dict[Hashable, list[Event]] = defaultdict(list)
+    for event in sorted(events, key=lambda event: event.day, reverse=True):
+        key = (event.day, event.what) if event.what in CHANGES else event
+        grouped[key].append(event)
+    return [Line(group) for group in grouped.values()][:limit]
+
+
+def _of_files(setting: Setting, limit: int) -> list[Event]:
+    known = files.states_so_far(setting)
+    changes = known.filter(since__gt=F("entry__published_on"))
+    days = changes.order_by("-since").values("since").distinct()[:limit]
+    published = known.order_by("-entry__published_on", "-entry_id").filter(since__lte=F("entry__published_on"))
+    removed = PublicEntry.objects.filter(pk__in=known.values("entry"), removed_on__lte=setting.today)
+    wanted = Q(entry__in=changes.filter(since__in=days).values("entry"))
+    wanted |= Q(entry__in=published.values("entry")[:limit])
+    wanted |= Q(entry__in=removed.order_by("-removed_on", "-pk").values("pk")[:limit])
+    return files.events(known.filter(wanted).select_related("version", "entry__file"), setting)
+
+
+def _of_activities(setting: Setting, limit: int) -> list[Event]:
+    if not setting.activity_fields:
+        return []
+    so_far = Q(status=ActivityStatus.REGISTERED, valid_from__lte=setting.today)
+    known = ActivityVersion.objects.filter(so_far)
+    is_change = Exists(known.filter(activity=OuterRef("activity"), valid_from__lt=OuterRef("valid_from")))
+    days = known.filter(is_change).order_by("-valid_from").values("valid_from").distinct()[:limit]
+    begun = known.filter(~is_change).order_by("-valid_from", "-pk")
+    abolished = known.filter(abolished_on__lte=setting.today).order_by("-abolished_on", "-pk")
+    wanted = Q(activity__in=known.filter(is_change, valid_from__in=days).values("activity"))
+    wanted |= Q(activity__in=begun.values("activity")[:limit])
+    wanted |= Q(activity__in=abolished.values("activity")[:limit])
+    return activities.events(sheets.printable().filter(so_far, wanted), setting)

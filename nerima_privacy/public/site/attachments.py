@@ -1,0 +1,52 @@
+"""The ZIP's folder `attachments/`: all that is published, as documents, for a CMS that takes no pages."""
+
+from collections.abc import Iterator, Mapping
+from pathlib import PurePosixPath
+from typing import NamedTuple
+
+from django.template.loader import render_to_string
+from django.urls import reverse
+
+from disclosures.cases.sheets.request_form import blank_forms, title_of
+from nerima_core.printing import caching, glyphs, pdf
+from nerima_privacy.public import assessments
+from nerima_privacy.public.registers import KINDS
+from nerima_privacy.public.setting import Setting
+from nerima_privacy.public.site.catalog import Listed
+from nerima_privacy.public.site.middleware import ROOT
+
+FOLDER = "attachments"
+CONTENTS = f"{FOLDER}/contents.xlsx"
+HEADINGS = ["ファイル名", "種類", "名称"]
+_DOCUMENTS = {".pdf", ".docx", ".xlsx"}
+
+
+class Attachment(NamedTuple):
+    """One line of the folder's contents."""
+
+    name: str
+    label: str
+    title: str
+
+
+def copies(names: list[str], pages: Mapping[str, Listed], setting: Setting) -> Iterator[tuple[str, Attachment]]:
+    """Yield those files of the ZIP that are the document of a listed page. A register's sheets are in its volume."""
+    entries = assessments.entries(setting)
+    titles = {url: f"{entry['name']}　{label}" for entry in entries for url, label in entry["files"]}
+    for route in ("public_request_form_pdf", "public_request_form_word"):
+        titles |= {reverse(route, args=[kind]): title_of(kind) for kind in blank_forms(setting.today)}
+    for name in names:
+        path = PurePosixPath(name)
+        page = pages.get(f"{ROOT}{path.with_suffix('')}/") or pages.get(f"{ROOT}{path.parent}/")
+        if page and path.suffix in _DOCUMENTS and path.parts[0] not in KINDS:
+            yield name, Attachment("-".join(path.parts), page.label, titles.get(ROOT + name, page.title))
+
+
+def assessment_notice(setting: Setting) -> bytes | None:
+    """Print what the page says beside the 評価書, such as until when and where opinions are taken."""
+    entries = assessments.entries(setting)
+    if not entries:
+        return None
+    context = {"title": assessments.TITLE, "entries": entries}
+    fragment = glyphs.substitute(render_to_string("public/_sheet_assessments.html", context))
+    return caching.once([fragment], lambda: pdf.render([fragment], title=assessments.TITLE))

@@ -1,0 +1,184 @@
+"""The writes of the public site: how it is published, its export, and the record that an export was put up."""
+
+from collections.abc import Callable
+from datetime import date
+from io import BytesIO
+from pathlib import Path
+from tempfile import TemporaryFile
+from typing import IO, NamedTuple
+from zipfile import ZIP_DEFLATED, ZipFile
+
+from django.conf import settings
+from django.db import transaction
+from django.urls import reverse
+from django.utils import timezone
+
+from nerima_core.common import municipality
+from nerima_core.files import purposes
+from nerima_core.files import services as files
+from nerima_core.files.gate.services import WORKER_SECONDS, inspect_file
+from nerima_core.files.kinds import FileType
+from nerima_core.files.models import StoredFile
+from nerima_core.files.purposes import Reach
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
+from nerima_core.notices import jobs
+from nerima_core.notices.models import UNFINISHED, Job
+from nerima_core.notices.progress import Progress
+from nerima_core.organization import rules
+from nerima_core.organization.models import User, Ward
+from nerima_core.printing import caching
+from nerima_privacy.public import setting
+from nerima_privacy.public.models import PublicPolicy, SiteExport
+from nerima_privacy.public.site import catalog, changes
+from nerima_privacy.public.site.archive import Archive
+from oversight.assessments.uploads import files_on_site
+
+KIND = PURPOSE = "public-site"
+KEEP_DAYS = 30
+_TRIES = 3
+
+
+class Built(NamedTuple):
+    """A ZIP, what it holds, and how many PDFs or parts of them had to be printed for it."""
+
+    content: bytes
+    pages: dict[str, catalog.Listed]
+    printed: int
+
+
+class Written(NamedTuple):
+    """As `Built`, with the ZIP in an open file or already in the store."""
+
+    file: IO[bytes] | files.StagedContent
+    pages: dict[str, catalog.Listed]
+    printed: int
+
+
+def register_export() -> None:
+    """Called while the application starts."""
+    jobs.register(KIND, _work, name="公表サイトのZIPの作成", repeatable=True, cancellable=True)
+    types = frozenset({FileType.ZIP})
+    purposes.register(
+        purposes.Purpose(
+            PURPOSE, "公表サイト", types, 0, _may_read, KEEP_DAYS, is_uploaded=False, reach=Reach.GENERATED
+        )
+    )
+
+
+def _may_read(user: User, stored: StoredFile) -> bool:
+    return rules.may(user, "site_status")
+
+
+@transaction.atomic
+def edit_site(
+    *, publication_method: str, public_url: str, accessibility_url: str, contact_url: str, actor: Actor
+) -> Ward:
+    """公表サイトの設定. Raises ValidationError."""
+    rules.require_action(actor, "edit_site")
+    ward = _locked_ward()
+    ward.publication_method, ward.public_url = publication_method, public_url and f"{public_url.rstrip('/')}/"
+    ward.store_as(actor, action="edit_site", accessibility_url=accessibility_url, contact_url=contact_url)
+    municipality.remember(ward.facts)
+    return ward
+
+
+@transaction.atomic
+def publish_reports(*, on: date, actor: Actor) -> None:
+    """運用状況の掲載: changes that one answer of the policy in force. Without a policy it makes none."""
+    rules.require_action(actor, "publish_reports")
+    row = PublicPolicy.objects.select_for_update().as_of(on).first() or _locked_ward()
+    if not row.publishes_reports:
+        row.publishes_reports = True
+        row.save_as(actor, action="publish_reports")
+
+
+def _locked_ward() -> Ward:
+    ward: Ward | None = Ward.objects.select_for_update().first()
+    if ward is None:
+        raise DomainError("自治体が登録されていません。先に「初期設定」で自治体の名称を登録してください。")
+    return ward
+
+
+def start_export(*, actor: User) -> Job:
+    """The export as a job; the user's own, if one has not ended yet."""
+    rules.require_action(actor, "export_site")
+    return running_export(actor.pk) or jobs.start(KIND, title="公表サイトのZIPの作成", owner=actor)
+
+
+def running_export(user: int | None) -> Job | None:
+    """That user's export that has not ended yet."""
+    running: Job | None = Job.objects.filter(kind=KIND, owner=user, state__in=UNFINISHED).first()
+    return running
+
+
+def _work(job: Job, progress: Progress) -> None:
+    def report(done: int, total: int) -> None:
+        progress.step(done, total)
+        jobs.go_on(job)
+
+    with TemporaryFile(dir=settings.VAR_DIR) as file:  # the system's temporary folder may lie in memory
+        written = write_zip(file, report)
+        with files.staged(file) as content, jobs.completing(job, progress):
+            store_export(written._replace(file=content), actor=job.owner)
+            job.message = "ZIPを作成しました。「結果を開く」からダウンロードして掲載し、掲載を記録してください。"
+            job.result_url = reverse("site_status")
+
+
+def build(report: Callable[[int, int], None] = lambda done, total: None) -> Built:
+    """Do as `write_zip` in memory, which suits a small site."""
+    content = BytesIO()
+    written = write_zip(content, report)
+    return Built(content.getvalue(), written.pages, written.printed)
+
+
+def write_zip(file: IO[bytes], report: Callable[[int, int], None] = lambda done, total: None) -> Written:
+    """Write the public pages of one moment: what was published or withdrawn meanwhile makes it begin again."""
+    for stored in files_on_site(timezone.localdate()):  # an earlier release has put them up unexamined
+        inspect_file(stored, seconds=WORKER_SECONDS)
+    # The pages of earlier copies stay, where they say that their entry was removed.
+    former = {url for pages in changes.uploads().values_list("pages", flat=True).iterator(1) for url in pages}
+    with caching.in_folder(Path(settings.VAR_DIR) / "site-prints") as prints:
+        for _ in range(_TRIES):
+            known = setting.read(timezone.localdate())
+            pages = catalog.listing(known)
+            file.seek(0)
+            file.truncate()
+            with ZipFile(file, "w", ZIP_DEFLATED) as target:
+                Archive(target, known, report).write(pages, sorted(former - pages.keys()))
+            if catalog.listing(setting.read(timezone.localdate())) == pages:
+                return Written(file, pages, len(prints.printed))
+    raise DomainError("作成中に、公表する内容が繰り返し変更されました。しばらくしてから、再度作成してください。")
+
+
+@transaction.atomic
+def store_export(built: Built | Written, *, actor: Actor) -> SiteExport:
+    """Earlier ZIPs are discarded, so that nobody puts up what has been withdrawn since."""
+    rules.require_action(actor, "export_site")
+    now = timezone.now()
+    earlier = StoredFile.objects.filter(purpose=PURPOSE, discarded_at=None)
+    files.discard(earlier, action="export_site", actor=actor, at=now)
+    name = f"public-site-{timezone.localtime(now):%Y%m%d-%H%M}.zip"
+    content = built.file if isinstance(built, Written) else built.content
+    stored = files.put(name, content, kind=FileType.ZIP, is_active=False, actor=actor, purpose=PURPOSE)
+    return SiteExport(exported_at=now, file=stored, pages=built.pages).store_as(actor, action="export_site")
+
+
+@transaction.atomic
+def record_site_upload(export: SiteExport, *, actor: Actor) -> SiteExport:
+    """掲載の記録: from now on this export is what residents read."""
+    rules.require_action(actor, "record_site_upload")
+    export = SiteExport.objects.select_for_update().get(pk=export.pk)
+    if export.uploaded_at:
+        raise DomainError("このZIPの掲載は、既に記録されています。")
+    return export.store_as(actor, action="record_site_upload", uploaded_at=timezone.now())
+
+
+@transaction.atomic
+def undo_site_upload(export: SiteExport, *, reason: str, actor: Actor) -> SiteExport:
+    """The upload before it counts again. Raises ReasonRequired."""
+    rules.require_action(actor, "undo_site_upload")
+    export = SiteExport.objects.select_for_update().get(pk=export.pk)
+    if not export.uploaded_at:
+        raise DomainError("このZIPの掲載は、記録されていません。")
+    return export.store_as(actor, action="undo_site_upload", reason=reason, uploaded_at=None)

@@ -1,0 +1,67 @@
+"""Synonyms (言い換え辞書): everyday words that find the official ones in the public search."""
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from functools import lru_cache
+from itertools import islice, product
+
+from django.conf import settings
+from django.core.exceptions import ValidationError
+
+from nerima_core.search.words import understand
+
+MOST_WORDS = 10  # on the right of one line
+MOST_READINGS = 12  # each is one more search
+_ARROW, _COMMA = re.compile(r"[：:→\t]"), re.compile(r"[、,，､\t]")
+
+Synonyms = Mapping[str, Sequence[str]]  # a folded everyday word: the official words as typed
+
+
+def default_text() -> str:
+    """What holds until the office saves its own."""
+    return (settings.BASE_DIR / "fixtures" / "synonyms.txt").read_text(encoding="utf-8")
+
+
+@lru_cache(maxsize=4)
+def parse(text: str) -> Synonyms:
+    """Lines of 「住民税：特別区民税、市民税」, or cells pasted from a table. Raises ValidationError."""
+    found: dict[str, list[str]] = {}
+    faults = []
+    for number, line in enumerate(text.splitlines(), 1):
+        if not line.strip():
+            continue
+        word, *rest = _ARROW.split(line.strip(), maxsplit=1)
+        official = [one.strip() for one in _COMMA.split("".join(rest)) if one.strip()]
+        if fault := _fault(word, official):
+            faults.append(f"{number}行目「{line.strip()[:30]}」：{fault}")
+        else:
+            found.setdefault(understand(word).phrases[0], []).extend(official)
+    if faults:
+        raise ValidationError(faults[:20])
+    return found
+
+
+def _fault(word: str, official: Sequence[str]) -> str:
+    if not official or any(_ARROW.search(one) or not understand(one) for one in official):
+        return "「住民税：特別区民税、市民税」の形で入力してください。"
+    if len(understand(word).phrases) != 1:
+        return "「：」の前には、言葉を1つだけ入力してください。"
+    if len(official) > MOST_WORDS:
+        return f"「：」の後の言葉は{MOST_WORDS}個以内にしてください。"
+    return ""
+
+
+def readings(text: str, synonyms: Synonyms) -> list[tuple[str, tuple[str, ...]]]:
+    """What to search for: `text` itself, then its variants, each with the official words that were put in."""
+    choices = [[(phrase, ""), *_replaced(phrase, synonyms)] for phrase in understand(text).phrases]
+    variants = islice(product(*choices), 1, MOST_READINGS)
+    return [(text, ())] + [
+        (" ".join(phrase for phrase, _ in parts), tuple(word for _, word in parts if word)) for parts in variants
+    ]
+
+
+def _replaced(phrase: str, synonyms: Synonyms) -> Iterator[tuple[str, str]]:
+    # The longest word alone: 区民税 within 特別区民税 is not what somebody who types the latter means.
+    word = max((word for word in synonyms if word in phrase), key=len, default="")
+    for official in synonyms.get(word, ()):
+        yield phrase.replace(word, official), official

@@ -1,0 +1,151 @@
+"""What was meant for the public and has not reached it, or has reached it and is no longer true."""
+
+from collections import Counter
+from datetime import date
+from typing import NamedTuple
+
+from django.db.models import Exists, Q, QuerySet, Subquery
+from django.urls import reverse
+
+from councils.models import Minutes, OpinionPublication
+from incidents.models import YearlyTable
+from nerima_core.common import municipality, publication
+from nerima_core.organization import modules
+from nerima_core.organization.models import Role, Ward
+from nerima_core.organization.permissions.public import PUBLISHING
+from nerima_core.web.tasks import Priority, Task, TaskSource, register
+from nerima_core.web.tasks.arrivals import local_day
+from nerima_privacy.public.models import PublicPolicy
+from nerima_privacy.public.site import changes
+from nerima_privacy.reports import errata
+from nerima_privacy.reports.corrections import corrections
+from nerima_privacy.reports.models import AnnualReport, Erratum
+from nerima_privacy.reports.provenance import Declarations
+from nerima_privacy.reports.rechecks import ISSUED_REPORTS
+from oversight.assessments.models import Assessment
+from registry.file_register.models import PublicEntry
+
+
+@register
+class ReportsToPublish(TaskSource):
+    """A municipality that has a policy has chosen, and may publish elsewhere; only one without is asked."""
+
+    code, title, order = "reports_to_publish", "未公表の運用状況", 123
+    verb = "運用状況を公表する"
+    button = "公表"
+    assumed_days = 7
+    actions, roles, counted_in = ("publish_reports",), [Role.OFFICE], "annual_report"
+    due, counts_down = "issued_on", False
+
+    def is_on(self) -> bool:
+        return modules.is_on("annual_report")
+
+    def rows(self) -> QuerySet:
+        has_chosen = Exists(PublicPolicy.objects.as_of(self.day)) | Exists(Ward.objects.filter(publishes_reports=True))
+        return AnnualReport.objects.filter(~has_chosen, issued_on__isnull=False)
+
+    def task(self, row: AnnualReport) -> Task:
+        return self.line(row, state=("waiting", "未公表"))
+
+
+@register
+class ReportsToCorrect(TaskSource):
+    """Each public report of which the registers say something else. Each doubtful year costs a whole count."""
+
+    code, title, order = "reports_to_correct", "現在の記録と異なる運用状況", 124
+    verb = "運用状況の正誤表を掲載する"
+    button = "正誤表を掲載"
+    actions, counted_in = ("publish_errata",), "annual_report"
+    is_computed, memo = True, code
+    detail = "発行した後に、台帳の内容が変わりました。"
+
+    def rows(self) -> QuerySet:
+        policy = PublicPolicy.objects.as_of(self.day)
+        by_itself = ~Exists(policy) & Exists(Ward.objects.filter(publishes_reports=True))
+        return AnnualReport.objects.as_of(self.day).filter(Exists(policy.filter(publishes_reports=True)) | by_itself)
+
+    def read(self, rows: QuerySet) -> list[AnnualReport]:
+        rows = rows.filter(ISSUED_REPORTS.doubtful())
+        if not rows:
+            return []
+        declarations = Declarations()
+        return [row for row in rows if errata.unpublished(corrections(row, declarations), errata.standing(row))]
+
+    def task(self, row: AnnualReport) -> Task:
+        return self.line(row, state=("submitted", "要訂正"), step_url=reverse("publish_errata", args=[row.fiscal_year]))
+
+
+class _SiteTask(TaskSource):
+    counted_in = "site_status"
+    is_computed, has_rows, queryset = True, False, Ward.objects.none()
+
+    def own_rows(self) -> QuerySet:
+        return self.rows()
+
+
+class _Update(NamedTuple):
+    """`turn` tells one round from the next, so that each is notified."""
+
+    turn: str
+    pending: list[changes.Change]
+
+
+def _first_unsent() -> date | None:
+    """Return the day of the first publication that the uploaded copy lacks."""
+    exported_at = Subquery(changes.uploads().values("exported_at")[:1])
+    is_unsent = Q(history_date__gt=exported_at) | Q(~Exists(changes.uploads()))
+    first, *others = (
+        model.history.filter(is_unsent, action__in=PUBLISHING).order_by().values_list("history_date", flat=True)
+        for model in (PublicEntry, Minutes, OpinionPublication, YearlyTable, Erratum, Assessment)
+    )
+    return local_day(first.union(*others).order_by("history_date").first())
+
+
+@register
+class SiteToUpdate(_SiteTask):
+    """One task for all that differs. It is registered twice, and only one of the two has it."""
+
+    code, title, order = "site_update", "公表サイトの更新", 8
+    priority = Priority.PROMPT
+    verb, button, assumed_days = "公表サイトを更新する", "更新", 7
+    actions = ("record_site_upload",)
+
+    def is_on(self) -> bool:
+        return publication.is_carried_out()
+
+    def read(self, rows: QuerySet) -> list[_Update]:
+        pending = list(changes.pending(self.day).values())
+        if not pending or pending[0].is_urgent != self.is_urgent:
+            return []
+        last = changes.uploads().values_list("pk", flat=True).first()
+        return [_Update(f"{last} {sum(change.is_urgent for change in pending)}", pending)]
+
+    def task(self, row: _Update) -> Task:
+        counts, first = Counter(change.kind for change in row.pending), row.pending[0]
+        detail = "、".join(f"{kind.label}{counts[kind]:,}件" for kind in reversed(changes.Kind) if counts[kind])
+        if not self.is_urgent:
+            return Task(self.title, reverse("site_status"), detail, ("waiting", "未更新"), since=_first_unsent())
+        detail += f"（{first.page.label}の{first.kind.label}を含む）"
+        return Task(self.title, reverse("site_status"), detail, ("found", "至急"))
+
+
+register(SiteToUpdate, is_urgent=True, assumed_days=0)
+
+
+@register
+class MethodToChoose(_SiteTask):
+    """A new municipality is asked once it has published something."""
+
+    code, title, order = "publication_method", "公表の方法", 9
+    verb, button, assumed_days = "公表の方法を選択する", "選択", 0
+    actions = ("edit_site",)
+
+    def is_on(self) -> bool:
+        return municipality.last_read().publication_method == publication.UNDECIDED
+
+    def read(self, rows: QuerySet) -> list[str]:
+        return [self.title] if changes.has_publications(self.day) else []
+
+    def task(self, row: str) -> Task:
+        detail = "公表した内容を、住民が閲覧できるかどうかの確認が必要です。"
+        return Task(row, reverse("site_status"), detail, ("waiting", "未選択"), step_url=reverse("edit_site"))

@@ -1,0 +1,34 @@
+"""The words by which residents ask for a whole kind of page, whose own texts need not hold them."""
+
+import re
+from typing import NamedTuple
+
+from nerima_core.common.text import search_key
+
+MINUTES_WORDS = ("議事録", "会議録", "議事要旨", "議事概要", "会議要録")
+_INCIDENT_WORDS = "漏えい|漏洩|漏泄|ろうえい|流出|りゅうしゅつ|事故|情報[のが]?[漏も]れ|事務処理ミス|インシデント"
+
+
+class Topic(NamedTuple):
+    """Both are patterns over folded text. static/js/public-search.js uses them too.
+
+    names    a search with one of these asks for the kind
+    dropped  what the pages need not hold then
+    """
+
+    names: str
+    dropped: str
+
+    def other_words(self, text: str) -> str | None:
+        """Return what else a search for this kind asks for, and None for any other search."""
+        folded = search_key(text)
+        if not re.search(self.names, folded):
+            return None
+        return re.sub(self.dropped, " ", folded)
+
+
+MINUTES = Topic(search_key("|".join(MINUTES_WORDS)), search_key(f"の?(?:{'|'.join(MINUTES_WORDS)})"))
+INCIDENTS = Topic(
+    search_key(_INCIDENT_WORDS),
+    search_key(f"[のが]?(?:個人)?(?:{_INCIDENT_WORDS}|情報|事案|事件|公表|一覧)(?:等|し?た|について)?[のが]?"),
+)

@@ -1,0 +1,32 @@
+from django.apps import AppConfig
+
+
+class ReportsConfig(AppConfig):
+    """運用状況: what the ward says of a year, one source of truth for every figure."""
+
+    name = "nerima_privacy.reports"
+    verbose_name = "運用状況"
+
+    def ready(self) -> None:
+        from nerima_core.dispatches import kinds
+        from nerima_core.history.rechecks import comparisons
+        from nerima_core.organization import reassignment
+        from nerima_privacy.reports.demo import load_reports
+        from nerima_privacy.reports.models import VisitedDepartment, VisitFinding
+        from nerima_privacy.reports.paper_kind import AnnualReports
+        from nerima_privacy.reports.rechecks import ISSUED_REPORTS
+        from nerima_privacy.reports.resources import register_resource
+        from nerima_privacy.reports.sheets import register_annual_report
+        from nerima_privacy.reports.visits.evidence import finding_tables
+        from nerima_privacy.reports.visits.shares import OPEN_FINDINGS
+        from oversight.safeguards.board import tables
+        from registry.records.demo.demo import register_part
+
+        register_part(load_reports)
+        register_annual_report()
+        kinds.register(AnnualReports())
+        register_resource()
+        comparisons.register(ISSUED_REPORTS)
+        reassignment.exempt(VisitedDepartment, "department", "調査を受けたときの課であり、改正ののちも変わらない")
+        reassignment.register(VisitFinding, OPEN_FINDINGS)
+        tables.register(finding_tables)

@@ -1,0 +1,72 @@
+"""運用状況の表の書出し: every figure of a report as a row, and 表6 with its words."""
+
+from collections.abc import Callable, Iterator, Mapping
+from typing import Any, NamedTuple
+
+from nerima_core.common.pictures import exported_label
+from nerima_core.common.tables.figures import FigureText
+from nerima_privacy.reports.models import CARRIED_FIGURES
+from nerima_privacy.reports.provenance import detail_mark, mark_in, marked
+from nerima_privacy.reports.texts import FIGURES as PLACES
+from nerima_privacy.reports.texts import UNKNOWN
+
+
+class Figure(NamedTuple):
+    """書き出す数の一行."""
+
+    table: str
+    part: str
+    label: str
+    unit: str
+    number: str
+
+
+Columns = list[tuple[str, Callable[[Any], str]]]
+FIGURES: Columns = [
+    ("表", lambda row: row.table),
+    ("区分", lambda row: row.part),
+    ("項目", lambda row: row.label),
+    ("単位", lambda row: row.unit),
+    ("数", lambda row: FigureText(row.number)),
+]
+INCIDENTS: Columns = [  # released
+    ("番号", lambda row: str(row["number"])),
+    ("種別", lambda row: row["kind"]),
+    ("発生した月", lambda row: row["month"]),
+    ("起こした者", lambda row: row["actor"]),
+    ("内容", lambda row: row["summary"]),
+    ("影響のあった数", lambda row: FigureText("、".join(row["figures"]))),
+    ("原因", lambda row: row["cause"]),
+    ("所管", lambda row: "、".join(row["departments"])),
+]
+
+
+def figure_rows(told: Mapping[str, Any], appeals: int | None) -> Iterator[Figure]:
+    """表1から表3, the figures of the sentences with the 審査請求, and 第三者点検 with their days.
+
+    A total that is carried over or provisional says so in 区分.
+    """
+    for number, table in enumerate(told["tables"], start=1):
+        lines = [(part["heading"], line) for part in table["parts"] for line in part["lines"]]
+        for part, line in (*lines, ("", table["total"])):
+            for unit, (count, _) in zip(table["columns"], line["cells"], strict=True):
+                heading = marked(f"表{number}　{table['heading']}", detail_mark(told, "requests"))
+                yield Figure(heading, part, line["label"], unit, str(count))
+    totals = [
+        (name, code, unit, told["figures"][code]) for name, (code, unit) in PLACES.items() if code in told["figures"]
+    ]
+    totals.append((CARRIED_FIGURES["appeals"], "appeals", "件", appeals))
+    carried = told.get("carried_over", {})
+    codes = [code for code in ("reviews", "incidents") if code in carried]
+    totals += [(exported_label(CARRIED_FIGURES[code]), code, "件", carried[code]) for code in codes]
+    for name, code, unit, total in totals:
+        yield Figure("", mark_in(told, code), name, unit, UNKNOWN if total is None else str(total))
+    for table in told["reviews"] or ():
+        kind = marked(table["kind"], detail_mark(told, "reviews"))
+        for row in table["rows"]:
+            yield Figure(kind, "、".join(row["departments"]), row["name"], "点検実施日", row["day"])
+
+
+def incident_rows(told: Mapping[str, Any]) -> Iterator[Mapping[str, Any]]:
+    """表6."""
+    yield from told["incidents"]["rows"] if told["incidents"] else ()

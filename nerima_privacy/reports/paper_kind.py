@@ -1,0 +1,76 @@
+"""The annual report as an outgoing paper. It is known by its year, because it has no row until it is first saved."""
+
+from datetime import date
+from typing import Any
+
+from django.urls import reverse
+from django.utils import timezone
+
+from incidents.publication import sheets as yearly_table
+from nerima_core.common import fiscal_year
+from nerima_core.dispatches.kinds import Description, LayoutUse, Options, PaperKind
+from nerima_core.dispatches.models import Dispatch
+from nerima_core.dispatches.omissions import sheet_use
+from nerima_core.history.facts import ChangedFact, Fact
+from nerima_core.history.writing import Actor
+from nerima_core.organization.municipality import organ_name
+from nerima_privacy.reports import sheets, survey_coverage
+from nerima_privacy.reports.corrections import between, places
+from nerima_privacy.reports.models import AnnualReport
+from nerima_privacy.reports.services import annual
+
+
+class AnnualReports(PaperKind):
+    code, label, model = annual.PAPER_KIND, "運用状況", AnnualReport
+    action, route, read_action = "issue_annual_report", "annual_report", "annual_report"
+    print_route = "print_annual_report"
+
+    def key_of(self, row: Any) -> int:
+        return int(row.fiscal_year)
+
+    def get(self, key: int) -> Any:
+        return AnnualReport.objects.of_year(key)
+
+    def lock(self, key: int) -> Any:
+        return AnnualReport.objects.select_for_update().of_year(key)
+
+    def url(self, dispatch: Dispatch, route: str = "") -> str:
+        return reverse(route, args=[dispatch.row]) if route else reverse(self.route, query={"year": dispatch.row})
+
+    def describe(self, row: Any, options: Options) -> Description:
+        return Description(str(row), organ_name(), row.issued_on or timezone.localdate())
+
+    def page(self, row: Any, options: Options) -> str:
+        note = options.get("remark", "").strip().replace("\r\n", "\n")
+        return sheets.fragment(row, {**sheets.values(row), "note": note})
+
+    def layout_use(self, row: AnnualReport, options: Options) -> LayoutUse | None:
+        if row.printed is not None:
+            return None
+        layouts = sheets.wording_of(row)
+
+        def read_values() -> dict[str, object]:
+            values = sheets.values(row)
+            figures = [words for _, words in places(values)]
+            return {**values, "incident_layout": layouts[yearly_table.CODE], "worded_figures": figures}
+
+        return sheet_use(layouts[sheets.CODE], fiscal_year.last_day(row.fiscal_year), read_values)
+
+    def facts(self, row: AnnualReport) -> list[Fact]:
+        """They say what changed; the page is always that of the present registers."""
+        return [Fact(place, place, words) for place, words in places(sheets.values(row))]
+
+    def changes(self, row: AnnualReport, dispatch: Dispatch) -> list[ChangedFact]:
+        """Also a row of a table that has come or gone."""
+        found = between(dict(old.values()), dict(places(sheets.values(row)))) if (old := dispatch.made_from) else []
+        return [ChangedFact(one.label, one.before, one.after) for one in found]
+
+    def cautions(self, row: AnnualReport) -> list[str]:
+        return survey_coverage.cautions(row.fiscal_year)
+
+    def case_began_on(self, row: AnnualReport) -> date:
+        last = fiscal_year.last_day(row.fiscal_year)
+        return last if last < timezone.localdate() else fiscal_year.first_day(row.fiscal_year)
+
+    def require_ready(self, row: Any, options: Options, on: date, actor: Actor) -> None:
+        annual.require_ready(row.fiscal_year, options.get("remark", ""), on, actor)

@@ -1,0 +1,180 @@
+"""図で見る運用状況: a year of the registers in pictures, each beside the table of its figures."""
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from datetime import date
+from urllib.parse import urlencode
+
+from django.urls import reverse
+
+from disclosures.statistics.behind import DAYS, Figure
+from disclosures.statistics.printed import headings
+from disclosures.statistics.reading import figures_of
+from disclosures.statistics.tables import Figures
+from incidents.models import Incident, YearlyTable
+from incidents.publication import counts
+from nerima_core.common import fiscal_year
+from nerima_core.common.pictures import UNKNOWN, Cell, Line, Picture
+from nerima_core.common.wareki import format_date
+from nerima_core.organization import modules
+from nerima_core.organization.models import Department, DepartmentKind
+from nerima_privacy.reports.holdings import REGISTERS, Holding, Register, holdings
+from nerima_privacy.reports.models import ReportedRegister
+from nerima_privacy.reports.provenance import CARRIED_OVER, PROVISIONAL, Declarations, Provenance, marked
+from registry.records.proposals import pace
+from registry.records.sheets.kinds import KINDS
+
+# 案件の決定までの日数: the council meets every month or two. The last band has no end.
+_BANDS = {30: "30日まで", 60: "31日から60日まで", 90: "61日から90日まで"}
+_LONGER, _PENDING = "91日以上", "手続中"
+_UNKNOWN = f"登録がなく、数は{UNKNOWN}です。"
+# 年度の動き, by the codes with which the list of 業務登録 is asked for it.
+_MOVED = {"new": "新規", "changed": "変更", "abolished": "終了"}
+
+_REPORTED = {
+    "activities": ReportedRegister.ACTIVITIES,
+    "files": ReportedRegister.FILES,
+    "outsourcing": ReportedRegister.OUTSOURCINGS,
+    "out-of-purpose": ReportedRegister.USES,
+    "provision": ReportedRegister.PROVISIONS,
+    "linkage": ReportedRegister.LINKAGES,
+}
+
+
+def pictures(year: int, today: date) -> list[Picture]:
+    """The pictures of a fiscal year as the registers are now; of the year that runs, up to `today`.
+
+    The number of statements does not depend on what is registered.
+    """
+    day = min(fiscal_year.last_day(year), today)
+    held = holdings(year, day)
+    asked, table = figures_of(year, even_empty=True)[year], YearlyTable.objects.of_year(year)
+    cases = Incident.objects.in_fiscal_year(year).slips()
+    divisions = (counts.by_kind(cases, year), counts.by_cause(cases, year))
+    counted = {
+        **{_REPORTED[register.code]: one and one.standing for register, one in zip(REGISTERS, held, strict=True)},
+        "requests": asked.requests.total or None,
+        "incidents": sum(tally.cases for tally in divisions[0].tallies) or (0 if table.issued_on else None),
+    }
+    provenance = Declarations().of(year, counted, has_issued_table=bool(table.issued_on))
+    by_name = {
+        "annual_report": [_registers(held, provenance, year, day), _divisions(held, provenance, day)],
+        "requests": [_requests(asked, provenance)],
+        "proposal_list": [_proposals(year)],
+        "incidents": _incidents(divisions, provenance, year),
+    }
+    return [picture for name, its in by_name.items() if modules.is_on(name) for picture in its]
+
+
+def with_marks(what: str, marks: Mapping[str, str]) -> str:
+    """「令和4年3月31日現在（移行値：業務登録／未確定：外部委託、電算結合）」; `marks` by label."""
+    labels = {mark: [label for label in marks if marks[label] == mark] for mark in (CARRIED_OVER, PROVISIONAL)}
+    return marked(what, "／".join(f"{mark}：{'、'.join(some)}" for mark, some in labels.items() if some))
+
+
+def total_picture(code: str, heading: str, what: str, number: int | None, mark: str) -> Picture:
+    """The picture of a register whose details are not there: its total alone, or that nobody knows it."""
+    if number is None:
+        return Picture(code, heading, what, [], [], f"数は{UNKNOWN}です。")
+    lines = [Line("合計", [Cell(number)])]
+    return Picture(code, heading, marked(what, mark), ["件数"], lines, "内訳はありません。", adds_up=False)
+
+
+def _registers(held: Sequence[Holding | None], provenance: Provenance, year: int, day: date) -> Picture:
+    """登録と記録の数, with what the year brought; of that a register that differs from its total says nothing."""
+    lines, marks = [], {}
+    for register, one in zip(REGISTERS, held, strict=True):
+        code = _REPORTED[register.code]
+        if not modules.is_on(code):
+            continue
+        moved: Mapping[str, int | None] = dict.fromkeys(_MOVED)
+        if one and not provenance.differs(code):
+            moved = {"new": one.new, "changed": one.changed, "abolished": one.ended}
+        cells = [Cell(number, _movement(register, name, year, day)) for name, number in moved.items()]
+        url = "" if code in provenance.carried else _list(register, day)
+        lines.append(Line(register.label, [Cell(provenance.number(code), url), *cells]))
+        marks[register.label] = provenance.mark(code)
+    columns = ["有効件数", *_MOVED.values()]
+    what = with_marks(f"{format_date(day)}現在の件数と年度中の増減", marks)
+    return Picture("registers", "登録と記録", what, columns, lines, adds_up=False)
+
+
+def _divisions(held: Sequence[Holding | None], provenance: Provenance, day: date) -> Picture:
+    """部ごとの数, the largest first."""
+    known = [one for one in held if one and modules.is_on(one.register.list_page)]
+    sizes: Counter[Department] = sum((Counter(one.divisions) for one in known), Counter())
+    lines = [
+        Line(division.name, [Cell(one.divisions.get(division, 0), _list(one.register, day, division)) for one in known])
+        for division in sorted(sizes, key=lambda division: (-sizes[division], division.pk))
+    ]
+    columns = [one.register.short for one in known]
+    remark = "" if lines else "有効な登録・記録はありません。" if known else _UNKNOWN
+    marks = {
+        one.register.short: PROVISIONAL for one in known if not provenance.is_complete(_REPORTED[one.register.code])
+    }
+    return Picture(
+        "divisions", "部ごとの登録と記録", with_marks(f"{format_date(day)}現在", marks), columns, lines, remark
+    )
+
+
+def _list(register: Register, day: date, division: Department | None = None) -> str:
+    """The list behind a figure; only those of records can be narrowed to a 部."""
+    asked = {"as_of": format_date(day, "short")}
+    if division is not None:
+        if register.code not in KINDS or division.kind == DepartmentKind.ORGAN:
+            return ""
+        asked["holder"] = str(division.pk)
+    return f"{reverse(register.list_page)}?{urlencode(asked)}"
+
+
+def _movement(register: Register, movement: str, year: int, day: date) -> str:
+    """業務登録 alone has lists of what a year brought, and these are of the whole year."""
+    if register.code != "activities" or day < fiscal_year.last_day(year):
+        return ""
+    return f"{reverse(register.list_page)}?{urlencode({'movement': movement, 'year': year})}"
+
+
+def _requests(asked: Figures, provenance: Provenance) -> Picture:
+    """表3 of the 運用状況."""
+    year, url, total = asked.year, reverse("request_list"), provenance.number("requests")
+    if provenance.differs("requests"):
+        return total_picture("requests", "開示等請求", fiscal_year.label(year), total, CARRIED_OVER)
+    lines = [
+        Line(row.label, [Cell(row.count, f"{url}?figure={Figure(year, DAYS, row.code).key}")])
+        for row in (() if total is None else asked.days)
+    ]
+    remark = "" if lines else _UNKNOWN if total is None else "日数の区分が登録されていません。"
+    what = marked("開示等請求", PROVISIONAL if "requests" in provenance.provisional else "")
+    return Picture("requests", headings(year)[2], what, ["件数"], lines, remark)
+
+
+def _proposals(year: int) -> Picture:
+    """案件の提出から決定までの日数."""
+    taken = Counter(map(_band, pace.days_to_decision(year)))
+    lines = [Line(band, [Cell(taken[band])]) for band in (*_BANDS.values(), _LONGER, _PENDING)] if taken else []
+    remark = f"この年度に提出し、諮問する案件{'です' if taken else 'はありません'}。"
+    return Picture("proposals", "提出から決定までの日数", "案件", ["件数"], lines, remark)
+
+
+def _band(days: int | None) -> str:
+    if days is None:
+        return _PENDING
+    return next((words for up_to, words in _BANDS.items() if days <= up_to), _LONGER)
+
+
+def _incidents(divisions: Sequence[counts.Division], provenance: Provenance, year: int) -> list[Picture]:
+    """事故 by 種別 and by 原因."""
+    label, total = fiscal_year.label(year), provenance.number("incidents")
+    if provenance.differs("incidents"):
+        return [total_picture("incidents", "事故", label, total, CARRIED_OVER)]
+    if total:
+        what = marked(label, PROVISIONAL if "incidents" in provenance.provisional else "")
+        return [_of_division(division, what) for division in divisions]
+    words = _UNKNOWN if total is None else "この年度の事故はありません。"
+    return [Picture("incidents", "事故", marked(label, provenance.mark("incidents")), [], [], words)]
+
+
+def _of_division(division: counts.Division, label: str) -> Picture:
+    url = f"{reverse('incident_list')}?slips=1&"
+    lines = [Line(tally.label, [Cell(tally.cases, url + urlencode(tally.asked))]) for tally in division.tallies]
+    return Picture(division.key, f"事故の{division.heading}", label, ["件数"], lines)

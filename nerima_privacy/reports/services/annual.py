@@ -1,0 +1,167 @@
+"""運用状況の編集と発行: the words of a year, and the day from which the report stays as it is."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from datetime import date
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.utils import timezone
+
+from nerima_core.common import fiscal_year
+from nerima_core.common.municipality import current
+from nerima_core.common.validators import MAX_TEXT
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.services import approvals, issues
+from nerima_core.dispatches.services.issues import NO_PARTICULARS, Particulars
+from nerima_core.files import issued
+from nerima_core.history.anchors import Anchor
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
+from nerima_core.organization import modules, rules
+from nerima_privacy.reports import checks, sheets
+from nerima_privacy.reports.annual import data_of
+from nerima_privacy.reports.facts import Facts, facts_of
+from nerima_privacy.reports.models import AnnualReport, ReportStatus
+from nerima_privacy.reports.texts import BLOCKS, unknown_places
+
+PAPER_KIND = "annual-report"
+
+
+class AlreadyIssued(DomainError):
+    """発行ずみの運用状況: what went out is not changed; what has become known since stands in its 正誤."""
+
+    def __init__(self, report: AnnualReport) -> None:
+        super().__init__(
+            f"{report}は発行済みです。発行後に変わった数は、正誤に表示します。誤りは「正誤表に掲載」で訂正します。"
+        )
+
+
+class TableNotIssued(DomainError):
+    """公表していない表6: its words are looked at when it is issued, and only then go out with the report."""
+
+    default_message = "事故の年度別一覧が公表されていません。先に「発行の手順」で公表してください。"
+
+
+class DoesNotAddUp(DomainError):
+    """検算のあわない報告: issued only with a word of reason, which is printed as its note."""
+
+    def __init__(self, faults: Sequence[str]) -> None:
+        super().__init__(
+            f"一致しない数があります：{'、'.join(faults)}。このまま発行する場合は、理由を注記に入力してください（報告に掲載します）。"
+        )
+
+
+@transaction.atomic
+def edit_annual_report(year: int, *, texts: Mapping[str, str], lock: int, actor: Actor) -> AnnualReport:
+    """運用状況の文の編集: the blocks that this year says in other words than the layout.
+
+    Raises AlreadyIssued, StaleEdit, and ValidationError for a place in braces that stands for nothing.
+    """
+    rules.require_action(actor, "edit_annual_report")
+    report = _locked(year)
+    report.check_lock(lock)
+    usual = sheets.wording_of(report)[sheets.CODE]["wording"]["phrases"]
+    given = {key: _typed(texts[key]) for key in BLOCKS if key in texts}
+    if faults := _faults(given):
+        raise ValidationError(faults)
+    hidden = {key: text for key, text in report.texts.items() if not modules.is_on(key)}
+    report.texts = hidden | {key: text for key, text in given.items() if text != usual[key]}
+    report.store_as(actor, action="edit_annual_report")
+    approvals.void(PAPER_KIND, report, actor=actor, action="edit_annual_report")
+    return report
+
+
+def _typed(text: str) -> str:
+    return text.strip().replace("\r\n", "\n")  # a browser's line ends
+
+
+def _faults(texts: Mapping[str, str]) -> dict[str, str]:
+    found = {}
+    for key, text in texts.items():
+        if wrong := unknown_places(text):
+            found[key] = (
+                f"{'、'.join(wrong)}は、差込み項目にありません。「差込み項目」にある名称を｛｝で囲んでください。"
+            )
+        elif len(text) > MAX_TEXT:
+            found[key] = f"{MAX_TEXT:,}文字以内で入力してください。"
+    return found
+
+
+@transaction.atomic
+def issue_annual_report(
+    year: int,
+    *,
+    issued_on: date,
+    remark: str,
+    lock: int,
+    on: date,
+    actor: Actor,
+    particulars: Particulars = NO_PARTICULARS,
+) -> AnnualReport:
+    """運用状況の発行: frozen with its figures, its words and the wording of the day, and kept as PDF; `on` is today.
+
+    Raises AlreadyIssued, StaleEdit, TableNotIssued, DoesNotAddUp, and ValidationError for a day before the year's end
+    or in the future.
+    """
+    rules.require_action(actor, "issue_annual_report")
+    report = _locked(year)
+    report.check_lock(lock)
+    if not is_over_by(year, issued_on):
+        raise ValidationError({"issued_on": "発行日には、年度の終了後の日を入力してください。"})
+    if issued_on > on:
+        raise ValidationError({"issued_on": f"発行日は、本日（{format_date(on)}）までの日にしてください。"})
+    report.remark = _typed(remark)
+    facts = facts_of(year)
+    told = sheets.as_it_stands(report, facts)
+    _require_ready(facts, checks.checks(facts, told), report.remark)
+    layouts = sheets.wording_of(report)
+    anchor = Anchor.now(timezone.now()).printed
+    given = {"particulars": replace(particulars, sent_on=issued_on), "options": {"remark": report.remark}}
+    with issues.issue(PAPER_KIND, report, on=on, actor=actor, **given):
+        report.printed = {"sheet": told, "data": data_of(facts), "layouts": layouts, "anchor": anchor}
+        report.printed["explains_anchor"] = bool(anchor)  # a report of an earlier release prints as it was issued
+        report.status, report.issued_on = ReportStatus.ISSUED, issued_on
+        report.store_as(actor, action="issue_annual_report", reason=report.remark)
+    issued.keep(sheets.CODE, report, actor=actor)
+    return report
+
+
+def require_ready(year: int, remark: str, on: date, actor: Actor) -> None:
+    """Raise as `issue_annual_report` would today."""
+    rules.require_action(actor, "issue_annual_report")
+    report, facts = _locked(year), facts_of(year)
+    if not is_over_by(year, on):
+        raise DomainError("年度が終了していないため、決裁は依頼できません。")
+    _require_ready(facts, checks.checks(facts, sheets.as_it_stands(report, facts)), _typed(remark))
+
+
+def is_over_by(year: int, day: date) -> bool:
+    """Whether the fiscal year has ended before `day`."""
+    return day > fiscal_year.last_day(year)
+
+
+def is_before_the_move(facts: Facts) -> bool:
+    """Whether the year, or its beginning, was not kept in this application."""
+    return bool(facts.provenance.carried) or current().began_after(fiscal_year.first_day(facts.year))
+
+
+def awaits_table(facts: Facts) -> bool:
+    """Whether 表6 has to be published before the report is issued."""
+    # A year from before the move may have no case to print, and an empty 表6 would say that there was none.
+    prints_no_case = not facts.incident_count and is_before_the_move(facts)
+    return facts.table.issued_on is None and not prints_no_case and modules.is_on("incidents")
+
+
+def _require_ready(facts: Facts, found: Sequence[checks.Check], remark: str) -> None:
+    if awaits_table(facts):
+        raise TableNotIssued
+    if (faults := checks.mismatches(found)) and not remark:
+        raise DoesNotAddUp(faults)
+
+
+def _locked(year: int) -> AnnualReport:
+    report = AnnualReport.objects.select_for_update().filter(fiscal_year=year).first() or AnnualReport(fiscal_year=year)
+    if report.status == ReportStatus.ISSUED:
+        raise AlreadyIssued(report)
+    return report

@@ -1,0 +1,189 @@
+"""The steps to the issued yearly report (発行の手順), from the rules of `reports.services.annual`."""
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+from datetime import date, timedelta
+from functools import cached_property
+
+from django.http import HttpRequest
+from django.template.loader import render_to_string
+from django.urls import reverse
+
+from incidents.publication.services.yearly_tables import obstacles
+from nerima_core.common import fiscal_year, publication
+from nerima_core.common.municipality import localize
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.steps import awaits_request, request_step
+from nerima_core.organization import modules
+from nerima_core.web.steps import Button, Link, Step
+from nerima_privacy.reports.checks import Check, mismatches, open_figures, unknown_figures
+from nerima_privacy.reports.facts import Facts
+from nerima_privacy.reports.models import AnnualReport, ReportedRegister
+from nerima_privacy.reports.moving_forms import DeclareRegistersForm, ReportFiguresForm
+from nerima_privacy.reports.provenance import register_of, section_of
+from nerima_privacy.reports.services.annual import PAPER_KIND, awaits_table, is_before_the_move, is_over_by
+from nerima_privacy.reports.services.moving_in import Completions
+
+ACTIONS = (
+    "edit_annual_report",
+    "issue_annual_report",
+    "declare_registers",
+    "publish_yearly_table",
+    "enter_report_figures",
+)
+_OBSTACLES_SHOWN = 3
+_YEAR, _TABLE, _ISSUE = "年度の集計", "事故の年度別一覧の公表", "発行"
+
+
+@dataclass(frozen=True)
+class Preparation:
+    """How far the report of a year is. `sheet` holds its values, `may` what the user may do of ACTIONS."""
+
+    report: AnnualReport
+    facts: Facts
+    sheet: dict
+    checks: Sequence[Check]
+    may: Collection[str]
+    today: date
+    has_layout: bool = True
+    request: HttpRequest | None = None  # for the form inside a step
+
+    @cached_property
+    def is_over(self) -> bool:
+        """Whether the fiscal year has ended."""
+        return is_over_by(self.facts.year, self.today)
+
+    @property
+    def is_ready(self) -> bool:
+        """Whether the report can be issued, if need be with a note."""
+        return self.is_over and self.has_layout and not awaits_table(self.facts)
+
+    def steps(self) -> list[Step]:
+        """All of them; of an issued report only those that it had to take."""
+        table = [self._table()] if modules.is_on("incidents") else []
+        if self.report.issued_on:
+            note = f"{format_date(self.report.issued_on)}に発行。その後の変更は正誤に表示します。"
+            return [self._year(), *table, Step(_ISSUE, done=True, note=note)]
+        advisable = [step for step in (self._figures() or self._gaps(), self._registers()) if step]
+        return [self._year(), *advisable, *table, self._sums(), self._issue()]
+
+    def _year(self) -> Step:
+        last_day = self.facts.last_day
+        if self.is_over:
+            return Step(_YEAR, done=True, note=f"{format_date(last_day)}現在の台帳から集計済み")
+        return Step(_YEAR, note=f"年度の途中です。{format_date(last_day + timedelta(days=1))}から発行できます。")
+
+    def _figures(self) -> Step | None:
+        """Asked once, for a year that was not kept here; who does not know them may still issue."""
+        asked, year = open_figures(self.facts, self.sheet), self.facts.year
+        is_first = is_before_the_move(self.facts) and not self.facts.provenance.carried
+        if not (self.is_over and is_first and None in asked.values() and "enter_report_figures" in self.may):
+            return None
+        url = reverse("enter_report_figures", args=[year])
+        context = {"form": ReportFiguresForm(year=year, asked=asked), "url": url}
+        return Step(
+            "年度の数の入力",
+            note="利用を開始する前の数は、台帳にありません。集計した数を入力してください。該当がなければ0と入力します。",
+            button=Button("数を入力", url),
+            body=render_to_string("reports/_figures_form.html", context, self.request),
+        )
+
+    def _registers(self) -> Step | None:
+        """Publishing 表6 completes the incidents, and a carried-over total is not overruled by a declaration."""
+        provenance, year = self.facts.provenance, self.facts.year
+        codes = (code for code in self.sheet.get("provisional", ()) if modules.is_on(section_of(code)))
+        registers = set(map(register_of, codes)) - set(provenance.carried)
+        pending = [one for one in ReportedRegister if one in registers and one != ReportedRegister.INCIDENTS]
+        if not pending:
+            return None
+        title, names = "台帳の登録完了（任意）", "、".join(str(one.label) for one in pending)
+        note = f"登録完了にするまで、件数を「未確定」と記載します：{names}"
+        if "declare_registers" not in self.may:
+            return Step(title, optional=True, note=note)
+        url = f"{reverse('declare_registers')}?year={year}"
+        fields = DeclareRegistersForm.of(Completions.read()) | {one.value: year for one in pending}
+        button = Button(f"{fiscal_year.label(year)}から登録完了", url, post=True, fields=fields)
+        return Step(title, optional=True, note=note, links=[Link("台帳ごとに設定", url)], button=button)
+
+    def _gaps(self) -> Step | None:
+        persons, notes = self.facts.persons, []
+        if unknown := [name for name in unknown_figures(self.facts, self.sheet) if name != "事故"]:
+            notes.append(f"登録がない数は「不明」と記載します：{'、'.join(unknown)}。")
+        if persons.sheets and not persons.is_complete:
+            notes.append(f"状況調査票が未提出の課があります（{persons.sheets - persons.submitted:,}課）。")
+        if not notes:
+            return None
+        links = [Link("状況調査", reverse("survey_list"))] if modules.is_on("survey_list") else []
+        links += self._figures_link()
+        return Step("未登録の数の確認（任意）", optional=True, note="".join(notes), links=links)
+
+    def _figures_link(self) -> list[Link]:
+        if not open_figures(self.facts, self.sheet):
+            return []
+        url = reverse("enter_report_figures", args=[self.facts.year])
+        return [Link("数を入力", url)] if self.is_over and "enter_report_figures" in self.may else []
+
+    def _table(self) -> Step:
+        year, published_on = self.facts.year, self.facts.table.issued_on
+        links = [Link("一覧の内容", f"{reverse('incident_year')}?year={year}")]
+        if published_on:
+            pending = publication.pending_note("public_incident_year", year)
+            links.append(Link("公表ページ", reverse("public_incident_year", args=[year])))
+            return Step(_TABLE, done=True, note=f"{format_date(published_on)}に公表{pending}", links=links)
+        if self.report.issued_on or not awaits_table(self.facts):
+            return self._no_table()
+        if not self.is_over:
+            return Step(_TABLE, note="年度の終了後に公表できます。", links=links)
+        if "publish_yearly_table" not in self.may:
+            return Step(_TABLE, note=localize("情報公開課が公表します。"), links=links)
+        cases = len(self.facts.incidents["rows"])
+        if cases and (found := obstacles(year, self.today)):
+            shown = found[:_OBSTACLES_SHOWN]
+            note = f"公表の前に{len(found):,}件の対応が必要です。" + "".join(one.words for one in shown if not one.url)
+            return Step(_TABLE, note=note, links=[*(Link(one.words, one.url) for one in shown if one.url), *links])
+        following = reverse("issue_annual_report", args=[year]) if self.has_layout else self.report.get_absolute_url()
+        button = Button(
+            "事故の年度別一覧を公表",
+            reverse("publish_yearly_table", args=[year]),
+            post=True,
+            fields={"next": following},
+        )
+        note = f"{cases:,}件を本日付けで公表します。" if cases else "該当する事故がないことを、本日付けで公表します。"
+        step = Step(_TABLE, note=note, links=links, button=button)
+        if self._awaits_request():
+            return request_step(step, following, "一覧を公表して運用状況の決裁依頼", publish_table=1)
+        return step
+
+    def _no_table(self) -> Step:
+        if self.report.issued_on or self.facts.provenance.number("incidents") is not None:
+            return Step(_TABLE, unneeded=True, note="利用開始前の年度で、掲載する事故がありません。")
+        note = "利用開始前の期間は記録がありません。件数を入力しない場合は、「不明」と記載します。"
+        return Step(_TABLE, unneeded=True, note=note, links=self._figures_link())
+
+    def _awaits_request(self) -> bool:
+        """A mismatch needs its reason, which is typed on the page of issue."""
+        is_fit = self.has_layout and "issue_annual_report" in self.may and not mismatches(self.checks)
+        return is_fit and awaits_request(PAPER_KIND, self.report)
+
+    def _sums(self) -> Step:
+        if faults := mismatches(self.checks):
+            note = f"{len(faults):,}件が一致しません。修正せずに発行する場合は、発行時に理由を入力します。"
+            return Step("検算", note=note, links=[Link("検算の結果", "#checks")])
+        if not any(check.holds for check in self.checks):
+            return Step("検算", unneeded=True, note="照合できる表がないため、検算していません。")
+        rest = "「不明」の数は、検算していません。" if unknown_figures(self.facts, self.sheet) else ""
+        return Step("検算", done=True, note=f"不一致はありません。{rest}")
+
+    def _issue(self) -> Step:
+        if not self.has_layout:
+            return Step(_ISSUE, note="この年度の様式が登録されていません。")
+        if not self.is_ready:
+            return Step(
+                _ISSUE,
+                note="事故の年度別一覧の公表後に発行できます。" if self.is_over else "年度の終了後に発行できます。",
+            )
+        if "issue_annual_report" not in self.may:
+            return Step(_ISSUE, note=localize("情報公開課が発行します。"))
+        button = Button("内容を確認して発行", reverse("issue_annual_report", args=[self.facts.year]))
+        step = Step(_ISSUE, note="発行後は、数値と本文を変更できません。", button=button)
+        return request_step(step, button.url) if self._awaits_request() else step

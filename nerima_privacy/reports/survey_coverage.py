@@ -1,0 +1,48 @@
+"""How many 課 the report's 延べ人数 come from, where some have not answered the yearly survey."""
+
+from collections.abc import Mapping
+
+from nerima_privacy.reports.facts import Facts
+from registry.records.models import SheetStatus, SurveySheet
+
+KEY = "survey_coverage"
+SUMS = {"out_of_purpose_persons": "目的外利用", "provision_persons": "外部提供"}
+
+
+def coverage(facts: Facts) -> dict[str, str]:
+    """Return in words which of the report's figures are sums of the survey, and over which share of the 課."""
+    provenance = facts.provenance
+    summed = [code for code in SUMS if code not in provenance.carried and provenance.number(code) is not None]
+    return {
+        "sums": "および".join(SUMS[code] for code in summed),
+        "share": f"{facts.persons.sheets:,}課のうち{facts.persons.submitted:,}課",
+    }
+
+
+def gap_values(facts: Facts) -> dict[str, dict[str, str]]:
+    """Return what the report keeps of a gap, which is nothing unless it prints an incomplete sum."""
+    found = coverage(facts)
+    return {KEY: found} if found["sums"] and not facts.persons.is_complete else {}
+
+
+def note(gap: Mapping[str, str] | None) -> str:
+    """Return the sentence that stands under the figures."""
+    if not gap:
+        return ""
+    return f"{gap['sums']}の延べ人数は、調査の対象とした{gap['share']}の回答の合計であり、未回答の課の分を含まない。"
+
+
+def cautions(year: int) -> list[str]:
+    """Return a sentence for the approver that names the missing 課, if there are any."""
+    sheets = list(SurveySheet.objects.filter(survey__fiscal_year=year).select_related("department__parent"))
+    missing = [sheet.department.full_name for sheet in sheets if sheet.status != SheetStatus.SUBMITTED]
+    if not missing:
+        return []
+    share = f"{len(sheets):,}課のうち{len(sheets) - len(missing):,}課"
+    return [f"状況調査票を提出したのは、{share}です（未提出：{'、'.join(missing)}）。"]
+
+
+def is_being_corrected(year: int) -> bool:
+    """Say whether a sheet is back with its 課, so that the sums lack it for the time being."""
+    drafts = SurveySheet.objects.filter(survey__fiscal_year=year, status=SheetStatus.DRAFT)
+    return drafts.exclude(return_reason="").exists()

@@ -1,0 +1,29 @@
+from django.apps import AppConfig
+
+
+class AssessmentsConfig(AppConfig):
+    """特定個人情報保護評価: how thoroughly each 事務 with My Number files is assessed, and by when again."""
+
+    name = "oversight.assessments"
+    verbose_name = "特定個人情報保護評価"
+
+    def ready(self) -> None:
+        from nerima_core.files.gate import exposures
+        from oversight.assessments.demo import load_assessments
+        from oversight.assessments.keeping import register_purposes
+        from oversight.assessments.models import AssessedWork
+        from oversight.assessments.search import register_documents
+        from oversight.assessments.services.activities import works_in_the_way
+        from oversight.assessments.shares import register_shares
+        from oversight.assessments.uploads import published_uploads
+        from registry.activities.count_columns import register_count
+        from registry.activities.procedure import effects
+        from registry.records.demo.demo import register_part
+
+        register_count("保護評価の事務", AssessedWork.objects.as_of, "view_assessedwork")
+        register_part(load_assessments)
+        register_purposes()
+        exposures.register(published_uploads)
+        register_documents()
+        register_shares()
+        effects.register("undo_activity_registration", works_in_the_way)

@@ -1,0 +1,50 @@
+"""評価書の版: attached as a file, each version kept; a wrong one is taken back with a reason."""
+
+from datetime import date
+
+from django.db import transaction
+
+from nerima_core.files.forms import Upload
+from nerima_core.files.services import store
+from nerima_core.files.storage import digest_of
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
+from oversight.assessments.keeping import SHEET
+from oversight.assessments.models import Assessment, AssessmentSheet, AssessmentStatus
+from oversight.assessments.services.hand_overs import handing_on
+from oversight.assessments.services.rows import RowGone, locked, require_past, take_back
+
+
+class SheetOfDropped(DomainError):
+    """取りやめた評価: it gets no further 評価書."""
+
+    default_message = "この評価は取りやめられているため、評価書を添付できません。"
+
+
+@transaction.atomic
+def attach_assessment_sheet(
+    assessment: Assessment, *, level: int, dated_on: date, note: str, file: Upload, on: date, actor: Actor
+) -> AssessmentSheet:
+    """評価書の添付; the same file again (two clicks) gives the first back. Raises FileRefused, ValidationError."""
+    work = locked(assessment.work, actor, "attach_assessment_sheet")
+    assessment = work.assessments.get(pk=assessment.pk)
+    if assessment.status == AssessmentStatus.DROPPED:
+        raise SheetOfDropped
+    same = {"level": level, "dated_on": dated_on, "note": note, "file__digest": digest_of(file.content)}
+    if (there := assessment.sheets.standing().filter(**same).first()) is not None:
+        return there
+    stored = store(file.name, file.content, actor=actor, purpose=SHEET)
+    row = AssessmentSheet(assessment=assessment, level=level, dated_on=dated_on, note=note, file=stored)
+    require_past(row, {"dated_on": dated_on}, on)
+    with handing_on(assessment, on, actor):
+        return row.store_as(actor, action="attach_assessment_sheet")
+
+
+@transaction.atomic
+def remove_assessment_sheet(row: AssessmentSheet, *, reason: str, actor: Actor) -> AssessmentSheet:
+    """評価書の取りはずし; the file stays in the trail. Raises ReasonRequired, RowGone."""
+    work = locked(row.assessment.work, actor, "remove_assessment_sheet")
+    found = AssessmentSheet.objects.standing().filter(pk=row.pk, assessment__work=work).first()
+    if found is None:
+        raise RowGone
+    return take_back(found, actor, "remove_assessment_sheet", reason)

@@ -1,0 +1,36 @@
+"""組織改正と評価: a 事務 keeps the departments that had it; their successors see it and go on with it."""
+
+from collections.abc import Collection
+from datetime import date
+
+from django.db.models import QuerySet
+
+from nerima_core.organization import reassignment
+from nerima_core.organization.reassignment import Share, Way, WithActivity
+from oversight.assessments.models import WorkDepartment
+from oversight.assessments.services.activities import move_share, shares_of
+
+
+def register_shares() -> None:
+    """Called when the application starts."""
+    reassignment.register(
+        WorkDepartment,
+        Share(
+            "department",
+            "特定個人情報保護評価の対象の事務",
+            Way.FOLLOWS,
+            _works,
+            "view_assessedwork",
+            _name,
+            with_activity=WithActivity(shares_of, move_share),
+        ),
+    )
+
+
+def _works(departments: Collection[int], on: date) -> QuerySet:
+    rows = WorkDepartment.objects.standing().filter(department__in=departments, work__is_removed=False)
+    return rows.select_related("work").order_by("pk")
+
+
+def _name(row: WorkDepartment) -> str:
+    return str(row.work)

@@ -1,0 +1,63 @@
+"""What the forms about a 事務 and its assessments share."""
+
+from typing import Any
+
+from django.contrib import messages
+from django.shortcuts import get_object_or_404
+from django.utils.functional import cached_property
+
+from nerima_core.organization import rules
+from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.steps import awaited
+from oversight.assessments.models import AssessedWork
+from oversight.assessments.services.rows import NotRunning
+from oversight.assessments.standing import standings
+from oversight.assessments.steps import GO_ON, SHEET, Progress
+
+_IN_A_ROW = ["count_assessed_work", "start_assessment", SHEET, "hear_assessment", "publish_assessment"]
+
+
+class WorkFormView(ServiceFormView):
+    """A form about the 事務 of the URL, or about a row of it."""
+
+    list_page = ("特定個人情報保護評価", "assessed_work_list")
+    goes_on = True
+
+    @cached_property
+    def subject(self) -> Any:
+        """The 事務, which the permission is asked about."""
+        return self.find(AssessedWork.objects.standing()) if self.kwargs else None
+
+    def get_object(self) -> Any:
+        """The 事務 itself unless told."""
+        return self.subject
+
+    def get_next_url(self, result: Any) -> Any:
+        """A plan that cannot fit is warned of. With `GO_ON`, the user's next form follows at once."""
+        work = self.subject or result
+        for standing in standings(AssessedWork.objects.standing().filter(pk=work.pk), self.today):
+            if standing.step and standing.step.warning:
+                messages.warning(self.request, standing.step.warning)
+            may = rules.allowed(self.user, _IN_A_ROW, work) if self.goes_on and GO_ON in self.request.GET else ()
+            if (step := awaited(Progress(standing, may, self.today).steps())) and step.button:
+                url = step.button.url
+                if url.startswith(self.request.path) and not standing.running:  # the same form again
+                    messages.warning(self.request, f"続けて、{step.note}。")
+                return url if GO_ON in url or standing.running else f"{url}{'&' if '?' in url else '?'}{GO_ON}=1"
+        return super().get_next_url(result)
+
+    def part_of_work(self, rows: Any) -> Any:
+        """The URL's `row` among `rows`, without those taken back."""
+        return get_object_or_404(rows.standing(), pk=self.kwargs["row"])
+
+
+class AssessmentFormView(WorkFormView):
+    """A form about the assessment that the URL names, else about the one that runs."""
+
+    def get_object(self) -> Any:
+        """Raises NotRunning."""
+        rounds = self.subject.assessments
+        found = self.part_of_work(rounds) if "row" in self.kwargs else rounds.running().first()
+        if found is None:
+            raise NotRunning
+        return found

@@ -1,0 +1,45 @@
+from django.apps import AppConfig
+from django.db.models.signals import post_migrate
+
+
+class AuditsConfig(AppConfig):
+    """監査と研修: whether the departments keep the rules on personal data, and what is done that they do."""
+
+    name = "oversight.audits"
+    verbose_name = "監査・研修"
+
+    def ready(self) -> None:
+        from disclosures.models import Erasure
+        from nerima_core.dispatches import kinds
+        from nerima_core.history.signals import rows_written
+        from nerima_core.notices import hourly, housekeeping, jobs, nightly
+        from nerima_core.notices.workers import ticker
+        from oversight.audits.demo import load_audits
+        from oversight.audits.disposing import register_audits
+        from oversight.audits.keeping import register_purposes
+        from oversight.audits.paper_kind import AuditPapers
+        from oversight.audits.search import register_documents
+        from oversight.audits.services import trail_checks
+        from oversight.audits.shares import register_shares
+        from oversight.audits.sheets import register_paper
+        from oversight.audits.trail.backlog import keep_grouping, keep_up
+        from oversight.audits.trail.erasures import forget
+        from oversight.audits.trail.indexing import complete
+        from oversight.audits.upgrading import after_migrate
+        from registry.records.demo.demo import register_part
+
+        register_part(load_audits)
+        housekeeping.register(lambda now: complete(), "変更履歴の索引の更新")
+        hourly.register(lambda now: complete(), "変更履歴の索引の更新")
+        ticker.register(keep_up)
+        ticker.register(keep_grouping)
+        rows_written.connect(forget, sender=Erasure)
+        register_purposes()
+        register_documents()
+        register_shares()
+        register_paper()
+        kinds.register(AuditPapers())
+        register_audits()
+        post_migrate.connect(after_migrate, sender=self)
+        jobs.register(trail_checks.KIND, trail_checks.work, name="履歴の検証", repeatable=True)
+        nightly.register(trail_checks.check_nightly, trail_checks.TITLE)

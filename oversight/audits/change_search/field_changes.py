@@ -1,0 +1,102 @@
+"""What one operation changed in one record, field by field."""
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import cache
+
+from django.apps import apps
+from django.db import models
+from django.utils.text import Truncator
+
+from nerima_core.common.fields import PartialDateField
+from nerima_core.common.text import name_key
+from nerima_core.history.changes import bookkeeping_of
+from oversight.audits.models import IndexedChange
+from oversight.audits.sheet_history.words import Piece, changed_words
+from oversight.audits.trail import registers
+from registry.records.interview.stored import AnswersField
+
+STATE = "状態"
+_CODE = re.compile(r"[a-z][a-z0-9_.:,-]*|[0-9a-f]{32,}|[{\[].*", re.DOTALL)  # also digests and JSON
+_LEFT_UNTICKED = ("", "いいえ")  # without its value, a label such as 流会 would read as a fact
+_LONGEST_PIECE = 50  # characters
+_MOST_PIECES = 13
+_WHOLE_VALUES = (models.BooleanField, models.DateField, models.IntegerField, PartialDateField)
+
+
+@dataclass(frozen=True)
+class FieldChange:
+    label: str
+    before: str
+    after: str
+    is_whole: bool  # a choice, a day or a number has no words to compare
+    owner: str = ""  # where it is not the record that names the operation
+
+    @property
+    def heading(self) -> str:
+        label = Truncator(self.label).chars(24)
+        return f"{Truncator(self.owner).chars(16)}の{label}" if self.owner else label
+
+    @property
+    def is_code(self) -> bool:
+        """Only the record's own page can name it."""
+        return any(_CODE.fullmatch(text) for text in (self.before, self.after))
+
+    @property
+    def pieces(self) -> list[Piece]:
+        """A text that was rewritten as a whole would fill the page."""
+        pieces = changed_words(self.before, self.after)
+        shown = [replace(piece, text=Truncator(piece.text).chars(_LONGEST_PIECE)) for piece in pieces[:_MOST_PIECES]]
+        return [*shown, Piece("span", "…ほかにも変更あり")] if len(pieces) > _MOST_PIECES else shown
+
+    def mentions(self, words: Sequence[str]) -> bool:
+        text = name_key(self.label + self.before + self.after)
+        return any(name_key(word) in text for word in words)
+
+
+def net_changes(rows: Sequence[IndexedChange], former: Mapping[str, str] | None = None) -> list[FieldChange]:
+    """`rows` are of one record, oldest first. A copy counts from `former`, and else from the values that it copied."""
+    fields = indexed_fields(rows[0].register)
+    is_edited_copy = rows[0].is_creation and (bool(former) or any(row.changes for row in rows[1:]))
+    values = {label: (former[label], after) for label, _, after in rows[0].changes if former and label in former}
+    writes = rows[1:] if is_edited_copy else rows
+    for row in writes:
+        for label, before, after in row.changes:
+            values[label] = (values.get(label, (before,))[0], after)
+    changes = [
+        FieldChange(label, before, after, _is_whole(fields.get(label)))
+        for label, (before, after) in values.items()
+        if before != after and (before, after) != _LEFT_UNTICKED and not _is_bookkeeping(fields.get(label))
+    ]
+    # The sentence that is printed from a choice says the same.
+    printed = [change for change in changes if not isinstance(fields.get(change.label), AnswersField)]
+    is_new = bool(rows[0].is_creation) and not is_edited_copy
+    return sorted(printed or changes, key=lambda change: _rank(change, fields.get(change.label), is_new=is_new))
+
+
+def _rank(change: FieldChange, field: models.Field | None, *, is_new: bool) -> int:
+    """A state comes first, and what was typed before what was chosen."""
+    is_plain = change.is_whole or (field is not None and field.is_relation)
+    if not is_new:
+        return 0 if change.label == STATE else 1 + is_plain
+    if field is not None and field.name in getattr(field.model, "SHOWN_AT_CREATION", ()):
+        return 0
+    return 1 + is_plain
+
+
+def _is_whole(field: models.Field | None) -> bool:
+    return field is not None and (bool(field.choices) or isinstance(field, _WHOLE_VALUES))
+
+
+def _is_bookkeeping(field: models.Field | None) -> bool:
+    return field is not None and field.name in bookkeeping_of(field.model)
+
+
+@cache
+def indexed_fields(register: str) -> dict[str, models.Field]:
+    """Return them by the label that the index has; none for a retired model."""
+    if register not in registers.tracked_models():
+        return {}
+    model = apps.get_model(register)
+    return {str(model.TRAIL_LABELS.get(field.name, field.verbose_name)): field for field in model._meta.concrete_fields}

@@ -1,0 +1,239 @@
+"""One action of one person: the record that it was about, and what it changed."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+
+from django.urls import reverse
+
+from nerima_core.common.text import name_key
+from nerima_core.history import actions
+from oversight.audits.change_search.copies import former_texts
+from oversight.audits.change_search.field_changes import STATE, FieldChange, indexed_fields, net_changes
+from oversight.audits.models import IndexedChange
+from oversight.audits.trail import display, registers
+from registry.activities.models import ActivityVersion
+from registry.file_register.models import PersonalFileVersion
+from registry.records.models import OutsourcingVersion, Proposal
+from registry.records.sheets.kinds import KINDS
+
+_PROPOSAL = Proposal._meta.label_lower
+_CONTRACT = OutsourcingVersion._meta.label_lower
+_SHEETS = {kind.model._meta.label_lower: kind.label for kind in KINDS.values()}
+_VERSIONS = {*_SHEETS, ActivityVersion._meta.label_lower, PersonalFileVersion._meta.label_lower}
+_LEADING_STEPS = ("submit_dispatch", "approve_dispatch", "execute_disclosure", "settle_minutes")
+_SHOWN = 2
+_RETURN_REASON = "差戻しの理由"
+_STRUCK_OUT = ("取消し", "はい")
+Formers = Mapping[int, Mapping[str, str]]  # by the sequence of a version's first row
+
+
+def _only_shifts(row: IndexedChange) -> bool:
+    """Return whether it only made room in a list for another line."""
+    fields = indexed_fields(row.register)
+    names = {fields[label].name if label in fields else "" for label, _, _ in row.changes}
+    return names == {"position"} and not row.is_creation
+
+
+@dataclass
+class _Record:
+    """The rows that an operation wrote about one record."""
+
+    rows: list[IndexedChange]
+    is_found: bool
+    former: Mapping[str, str] | None  # of the version that it began as a copy of
+
+    @property
+    def first(self) -> IndexedChange:
+        return self.rows[0]
+
+    @property
+    def main(self) -> IndexedChange:
+        """A step often saves its form first."""
+        own = [row for row in self.rows if not (actions.is_accessory(row.action) or _only_shifts(row))] or self.rows
+        return next((row for row in own if not actions.only_saves(row.action)), own[0])
+
+    @cached_property
+    def changes(self) -> list[FieldChange]:
+        return net_changes(self.rows, self.former)
+
+    @property
+    def has_moved(self) -> bool:
+        return not self.first.is_creation and any(change.label == STATE and change.before for change in self.changes)
+
+    @property
+    def name(self) -> str:
+        return display.subject(self.first.register, self.first.subject_label)
+
+    @property
+    def is_struck_out(self) -> bool:
+        return [(change.label, change.after) for change in self.changes] == [_STRUCK_OUT]
+
+    def weight(self) -> tuple[bool, ...]:
+        """The heaviest record names the operation."""
+        return (
+            not actions.is_accessory(self.main.action),
+            not _only_shifts(self.main),
+            self.has_moved and self.first.register == _PROPOSAL,
+            self.is_found,
+            self.has_moved,
+            self.first.register in _VERSIONS,
+            bool(self.changes) and not self.first.is_creation,
+            bool(self.changes),
+        )
+
+
+class Operation:
+    """`rows` are those that the search found, oldest first; of a very large operation only the first of `size`.
+
+    `rest` are its other rows, without which a small operation would be told in part.
+    """
+
+    def __init__(
+        self, rows: Sequence[IndexedChange], size: int, rest: Sequence[IndexedChange], formers: Formers
+    ) -> None:
+        self.rows = rows
+        self.size = size + len(rest)
+        self._is_whole = size == len(rows)
+        by_record = defaultdict(list)
+        for row in sorted([*rows, *rest], key=lambda row: row.sequence):
+            by_record[row.register, row.record].append(row)
+        found = {(row.register, row.record) for row in rows}
+        if any(row.register == _PROPOSAL for row in rows):
+            found |= {key for key in by_record if key[0] in _SHEETS}
+        records = (
+            _Record(its_rows, key in found, formers.get(its_rows[0].sequence)) for key, its_rows in by_record.items()
+        )
+        self._records = sorted(records, key=_Record.weight, reverse=True)
+        self.lead = self._records[0].main
+        self._whole = self._whole_of(self._records[0])
+        self.title = self._whole.name
+        self._sought: Sequence[str] = ()
+
+    def _whole_of(self, part: _Record) -> _Record:
+        """A line such as 「2名分」 is named by the record that it is a line of."""
+        if part.first.register in _VERSIONS:
+            return part
+        owners = registers.owners_of(part.first.register)
+        wholes = [record for record in self._records if record.first.register in owners]
+        return wholes[0] if len(wholes) == 1 else part
+
+    @property
+    def act(self) -> IndexedChange:
+        """The row whose action names it. A 決裁 also writes what it is about, and an 実施 may close its request."""
+        rows = (row for record in self._records for row in record.rows)
+        return next((row for row in rows if row.action in _LEADING_STEPS), self.lead)
+
+    def prefer(self, words: Sequence[str]) -> None:
+        """Show first the changes with one of the words, unless it is by its title that the word found it."""
+        titles = name_key(self.title + self.lead.subject)
+        self._sought = [word for word in words if name_key(word) not in titles]
+
+    @property
+    def url(self) -> str:
+        """A proposal's step is shown in the history of its sheet."""
+        row = self._whole.main
+        if row.register == _PROPOSAL and self._sheets:
+            row = self._sheets[0].main
+        return reverse("recorded_changes", args=[row.register, row.record], query={"change": row.sequence})
+
+    @property
+    def section(self) -> str:
+        """Return the actor's 課, without its 部."""
+        return self.lead.actor_department.rpartition(" ")[2]
+
+    @property
+    def about(self) -> str:
+        if self.lead.register == _PROPOSAL and self._sheets and self._is_whole:
+            return f"案件と記録票{len(self._sheets)}枚"
+        return _SHEETS.get(self.lead.register) or registers.label_of(self.lead.register)
+
+    @property
+    def has_other_subjects(self) -> bool:
+        """Whether it wrote more than its title and `about` say."""
+        others = [record for record in self._records[1:] if record.changes]
+        if self.lead.register == _PROPOSAL:
+            others = [record for record in others if record.first.register not in _SHEETS]
+        return bool(others) or not self._is_whole
+
+    @property
+    def _sheets(self) -> list[_Record]:
+        """Without the version that an acceptance only cuts off."""
+        sheets = [record for record in self._records if record.first.register in _SHEETS]
+        return [record for record in sheets if record.has_moved] or sheets
+
+    @cached_property
+    def _changes(self) -> list[FieldChange]:
+        struck = {record.first.register: record for record in self._records if record.is_struck_out}
+        changes = dict.fromkeys(map(self._replaced_lines, struck.values()))
+        lead = self._records[0]
+        changes |= dict.fromkeys(() if lead.first.register in struck else lead.changes)
+        for record in (record for record in self._records[1:] if record.first.register not in struck):
+            owner = self._owner(record)
+            is_told = (
+                not lead.changes
+                or record is self._whole
+                or (record.first.register in _VERSIONS and not record.first.is_creation)
+            )
+            told = [line for line in record.changes if is_told or (line.before and line.mentions(self._sought))]
+            changes |= dict.fromkeys(replace(change, owner=owner) for change in told)
+        moved = [change for change in changes if change.label == STATE]
+        kept = [change for change in changes if change not in moved[1:] and not self._repeats_reason(change)]
+        return sorted(kept, key=lambda change: (not change.mentions(self._sought), change.is_code))
+
+    def _repeats_reason(self, change: FieldChange) -> bool:
+        """A return also stores its reason in the filing, and the next submission clears it there."""
+        return change.label == _RETURN_REASON and change.after in ("", self.reason)
+
+    def _replaced_lines(self, struck: _Record) -> FieldChange:
+        """A line of a list is changed by striking it out and adding another."""
+        lines = [record for record in self._records if record.first.register == struck.first.register]
+        before = "、".join(line.name for line in lines if line.is_struck_out)
+        after = "、".join(line.name for line in lines if line.first.is_creation)
+        return FieldChange(struck.first.register_name, before, after or "取消し", is_whole=True)
+
+    def _owner(self, record: _Record) -> str:
+        """An acceptance also cuts off the version before."""
+        if record.has_moved:
+            return ""
+        taken = [(other.first.register, other.first.subject) for other in self._records if other.has_moved]
+        if (record.first.register, record.first.subject) in taken:
+            return "別の版"
+        return record.name
+
+    @cached_property
+    def changes(self) -> list[FieldChange]:
+        return [change for change in self._changes[:_SHOWN] if not change.is_code]
+
+    @property
+    def other_labels(self) -> list[str]:
+        return [change.heading for change in self._changes if change not in self.changes]
+
+    @property
+    def reason(self) -> str:
+        rows = (row for record in self._records for row in record.rows)
+        return next(filter(None, (actions.typed_reason(row.action, row.action_label, row.reason) for row in rows)), "")
+
+
+def with_titles(operations: list[Operation]) -> list[Operation]:
+    """The index names a contract by its activity, which may have several."""
+    contracts = [operation for operation in operations if operation.lead.register == _CONTRACT]
+    versions = OutsourcingVersion._base_manager.filter(pk__in={operation.lead.record for operation in contracts})
+    titles = dict(versions.values_list("pk", "subject"))
+    for operation in contracts:
+        operation.title = titles.get(operation.lead.record) or operation.title
+    return operations
+
+
+def formers_of(rows: Iterable[IndexedChange]) -> Formers:
+    """Two queries for each register in which one of the rows begins a version."""
+    firsts: dict[str, dict[int, int]] = defaultdict(dict)
+    for row in rows:
+        if row.is_creation and row.register in _VERSIONS:
+            firsts[row.register][row.record] = row.sequence
+    return {
+        sequences[key]: texts
+        for register, sequences in firsts.items()
+        for key, texts in former_texts(register, sequences).items()
+    }

@@ -1,0 +1,108 @@
+"""One page of operations. A page ends between two operations, however many rows each has."""
+
+from collections import defaultdict
+from collections.abc import Sequence
+from functools import partial
+from typing import NamedTuple
+
+from django.core.paginator import Paginator
+from django.db.models import Count, F, Min, Q, QuerySet, Value
+from django.db.models.functions import Coalesce
+from django.http import QueryDict
+
+from nerima_core.common.paging import ListPage
+from nerima_core.common.text import row_number
+from nerima_core.common.views import url_with
+from nerima_core.history import keyed_texts
+from oversight.audits.change_search.operations import Operation, formers_of, with_titles
+from oversight.audits.models import IndexedChange
+from oversight.audits.models.changes import BY_PERSON
+from oversight.audits.trail import grouping
+from oversight.audits.trail.searching import COUNTED
+
+PER_PAGE = 20  # an operation takes up to five lines
+_MOST_ROWS = 40  # of one operation; an import has thousands, which its link lists
+_UNSHOWN = ("key", "fields")
+
+
+class _Group(NamedTuple):
+    key: int
+    size: int
+    first: int
+
+
+def _by_operation(rows: QuerySet[IndexedChange]) -> QuerySet[IndexedChange]:
+    """Return the rows of persons, each with the `group` that it belongs to."""
+    key = Coalesce("operation", "sequence") if grouping.ungrouped().exists() else F("operation")
+    return rows.filter(BY_PERSON).annotate(group=key)
+
+
+def page_of(query: QueryDict, rows: QuerySet[IndexedChange], *, are_operations: bool, is_search: bool) -> ListPage:
+    """The counted pages have numbers. Any page is found by its key (`?older=`, `?newer=`), however far back."""
+    rows = _by_operation(rows) if are_operations else rows.annotate(group=F("sequence"))
+    older, newer = (row_number(query.get(name, "")) for name in ("older", "newer"))
+    counted = _groups(rows, "-group", COUNTED + 1)
+    pages = Paginator(counted[:COUNTED], PER_PAGE)
+    number = pages.get_page(query.get("page")).number if older is None and newer is None else 0
+    if newer is not None:
+        groups = _groups(rows.filter(Q(group__gt=newer)), "group", PER_PAGE + 1)
+        has_newer = len(groups) > PER_PAGE
+        has_older = True
+        groups = groups[:PER_PAGE][::-1]
+    else:
+        groups = counted[(number - 1) * PER_PAGE :]
+        if not number:
+            groups = _groups(rows.filter(Q(group__lt=older)), "-group", PER_PAGE + 1)
+        has_newer = number != 1
+        has_older = len(groups) > PER_PAGE
+        groups = groups[:PER_PAGE]
+    url = partial(url_with, query, older="", newer="", page="")
+    previous = following = ""
+    if groups and has_newer:
+        previous = url(page=number - 1) if number else url(newer=groups[0].key)
+    if groups and has_older:
+        following = url(page=number + 1) if 0 < number < pages.num_pages else url(older=groups[-1].key)
+    labels = pages.get_elided_page_range(number or 1, on_each_side=2, on_ends=1)
+    numbers = [(str(label), url(page=label) if isinstance(label, int) else "", label == number) for label in labels]
+    operations = _operations(rows, groups, may_be_parts=are_operations and is_search)
+    return ListPage(operations, len(counted), "", previous, following, numbers)
+
+
+def _groups(rows: QuerySet, order: str, most: int) -> list[_Group]:
+    groups = rows.values_list("group").annotate(size=Count("*"), first=Min("sequence")).order_by(order)
+    return [_Group(*group) for group in groups[:most]]
+
+
+def _operations(rows: QuerySet[IndexedChange], groups: Sequence[_Group], *, may_be_parts: bool) -> list[Operation]:
+    wanted = Q(group__in=[group.key for group in groups if group.size <= _MOST_ROWS])
+    for group in groups:
+        if group.size > _MOST_ROWS:
+            wanted |= Q(sequence__range=(group.first, group.first + _MOST_ROWS), group=group.key)
+    found = rows.filter(wanted).annotate(is_found=Value(True)).defer(*_UNSHOWN).order_by()
+    read = found.union(_first_rows(groups), all=True) if may_be_parts else found
+    loaded = sorted(read, key=lambda row: row.sequence)
+    keyed_texts.prefetch(loaded, "reason")
+    members: dict[int, list[IndexedChange]] = defaultdict(list)
+    firsts: dict[int, list[IndexedChange]] = defaultdict(list)
+    for row in loaded:
+        (members if vars(row)["is_found"] else firsts)[vars(row)["group"]].append(row)
+    formers = formers_of(loaded)
+    operations = [
+        Operation(members[key], size, _rest(firsts[key], members[key]), formers)
+        for key, size, _ in groups
+        if members[key]  # the index may be rebuilt between the two queries
+    ]
+    return with_titles(operations)
+
+
+def _first_rows(groups: Sequence[_Group]) -> QuerySet[IndexedChange]:
+    """Return the first rows of these operations, whether the search found them or not."""
+    keys = [group.key for group in groups]
+    rows = IndexedChange.objects.filter(BY_PERSON, operation__in=keys, sequence__lte=F("operation") + _MOST_ROWS)
+    return rows.annotate(group=F("operation"), is_found=Value(False)).defer(*_UNSHOWN).order_by()
+
+
+def _rest(first_rows: Sequence[IndexedChange], found: Sequence[IndexedChange]) -> list[IndexedChange]:
+    """Return none of a large operation, such as an import: its other rows are about other things."""
+    is_small = len(first_rows) < _MOST_ROWS // 2 and set(found) <= set(first_rows)
+    return [row for row in first_rows if row not in found] if is_small else []

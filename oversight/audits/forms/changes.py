@@ -1,0 +1,123 @@
+"""変更履歴の検索の入力欄; every box may stay empty."""
+
+from datetime import date
+from typing import Any
+
+from django import forms
+from django.core.exceptions import ValidationError
+from django.http import QueryDict
+
+from nerima_core.common.forms import WardForm
+from nerima_core.common.text import row_number
+from nerima_core.common.values.dates import Side
+from nerima_core.web.forms import day_box
+from oversight.audits.trail import actors, registers
+
+
+class PeriodForm(WardForm):
+    """期間: from a day to a day, both counted."""
+
+    since = day_box("開始日", required=False)
+    until = day_box("終了日", required=False)
+
+    optional_notes = dict.fromkeys(["since", "until"], "")  # every box may stay empty: it need not be said at each
+
+    def clean(self) -> dict[str, Any]:
+        """The first day is not after the last."""
+        given = super().clean()
+        since, until = given.get("since"), given.get("until")
+        if since and until and until < since:
+            raise ValidationError({"until": "終了日には、開始日以後の日を入力してください。"})
+        return given
+
+
+class ChangeSearchForm(PeriodForm):
+    """だれが、いつ、何の、どの欄を、どう変えたか."""
+
+    q = forms.CharField(label="キーワード（対象・変更内容）", required=False, max_length=200)
+    register = forms.ChoiceField(label="台帳", required=False)
+    field = forms.CharField(label="変更項目", required=False, max_length=100, help_text="例：期間、所管課")
+    who = forms.CharField(
+        label="操作者",
+        required=False,
+        max_length=100,
+        help_text="氏名または利用者名",
+        widget=forms.TextInput(attrs={"list": "accounts", "autocomplete": "off"}),
+    )
+    department = forms.CharField(label="操作者の所属", required=False, max_length=100)
+    action = forms.CharField(label="操作", required=False, max_length=100, help_text="例：受理、正誤")
+    reason = forms.CharField(label="理由・取込みのファイル", required=False, max_length=200)
+    # From links, not typed: one person whatever the name was then, one record, the rows of one operation.
+    actor = forms.IntegerField(required=False, min_value=1, max_value=2**62, widget=forms.HiddenInput)
+    record = forms.IntegerField(required=False, min_value=1, max_value=2**62, widget=forms.HiddenInput)
+    operation = forms.IntegerField(required=False, min_value=1, max_value=2**62, widget=forms.HiddenInput)
+
+    field_order = ("q", "register", "field", "who", "department", "action", "reason", "since", "until")
+    optional_notes = dict.fromkeys(field_order, "")
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if (actor := row_number(str(self["actor"].value()))) and not self["who"].value():
+            # Shown in the field, where it can be changed; sent along unseen it would contradict the next name.
+            self.data = dict(self.data.items()) | {"who": actors.username_of(actor)}
+        offered = ["", *registers.REGISTERS]
+        if (asked := self["register"].value()) in registers.tracked_models():  # a link may name a single model
+            offered.append(asked)
+        self.fields["register"].choices = [(one, registers.filter_label(one) if one else "すべて") for one in offered]
+
+    def clean_who(self) -> actors.Actors | None:
+        """The accounts that were meant."""
+        text = self.cleaned_data["who"]
+        found = actors.find(text) if text else None
+        if found is not None and not found.names:
+            raise ValidationError(f"「{text}」に該当する利用者はいません。氏名か利用者名を、候補から選択してください。")
+        return found
+
+    def conditions(self) -> list[tuple[str, str]]:
+        """What was asked, label and words, as a paper says it."""
+        asked = [(self[name], self.cleaned_data[name]) for name in self.field_order if self.cleaned_data[name]]
+        return [(str(box.label), _words(box.name, value)) for box, value in asked]
+
+    def chips(self) -> list[tuple[str, str]]:
+        """The words and the parameter of each folded filter that is in use."""
+        given = self.cleaned_data
+        patterns = {"since": "{value}以後", "until": "{value}以前", "record": "1件の記録", "operation": "1回の操作"}
+        return [
+            (patterns.get(name, "{label}：{value}").format(label=self[name].label, value=_words(name, value)), name)
+            for name in (*self.field_order[1:], "record", "operation")
+            if (value := given.get(name))
+        ]
+
+    @property
+    def folded(self) -> list[forms.BoundField]:
+        return [self[name] for name in ("since", "until", "who", "department", "register", "field", "action", "reason")]
+
+
+class RecordDaysForm(WardForm):
+    """Two days: in force on (基準日) and entered by (入力時点); and another pair to compare with."""
+
+    as_of = day_box("基準日", required=False, help_text="この日に効力のある版")
+    entered_by = day_box("入力時点", required=False, side=Side.PAST, help_text="この日までに入力された内容")
+    than_as_of = day_box("比較する基準日", required=False, help_text="空欄は同じ基準日")
+    than = day_box("比較する入力時点", required=False, side=Side.PAST, help_text="空欄は同じ入力時点")
+
+    optional_notes = dict.fromkeys(["as_of", "entered_by", "than_as_of", "than"], "")
+
+    def __init__(self, query: QueryDict, *, has_versions: bool) -> None:
+        # A row without versions has the one kind of day, which `as_of` names too (docs/audit-trail.md).
+        super().__init__(query if has_versions else {"entered_by": query.get("as_of")} | query.dict())
+        if not has_versions:
+            del self.fields["as_of"], self.fields["than_as_of"]
+
+    def days(self, today: date) -> list[tuple[date | None, date]]:
+        """The pair that is asked for, and the other one if there is any."""
+        given = self.cleaned_data
+        day, entered_by = given.get("as_of"), given["entered_by"] or today
+        other = (given.get("than_as_of") or day, given["than"] or entered_by)
+        return [(day, entered_by), other] if given.get("than_as_of") or given["than"] else [(day, entered_by)]
+
+
+def _words(name: str, value: Any) -> str:
+    if name == "register":
+        return registers.filter_label(value)
+    return str(ChangeSearchForm.base_fields[name].prepare_value(value))

@@ -1,0 +1,55 @@
+"""監査の資料の入力らん."""
+
+from typing import Any
+
+from django import forms
+from django.utils import timezone
+
+from nerima_core.common import fiscal_year
+from nerima_core.common.validators import long_text
+from nerima_core.printing.prose.cleaning import clean
+from nerima_core.web.forms import CaseForm, LockedForm, day_box, text_box, token_field
+from oversight.audits.models import Audit, AuditPaper
+
+_CONVENTIONS = "⑴、ア、・で始まる行は箇条、「｜」は表の区切りです。Wordから貼り付けられます。"
+
+
+class DraftPaperForm(CaseForm):
+    """監査の資料の作成."""
+
+    fiscal_year = forms.TypedChoiceField(label="年度", coerce=int)
+    paper_day = day_box("書類の日付", help_text="審議会の開催日など。この日に適用される様式で作成します。")
+    token = token_field()
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        years = Audit.objects.standing().order_by("-fiscal_year").values_list("fiscal_year", flat=True).distinct()
+        self.fields["fiscal_year"].choices = [(year, fiscal_year.label(year)) for year in years]
+        self.fields["paper_day"].initial = timezone.localdate()
+
+
+class EditPaperForm(LockedForm):
+    """監査の資料の編集."""
+
+    title = forms.CharField(label="件名", max_length=200)
+    issuer = forms.CharField(label="発出者", max_length=200, required=False, help_text="連名は「／」で区切ります。")
+    paper_day = day_box("書類の日付")
+    overview = text_box("実施概要", 14, required=False, validators=[long_text], help_text=_CONVENTIONS)
+    results = text_box("結果概要", 14, required=False, validators=[long_text], help_text=_CONVENTIONS)
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments."""
+        given = self.cleaned_data
+        return given | {name: clean(given[name]) for name in ("overview", "results")}
+
+
+class IssuePaperForm(CaseForm):
+    """監査の資料の発出."""
+
+    allow_missing = forms.BooleanField(label="外字・未対応文字を〓で印刷する", required=False)
+    lock = forms.IntegerField(widget=forms.HiddenInput)
+
+    @staticmethod
+    def of(paper: AuditPaper) -> dict[str, Any]:
+        """What the fields hold when the page opens."""
+        return {"lock": paper.lock}

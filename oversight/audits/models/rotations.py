@@ -1,0 +1,82 @@
+"""中期監査計画: a cycle of some fiscal years in which every 課 is audited once."""
+
+from typing import Self
+
+from django.core.validators import MaxValueValidator, MinValueValidator
+from django.db import models
+from django.db.models import Q
+from django.urls import reverse
+
+from nerima_core.common import fiscal_year
+from nerima_core.history.locking import CountedSaves
+from nerima_core.history.models import TrackedModel, TrackedQuerySet
+from nerima_core.organization.models import Department
+
+MOST_YEARS = 10
+
+
+class RotationQuerySet(TrackedQuerySet):
+    """Reads of the plans."""
+
+    def in_use(self) -> Self:
+        """Without the cancelled ones."""
+        return self.filter(is_cancelled=False)
+
+    def overlapping(self, first_year: int, last_year: int) -> Self:
+        """Those in use that have one of these years."""
+        ends = models.F("first_year") + models.F("years")
+        return self.in_use().alias(ends=ends).filter(first_year__lte=last_year, ends__gt=first_year)
+
+
+class AuditRotation(TrackedModel):
+    """中期監査計画. No two that are in use share a year."""
+
+    first_year = models.PositiveSmallIntegerField("開始年度")
+    years = models.PositiveSmallIntegerField(
+        "一巡する年数", validators=[MinValueValidator(1), MaxValueValidator(MOST_YEARS)]
+    )
+    is_cancelled = models.BooleanField("取消し", default=False)
+
+    objects = RotationQuerySet.as_manager()  # type: ignore[misc]
+
+    class Meta:
+        verbose_name = "中期監査計画"
+        verbose_name_plural = "中期監査計画"
+        constraints = [
+            models.UniqueConstraint(
+                name="auditrotation_one_a_start",
+                fields=["first_year"],
+                condition=Q(is_cancelled=False),
+                violation_error_message="この年度から始まる中期監査計画は、作成済みです。",
+            )
+        ]
+
+    def __str__(self) -> str:
+        return f"中期監査計画（{fiscal_year.label(self.first_year)}〜{fiscal_year.label(self.span[-1])}）"
+
+    def get_absolute_url(self) -> str:
+        """The list of the 課 in one of its years."""
+        return f"{reverse('rotation_list')}?plan={self.pk}"
+
+    @property
+    def span(self) -> range:
+        """Its fiscal years."""
+        return range(self.first_year, self.first_year + self.years)
+
+
+class AuditTurn(CountedSaves, TrackedModel):
+    """監査の割当て: the year of a plan in which one 課 is due. Its successors inherit it until they have their own."""
+
+    rotation = models.ForeignKey(AuditRotation, models.PROTECT, related_name="turns", verbose_name="中期監査計画")
+    department = models.ForeignKey(Department, models.PROTECT, related_name="+", verbose_name="監査対象")
+    # Null: the office has left the 課 out of this plan.
+    fiscal_year = models.PositiveSmallIntegerField("割当年度", null=True, blank=True)
+    lock = models.PositiveIntegerField("保存回数", default=0)
+
+    class Meta:
+        verbose_name = "監査の割当て"
+        verbose_name_plural = "監査の割当て"
+        constraints = [models.UniqueConstraint(name="auditturn_once", fields=["rotation", "department"])]
+
+    def __str__(self) -> str:
+        return f"{self.department.name}の監査の割当て"

@@ -1,0 +1,96 @@
+"""Audit papers as outgoing papers. 監査 approves them, never a department that they tell of."""
+
+from collections.abc import Sequence
+from datetime import date
+from typing import Any
+
+from nerima_core.common import municipality
+from nerima_core.dispatches.kinds import AUDIT, Description, LayoutUse, Options, PaperKind, finished_page
+from nerima_core.dispatches.models import Dispatch, Way
+from nerima_core.dispatches.papers import PaperStatus
+from nerima_core.dispatches.services.rows import of_draft
+from nerima_core.history.facts import ChangedFact, Fact
+from nerima_core.history.writing import Actor
+from nerima_core.organization.models import User
+from nerima_core.organization.municipality import organ_name
+from nerima_core.organization.paper_approvals import entered_on
+from nerima_core.printing import sheets
+from oversight.audits import drafting
+from oversight.audits.independence import is_own_audit
+from oversight.audits.models import Audit, AuditItem, AuditPaper, AuditStatus
+from oversight.audits.services import papers as services
+from oversight.audits.sheets import CODE
+
+
+class AuditPapers(PaperKind):
+    code, label, model, desk = AuditPaper.PAPER_KIND, "監査の資料", AuditPaper, AUDIT
+    action, route, read_action = "issue_audit_paper", "view_auditpaper", "view_auditpaper"
+    print_route = "print_audit_paper"
+    ways = (Way.MEETING, Way.LETTER, Way.MAIL, Way.OTHER)
+    can_be_corrected = is_dated_at_issue = True
+    subject_models = (Audit,)
+
+    def describe(self, row: Any, options: Options) -> Description:
+        return Description(f"{row.year_label}　{row.title}", organ_name(), row.paper_day)
+
+    def page(self, row: Any, options: Options) -> str:
+        return finished_page(CODE, row, row.paper_day)
+
+    def layout_use(self, row: AuditPaper, options: Options) -> LayoutUse | None:
+        if row.status != PaperStatus.DRAFT:
+            return None
+        items = AuditItem.objects.as_of(row.paper_day)
+
+        def render(layout: sheets.Layout) -> str:
+            texts = [getattr(row, section["key"], "") for section in layout["wording"]["sections"]]
+            return "\n".join([drafting.overview(layout["wording"], items), *texts])
+
+        layout = sheets.layout_for(sheets.get(CODE), row, today=row.paper_day).as_mapping()
+        return LayoutUse(layout, row.paper_day, lambda: [row.overview, row.results, *map(str, items)], render)
+
+    def facts(self, row: AuditPaper) -> list[Fact]:
+        return services.facts_of(row)
+
+    def changes(self, row: AuditPaper, dispatch: Dispatch) -> list[ChangedFact]:
+        if row.status != PaperStatus.DRAFT:
+            return []
+        # A draft of an earlier release has no Dispatch for the button; it is compared from its 決裁依頼 on.
+        issuer = services.present_issuer(row) if dispatch.pk else row.issuer
+        renamed = [ChangedFact("発出者", row.issuer, issuer)] if issuer != row.issuer else []
+        return renamed + super().changes(row, dispatch)
+
+    def take_facts(self, row: AuditPaper, on: date, actor: Actor) -> None:
+        services.take_facts(row, of_draft(self, row).made_from, actor)
+
+    def set_day(self, row: AuditPaper, day: date) -> None:
+        row.paper_day = day
+
+    def require_ready(self, row: Any, options: Options, on: date, actor: Actor) -> None:
+        services.require_ready(row, actor)
+
+    def why_not_approver(self, row: Any, approver: User | str, on: date) -> str:
+        audited = {
+            audit.department for audit in Audit.objects.in_fiscal_year(row.fiscal_year).select_related("department")
+        }
+        if isinstance(approver, str):
+            names = [municipality.current().office, *(name for one in audited for name in (one.name, one.head_title))]
+            is_concerned = any(name and name in approver for name in names)
+        else:
+            is_concerned = any(is_own_audit(approver, one, on) for one in audited)
+        return "監査の資料は、監査対象の課に属さない監査の担当者が決裁します。" if is_concerned else ""
+
+    def case_began_on(self, row: AuditPaper) -> date:
+        held = Audit.objects.in_fiscal_year(row.fiscal_year).exclude(held_on=None).values_list("held_on", flat=True)
+        return min([entered_on(row), *filter(None, held)]) if held else date.min
+
+    def orphans(self, written: Sequence[Any] | None) -> list[int]:
+        """Those of a year whose audits were all dropped."""
+        drafts = AuditPaper.objects.filter(status=PaperStatus.DRAFT)
+        if written is not None:
+            years = [one.fiscal_year for one in written if one.status == AuditStatus.DROPPED]
+            drafts = drafts.filter(fiscal_year__in=years)
+        planned = Audit.objects.standing().values("fiscal_year")
+        return list(drafts.exclude(fiscal_year__in=planned).values_list("pk", flat=True))
+
+    def draft_correction(self, row: Any, sentence: str, on: date, actor: Actor) -> Any:
+        return services.draft_correction(row, sentence, on, actor)

@@ -1,0 +1,94 @@
+"""The writes of a rotation."""
+
+from datetime import date
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+
+from nerima_core.common import fiscal_year
+from nerima_core.history.errors import DomainError, ReasonRequired
+from nerima_core.history.writing import Actor
+from nerima_core.organization import locks, rules
+from nerima_core.organization.models import Department, Ward
+from oversight.audits.models import AuditRotation, AuditTurn
+from oversight.audits.rotation.schedule import Schedule
+
+
+@transaction.atomic
+def plan_rotation(*, first_year: int, years: int, actor: Actor, on: date) -> AuditRotation:
+    """中期監査計画の作成: the 課 are spread evenly over the years that are not over, the most urgent first.
+
+    One that was audited since `first_year`, or has an audit planned, gets that year. Raises ValidationError.
+    """
+    rules.require_action(actor, "plan_rotation")
+    rotation = AuditRotation(first_year=first_year, years=years)
+    rotation.clean_fields()
+    coming = [year for year in rotation.span if year >= fiscal_year.of(on)]
+    if not coming:
+        raise ValidationError({"years": "計画の期間が既に終了しています。今年度以後を含む期間にしてください。"})
+    _require_free_years(rotation)
+    rotation.store_as(actor, action="plan_rotation")
+    lines = Schedule(max(on, fiscal_year.first_day(first_year))).lines(with_concerns=True)
+    turns = {
+        line.department: audit.fiscal_year
+        for line in lines
+        for audit in (line.planned, line.last)
+        if audit and audit.fiscal_year in rotation.span
+    }
+    taken = list(turns.values())
+    share = -(-(len(lines) - sum(year not in coming for year in taken)) // len(coming))
+    places = [year for year in coming for _ in range(share - taken.count(year))]
+    waiting = sorted((line for line in lines if line.department not in turns), key=lambda line: line.urgency)
+    turns |= {line.department: year for line, year in zip(waiting, places, strict=False)}
+    for department, year in turns.items():
+        AuditTurn(rotation=rotation, department=department, fiscal_year=year).save_as(actor, action="plan_rotation")
+    return rotation
+
+
+@transaction.atomic
+def assign_turn(
+    rotation: AuditRotation, *, department: Department, year: int | None, lock: int, reason: str, actor: Actor
+) -> AuditTurn:
+    """割当年度の変更; None leaves the 課 out. Raises DomainError, StaleEdit, ReasonRequired, ValidationError."""
+    rotation = _locked(rotation, actor, "assign_turn", reason)
+    if rotation.is_cancelled:
+        raise DomainError("この中期監査計画は取り消されています。取消しを戻してから変更してください。")
+    if year is not None and year not in rotation.span:
+        raise ValidationError({"year": "計画の期間内の年度を選択してください。"})
+    turn = rotation.turns.filter(department=department).first() or AuditTurn(rotation=rotation, department=department)
+    turn.check_lock(lock)
+    return turn.store_as(actor, action="assign_turn", reason=reason, fiscal_year=year)
+
+
+@transaction.atomic
+def cancel_rotation(rotation: AuditRotation, *, reason: str, actor: Actor) -> AuditRotation:
+    """中期監査計画の取消し: no 課 is due by it any more; audits stay. Raises DomainError, ReasonRequired."""
+    rotation = _locked(rotation, actor, "cancel_rotation", reason)
+    if rotation.is_cancelled:
+        raise DomainError("この中期監査計画は、取消し済みです。")
+    rotation.is_cancelled = True
+    return rotation.save_as(actor, action="cancel_rotation", reason=reason)
+
+
+@transaction.atomic
+def restore_rotation(rotation: AuditRotation, *, reason: str, actor: Actor) -> AuditRotation:
+    """The undo of `cancel_rotation`. Raises DomainError, ReasonRequired."""
+    rotation = _locked(rotation, actor, "restore_rotation", reason)
+    if not rotation.is_cancelled:
+        raise DomainError("この中期監査計画は、取り消されていません。")
+    _require_free_years(rotation)
+    rotation.is_cancelled = False
+    return rotation.save_as(actor, action="restore_rotation", reason=reason)
+
+
+def _locked(rotation: AuditRotation, actor: Actor, action: str, reason: str) -> AuditRotation:
+    rotation = locks.locked(rotation, actor, action)
+    if not reason.strip():
+        raise ReasonRequired(rules.RULES[action].label)
+    return rotation
+
+
+def _require_free_years(rotation: AuditRotation) -> None:
+    Ward.objects.select_for_update().first()  # two plans made at once have no row of their own to lock
+    if other := AuditRotation.objects.overlapping(rotation.first_year, rotation.span[-1]).first():
+        raise DomainError(f"{other}と期間が重なります。期間を変更するか、先にその計画を取り消してください。")

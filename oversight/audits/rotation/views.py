@@ -1,0 +1,159 @@
+"""The pages of the rotation."""
+
+from dataclasses import replace
+from datetime import date
+from typing import Any
+
+from django.shortcuts import get_object_or_404
+from django.urls import reverse
+from django.utils.functional import cached_property
+
+from nerima_core.common import fiscal_year
+from nerima_core.common.paging import ListPage
+from nerima_core.common.text import row_number
+from nerima_core.common.views import AsOf
+from nerima_core.common.wareki import format_date
+from nerima_core.organization import rules
+from nerima_core.organization.models import Department
+from nerima_core.web.columns import DATE, Column, Kind
+from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.figures import OPEN, OVERDUE, SECTION, SHOWN, STATE_FILTER, STATE_LABELS, day_within, state_cell
+from nerima_core.web.forms import ReasonForm
+from nerima_core.web.lists import ListView
+from oversight.audits.models import AuditRotation
+from oversight.audits.rotation import services
+from oversight.audits.rotation.forms import RotationForm, TurnForm
+from oversight.audits.rotation.schedule import Line, Schedule
+
+LIST_PAGE = ("中期監査計画", "rotation_list")
+
+
+def _concerns(line: Line) -> str:
+    return "、".join(f"{label} {count}件" for label, count in line.concerns.items())
+
+
+class RotationListView(ListView):
+    """Every 課 with its turn. A department sees its own line."""
+
+    template_name = "audits/rotation_list.html"
+    title = "中期監査計画"
+    caption = "{view.year_label}の各課の監査の状況。未実施の課、優先する理由のある課の順。"
+    unit = "課"
+    columns = [
+        Column("監査対象", "department.full_name"),
+        Column("割当年度", lambda line: fiscal_year.label(line.turn) if line.turn else "", "nowrap", kind=Kind.CHOICE),
+        Column("優先する理由", _concerns),
+        Column("前回の監査", "last_on", DATE, link=lambda line: line.last and line.last.get_absolute_url()),
+        Column(
+            "年度内の監査",
+            lambda line: STATE_LABELS[line.state],
+            "nowrap",
+            html=lambda line: state_cell(line.state),
+            kind=Kind.CHOICE,
+        ),
+    ]
+    filters = [STATE_FILTER, SECTION]
+    has_as_of = True
+
+    @cached_property
+    def as_of(self) -> AsOf:
+        """`?plan=` opens a plan on its day nearest to today."""
+        asked = super().as_of
+        plan = AuditRotation.objects.filter(pk=key).first() if (key := self._plan_key()) else None
+        if plan is None or self.request.GET.get("as_of"):
+            return asked
+        day = day_within(min(max(fiscal_year.of(self.today), plan.first_year), plan.span[-1]), self.today)
+        return replace(asked, day=day, text=format_date(day, "short"), understood=format_date(day, "weekday"))
+
+    def _plan_key(self) -> int | None:
+        return row_number(self.request.GET.get("plan", ""))
+
+    def url_with(self, **changed: str) -> str:
+        return super().url_with(**({"as_of": self.day.isoformat()} if self._plan_key() else {}) | changed)
+
+    @property
+    def year_label(self) -> str:
+        return fiscal_year.label(fiscal_year.of(self.day))
+
+    @cached_property
+    def schedule(self) -> Schedule:
+        return Schedule(self.day)
+
+    def get_queryset(self) -> list[Line]:
+        lines = self.schedule.lines(with_concerns=True)
+        if not rules.may_on_all(self.user, "view_audit"):
+            lines = [line for line in lines if line.department.pk in self.user.department_ids_today]
+        return sorted(
+            lines, key=lambda line: (line.state not in (OPEN, OVERDUE), line.urgency[0], line.turn or date.max.year)
+        )
+
+    def filter_show(self, lines: list[Line], show: str) -> list[Line]:
+        return [line for line in lines if line.state in SHOWN[show]]
+
+    def filter_section(self, lines: list[Line], department: Department) -> list[Line]:
+        return [line for line in lines if line.department == department]
+
+    def page_context(self, page: ListPage) -> dict[str, Any]:
+        may_plan = rules.may(self.user, "plan_rotation")
+        return {
+            "rotation": self.schedule.rotation,
+            "year": self.schedule.year,
+            "may_plan": may_plan,
+            "plans": AuditRotation.objects.order_by("-first_year", "-pk") if may_plan else [],
+        }
+
+
+class PlanRotationView(ServiceFormView):
+    form_class = RotationForm
+    service = services.plan_rotation
+    heading = "中期監査計画の作成"
+    explanation = (
+        "すべての課を各年度に均等に割り当てます。前年度以降に事故や自己点検の「否」があった課、"
+        "前回の監査が古い課の順に、早い年度になります。割当年度は、作成後に課ごとに変更できます。"
+    )
+    submit_label = "作成"
+    list_page = LIST_PAGE
+
+
+class RotationFormView(ServiceFormView):
+    queryset = AuditRotation.objects.all()
+    form_class: Any = ReasonForm
+    list_page = LIST_PAGE
+
+
+class AssignTurnView(RotationFormView):
+    form_class = TurnForm
+    form_takes = {"rotation": "object"}
+    service = services.assign_turn
+    heading = "割当年度の変更"
+    submit_label = "変更"
+
+    @cached_property
+    def department(self) -> Department:
+        return get_object_or_404(Department.objects.sections(), pk=self.kwargs["row"])
+
+    def get_explanation(self) -> str:
+        return f"{self.department.full_name}を監査する年度です。"
+
+    def get_initial(self) -> dict[str, Any]:
+        turn = self.object.turns.filter(department=self.department).first()
+        return {"year": turn.fiscal_year, "lock": turn.lock} if turn else {"year": self.object.span[-1], "lock": 0}
+
+    def perform(self, form: Any) -> Any:
+        return self.call_service(department=self.department, **form.arguments())
+
+
+class CancelRotationView(RotationFormView):
+    service = services.cancel_rotation
+    heading = "中期監査計画の取消し"
+    explanation = "各課の割当てがなくなります。登録済みの監査は、そのまま残ります。"
+    submit_label = "取消し"
+
+    def get_next_url(self, result: Any) -> str:
+        return reverse("rotation_list")
+
+
+class RestoreRotationView(RotationFormView):
+    service = services.restore_rotation
+    heading = "中期監査計画の復元"
+    submit_label = "復元"

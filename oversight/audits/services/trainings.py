@@ -1,0 +1,83 @@
+"""研修の記録: written by whoever held it, put right, taken back with a reason."""
+
+from collections.abc import Mapping
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+
+from nerima_core.common.wareki import format_date
+from nerima_core.files import services as files
+from nerima_core.files.forms import Upload
+from nerima_core.history.errors import DomainError, ReasonRequired
+from nerima_core.history.once import once, sent_before
+from nerima_core.history.writing import Actor
+from nerima_core.organization import locks, rules
+from oversight.audits.keeping import MATERIAL
+from oversight.audits.models import Training
+
+FIELDS = ("title", "kind", "held_on", "department", "partner", "attended", "invited", "content", "measure")
+
+
+class TrainingCancelled(DomainError):
+    """取り消された研修: its record stays as it was."""
+
+    default_message = "この研修の記録は、取り消されています。"
+
+
+@once()
+def record_training(
+    *, values: Mapping[str, Any], material: Upload | None, token: UUID, actor: Actor, on: date
+) -> Training:
+    """研修の記録, `values` of FIELDS; the same `token` again gives the first one back.
+
+    Raises AlreadySent, NotPermitted (for another department), FileRefused, ValidationError (a day to come, more came
+    than were asked).
+    """
+    rules.require_action(actor, "record_training")
+    if (there := sent_before(Training, token, values)) is not None:
+        return there
+    row = Training(**values, token=token)
+    return _write(row, material, actor, "record_training", on)
+
+
+@transaction.atomic
+def edit_training(
+    training: Training, *, values: Mapping[str, Any], material: Upload | None, lock: int, actor: Actor, on: date
+) -> Training:
+    """研修の記録の編集; without a new `material` the old one stays. Raises as `record_training`, and StaleEdit."""
+    row = _locked(training, actor, "edit_training")
+    row.check_lock(lock)
+    for name, value in values.items():
+        setattr(row, name, value)
+    return _write(row, material, actor, "edit_training", on)
+
+
+@transaction.atomic
+def cancel_training(training: Training, *, reason: str, actor: Actor) -> Training:
+    """研修の記録の取消し: it stays, and counts no more. Raises ReasonRequired."""
+    row = _locked(training, actor, "cancel_training")
+    if not reason.strip():
+        raise ReasonRequired(rules.RULES["cancel_training"].label)
+    return row.store_as(actor, action="cancel_training", reason=reason, cancel_reason=reason)
+
+
+def _write(row: Training, material: Upload | None, actor: Actor, action: str, on: date) -> Training:
+    if row.held_on > on:
+        raise ValidationError(
+            {"held_on": f"実施日（{format_date(row.held_on)}）には、本日以前の日を入力してください。"}
+        )
+    if material is not None:
+        row.material = files.store(material.name, material.content, actor=actor, purpose=MATERIAL)
+    row.store_as(actor, action=action)
+    rules.require(actor, action, row)  # as it stands now: a clerk records for the own departments
+    return row
+
+
+def _locked(training: Training, actor: Actor, action: str) -> Training:
+    row = locks.locked(training, actor, action)
+    if row.cancel_reason:
+        raise TrainingCancelled
+    return row

@@ -1,0 +1,76 @@
+"""The approvals that the trail holds: on the version itself, or on the request that rewrote it."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+
+from nerima_core.history.call_offs import CALL_OFF_START
+from nerima_core.organization import paper_approvals
+from oversight.audits.sheet_history.action_kinds import ActionKind
+from oversight.audits.sheet_history.writes import Write
+from registry.activities.coming import LATE_ACTIONS
+from registry.activities.plans.services import CALL_OFF, MOVE
+
+RENEWALS = ("approve_renewal", "submit_renewal")
+PLAN_ACCEPTANCES = (MOVE, CALL_OFF, CALL_OFF_START, *LATE_ACTIONS)
+
+
+@dataclass(frozen=True)
+class Approval:
+    words: str
+    when: datetime | None = None  # the words of a 決裁 on paper name its day
+
+
+@dataclass(frozen=True)
+class Request:
+    """A 年度更新 or a 予定の変更. It is approved as a whole, and then writes versions under one of `actions`."""
+
+    carried_out: Write
+    actions: Sequence[str]
+    approval: Approval | None
+    author: Write | None
+
+
+def approval_in(write: Write) -> Approval | None:
+    """Return the approval that a step of the procedure gave."""
+    is_approval = write.kind in (ActionKind.APPROVAL, ActionKind.SELF_APPROVAL)
+    may_name_paper = is_approval or write.kind is ActionKind.ACCEPTANCE
+    if may_name_paper and paper_approvals.SKIPPED in write.reason:
+        return Approval(write.reason)
+    if write.kind is ActionKind.SELF_APPROVAL:
+        return Approval(f"{write.person}（自己承認）", write.when)
+    return Approval(str(write.person), write.when) if is_approval else None
+
+
+def renewal_requests(writes: Sequence[Write]) -> Iterator[Request]:
+    """Read the writes of a contract's lines and of their batches."""
+    authors: dict[int, Write] = {}
+    for write in writes:
+        batch = getattr(write.row, "batch_id", None)
+        if batch and write.action == "renew_contracts":
+            authors[batch] = write
+        elif not batch and write.action in RENEWALS:
+            yield Request(write, RENEWALS, approval_in(write), authors.get(write.row.pk))
+
+
+def plan_requests(writes: Sequence[Write]) -> Iterator[Request]:
+    """Read the writes of an entry's 予定の変更."""
+    authors: dict[int, Write] = {}
+    approvals: dict[int, Approval] = {}
+    for write in writes:
+        author = authors.setdefault(write.row.pk, write)
+        if approval := approval_in(write):
+            approvals[write.row.pk] = approval
+        if write.action == "accept_plan_change":
+            yield Request(write, PLAN_ACCEPTANCES, approvals.get(write.row.pk), author)
+
+
+def request_behind(write: Write, requests: Sequence[Request]) -> Request | None:
+    found = [
+        request
+        for request in requests
+        if write.action in request.actions
+        and write.person.pk == request.carried_out.person.pk
+        and write.request_id == request.carried_out.request_id
+    ]
+    return min(found, key=lambda request: abs(request.carried_out.when - write.when), default=None)

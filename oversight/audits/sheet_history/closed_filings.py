@@ -1,0 +1,51 @@
+"""A filing that the reader may not open is one step of the history: its acceptance, with what was then accepted."""
+
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import replace
+
+from django.db.models import Model
+
+from oversight.audits.sheet_history.replay import version_key
+from oversight.audits.sheet_history.writes import Write
+
+
+def without_closed_filings(writes: Iterable[Write], readable: Collection[int]) -> list[Write]:
+    """Return the writes without the drafts, returns and approvals of any version that is not `readable`."""
+    shown: list[Write] = []
+    held: dict[int, list[Write]] = {}  # by version, while it is not accepted
+    for write in writes:
+        version = version_key(write)
+        if version is None and held and not any(earlier.is_of_version for earlier in shown):
+            version = next(iter(held))  # the entry exists only as its first draft
+        if version is None or version in readable:
+            shown.append(write)
+        elif not write.is_of_version:
+            held.get(version, shown).append(write)
+        elif write.row.serializable_value("valid_from") is None:
+            held.setdefault(version, []).append(write)
+        else:
+            shown += _accepted(write, held.pop(version, []))
+    return list(_relinked(shown))
+
+
+def _accepted(acceptance: Write, filing: Sequence[Write]) -> list[Write]:
+    """Return it with the last state of the version's other rows, such as its 帳票, as if it had written them."""
+    # An import, a 移管 or a 年度更新 drafts and accepts in one go, so it hides nobody's approval.
+    has_filing = any(not write.goes_with(acceptance) for write in filing)
+    acceptance = replace(acceptance, hides_filing=has_filing)
+    parts = {write.row: write for write in filing if not write.is_of_version}
+    return [
+        acceptance,
+        *(
+            replace(acceptance, table=part.table, number=part.number, row=part.row, version_row=None)
+            for part in parts.values()
+        ),
+    ]
+
+
+def _relinked(writes: Iterable[Write]) -> Iterator[Write]:
+    """Compare each write with the last one shown, since the state just before it may be a hidden one."""
+    last: dict[Model, Model] = {}
+    for write in writes:
+        yield replace(write, before=last.get(write.row))
+        last[write.row] = write.row

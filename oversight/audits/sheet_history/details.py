@@ -1,0 +1,58 @@
+"""What a step wrote besides the fields: days of effect, the route, a publication, a scan."""
+
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
+
+from nerima_core.files.models import Scan
+from nerima_core.history.changes import UNREAD_FIELDS, Change, Names
+from oversight.audits.sheet_history.writes import Write
+from registry.activities.models import CollectingForm
+from registry.file_register.models import FileActivity
+from registry.records.models.about import COLUMNS
+
+# These only tie the entry's rows together.
+LINKS = {
+    "replaces", "supersedes", "filed_with", "proposal", "version", "file", "linkage", "use", "outsourcing", "provision",
+    *COLUMNS,
+}  # fmt: skip
+# The step's own name and reason, or a field, say the same.
+_REPEATED = {
+    "id", "status", "position", "return_reason", "answers", "custom_values", "persons_lowest", "persons_highest",
+    "lowest", "highest", "number",
+}  # fmt: skip
+
+
+def details_of(
+    writes: Sequence[Write], names: Names, traced: Collection[str], version_names: dict[int, str]
+) -> list[Change]:
+    """Return each column's first and last value. `traced` are the version's columns that the fields cover."""
+    net: dict[tuple[object, str], Change] = {}
+    for write in writes:
+        if write.is_of_version:
+            subject = version_names[write.row.pk]
+            changes = _changes(write, names, traced)
+        elif isinstance(write.row, CollectingForm | FileActivity):
+            continue
+        else:
+            subject = write.row.trail_subject if isinstance(write.row, Scan) else str(write.row._meta.verbose_name)
+            changes = _changes(write, names, ["activity"])
+        for change in changes:
+            first = net.get((write.row, change.label), change)
+            net[write.row, change.label] = replace(first, label=f"{subject}の{change.label}", after=change.after)
+    return [change for change in net.values() if change.before != change.after]
+
+
+def _changes(write: Write, names: Names, without: Collection[str]) -> Iterator[Change]:
+    skipped = {*UNREAD_FIELDS, *LINKS, *_REPEATED, *without}
+    for field in write.row._meta.concrete_fields:
+        if field.name in skipped:
+            continue
+        old = field.value_from_object(write.before) if write.before else None
+        new = field.value_from_object(write.row)
+        if write.before is None and (not new or (write.is_of_version and field.name not in ("valid_from", "valid_to"))):
+            continue
+        proposed_in = getattr(write.row, "PROPOSED_IN", {}).get(field.name, ())
+        if write.former_status in proposed_in:
+            old = None
+        if old != new and write.status not in proposed_in:
+            yield Change(str(field.verbose_name), names.shown(field, old), names.shown(field, new))

@@ -1,0 +1,82 @@
+"""The values whose changes are followed, each read as a text that is the same for every spelling."""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from functools import partial
+from typing import TypeVar
+
+from django.db import models
+
+from nerima_core.common.rows import RowsField, date_in
+from nerima_core.common.text import as_seen
+from nerima_core.common.wareki import PartialDate, format_date
+from nerima_core.history.changes import Names
+
+Row = TypeVar("Row", bound=models.Model)
+_CONTAINS = {True: "含む", False: "含まない"}
+_YES_NO = {
+    "has_sensitive": _CONTAINS,
+    "has_ordinance_sensitive": _CONTAINS,
+    "has_deceased": _CONTAINS,
+    "has_my_number": _CONTAINS,
+    "has_manual_twin": {True: "有", False: "無"},
+    "invites_proposals": {True: "該当", False: "非該当"},
+}
+
+
+@dataclass(frozen=True)
+class Snapshot:
+    """A version and all rows of its entry, as they were stored at one moment."""
+
+    version: models.Model
+    rows: list[models.Model]
+    names: Names
+
+    def rows_of(self, model: type[Row]) -> list[Row]:
+        return [row for row in self.rows if isinstance(row, model)]
+
+
+@dataclass(frozen=True)
+class TracedField:
+    name: str
+    label: str
+    cell: str  # empty where no row of the sheet prints it
+    read: Callable[[Snapshot], str]
+    starts_blank: bool = False  # each version gets its own, so nobody has erased the last one's
+    holds_first_day: Callable[[models.Model], bool] | None = None  # asked of a change's version
+
+
+def column(
+    model: type[models.Model], name: str, cell: str, label: str = "", *, starts_blank: bool = False
+) -> TracedField:
+    """Return the field that one column of the version holds."""
+    stored = next(field for field in model._meta.concrete_fields if field.name == name)
+    return TracedField(name, label or str(stored.verbose_name), cell, partial(_column_text, stored), starts_blank)
+
+
+def plain(text: str) -> str:
+    """Drop what a browser changes without anybody typing."""
+    return "\n".join(as_seen(text).strip().splitlines())
+
+
+def _column_text(field: models.Field, snapshot: Snapshot) -> str:
+    value = field.value_from_object(snapshot.version)
+    if isinstance(value, PartialDate):
+        return day_text(value)
+    if isinstance(field, RowsField):
+        days = [part.name for part in field.columns if part.is_date]
+        return field.in_words([row | {name: day_text(date_in(row, name)) for name in days} for row in value])
+    if field.name in _YES_NO:
+        return _YES_NO[field.name].get(value, "")
+    if codes := getattr(field.model, "CODE_LISTS", {}).get(field.name):
+        value = [code for code in codes if code in value] + sorted(set(value) - set(codes))
+    return plain(snapshot.names.shown(field, value))
+
+
+def day_text(day: PartialDate) -> str:
+    """The form prints 以降継続 itself, whether it was typed or not."""
+    if day.start is None:
+        return ""
+    if day.basis == "day":
+        return format_date(day.start) + day.qualifier
+    return day.display().removesuffix("以降継続") + day.qualifier

@@ -1,0 +1,31 @@
+"""A 一括反映 or a 移管 for a later day is written by the system, but somebody has ordered it."""
+
+from collections.abc import Sequence
+
+from nerima_core.history.versions import VersionModel
+from oversight.audits.sheet_history.writes import Write, read_writes
+from registry.activities.coming import timeline_of
+from registry.activities.models import ActivityTransfer, EntryUpdate
+
+_UPDATE = "update_entries"
+_TRANSFER = "complete_activity_transfer"
+
+
+def read_orders(writes: Sequence[Write], version: VersionModel) -> dict[Write, Write]:
+    """Return the order behind each such write of the version's entry. Without any, it sends no query."""
+    automatic = [write for write in writes if write.person.pk is None and write.action in (_UPDATE, _TRANSFER)]
+    if not automatic:
+        return {}
+    key = timeline_of(version).key(version)
+    activities = {getattr(write.row, "activity_id", None) for write in writes}
+    orders = {
+        _UPDATE: read_writes(EntryUpdate.history.filter(history_type="+", chosen__icontains=f'"{key}')),
+        _TRANSFER: read_writes(ActivityTransfer.history.filter(history_type="+", activity__in=activities)),
+    }
+    found = {}
+    for write in automatic:
+        # The system repeats the order's reason. If several people gave the same, nobody is named.
+        fitting = [order for order in orders[write.action] if order.reason == write.reason and order.when <= write.when]
+        if len({order.person.pk for order in fitting}) == 1:
+            found[write] = fitting[-1]
+    return found

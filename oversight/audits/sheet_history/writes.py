@@ -1,0 +1,155 @@
+"""An entry's history rows in their order, and which of them one operation wrote."""
+
+import heapq
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from django.db.models import Model, QuerySet
+
+from nerima_core.history import actions
+from nerima_core.history.changes import Names
+from nerima_core.history.stories import VersionRow
+from nerima_core.history.versions import VersionModel
+from oversight.audits.sheet_history.action_kinds import ActionKind, kind_of_action
+
+# Writes outside a request have no id to tie them together; a command's all have the same.
+_ONE_OPERATION = timedelta(minutes=1)
+# One operation may write these twice. Any other column that is written again begins the next.
+_SET_IN_STAGES = {"status", "route", "valid_from", "valid_to", "replaces_id"}
+
+
+@dataclass(frozen=True)
+class Person:
+    pk: int | None
+    name: str
+    department: str
+
+    def __str__(self) -> str:
+        section = self.department.rpartition(" ")[2]
+        return self.name if section in self.name else f"{section} {self.name}"
+
+
+@dataclass(frozen=True, eq=False)
+class Write:
+    """One history row. `row` and `before` are unsaved instances with the values after and before it."""
+
+    table: str
+    number: int
+    when: datetime
+    person: Person
+    action: str
+    label: str
+    reason: str  # empty unless somebody gave one
+    request_id: str
+    row: Model
+    before: Model | None
+    version_row: VersionRow | None  # the history row itself, if it is a version's
+    hides_filing: bool = False  # an acceptance that stands for a filing which the reader may not open
+
+    @property
+    def key(self) -> str:
+        return write_key(self.table, self.number)
+
+    @property
+    def kind(self) -> ActionKind:
+        return kind_of_action(self.action)
+
+    @property
+    def is_of_version(self) -> bool:
+        return self.version_row is not None
+
+    @property
+    def status(self) -> str:
+        return getattr(self.row, "status", "")
+
+    @property
+    def former_status(self) -> str:
+        return getattr(self.before, "status", "")
+
+    @property
+    def changed_columns(self) -> set[str]:
+        if self.before is None:
+            return set()
+        columns = [field.attname for field in self.row._meta.concrete_fields]
+        return {name for name in columns if getattr(self.before, name) != getattr(self.row, name)}
+
+    def goes_with(self, other: "Write") -> bool:
+        """Return whether the same person wrote both in one request."""
+        is_same_request = self.person.pk == other.person.pk and self.request_id == other.request_id
+        return is_same_request and abs(self.when - other.when) < _ONE_OPERATION
+
+
+def write_key(table: str, number: int) -> str:
+    """Return how a URL names a history row."""
+    return f"{table.partition('_historical')[2]}-{number}"
+
+
+def read_writes(*histories: QuerySet) -> list[Write]:
+    """Return them oldest first, in one query for each. A clock that was set back does not reorder a table."""
+    return list(heapq.merge(*map(_writes_in, histories), key=lambda write: write.when))
+
+
+def _writes_in(history: QuerySet) -> Iterator[Write]:
+    last: dict[int, Model] = {}
+    for entry in history.order_by("history_id"):
+        row = entry.instance
+        yield Write(
+            table=entry._meta.db_table,
+            number=entry.history_id,
+            when=entry.history_date,
+            person=Person(entry.history_user_id, entry.actor_name, entry.actor_department),
+            action=entry.action,
+            label=entry.action_label,
+            reason=actions.typed_reason(entry.action, entry.action_label, entry.history_change_reason or ""),
+            request_id=entry.request_id,
+            row=row,
+            before=last.get(row.pk),
+            version_row=entry if isinstance(row, VersionModel) else None,
+        )
+        last[row.pk] = row
+
+
+def read_names(writes: Sequence[Write], without: Iterable[str]) -> Names:
+    """Return the names behind their foreign keys, in one query for each table that they point to."""
+    skipped = set(without)
+    keys: dict[type[Model], set[int]] = {}
+    for write in writes:
+        for field in write.row._meta.concrete_fields:
+            if field.remote_field and field.name not in skipped and (key := field.value_from_object(write.row)):
+                keys.setdefault(field.remote_field.model, set()).add(key)
+    names = Names()
+    for model, wanted in keys.items():
+        names.learn(model, wanted)
+    return names
+
+
+def operations(writes: Iterable[Write]) -> list[list[Write]]:
+    """Group the writes by the call of a service that made them."""
+    groups: list[list[Write]] = []
+    for write in writes:
+        if groups and _continues(groups[-1], write):
+            groups[-1].append(write)
+        else:
+            groups.append([write])
+    return groups
+
+
+def _continues(operation: Sequence[Write], write: Write) -> bool:
+    first = operation[0]
+    if not write.goes_with(operation[-1]):
+        return False
+    if write.action != first.action:
+        # Whatever copies or rewrites a version writes its 帳票 under this name.
+        return write.action == "edit_collecting_forms" and _writes_forms(operation, write)
+    if first.reason and write.reason and first.reason != write.reason:
+        return False
+    if write.request_id:
+        return True
+    columns = write.changed_columns - _SET_IN_STAGES
+    return not any(earlier.row == write.row and earlier.changed_columns & columns for earlier in operation)
+
+
+def _writes_forms(operation: Sequence[Write], form: Write) -> bool:
+    makes_version = any(write.is_of_version and write.before is None for write in operation)
+    return bool(form.request_id) or makes_version or form.reason == operation[0].reason

@@ -1,0 +1,159 @@
+"""What waits of audits."""
+
+from collections.abc import Iterator
+
+from django.db.models import Exists, OuterRef, QuerySet
+from django.urls import reverse, reverse_lazy
+
+from nerima_core.common import fiscal_year
+from nerima_core.dispatches.models import Dispatch
+from nerima_core.dispatches.papers import PaperStatus
+from nerima_core.organization.charge_holders import SECTION_STAFF, staffed
+from nerima_core.organization.models import Role
+from nerima_core.web.tasks import Calendar, Due, Priority, Task, TaskSource, department_names, register
+from oversight.audits.models import (
+    Audit,
+    AuditFinding,
+    Auditor,
+    AuditPaper,
+    AuditRotation,
+    AuditStatus,
+    AuditTurn,
+    FindingStatus,
+    TrailCheck,
+)
+
+
+@register
+class Findings(TaskSource):
+    """To be corrected, or to be confirmed as corrected; only the former has a deadline."""
+
+    code, title, order = "audit_findings", "監査の指摘事項", 110
+    verb = "改善の報告を確認する"
+    button = "報告を確認"
+    assumed_days = 14
+    actions = ("report_improvement", "confirm_improvement")
+    counted_in, list_url = "finding_list", reverse_lazy("finding_list")
+    detail = "{row.audit.name}"
+    due = "due_on"
+    calendar = Calendar("findings", title, 100, actions=("view_auditfinding",))
+    related, can_return = ["audit__department__parent"], True
+    queryset = AuditFinding.objects.followed_up()
+
+    def task(self, row: AuditFinding) -> Task:
+        if row.status == FindingStatus.OPEN:
+            form = reverse("report_improvement", args=[row.pk])
+            task = self.line(row, verb="指摘事項の改善を報告する", button="報告", step_url=form)
+            return self.owed_by(row.audit.department_id, task, "指摘事項の改善を督促する")
+        return self.line(row, detail=row.audit.name, countdown=None, priority=Priority.REVIEW)
+
+    def dates(self, row: AuditFinding) -> Iterator[Due]:
+        if row.status == FindingStatus.OPEN:
+            yield from self.entry(row, departments=department_names(row.audit))
+
+
+@register
+class PlannedAudits(TaskSource):
+    """Those whose result is not settled, of one's department or by its people."""
+
+    code, title, order = "audits", "監査の予定", 111
+    actions = ("view_audit",)
+    late_verb, counted_in, list_url = "監査の実施を督促する", None, reverse_lazy("audit_list")
+    due, related = "planned_on", ["department__parent"]
+    calendar = Calendar("audits", "監査", 110)
+    queryset = Audit.objects.filter(status=AuditStatus.PLANNED)
+    staff_roles = [Role.CLERK, Role.IT, Role.OFFICE]
+
+    def read(self, rows: QuerySet) -> QuerySet:
+        team = Auditor.objects.in_use().filter(audit=OuterRef("pk"))
+        own, able = (
+            team.filter(department__in=one)
+            for one in (self.user.department_ids_today, staffed(SECTION_STAFF, self.day))
+        )
+        return super().read(rows.annotate(is_by_own_people=Exists(own), has_team=Exists(team), has_users=Exists(able)))
+
+    def task(self, row: Audit) -> Task:
+        is_late, roles = not row.held_on and (row.planned_on or self.day) < self.day, self.user.roles_today
+        # The office enters the result of auditors without an account, and settles that of the others.
+        is_offices = Role.OFFICE in roles and (row.held_on or not row.has_users)
+        step = "監査の結果を確定する" if row.held_on else "監査を実施する" if row.has_team else "監査員を指名する"
+        if is_offices or Role.AUDITOR in roles:
+            verb = step
+        else:
+            verb = "監査を実施する" if row.is_by_own_people else self.late_verb * (is_late and Role.OFFICE in roles)
+        countdown = self.countdown(row.planned_on) if verb and row.planned_on and not row.held_on else None
+        detail = "予定日を過ぎています" if is_late else ""
+        if row.department_id in self.user.department_ids_today and not (is_late or row.held_on or verb):
+            detail = "台帳の不整合は、「事前点検」で確認できます。"  # it writes nothing, so it could end no task
+        target = None if row.held_on else row.planned_on
+        return self.line(row, detail=detail, countdown=countdown, verb=verb, since=row.held_on, target=target)
+
+    def dates(self, row: Audit) -> Iterator[Due]:
+        if not row.held_on:
+            yield from self.entry(row, is_event=True)
+
+
+@register
+class AuditsToPlan(TaskSource):
+    """The rotation gives the year to some 課, and the year has no audit yet."""
+
+    code = "audits_to_plan"
+    title = "計画していない監査"
+    order = 111
+    verb = "監査を計画する"
+    button = "計画"
+    actions = ("plan_audit",)
+    counted_in = "audit_list"
+    ordering = ["pk"]
+
+    def rows(self) -> QuerySet:
+        year = fiscal_year.of(self.day)
+        audits = Audit.objects.standing()
+        served = audits.filter(department=OuterRef("department"), fiscal_year__gte=OuterRef("rotation__first_year"))
+        turns = AuditTurn.objects.filter(~Exists(served), rotation=OuterRef("pk"), fiscal_year=year)
+        rotations: QuerySet = AuditRotation.objects.overlapping(year, year)
+        return rotations.filter(Exists(turns), ~Exists(audits.filter(fiscal_year=year)))
+
+    def task(self, row: AuditRotation) -> Task:
+        year = fiscal_year.of(self.day)
+        return Task(
+            f"{fiscal_year.label(year)}の監査",
+            reverse("rotation_list"),
+            detail="中期監査計画に、この年度の対象の課があります。",
+            state=("waiting", "未計画"),
+            target=fiscal_year.last_day(year),
+            step_url=reverse("plan_audit"),
+            key=f"{self.code}:{year}",
+        )
+
+
+@register
+class PaperDrafts(TaskSource):
+    """From the 決裁依頼 on, it is the task of its dispatch."""
+
+    code, title, order = "audit_papers", "作成中の監査の資料", 112
+    verb = "監査の資料を仕上げて発出する"
+    button = "資料を作成"
+    actions, counted_in = ("edit_audit_paper",), "audit_list"
+
+    def rows(self) -> QuerySet:
+        asked = Dispatch.objects.filter(kind=AuditPaper.PAPER_KIND).exclude(approval="", digest="")
+        return AuditPaper.objects.filter(status=PaperStatus.DRAFT).exclude(pk__in=asked.values("row"))
+
+    def task(self, row: AuditPaper) -> Task:
+        return self.line(row, state=("draft", row.get_status_display()))
+
+
+@register
+class TrailFaults(TaskSource):
+    """Office and administrator have them among the problems of the running system."""
+
+    code, title, order = "trail_faults", "履歴の検証", 4
+    verb = "履歴の異常を調査する"
+    button = "異常を調査"
+    assumed_days = 0
+    actions, roles, counted_in = ("view_trailcheck",), [Role.AUDITOR], "trail_check_list"
+    queryset = TrailCheck.objects.filter(pk__in=TrailCheck.objects.values("pk")[:1], fault_count__gt=0)
+
+    def task(self, row: TrailCheck) -> Task:
+        return Task(str(row), row.get_absolute_url(), "台帳または履歴が、システムを経由せずに書き換えられています。")

@@ -1,0 +1,36 @@
+"""The index forgets what earlier releases stored in clear about a request, once that is erased."""
+
+from collections.abc import Iterable
+
+from django.db.models import Model, Q
+
+from disclosures.models import Erasure, Look
+from disclosures.requesters.services import names
+from nerima_core.common.text import search_key
+from nerima_core.history.keyed_texts import is_clear
+from nerima_core.history.sealed import STAND_IN
+from oversight.audits.models import IndexedChange
+
+
+def forget(rows: Iterable[Erasure], **kwargs: object) -> None:
+    """Also a receiver of `rows_written`. A certificate that names nothing as remaining leaves nothing to forget."""
+    for case in (one.case for one in rows if one.remains):
+        tables, about = {model._meta.label_lower: model for model in names.tables()}, Q()
+        for register, model in tables.items():
+            about |= Q(register=register, record__in=model.objects.filter(**names.rows_of(model, case)).values("pk"))
+        changes = [one for one in IndexedChange.objects.filter(about) if _blank(one, tables[one.register], case.number)]
+        IndexedChange.objects.bulk_update(changes, ["subject", "reason", "changes", "key"], batch_size=100)
+
+
+def _blank(change: IndexedChange, model: type[Model], number: str) -> bool:
+    """Whether it had such a text."""
+    labels, reason = names.once_clear_columns(model).values(), vars(change)["reason"]
+    has_reason = is_clear(reason) and reason != change.action_label
+    if has_reason:
+        change.reason = STAND_IN
+    for one in (typed := [one for one in change.changes if one[0] in labels]):
+        one[1:] = [text and STAND_IN for text in one[1:]]
+    if typed and model is Look:  # its name had the purpose
+        change.subject = number
+    change.key = search_key("\n".join([change.subject, *(text for one in change.changes for text in one[1:])]))
+    return has_reason or bool(typed)

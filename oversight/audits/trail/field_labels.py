@@ -1,0 +1,64 @@
+"""The labels that forms give to fields. The trail has the model's: 委託先の名称 is 相手方の名称 there."""
+
+from collections.abc import Iterator
+from functools import cache
+from typing import Any
+
+from django.db.models import Q
+from django.forms import ModelForm
+from django.urls import get_resolver
+
+from nerima_core.history.chain import tables
+
+
+def changed_field(words: str) -> Q:
+    """The indexed changes of a field that has `words` in one of its labels."""
+    found = Q(fields__contains=words)
+    for register, stored in sorted({(register, stored) for label, register, stored in _labels() if words in label}):
+        found |= Q(register=register) & (Q(fields__startswith=f"{stored}\n") | Q(fields__contains=f"\n{stored}\n"))
+    if lists := [register for register, name in _lists().items() if words in name]:
+        found |= Q(register__in=lists)
+    return found
+
+
+def is_in_a_label(words: str) -> bool:
+    """Whether `changed_field` can find anything."""
+    return any(words in label for label in _all_labels())
+
+
+@cache
+def _all_labels() -> set[str]:
+    stored = {str(field.verbose_name) for history in tables().values() for field in history.tracked_fields}
+    return stored | {label for label, *_ in _labels()} | set(_lists().values())
+
+
+@cache
+def _lists() -> dict[str, str]:
+    """The models whose rows are the lines of one field of a form, such as an incident's 件数・人数, with that label."""
+    metas = (history.instance_type._meta for history in tables().values())
+    return {
+        meta.label_lower: str(meta.verbose_name)
+        for meta in metas
+        if {"position", "is_removed"} <= {field.name for field in meta.concrete_fields}
+    }
+
+
+@cache
+def _labels() -> set[tuple[str, str, str]]:
+    """The form's label, the model, and the model's label, where the two differ."""
+    get_resolver().url_patterns  # noqa: B018  imports the views, and so their forms
+    return {
+        (str(label), form._meta.model._meta.label_lower, str(field.verbose_name))
+        for form in _subclasses(ModelForm)
+        if form._meta.model is not None
+        for field in form._meta.model._meta.concrete_fields
+        if field.name in form.base_fields
+        for label in (form.base_fields[field.name].label, (form._meta.labels or {}).get(field.name))
+        if label and str(label) != str(field.verbose_name)
+    }
+
+
+def _subclasses(base: Any) -> Iterator[Any]:
+    for one in base.__subclasses__():
+        yield one
+        yield from _subclasses(one)

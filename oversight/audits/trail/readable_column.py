@@ -1,0 +1,37 @@
+"""An export's 変更の内容 keeps its released codes and JSON, so a further column names them as a record's page does."""
+
+from collections.abc import Sequence
+
+from nerima_core.common.exporting import Column
+from nerima_core.history.chain import tables
+from nerima_core.history.links import Link
+from oversight.audits.models import IndexedChange
+from oversight.audits.trail import display, indexing
+from oversight.audits.trail.searching import change_lines
+
+
+def readable_column(rows: Sequence[IndexedChange]) -> Column:
+    """Read the history again for only those rows that changed a coded field."""
+    labels = {history.instance_type._meta.label_lower: display.coded_labels(history) for history in tables().values()}
+    coded = {row.sequence: row for row in rows if labels.get(row.register, set()) & set(row.fields.splitlines())}
+    sequences = list(coded)
+    texts: dict[int, str] = {}
+    for start in range(0, len(sequences), indexing.AT_ONCE):
+        links = list(Link.objects.filter(sequence__in=sequences[start : start + indexing.AT_ONCE]))
+        for named in indexing.told(links, display.between):
+            indexed = coded[named.sequence]
+            texts[named.sequence] = _merged_lines(indexed, named, labels[indexed.register])
+    return Column("変更の内容（表示用）", lambda row: texts.get(row.sequence) or change_lines(row))
+
+
+def _merged_lines(indexed: IndexedChange, named: IndexedChange, coded_labels: set[str]) -> str:
+    """Take all other fields from the index, which leaves out encrypted and erased texts."""
+    changes: list[list[str]] = []
+    for change in indexed.changes:
+        label = change[0]
+        parts = [part for part in named.changes if part[0].partition("：")[0] == label]
+        if parts and label in coded_labels:
+            changes += parts
+        else:
+            changes.append(change)
+    return change_lines(IndexedChange(changes=changes))

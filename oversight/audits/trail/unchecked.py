@@ -1,0 +1,109 @@
+"""通常と異なる操作 that no second person saw, or that changed a register outside its procedure, by kind."""
+
+from collections.abc import Mapping
+from datetime import date
+from functools import reduce
+from operator import or_
+from typing import Any
+
+from django.db.models import DateTimeField, Exists, ExpressionWrapper, F, OuterRef, Q, Subquery
+from django.db.models.functions import TruncDate
+
+from disclosures.models import Copy
+from nerima_core.dispatches.models import IN_FORCE, Approval, Dispatch
+from nerima_core.exchange.lives import ACTION as IMPORT
+from nerima_core.exchange.models import ImportRun, RunState
+from nerima_core.history.models import TrackedModel, TrackedWrites
+from nerima_core.organization.models import AccessChange, AccessChangeStatus, Assignment, Role
+from nerima_core.organization.paper_approvals import AFTERWARDS, SKIPPED
+from oversight.audits.models import IndexedChange
+from oversight.audits.trail.searching import found
+from oversight.audits.trail.unusual import CORRECTIONS, SHOWN
+from registry.activities.models import ActivityVersion
+from registry.activities.procedure.steps import Status
+from registry.file_register.models import PersonalFileVersion
+from registry.records.proposals.self_approvals import OWN_FILINGS
+from registry.records.sheets.kinds import KINDS
+
+_SHEETS = [kind.model for kind in KINDS.values()]
+_VERSIONS: list[type[TrackedModel]] = [ActivityVersion, PersonalFileVersion, *_SHEETS]
+# Actions, by how their codes begin.
+_ASKING = "submit_|request_(approval|renewal)"
+_PROCEDURE = "^((submit|approve|accept|register|decide|reject|report|schedule|unschedule)_|withdraw_proposal)"
+_BY_PERSON = Q(actor__isnull=False)
+_EARLIER = IndexedChange.objects.filter(
+    register=OuterRef("register"), record=OuterRef("record"), sequence__lt=OuterRef("sequence")
+).order_by("-sequence")
+
+
+def without_second_person(since: date, until: date) -> dict[str, list[IndexedChange]]:
+    """By kind, the newest first."""
+    issues = Dispatch.history.filter(id=OuterRef("id"), history_id__lt=OuterRef("history_id"), status__in=IN_FORCE)
+    issued = Q(status__in=IN_FORCE) & ~Exists(issues)
+    asked_and_approved = Q(action__regex="^(approve|register)_", actor=_last_actor(_ASKING))
+    asked_and_approved &= Q(actor=_last_actor(f"{_ASKING}|approve_"))
+    own_access = Q(user=F("actor"), status=AccessChangeStatus.DONE)
+    typed_later = (issued | Q(action="record_approval")) & Q(approval_typed_on__isnull=False)
+    kinds = {
+        "紙の決裁（事後入力）": Q(reason__contains=SKIPPED, reason__endswith=AFTERWARDS)
+        | _wrote(Dispatch, typed_later),
+        "紙の決裁": Q(reason__contains=SKIPPED) | _wrote(Dispatch, issued & Q(approval=Approval.RECORDED)),
+        "自ら起案して提出": Q(action__in=OWN_FILINGS) | _head_filed(ActivityVersion) | _head_filed(PersonalFileVersion),
+        "自己承認": asked_and_approved
+        | _wrote(Copy, Q(action="approve_copy", is_self_approved=True))
+        | _wrote(AccessChange, own_access),
+        "決裁を経ない発出": _wrote(Dispatch, issued & ~Q(approval__in=[Approval.APPROVED, Approval.RECORDED])),
+    }
+    # A step of a proposal or of a yearly renewal writes these too.
+    parts = [*(model._meta.label_lower for model in _SHEETS), "records.renewalline", "records.periodend"]
+    return _by_kind(since, until, kinds, _BY_PERSON & ~Q(register__in=parts))
+
+
+def without_procedure(since: date, until: date) -> dict[str, list[IndexedChange]]:
+    """By kind, the newest first. An import counts also when a command ran it."""
+    in_force = Q(valid_from__isnull=False)
+    overwritten = reduce(or_, (_wrote(model, in_force & Q(history_type="~")) for model in _VERSIONS))
+    written = reduce(or_, (_wrote(model, in_force & ~_grants_abolition(model)) for model in _VERSIONS))
+    is_known = Q(action__regex=_PROCEDURE) | Q(action__in=[IMPORT, *CORRECTIONS])
+    kinds = {
+        "取込みによる上書き": Q(action=IMPORT) & overwritten,
+        "取込み": _wrote(ImportRun, Q(action=IMPORT, status=RunState.APPLIED)),
+        "直接の登録・変更": _BY_PERSON & ~is_known & written,
+    }
+    return _by_kind(since, until, kinds, ~Q(fields=""))
+
+
+def _wrote(model: type[TrackedWrites], condition: Q) -> Q:
+    """The changes whose history row meets `condition`."""
+    history = model.history  # type: ignore[attr-defined]
+    rows = history.filter(condition, id=OuterRef("record"), history_date=OuterRef("written_at"))
+    return Q(Exists(rows), register=model._meta.label_lower)
+
+
+def _head_filed(model: type[TrackedModel]) -> Q:
+    """A head's own draft that went straight to the office, as it does where filings need no approval."""
+    day: Any = TruncDate(ExpressionWrapper(OuterRef("history_date"), DateTimeField()))
+    writer = OuterRef("history_user_id")
+    heads = Assignment.objects.as_of(day).filter(user=writer, role=Role.HEAD, department=OuterRef("department"))
+    drafted = model.history.filter(id=OuterRef("id"), history_type="+", history_user_id=writer)
+    return _wrote(model, Q(Exists(heads), Exists(drafted), action__startswith="submit_", status=Status.SUBMITTED))
+
+
+def _grants_abolition(model: type[TrackedModel]) -> Q:
+    """For a history row: whether it was written with the registration of a department's request to end it."""
+    requests = model.history.filter(replaces=OuterRef("id"), ends_on__isnull=False, action__startswith="register_")
+    return Q(Exists(requests.filter(request_id=OuterRef("request_id"))))
+
+
+def _last_actor(actions: str) -> Subquery:
+    return Subquery(_EARLIER.filter(action__regex=f"^({actions})").values("actor")[:1])
+
+
+def _by_kind(since: date, until: date, kinds: Mapping[str, Q], among: Q) -> dict[str, list[IndexedChange]]:
+    """A change is listed under the first kind that it fits."""
+    rows = found({"since": since, "until": until}).filter(among).order_by("-written_at", "-sequence")
+    listed: dict[str, list[IndexedChange]] = {}
+    for kind, condition in kinds.items():
+        taken = [row.pk for earlier in listed.values() for row in earlier]
+        listed[kind] = list(rows.filter(condition).exclude(pk__in=taken)[: SHOWN + 1])
+    return listed

@@ -1,0 +1,30 @@
+"""What a database of an earlier release needs beyond its migrations. A migration cannot write to the audit trail."""
+
+import logging
+from typing import Any
+
+from django.db import DEFAULT_DB_ALIAS
+from django.utils import timezone
+
+from nerima_core.common import newer
+from nerima_core.history.keys import WrongKeys
+from nerima_core.history.writing import SYSTEM
+from nerima_core.search import writing
+from oversight.audits.models import Audit, AuditStatus
+from oversight.audits.search import AUDIT
+from oversight.audits.services.items import name_registers, replace_sample_items
+
+logger = logging.getLogger("audits.upgrading")
+
+
+def after_migrate(using: str, **kwargs: Any) -> None:
+    """Receiver of `post_migrate`; does nothing before the last migration is applied."""
+    if using != DEFAULT_DB_ALIAS or not newer.is_migrated():
+        return
+    # Earlier releases let the audited 課 find a result that was not settled.
+    writing.renew_stored(AUDIT, Audit.objects.exclude(status=AuditStatus.SETTLED).values("pk"))
+    try:
+        replace_sample_items(actor=SYSTEM, on=timezone.localdate())
+        name_registers(actor=SYSTEM)
+    except WrongKeys:  # a restore is rehearsed without the ward's keys
+        logger.warning("鍵が合わないため、見本の監査項目は更新していません。鍵を設定して migrate を実行してください。")

@@ -1,0 +1,142 @@
+"""監査の計画と結果の一覧: the audits of a year, as the council is told of them; and the steps of the plan."""
+
+from dataclasses import replace
+from typing import Any
+
+from django.shortcuts import get_object_or_404
+from django.utils.functional import cached_property
+from django.utils.html import format_html
+from django.utils.safestring import SafeString
+
+from nerima_core.common import fiscal_year
+from nerima_core.common.paging import ListPage
+from nerima_core.common.tables.figures import FigureText
+from nerima_core.organization import rules
+from nerima_core.web.columns import DATE, Column, state_column
+from nerima_core.web.editing import ActionView, ServiceFormView
+from nerima_core.web.filters import SelectFilter
+from nerima_core.web.forms import ReasonForm
+from nerima_core.web.lists import ListView
+from oversight.audits.forms.audits import EditAuditForm, NameAuditorForm, PlanAuditForm
+from oversight.audits.models import Audit, AuditPaper, AuditStatus
+from oversight.audits.models.audits import WRITING_UP
+from oversight.audits.services import planning as services
+from oversight.audits.views.base import LIST_PAGE, AuditFormView, audits_with_parts
+
+
+def outcome_words(audit: Audit) -> str:
+    """「なし」 or 「2件」 of a settled result; empty before it."""
+    if audit.status != AuditStatus.SETTLED:
+        return ""
+    return FigureText(f"{len(audit.found)}件") if audit.found else "なし"
+
+
+def _released_state(audit: Audit) -> str:
+    """The state in the words that exported files keep."""
+    return audit.shown_state.label.replace(WRITING_UP, "結果をまとめ中")  # released
+
+
+def _outcome_cell(audit: Audit) -> SafeString:
+    if audit.status == AuditStatus.SETTLED and audit.found:
+        return format_html('<a href="{}#findings">{}</a>', audit.get_absolute_url(), outcome_words(audit))
+    return format_html("{}", outcome_words(audit))
+
+
+class AuditListView(ListView):
+    """The plan of a year with what came of it, and the papers about it."""
+
+    template_name = "audits/audit_list.html"
+    title = "監査"
+    caption = "{view.label}の監査。実施した日、予定の日の順。"
+    queryset = audits_with_parts().standing()
+    columns = [
+        Column("監査対象", "name", link=True),
+        Column("監査予定日", "planned_on", DATE),
+        Column("監査実施日", "held_on", DATE),
+        Column("監査員", lambda row: "、".join(map(str, row.team))),
+        Column("指摘事項", outcome_words, "nowrap", html=_outcome_cell),
+        replace(state_column(), export_value=_released_state),
+    ]
+    department = "department"
+    filters = [SelectFilter("year", "年度")]
+    clearable = False
+    create = ("plan_audit", "監査を計画")
+
+    @cached_property
+    def other_years(self) -> list[int]:
+        """Those with an audit in sight but the present one, the newest first."""
+        found = set(self.get_queryset().order_by().values_list("fiscal_year", flat=True).distinct())
+        return sorted(found - {fiscal_year.of(self.today)}, reverse=True)
+
+    @property
+    def year(self) -> int:
+        return int(self.values.get("year", fiscal_year.of(self.today)))
+
+    @property
+    def label(self) -> str:
+        return fiscal_year.label(self.year)
+
+    def year_choices(self) -> list[tuple[Any, str]]:
+        this_year = fiscal_year.label(fiscal_year.of(self.today))
+        return [("", this_year), *((year, fiscal_year.label(year)) for year in self.other_years)]
+
+    def filter_queryset(self, rows: Any) -> Any:
+        return rows.in_fiscal_year(self.year)
+
+    def get_export_title(self) -> str:
+        return f"監査_{self.label}"
+
+    def get_empty(self) -> dict[str, str]:
+        """With the way to the newest year that has an audit."""
+        other = next((year for year in self.other_years if year != self.year), None)
+        link = {"url": f"?year={other}", "action": f"{fiscal_year.label(other)}の監査を表示"} if other else {}
+        return {"title": f"{self.label}の監査はありません"} | link
+
+    def page_context(self, page: ListPage) -> dict[str, Any]:
+        papers = rules.permitted(AuditPaper.objects.standing().with_dispatch(), self.user, "view_auditpaper")
+        may = {action for action in ("draft_audit_paper", "view_auditpaper") if rules.may(self.user, action)}
+        return {"year": self.year, "label": self.label, "papers": papers.filter(fiscal_year=self.year), "may": may}
+
+
+class PlanAuditView(ServiceFormView):
+    form_class = PlanAuditForm
+    service = services.plan_audit
+    heading = "監査の計画"
+    submit_label = "登録"
+    list_page = LIST_PAGE
+
+    def get_initial(self) -> dict[str, Any]:
+        asked = {"department": self.request.GET.get("department"), "fiscal_year": self.request.GET.get("year")}
+        return {name: value for name, value in asked.items() if value}
+
+
+class EditAuditView(AuditFormView):
+    form_class = EditAuditForm
+    service = services.edit_audit
+    heading = "監査の計画の編集"
+
+
+class NameAuditorView(AuditFormView):
+    form_class = NameAuditorForm
+    service = services.name_auditor
+    heading = "監査員の指名"
+    submit_label = "指名"
+
+
+class RemoveAuditorView(ActionView):
+    service = services.remove_auditor
+    success_message = "監査員を取り消しました。経過は履歴に残ります。"
+
+    def get_object(self) -> Any:
+        return get_object_or_404(self.subject.auditors.all(), pk=self.kwargs["row"])
+
+    @cached_property
+    def subject(self) -> Any:
+        return self.find(Audit.objects.all())
+
+
+class DropAuditView(AuditFormView):
+    form_class = ReasonForm
+    service = services.drop_audit
+    heading = "監査の取りやめ"
+    submit_label = "取りやめ"

@@ -1,0 +1,104 @@
+"""An audit's result and a finding's 改善報告 as PDFs. They print the data as it stands."""
+
+from datetime import date
+
+from django.http import HttpResponse
+from django.template.loader import render_to_string
+from django.views.decorators.http import require_GET
+
+from nerima_core.common.wareki import format_date
+from nerima_core.organization import rules
+from nerima_core.organization.http import SignedInRequest
+from nerima_core.printing import output, pdf
+from nerima_core.printing.answering import answer_pdf
+from oversight.audits.models import Audit, AuditAnswer, AuditFinding, AuditStatus
+from oversight.audits.services.results import unsupported_items
+from oversight.audits.views.base import audits_with_parts
+from oversight.audits.views.results import items_of
+from oversight.audits.visibility import require_visible_result
+
+IMPROVEMENT = "改善報告"
+Table = tuple[str, list[tuple[str, bool]], list[list[str]]]  # heading, columns (label, is narrow), rows
+
+
+@require_GET
+def print_audit(request: SignedInRequest, pk: int) -> HttpResponse:
+    """監査結果."""
+    audit = rules.find(audits_with_parts(), request.user, "view_audit", pk=pk)
+    require_visible_result(audit, request.user, "print_audit")
+    rules.require(request.user, "print_audit", audit)
+    return _printed(request, audit, _result_title(audit), result_fragment(audit))
+
+
+@require_GET
+def print_improvement(request: SignedInRequest, pk: int) -> HttpResponse:
+    """改善報告."""
+    row = rules.find(AuditFinding.objects.select_related("audit", "item"), request.user, "print_improvement", pk=pk)
+    require_visible_result(row.audit, request.user, "print_improvement")
+    return _printed(request, row, IMPROVEMENT, improvement_fragment(row))
+
+
+def result_fragment(audit: Audit) -> str:
+    """Return the 監査結果 as HTML."""
+    answers = {row.item_id: [row.get_reply_display(), _evidence(row)] for row in audit.answers.select_related("file")}
+    for item in unsupported_items(audit):
+        answers[item.pk][0] += "（指摘事項は取消し）"
+    items = [[str(item), *answers.get(item.pk, ["", ""])] for item in items_of(audit)]
+    findings = [
+        [str(row.item or ""), row.text, _day(row.due_on), row.get_status_display()]
+        for row in audit.findings.standing().select_related("item")
+    ]
+    tables = [
+        ("指摘事項", [("監査項目", False), ("内容", False), ("改善の期限", True), ("状態", True)], findings),
+        ("監査項目", [("項目", False), ("結果", True), ("確認資料", False)], items),
+        _text("所見", audit.remarks),
+    ]
+    method = str(audit.get_kind_display()) + ("（セキュリティ監査と併せて実施）" if audit.with_security else "")
+    team = "、".join(map(str, audit.auditors.in_use()))
+    return _fragment(_result_title(audit), [*_facts(audit), ("方法", method), ("監査員", team)], tables)
+
+
+def improvement_fragment(row: AuditFinding) -> str:
+    """Return the 改善報告 as HTML."""
+    facts = [
+        ("監査項目", str(row.item or "")),
+        ("改善の期限", _day(row.due_on)),
+        ("改善した日", _day(row.improved_on)),
+        ("改善を示す資料", row.proof.name if row.proof else ""),
+        ("状態", row.shown_state.label),
+    ]
+    tables = [_text("指摘事項", row.text), _text("改善の内容", row.improvement)]
+    return _fragment(IMPROVEMENT, [*_facts(row.audit), *facts], tables)
+
+
+def _result_title(audit: Audit) -> str:
+    return "監査結果" if audit.status == AuditStatus.SETTLED else f"監査結果（未確定・{audit.shown_state.label}）"
+
+
+def _evidence(answer: AuditAnswer) -> str:
+    return f"{answer.evidence}\n添付：{answer.file.name}".strip() if answer.file else answer.evidence
+
+
+def _day(day: date | None) -> str:
+    return format_date(day) if day else ""
+
+
+def _facts(audit: Audit) -> list[tuple[str, str]]:
+    return [("監査対象", audit.name), ("年度", audit.year_label), ("監査実施日", _day(audit.held_on))]
+
+
+def _text(heading: str, text: str) -> Table:
+    """A row for each paragraph, because a row is not broken across pages."""
+    return heading, [("内容", False)], [[line] for line in text.splitlines() if line.strip()]
+
+
+def _fragment(title: str, facts: list[tuple[str, str]], tables: list[Table]) -> str:
+    return render_to_string("audits/_sheet_tables.html", {"title": title, "facts": facts, "tables": tables})
+
+
+def _printed(request: SignedInRequest, row: Audit | AuditFinding, title: str, fragment: str) -> HttpResponse:
+    def printed(allow_missing: bool) -> bytes:
+        return pdf.render(output.checked([fragment], allow_missing=allow_missing), title=title)
+
+    name = f"{row._meta.model_name}-{row.pk}"
+    return answer_pdf(request, printed, name=name, record=title, back=row.get_absolute_url())

@@ -1,0 +1,142 @@
+"""The forms of a complaint."""
+
+from datetime import timedelta
+from typing import Any
+
+from django import forms
+from django.utils import timezone
+
+from nerima_core.common.formfields import WholeDateField
+from nerima_core.common.values.dates import Side
+from nerima_core.organization.models import Department
+from nerima_core.web.forms import CaseForm, area, day_box, token_field
+from oversight.complaints.models import LONGEST, Channel, Complaint, ComplaintReferral, Result, Topic
+from oversight.complaints.services import FACTS
+
+_CHOOSE = ("", "選択してください")
+_FOLLOW_UP = (
+    "改善をこれから行う場合は、回答の登録後に「所管課に照会」で内容と期限を伝えます。"
+    "課が実施を回答するまで、ホームに残ります。"
+)
+
+
+def _day(label: str) -> WholeDateField:
+    return day_box(label, initial=timezone.localdate, side=Side.PAST)
+
+
+class _Person(CaseForm):
+    name = forms.CharField(label="申出者の氏名", max_length=200, required=False, help_text="匿名の場合は空欄にします。")
+    address = forms.CharField(label="住所・メールアドレス", max_length=400, required=False)
+    phone = forms.CharField(label="電話番号", max_length=200, required=False)
+
+
+class _Facts(CaseForm):
+    received_on = _day("受付日")
+    channel = forms.ChoiceField(label="受付方法", choices=[_CHOOSE, *Channel.choices])
+    topic = forms.ChoiceField(label="区分", choices=[_CHOOSE, *Topic.choices])
+    department: forms.Field = forms.ModelChoiceField(
+        label="所管課", queryset=None, required=False, empty_label="特定しない"
+    )
+    text = forms.CharField(label="苦情の内容", max_length=LONGEST, widget=area(6))
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        chosen = Department.objects.filter(pk=self.initial.get("department") or 0)
+        sections = (Department.objects.sections().as_of(timezone.localdate()) | chosen).select_related("parent")
+        self.fields["department"].queryset = sections.order_by("parent__name", "name", "pk")  # type: ignore[attr-defined]
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments."""
+        values = dict(self.cleaned_data)
+        return {name: values.pop(name) for name in ("token", "lock") if name in values} | {"values": values}
+
+
+class ReceiveForm(_Person, _Facts):
+    """苦情の受付."""
+
+    token = token_field()
+
+
+class EditForm(_Facts):
+    """苦情の編集; the complainant is edited after a look."""
+
+    text = forms.CharField(
+        label="苦情の内容",
+        max_length=LONGEST,
+        widget=area(6),
+        help_text="照会中の課には反映されません。課にも伝える場合は、照会を取り消して再度照会してください。",
+    )
+    lock = forms.IntegerField(widget=forms.HiddenInput)
+
+    @staticmethod
+    def of(row: Complaint) -> dict[str, Any]:
+        """What the fields hold."""
+        facts = {name: row.serializable_value(name) for name in (*FACTS, "lock")}
+        return facts | {"text": row.opened("text")}
+
+
+class ComplainantForm(_Person):
+    """申出者の編集."""
+
+    lock = forms.IntegerField(widget=forms.HiddenInput)
+
+
+class LookForm(CaseForm):
+    """申出者の表示."""
+
+    purpose = forms.CharField(label="目的", max_length=200, help_text="例：回答の連絡。閲覧履歴に残ります。")
+
+
+class NoteForm(CaseForm):
+    """経過の追加."""
+
+    noted_on = _day("対応した日")
+    text = forms.CharField(label="経過", max_length=LONGEST, widget=area(5))
+
+
+class ReferForm(CaseForm):
+    """所管課への照会."""
+
+    department: forms.Field = forms.ModelChoiceField(label="照会先の課", queryset=None, empty_label=_CHOOSE[1])
+    text = forms.CharField(
+        label="課に伝える内容",
+        max_length=LONGEST,
+        widget=area(6),
+        help_text="課には、この欄のみ表示されます。申出者の氏名など、申出者が分かる記述は削除してください。",
+    )
+    due_on = day_box("回答期限", initial=lambda: timezone.localdate() + timedelta(days=7))
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        sections = Department.objects.sections().as_of(timezone.localdate()).select_related("parent")
+        self.fields["department"].queryset = sections.order_by("parent__name", "name", "pk")  # type: ignore[attr-defined]
+
+    @staticmethod
+    def of(row: Complaint) -> dict[str, Any]:
+        """The complaint's own words, to be edited."""
+        return {"department": row.department_id, "text": row.opened("text")}
+
+
+class ReferralAnswerForm(CaseForm):
+    """課の回答."""
+
+    answer = forms.CharField(label="確認した事実と対応", max_length=LONGEST, widget=area(6))
+
+    @staticmethod
+    def of(row: ComplaintReferral) -> dict[str, Any]:
+        """The earlier answer, to be corrected."""
+        return {"answer": row.opened("answer")}
+
+
+class AnswerForm(CaseForm):
+    """回答の登録."""
+
+    closed_on = _day("回答した日")
+    result = forms.ChoiceField(label="結果", choices=[_CHOOSE, *Result.choices], help_text=_FOLLOW_UP)
+    answer = forms.CharField(label="回答の内容", max_length=LONGEST, widget=area(6), required=False)
+    optional_notes = {"answer": "回答なしの場合を除き必須"}
+
+    @staticmethod
+    def of(row: Complaint) -> dict[str, Any]:
+        """After a reopening, the earlier answer."""
+        return {"answer": row.opened("answer")}

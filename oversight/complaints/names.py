@@ -1,0 +1,24 @@
+"""Texts that others read, or that outlast the key, must not name the complainant."""
+
+import re
+
+from django.core.exceptions import ValidationError
+
+from disclosures.requesters.services import spellings
+from disclosures.requesters.services.names import names_somebody
+from oversight.complaints.models import PERSON, Complaint
+
+
+def refuse_name(complaint: Complaint, field: str, text: str) -> None:
+    """Raise ValidationError at `field` if `text` has a name, address or telephone number, also a former one."""
+    words: set[str] = set()
+    for tokens in complaint.history.order_by().values_list(*PERSON).distinct():
+        person = {name: complaint.key.decrypt(token) for name, token in zip(PERSON, tokens, strict=True) if token}
+        words.update(spellings.patterns(person, spellings.Parts.WORDS))
+    if words and names_somebody(re.compile("|".join(sorted(words))), text):
+        raise ValidationError(
+            {
+                field: "申出者の氏名、住所、電話番号は入力しないでください。"
+                "この欄の内容は、他の職員にも表示されます。「申出者」などと言い換えてください。"
+            }
+        )

@@ -1,0 +1,294 @@
+"""The writes of a complaint. No typed text reaches the trail in clear, not even a reason."""
+
+from collections.abc import Mapping
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.db.models import Max
+from django.utils import timezone
+
+from incidents.cases.services.relations import require_linkable
+from incidents.cases.services.reporting import report_incident
+from incidents.models import Incident
+from nerima_core.common import fiscal_year
+from nerima_core.common.wareki import format_date
+from nerima_core.history.casekeys import CaseKey
+from nerima_core.history.errors import DomainError, ReasonRequired
+from nerima_core.history.links import Link
+from nerima_core.history.once import once, sent_before
+from nerima_core.history.sealed import STAND_IN
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from nerima_core.organization.locks import locked
+from nerima_core.organization.models import Department, Ward
+from oversight.complaints.models import (
+    PERSON,
+    Complaint,
+    ComplaintLook,
+    ComplaintNote,
+    ComplaintReferral,
+    ComplaintStatus,
+    Result,
+)
+from oversight.complaints.names import refuse_name
+from registry.records.surveys.services.campaigns import tell_department
+
+FACTS = ("received_on", "channel", "topic", "department")
+
+
+@once()
+def receive_complaint(*, values: Mapping[str, Any], token: UUID, on: date, actor: Actor) -> Complaint:
+    """苦情の受付: `values` by FACTS, PERSON and `text`. Raises AlreadySent, ValidationError."""
+    rules.require_action(actor, "receive_complaint")
+    Ward.objects.select_for_update().first()  # so that two receipts do not take one number
+    facts = {name: values.get(name) for name in FACTS}
+    texts = {name: values.get(name, "").strip() for name in (*PERSON, "text")}
+    there: Complaint | None = sent_before(Complaint, token, facts)
+    if there is not None:
+        return there
+    _require_past(on, received_on=values["received_on"])
+    year = fiscal_year.of(values["received_on"])
+    last = Complaint.objects.filter(fiscal_year=year).aggregate(last=Max("serial"))["last"] or 0
+    row = Complaint(**facts, fiscal_year=year, serial=last + 1, key=CaseKey.objects.create(), token=token)
+    row.seal(**texts)
+    return row.store_as(actor, action="receive_complaint")
+
+
+@transaction.atomic
+def edit_complaint(complaint: Complaint, *, values: Mapping[str, Any], lock: int, on: date, actor: Actor) -> Complaint:
+    """苦情の編集: `values` by FACTS and `text`; the number stays. Raises StaleEdit, ValidationError."""
+    row = locked(complaint, actor, "edit_complaint", ["key"])
+    row.check_lock(lock)
+    _require_past(on, received_on=values["received_on"])
+    if fiscal_year.of(values["received_on"]) != row.fiscal_year:
+        words = f"受付番号の年度（{fiscal_year.label(row.fiscal_year)}）の日にしてください。"
+        raise ValidationError({"received_on": f"{words}年度が異なる場合は、取り消して改めて受け付けます。"})
+    for name in FACTS:
+        setattr(row, name, values[name])
+    if values["text"].strip() != row.opened("text"):
+        row.is_no_leak = False  # that was judged on other facts
+    row.seal(text=values["text"])
+    return row.store_as(actor, action="edit_complaint")
+
+
+@transaction.atomic
+def look_at_complainant(complaint: Complaint, *, purpose: str, actor: Actor) -> dict[str, str]:
+    """申出者の閲覧: PERSON in clear; the look is logged with its purpose. Raises ValidationError."""
+    row = locked(complaint, actor, "look_at_complainant", ["key"])
+    if not purpose.strip():
+        raise ValidationError({"purpose": "目的を入力してください。"})
+    refuse_name(row, "purpose", purpose)
+    _log(row, purpose, actor, "look_at_complainant")
+    return {name: row.opened(name) for name in PERSON}
+
+
+def note_reading(complaint: Complaint, *, actor: Actor) -> None:
+    """Log that `actor` has the texts before them; once a day."""
+    today = complaint.looks.filter(user=actor.pk, purpose="", looked_at__date=timezone.localdate())
+    if not today.exists():
+        _log(complaint, "", actor, "read_complaint")
+
+
+@transaction.atomic
+def edit_complainant(complaint: Complaint, *, lock: int, actor: Actor, **person: str) -> Complaint:
+    """申出者の編集: PERSON in clear. Raises StaleEdit, ValidationError."""
+    row = locked(complaint, actor, "edit_complainant", ["key"])
+    row.check_lock(lock)
+    row.seal(**{name: person[name] for name in PERSON})
+    return row.store_as(actor, action="edit_complainant")
+
+
+@transaction.atomic
+def add_complaint_note(complaint: Complaint, *, noted_on: date, text: str, on: date, actor: Actor) -> ComplaintNote:
+    """経過の追加; the same again (two clicks) gives the first one back. Raises ValidationError."""
+    row = locked(complaint, actor, "add_complaint_note", ["key"])
+    _require_past(on, row, noted_on=noted_on)
+    same_day = row.notes.filter(noted_on=noted_on, is_removed=False)
+    there: ComplaintNote | None = next((one for one in same_day if one.opened("text") == text.strip()), None)
+    return there or _note(row, noted_on, text, actor, "add_complaint_note")
+
+
+@transaction.atomic
+def remove_complaint_note(complaint: Complaint, *, note: int, reason: str, on: date, actor: Actor) -> Complaint:
+    """経過の取消し. Raises DomainError, ReasonRequired."""
+    row = locked(complaint, actor, "remove_complaint_note", ["key"])
+    found = row.notes.filter(pk=note, is_removed=False).first()
+    if found is None:
+        raise DomainError("この経過は、取消し済みです。")
+    _note_reason(row, reason, on, actor, "remove_complaint_note")
+    found.is_removed = True
+    found.save_as(actor, action="remove_complaint_note", reason=STAND_IN)
+    return row
+
+
+@transaction.atomic
+def answer_complaint(
+    complaint: Complaint, *, closed_on: date, result: str, answer: str, on: date, actor: Actor
+) -> Complaint:
+    """回答の登録, which closes it. Raises ValidationError."""
+    row = locked(complaint, actor, "answer_complaint", ["key"])
+    _require_past(on, row, closed_on=closed_on)
+    if result != Result.UNANSWERED and not answer.strip():
+        raise ValidationError({"answer": "回答の内容を入力してください。"})
+    row.status, row.closed_on, row.result = ComplaintStatus.ANSWERED, closed_on, result
+    row.seal(answer=answer)
+    row.store_as(actor, action="answer_complaint")
+    # Each department reads the result on its own referral; it may not open the complaint.
+    text = f"{row}の対応が終了しました。結果：{Result(result).label}"
+    standing = row.referrals.filter(is_removed=False).select_related("department").order_by("pk")
+    for referral in {one.department_id: one for one in standing}.values():
+        tell_department(referral, text, on, actor, task="complaint_referrals")
+    return row
+
+
+@transaction.atomic
+def cancel_complaint(complaint: Complaint, *, reason: str, on: date, actor: Actor) -> Complaint:
+    """苦情の取消し, of one entered by mistake; its number is not given again. Raises ReasonRequired."""
+    row = locked(complaint, actor, "cancel_complaint", ["key"])
+    _note_reason(row, reason, on, actor, "cancel_complaint")
+    row.status, row.closed_on = ComplaintStatus.CANCELLED, on
+    return row.store_as(actor, action="cancel_complaint", reason=STAND_IN)
+
+
+@transaction.atomic
+def reopen_complaint(complaint: Complaint, *, reason: str, on: date, actor: Actor) -> Complaint:
+    """対応の再開, after an answer or a cancellation. The answer becomes a note. Raises ReasonRequired."""
+    row = locked(complaint, actor, "reopen_complaint", ["key"])
+    _note_reason(row, reason, on, actor, "reopen_complaint")
+    if row.status == ComplaintStatus.ANSWERED and row.answer and row.closed_on:
+        answer = f"再開前の回答（{row.get_result_display()}）：{row.opened('answer')}"
+        _note(row, row.closed_on, answer, actor, "reopen_complaint", STAND_IN)
+    row.status, row.closed_on, row.result = ComplaintStatus.OPEN, None, ""
+    return row.store_as(actor, action="reopen_complaint", reason=STAND_IN, is_closed_early=False)
+
+
+@transaction.atomic
+def keep_early_closings(*, actor: Actor) -> None:
+    """Mark the complaints that were answered up to 0.4.0, whose signed answers lack the later columns."""
+    signed = Link.objects.filter(table=Complaint.history.model._meta.db_table, content__contains='"is_no_leak":')
+    later = Complaint.history.filter(action="answer_complaint", history_id__in=signed.values("row"))
+    answered = Complaint.objects.select_for_update().filter(status=ComplaintStatus.ANSWERED, is_closed_early=False)
+    for row in answered.exclude(pk__in=later.values("id")):
+        row.is_closed_early = True
+        row.save_as(actor, action="edit_complaint", reason="以前の版で対応済みであることの記録")
+
+
+@transaction.atomic
+def refer_complaint(
+    complaint: Complaint, *, department: Department, text: str, due_on: date, on: date, actor: Actor
+) -> ComplaintReferral:
+    """所管課への照会; the same again (two clicks) gives the first one back. Raises ValidationError."""
+    row = locked(complaint, actor, "refer_complaint", ["key"])
+    there: ComplaintReferral | None = row.referrals.waiting().filter(department=department).first()
+    if there and (there.opened("text"), there.due_on) == (text.strip(), due_on):
+        return there
+    if there:
+        raise ValidationError({"department": "この課には照会中です。変更する場合は、先に取り消してください。"})
+    if due_on < on:
+        raise ValidationError({"due_on": "回答期限は、本日以降の日にしてください。"})
+    refuse_name(row, "text", text)
+    referral = ComplaintReferral(complaint=row, department=department, due_on=due_on)
+    referral.seal(text=text)
+    return referral.store_as(actor, action="refer_complaint")
+
+
+@transaction.atomic
+def answer_complaint_referral(referral: ComplaintReferral, *, answer: str, on: date, actor: Actor) -> ComplaintReferral:
+    """課の回答; a further one corrects it. Raises DomainError, ValidationError."""
+    referral = _locked_referral(referral, actor, "answer_complaint_referral")
+    if not answer.strip():
+        raise ValidationError({"answer": "回答を入力してください。"})
+    referral.seal(answer=answer)
+    return referral.store_as(actor, action="answer_complaint_referral", answered_on=referral.answered_on or on)
+
+
+@transaction.atomic
+def cancel_complaint_referral(referral: ComplaintReferral, *, reason: str, on: date, actor: Actor) -> ComplaintReferral:
+    """照会の取消し: the department no longer reads it. Raises DomainError, ReasonRequired."""
+    referral = _locked_referral(referral, actor, "cancel_complaint_referral")
+    _note_reason(referral.complaint, reason, on, actor, "cancel_complaint_referral")
+    return referral.store_as(actor, action="cancel_complaint_referral", reason=STAND_IN, is_removed=True)
+
+
+def _locked_referral(referral: ComplaintReferral, actor: Actor, action: str) -> ComplaintReferral:
+    referral = locked(referral, actor, action, ["complaint__key"])
+    if referral.is_removed:
+        raise DomainError("この照会は、取り消されています。")
+    return referral
+
+
+@transaction.atomic
+def report_complaint_incident(complaint: Complaint, *, on: date, actor: Actor, **report: Any) -> Incident:
+    """事故の報告 from a complaint. An incident's texts are in clear, so none may name the complainant."""
+    row = locked(complaint, actor, "report_complaint_incident", ["key"])
+    if (there := row.standing_incident) and there.token != report["token"]:
+        raise DomainError("この苦情は、事故として報告済みです。苦情のページから開いてください。")
+    for name, text in report["values"].items():
+        if text and isinstance(text, str):
+            refuse_name(row, name, text)
+    incident = report_incident(on=on, actor=actor, **report)
+    if there is None:
+        row.store_as(actor, action="report_complaint_incident", incident=incident, is_no_leak=False)
+    return incident
+
+
+@transaction.atomic
+def link_complaint_incident(
+    complaint: Complaint, *, incident: Incident | None, lock: int, on: date, actor: Actor
+) -> Complaint:
+    """Link an incident that is reported already. None removes the link. Raises StaleEdit, ValidationError."""
+    row = locked(complaint, actor, "link_complaint_incident", ["key"])
+    row.check_lock(lock)
+    require_linkable(incident, actor, on)
+    return row.store_as(actor, action="link_complaint_incident", incident=incident, is_no_leak=False)
+
+
+@transaction.atomic
+def dismiss_complaint_leak(complaint: Complaint, *, reason: str, on: date, actor: Actor) -> Complaint:
+    """報告不要: it tells of no leak. Raises DomainError, ReasonRequired."""
+    row = locked(complaint, actor, "dismiss_complaint_leak", ["key"])
+    if not row.has_open_leak:
+        raise DomainError("この苦情は、報告の要否の確認待ちではありません。苦情のページを確認してください。")
+    _note_reason(row, reason, on, actor, "dismiss_complaint_leak")
+    return row.store_as(actor, action="dismiss_complaint_leak", reason=STAND_IN, is_no_leak=True)
+
+
+@transaction.atomic
+def undo_leak_dismissal(complaint: Complaint, *, reason: str, on: date, actor: Actor) -> Complaint:
+    """報告不要の取消し. Raises DomainError, ReasonRequired."""
+    row = locked(complaint, actor, "undo_leak_dismissal", ["key"])
+    if not row.is_no_leak:
+        raise DomainError("この苦情は、報告不要とされていません。苦情のページを確認してください。")
+    _note_reason(row, reason, on, actor, "undo_leak_dismissal")
+    return row.store_as(actor, action="undo_leak_dismissal", reason=STAND_IN, is_no_leak=False)
+
+
+def _note(row: Complaint, day: date, text: str, actor: Actor, action: str, reason: str = "") -> ComplaintNote:
+    note = ComplaintNote(complaint=row, noted_on=day)
+    note.seal(text=text)
+    return note.store_as(actor, action=action, reason=reason)
+
+
+def _note_reason(row: Complaint, reason: str, on: date, actor: Actor, action: str) -> None:
+    label = rules.RULES[action].label
+    if not reason.strip():
+        raise ReasonRequired(label)
+    _note(row, on, f"{label}：{reason}", actor, action, STAND_IN)
+
+
+def _log(row: Complaint, purpose: str, actor: Actor, action: str) -> None:
+    look = ComplaintLook(complaint=row, user_id=actor.pk, looked_at=timezone.now())
+    look.seal(purpose=purpose)
+    look.save_as(actor, action=action)
+
+
+def _require_past(on: date, row: Complaint | None = None, **days: date) -> None:
+    """Not after `on`, and not before the receipt of `row`."""
+    for name, day in days.items():
+        if day > on:
+            raise ValidationError({name: f"本日（{format_date(on)}）までの日にしてください。"})
+        if row and day < row.received_on:
+            raise ValidationError({name: f"受付日（{format_date(row.received_on)}）以後の日にしてください。"})

@@ -1,0 +1,22 @@
+"""What a database of an earlier release needs beyond its migrations. A migration cannot write to the audit trail."""
+
+import logging
+
+from django.db import DEFAULT_DB_ALIAS
+
+from nerima_core.common import newer
+from nerima_core.history.keys import WrongKeys
+from nerima_core.history.writing import SYSTEM
+from oversight.complaints.services import keep_early_closings
+
+logger = logging.getLogger("complaints.upgrading")
+
+
+def after_migrate(using: str, **kwargs: object) -> None:
+    """Receiver of `post_migrate`; does nothing before the last migration is applied."""
+    if using != DEFAULT_DB_ALIAS or not newer.is_migrated():
+        return
+    try:
+        keep_early_closings(actor=SYSTEM)
+    except WrongKeys:  # a restore is rehearsed without the ward's keys
+        logger.warning("鍵が合わないため、対応済みの苦情は更新していません。鍵を設定して migrate を実行してください。")

@@ -1,0 +1,46 @@
+from django.apps import AppConfig
+
+
+class SafeguardsConfig(AppConfig):
+    """安全管理措置: the yearly duties of each 課, and one board of how far they are."""
+
+    name = "oversight.safeguards"
+    verbose_name = "安全管理措置"
+
+    def ready(self) -> None:
+        from incidents.cases.origins import ORIGINS, Origin
+        from nerima_core.exchange import registers
+        from nerima_core.notices import nightly
+        from nerima_core.organization.moves import cancellations, followers
+        from oversight.audits import precheck
+        from oversight.audits.rotation import concerns
+        from oversight.safeguards.attendance import ACTION, CODE, AttendanceResource
+        from oversight.safeguards.board.evidence import attended_between, unmet_counts
+        from oversight.safeguards.board.precheck import QUESTIONS
+        from oversight.safeguards.models import LogReview
+        from oversight.safeguards.moves import RosterFollower, register_shares, restore_roster
+        from oversight.safeguards.proofs import register_purpose
+        from oversight.safeguards.services.reminders import follow_up
+
+        reviews = LogReview.objects.standing()
+        ORIGINS.append(Origin(reviews, "incident", "reviewed_on", "ログを点検した日", "department_knew_on"))
+        registers.register(
+            registers.Register(
+                CODE,
+                "受講記録",
+                AttendanceResource,
+                "trainee_list",
+                ACTION,
+                False,
+                is_final=False,
+                same_label="登録なし",
+            )
+        )
+        register_shares()
+        register_purpose()
+        followers.register(RosterFollower())
+        cancellations.register(restore_roster)
+        concerns.register("自己点検の否", unmet_counts)
+        precheck.TRAINING_RECORDS.append(attended_between)
+        precheck.QUESTIONS.update(QUESTIONS)
+        nightly.register(follow_up, "新設の課への自己点検の依頼")

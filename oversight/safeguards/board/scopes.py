@@ -1,0 +1,66 @@
+"""The 課 of a fiscal year, each with its predecessors, whose rows count as its own."""
+
+from collections.abc import Collection
+from datetime import date
+from functools import cached_property
+
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from nerima_core.organization.lineage import Lineage
+from nerima_core.organization.models import Department, DepartmentKind, User
+from nerima_core.web.figures import DONE, OPEN, OVERDUE, day_within
+from oversight.safeguards.models import SafeguardPlan
+
+
+class Scope:
+    """Three queries. Who and what is counted is read on `day`; whether it is late, on `today`.
+
+    only         the 課 to look at; None for all
+    lines        by 課, the keys of it and its predecessors
+    departments  all of these together
+    """
+
+    def __init__(
+        self, year: int, today: date, only: Collection[int] | None = None, plan: SafeguardPlan | None = None
+    ) -> None:
+        self.year, self.today, self.day = year, today, day_within(year, today)
+        self.plan = plan or SafeguardPlan.objects.filter(fiscal_year=year).first() or SafeguardPlan(fiscal_year=year)
+        self._only = only
+
+    @cached_property
+    def lineage(self) -> Lineage:
+        return Lineage(self.day)
+
+    @cached_property
+    def lines(self) -> dict[Department, set[int]]:
+        return {
+            one: self.lineage.with_predecessors(pk)
+            for pk, one in self.lineage.departments.items()
+            if one.kind == DepartmentKind.SECTION and (self._only is None or pk in self._only)
+        }
+
+    @cached_property
+    def departments(self) -> set[int]:
+        return set[int]().union(*self.lines.values())
+
+    @property
+    def late_note(self) -> str:
+        """Say of a past year that its figures include what was done after its last day."""
+        if self.day >= self.today:
+            return ""
+        return "課と名簿は年度末のものです。この年度分の点検、受講および改善は、年度の終了後に行ったものを含みます。"
+
+    def state(self, is_done: bool, due_on: date | None) -> str:
+        """Of something that is owed."""
+        return DONE if is_done else OVERDUE if due_on and due_on < self.today else OPEN
+
+    def name_of(self, department: int) -> str:
+        """Who does that department's work on the day."""
+        return "、".join(self.lineage.departments[pk].full_name for pk in self.lineage.heirs(department))
+
+
+def within_reach(actor: Actor, action: str) -> set[int] | None:
+    """The departments on which `actor` has `action`; None for all."""
+    if not isinstance(actor, User) or rules.may_on_all(actor, action):
+        return None
+    return actor.departments_of(rules.charges(actor, action))

@@ -1,0 +1,73 @@
+"""Forms whose fields are those of a model, and the field that reads a table."""
+
+from typing import Any
+
+from django import forms
+from django.db import models
+from django.forms.models import fields_for_model
+
+from nerima_core.common.formfields import WholeDateField
+from nerima_core.common.tables import limits
+from nerima_core.common.tables.reading import ACCEPTED
+from nerima_core.common.tables.shapes import TableError
+from nerima_core.web.forms import ECHO, CaseForm, ReasonForm, area
+from oversight.safeguards.imports import Headings, Lines, read_lines
+
+
+def lock_field() -> forms.IntegerField:
+    """The number of saves of the row as the page showed it."""
+    return forms.IntegerField(widget=forms.HiddenInput)
+
+
+class RowForm(CaseForm):
+    """The fields `VALUES` of `model`."""
+
+    model: Any
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.fields = fields_for_model(self.model, self.VALUES, formfield_callback=_field) | self.fields
+
+    @classmethod
+    def of(cls, row: Any) -> dict[str, Any]:
+        """What the fields hold at first; their defaults for a row of another table."""
+        return {name: getattr(row, name) for name in (*cls.VALUES, "lock")} if isinstance(row, cls.model) else {}
+
+
+def _field(column: models.Field, **options: Any) -> forms.Field | None:
+    if isinstance(column, models.DateField):
+        options |= {"form_class": WholeDateField, "widget": forms.TextInput(attrs=ECHO)}
+    elif isinstance(column, models.TextField):
+        options["widget"] = area(2)
+    elif isinstance(column, models.IntegerField):
+        options["widget"] = forms.TextInput(attrs={"inputmode": "numeric", "class": "w-date"})
+    return column.formfield(**options)
+
+
+class TableField(forms.FileField):
+    """A CSV or a workbook; cleans to its `Lines`, or None."""
+
+    def __init__(self, headings: Headings, **options: Any) -> None:
+        super().__init__(**options)
+        self.headings = headings
+        self.widget.attrs |= {"accept": ",".join(ACCEPTED), "data-limit": limits.MAX_BYTES}
+
+    def clean(self, data: Any, initial: Any = None) -> Lines | None:
+        """ValidationError with the reader's own words."""
+        if not (sent := super().clean(data, initial)):
+            return None
+        try:
+            limits.check_size(sent.size)
+            return read_lines(sent.name, sent.read(), self.headings)
+        except TableError as refusal:
+            raise forms.ValidationError(str(refusal)) from None
+
+
+class CancelForm(ReasonForm):
+    """取消し of one row, or of the whole table that it came with."""
+
+    def __init__(self, *args: Any, together: int, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if together > 1:
+            label = f"同時に登録した{together:,}件を、すべて取り消す"
+            self.fields["with_others"] = forms.BooleanField(label=label, required=False)

@@ -1,0 +1,88 @@
+"""The year's plan, its reminders, and a log review."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from django import forms
+
+from nerima_core.common.explicit_answers import yes_or_no
+from nerima_core.organization import modules
+from nerima_core.web.forms import StepForm, text_box, token_field
+from oversight.safeguards.board.rows import Row
+from oversight.safeguards.forms.base import RowForm, lock_field
+from oversight.safeguards.models import LogReview, SafeguardPlan
+from oversight.safeguards.services import logs, plans
+
+
+class PlanForm(RowForm):
+    """計画と期限."""
+
+    model, VALUES = SafeguardPlan, plans.FIELDS
+    optional_notes = dict.fromkeys(("handlers_due_on", "self_check_due_on", "logs_from"), "開始する場合は必須")
+
+    lock = lock_field()
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        for name in filter(lambda name: not modules.is_on(name), plans.FIELDS):
+            self.fields[name].disabled = True  # it keeps its value, and is not shown
+
+    def lines(self) -> list[list[forms.BoundField]]:
+        """Each duty with its days."""
+        return [[self[name] for name in line if modules.is_on(name)] for line in plans.FIELD_GROUPS]
+
+
+class RemindForm(StepForm):
+    """督促: those that are overdue are ticked."""
+
+    departments = forms.TypedMultipleChoiceField(
+        label="督促する課と内容", coerce=int, widget=forms.CheckboxSelectMultiple(attrs={"class": "boxes-v"})
+    )
+    note = text_box("添える文", 2, required=False)
+
+    def __init__(self, *args: Any, rows: Sequence[Row], **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        field: Any = self.fields["departments"]
+        field.choices = [(row.department.pk, f"{row.department.full_name}　{row.owed_words}") for row in rows]
+        field.initial = [row.department.pk for row in rows if row.is_behind]
+
+
+class ReviewForm(RowForm):
+    """ログの点検の記録."""
+
+    model, VALUES = LogReview, logs.FIELDS
+    optional_notes = {"anomalies": "異常があった場合", "action_taken": "異常があった場合は必須"}
+
+
+class RecordReviewForm(ReviewForm):
+    """A new one."""
+
+    token = token_field()
+    has_anomalies = yes_or_no("点検の結果", yes="異常あり", no="異常なし")
+    optional_notes = ReviewForm.optional_notes | {"anomalies": "異常があった場合は必須"}
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        names = [name for name in self.fields if name != "has_anomalies"]
+        names.insert(names.index("anomalies"), "has_anomalies")
+        self.order_fields(names)
+
+    def clean(self) -> None:
+        """An empty 異常の内容 is stored as 異常なし, so it must agree with the answer."""
+        super().clean()
+        has_anomalies = self.cleaned_data.pop("has_anomalies", None)
+        anomalies = self.cleaned_data.get("anomalies")
+        if has_anomalies is None or anomalies is None:
+            return
+        if has_anomalies and not anomalies:
+            self.add_error("anomalies", "異常の内容を入力してください。")
+        elif anomalies and not has_anomalies:
+            self.add_error(
+                "anomalies", "点検の結果が「異常なし」です。「異常あり」を選択するか、この欄を空にしてください。"
+            )
+
+
+class EditReviewForm(ReviewForm):
+    """A stored one."""
+
+    lock = lock_field()

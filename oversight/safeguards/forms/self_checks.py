@@ -1,0 +1,70 @@
+"""The answers of a self-check, and the report of a remedy."""
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from django import forms
+from django.utils import timezone
+
+from nerima_core.common.values.dates import Side
+from nerima_core.files.forms import CheckedFileField
+from nerima_core.web.forms import StepForm, day_box, text_box
+from oversight.audits.models import FindingStatus
+from oversight.safeguards.forms.base import lock_field
+from oversight.safeguards.models import CheckReply, SelfCheckAnswer
+from oversight.safeguards.services.self_checks import PROOF, Said
+
+
+class AnswerForm(StepForm):
+    """Three fields an item. Until the first save they hold the adopted answers, `earlier` by the items' keys."""
+
+    lock = lock_field()
+
+    def __init__(
+        self, *args: Any, answers: Sequence[SelfCheckAnswer], earlier: Mapping[int, SelfCheckAnswer], **kwargs: Any
+    ) -> None:
+        super().__init__(*args, **kwargs)
+        self.keys, self.optional_notes = [row.item_id for row in answers], {}
+        for place, row in enumerate(answers, start=1):
+            key, first = row.item_id, row if row.pk else earlier.get(row.item_id, row)
+            self.fields[f"reply_{key}"] = forms.ChoiceField(
+                label=f"{place}. {row.text}", choices=CheckReply, required=False, widget=forms.RadioSelect
+            )
+            self.fields[f"measure_{key}"] = text_box(f"項目{place}の改善策", 2, required=False)
+            self.fields[f"due_{key}"] = day_box(f"項目{place}の改善の期限", required=False, side=Side.FUTURE)
+            # A 否 that was remedied since is asked afresh.
+            if row.pk or first.status != FindingStatus.DONE:
+                self.initial = dict(self.initial) | {
+                    f"reply_{key}": first.reply,
+                    f"measure_{key}": first.measure,
+                    f"due_{key}": row.due_on,
+                }
+            self.optional_notes |= dict.fromkeys((f"measure_{key}", f"due_{key}"), "「否」の場合は必須")
+        self.needed = frozenset(f"reply_{key}" for key in self.keys)
+
+    def fields_of(self, key: int) -> list[forms.BoundField]:
+        """Reply, measure and day."""
+        return [self[f"{name}_{key}"] for name in ("reply", "measure", "due")]
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments; only a 否 keeps its measure."""
+        said = {key: Said(*(self.cleaned_data[field.name] for field in self.fields_of(key))) for key in self.keys}
+        answers = {key: one if one.reply == CheckReply.UNMET else Said(one.reply) for key, one in said.items()}
+        return {"answers": answers, "lock": self.cleaned_data["lock"]}
+
+
+class RemedyForm(StepForm):
+    """改善の報告."""
+
+    improvement = text_box("改善の内容")
+    improved_on = day_box("改善した日", initial=timezone.localdate, side=Side.PAST)
+    lock = lock_field()
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.fields["proof"] = CheckedFileField(label="改善を示す資料", purpose=PROOF, required=False)
+
+    @staticmethod
+    def of(row: SelfCheckAnswer) -> dict[str, Any]:
+        """What was reported before."""
+        return {"improvement": row.improvement, "lock": row.lock}

@@ -1,0 +1,130 @@
+"""ログの点検: the systems whose logs are read, and each review. The logs themselves are not collected."""
+
+from collections.abc import Iterable
+from typing import ClassVar, Self
+
+from django.core.exceptions import ValidationError
+from django.db import models
+from django.db.models import Q
+from django.urls import reverse
+
+from incidents.models import Incident, IncidentStatus
+from nerima_core.common.pages import HasPage
+from nerima_core.common.validators import reason_text
+from nerima_core.common.wareki import format_date
+from nerima_core.history.locking import CountedSaves
+from nerima_core.history.models import TrackedModel
+from nerima_core.history.periods import PeriodQuerySet, period_is_not_empty
+from nerima_core.history.removal import StandingQuerySet
+from nerima_core.organization.models import Department, DepartmentKind
+from nerima_core.organization.scoping import DepartmentScoped
+
+_CYCLES = [(1, "毎月"), (3, "四半期ごと"), (6, "半年ごと"), (12, "年1回"), (0, "なし（他の課が点検する場合など）")]
+
+
+class LoggedSystem(DepartmentScoped, TrackedModel):
+    """点検するシステム. Its cycles begin on April 1."""
+
+    name = models.CharField("システムの名称", max_length=100)
+    department = models.ForeignKey(
+        Department,
+        models.PROTECT,
+        related_name="+",
+        verbose_name="所管課",
+        limit_choices_to={"kind": DepartmentKind.SECTION},
+    )
+    has_my_number = models.BooleanField("特定個人情報を取り扱う", default=True)
+    months = models.PositiveSmallIntegerField("点検の周期", choices=_CYCLES, default=1)
+    valid_from = models.DateField("適用開始日", help_text="この日以後のログが、点検の対象になります。")
+    valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)
+
+    objects: ClassVar = PeriodQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = "ログを点検するシステム"
+        verbose_name_plural = "ログを点検するシステム"
+        ordering = ["name", "pk"]
+        constraints = [
+            period_is_not_empty("loggedsystem"),
+            models.UniqueConstraint(
+                name="loggedsystem_once",
+                fields=["department", "name"],
+                condition=Q(valid_to=None),
+                violation_error_message="このシステムは、この課に登録済みです。",
+            ),
+        ]
+
+    def __str__(self) -> str:
+        return self.name
+
+    def get_absolute_url(self) -> str:
+        """The periods of its department's systems."""
+        return reverse("log_period_list")
+
+
+class LogReviewQuerySet(StandingQuerySet):
+    """Reads of the reviews."""
+
+    def with_open_anomaly(self) -> Self:
+        """Those whose anomaly is neither reported as an incident nor dismissed."""
+        unreported = Q(incident=None) | Q(incident__status=IncidentStatus.CANCELLED)
+        return self.standing().filter(unreported, dismissal_reason="").exclude(anomalies="")
+
+
+class LogReview(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
+    """ログの点検の記録. Both days of its period are included."""
+
+    system = models.ForeignKey(LoggedSystem, models.PROTECT, related_name="reviews", verbose_name="システム")
+    first_day = models.DateField("対象期間の初日")
+    last_day = models.DateField("対象期間の末日")
+    reviewed_on = models.DateField("点検した日")
+    reviewer = models.CharField("点検者", max_length=80)
+    method = models.CharField("点検の方法", max_length=200, help_text="例：操作ログと申請書の突合")
+    anomalies = models.TextField(
+        "異常の内容",
+        blank=True,
+        validators=[reason_text],
+        help_text="異常がない場合は空欄にします。本人の氏名や個人番号は入力しないでください。",
+    )
+    action_taken = models.TextField("対応", blank=True, validators=[reason_text])
+    incident = models.ForeignKey(Incident, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="事故")
+    dismissal_reason = models.TextField("報告不要の理由", blank=True, validators=[reason_text])
+    is_removed = models.BooleanField("取消し", default=False)
+    token = models.UUIDField("送信票", unique=True, editable=False)
+    lock = models.PositiveIntegerField("保存回数", default=0)
+
+    objects: ClassVar = LogReviewQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = "ログの点検の記録"
+        verbose_name_plural = "ログの点検の記録"
+        ordering = ["-last_day", "-pk"]
+
+    def __str__(self) -> str:
+        return f"{self.system}（{self.period}）"
+
+    @classmethod
+    def owned_by(cls, departments: Iterable[int]) -> Q:
+        """As its system."""
+        return Q(system__department__in=departments)
+
+    @property
+    def period(self) -> str:
+        """「R8.4.1～R8.4.30」."""
+        return f"{format_date(self.first_day, 'short')}～{format_date(self.last_day, 'short')}"
+
+    @property
+    def has_open_anomaly(self) -> bool:
+        """As it is stored; one query."""
+        return bool(LogReview.objects.with_open_anomaly().filter(pk=self.pk).exists())
+
+    def clean(self) -> None:
+        """Logs are read after they were written, and an anomaly has its action."""
+        if self.last_day < self.first_day:
+            raise ValidationError({"last_day": "対象期間の末日は、初日以後の日にしてください。"})
+        if self.reviewed_on < self.last_day:
+            raise ValidationError({"last_day": "対象期間の末日は、点検した日以前の日にしてください。"})
+        if self.anomalies and not self.action_taken:
+            raise ValidationError({"action_taken": "異常があった場合は、対応を入力してください。"})
+        if self.incident_id and not self.anomalies:
+            raise ValidationError({"anomalies": "事故として報告済みです。異常の内容を入力してください。"})

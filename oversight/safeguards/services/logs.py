@@ -1,0 +1,118 @@
+"""Log reviews, and the incident that an anomaly starts."""
+
+from collections.abc import Mapping
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+
+from incidents.cases.services.relations import require_linkable
+from incidents.cases.services.reporting import report_incident
+from incidents.models import Incident, IncidentStatus
+from nerima_core.common.municipality import localize
+from nerima_core.common.text import name_key
+from nerima_core.history.errors import DomainError
+from nerima_core.history.once import once, sent_before
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from oversight.safeguards.models import LoggedSystem, LogReview
+from oversight.safeguards.services.rows import cancel, locked, require_past, write
+
+FIELDS = ("first_day", "last_day", "reviewed_on", "reviewer", "method", "anomalies", "action_taken")
+_NO_ANOMALY = {name_key(words) for words in ("なし", "無し", "無", "異常なし", "異常無し", "特になし", "問題なし", "-")}
+
+
+@once()
+def record_log_review(
+    system: LoggedSystem, *, values: Mapping[str, Any], token: UUID, actor: Actor, on: date
+) -> LogReview:
+    """ログの点検の記録; the same `token` again gives the first back."""
+    system = locked(system, actor, "record_log_review")
+    there = sent_before(LogReview, token, values)
+    return there or _write(LogReview(system=system, token=token), values, actor, "record_log_review", on)
+
+
+@transaction.atomic
+def edit_log_review(review: LogReview, *, values: Mapping[str, Any], lock: int, actor: Actor, on: date) -> LogReview:
+    """ログの点検の記録の編集."""
+    review = locked(review, actor, "edit_log_review")
+    review.check_lock(lock)
+    if (anomalies := values.get("anomalies", review.anomalies)) != review.anomalies:
+        if not anomalies.strip():
+            _require_office(review, actor)
+        review.dismissal_reason = ""  # it was about other facts
+    return _write(review, values, actor, "edit_log_review", on)
+
+
+@transaction.atomic
+def cancel_log_review(review: LogReview, *, reason: str, actor: Actor) -> int:
+    """Its period is unreviewed again; an incident that it started goes on."""
+    _require_office(locked(review, actor, "cancel_log_review"), actor)
+    return cancel(review, False, actor, "cancel_log_review", reason)
+
+
+def _require_office(review: LogReview, actor: Actor) -> None:
+    """A department must not make an anomaly vanish before the office has judged it."""
+    if not rules.is_granted(actor, "dismiss_log_anomaly") and review.has_open_anomaly:
+        raise DomainError(
+            localize(
+                "異常の記録は、情報公開課が確認するまで削除できません。誤りの場合は、情報公開課に連絡してください。"
+            )
+        )
+
+
+@transaction.atomic
+def dismiss_log_anomaly(review: LogReview, *, reason: str, actor: Actor) -> LogReview:
+    """報告不要: the anomaly is no incident. Raises DomainError, ReasonRequired."""
+    review = locked(review, actor, "dismiss_log_anomaly")
+    if not review.has_open_anomaly:
+        raise DomainError("この点検には、確認待ちの異常がありません。点検の記録を確認してください。")
+    return review.store_as(actor, action="dismiss_log_anomaly", reason=reason, dismissal_reason=reason)
+
+
+@transaction.atomic
+def undo_anomaly_dismissal(review: LogReview, *, reason: str, actor: Actor) -> LogReview:
+    """The anomaly waits for the office again. Raises DomainError, ReasonRequired."""
+    review = locked(review, actor, "undo_anomaly_dismissal")
+    if not review.dismissal_reason:
+        raise DomainError("この異常は、報告不要とされていません。点検の記録を確認してください。")
+    return review.store_as(actor, action="undo_anomaly_dismissal", reason=reason, dismissal_reason="")
+
+
+def _write(review: LogReview, values: Mapping[str, Any], actor: Actor, action: str, on: date) -> LogReview:
+    require_past("reviewed_on", values["reviewed_on"], on)
+    if name_key(values.get("anomalies", "")).rstrip("。") in _NO_ANOMALY:  # it would be counted as one
+        raise ValidationError({"anomalies": "異常がない場合は、空欄にしてください。"})
+    return write(review, values, actor, action)
+
+
+def standing_incident(review: LogReview) -> Incident | None:
+    """The one that it started, unless that was cancelled."""
+    return review.incident if review.incident and review.incident.status != IncidentStatus.CANCELLED else None
+
+
+@transaction.atomic
+def report_log_incident(review: LogReview, *, actor: Actor, on: date, **report: Any) -> Incident:
+    """事故の報告 from an anomaly; `report` as `report_incident` takes it."""
+    review = locked(review, actor, "report_log_incident")
+    if not review.anomalies:
+        raise DomainError("この点検には、異常の記録がありません。先に点検の記録を編集してください。")
+    if (there := standing_incident(review)) and there.token != report["token"]:
+        raise DomainError("この異常は、事故として報告済みです。点検の記録から開いてください。")
+    incident = report_incident(actor=actor, on=on, **report)
+    if there is None:
+        write(review, {"incident": incident, "dismissal_reason": ""}, actor, "report_log_incident")
+    return incident
+
+
+@transaction.atomic
+def link_log_incident(review: LogReview, *, incident: Incident | None, lock: int, actor: Actor, on: date) -> LogReview:
+    """Link an incident that is reported already. None removes the link. Raises DomainError, ValidationError."""
+    review = locked(review, actor, "link_log_incident")
+    review.check_lock(lock)
+    if not review.anomalies:
+        raise DomainError("この点検には、異常の記録がありません。先に点検の記録を編集してください。")
+    require_linkable(incident, actor, on)
+    return review.store_as(actor, action="link_log_incident", incident=incident, dismissal_reason="")

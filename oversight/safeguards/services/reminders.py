@@ -1,0 +1,71 @@
+"""The office's reminders (督促), and the self-check of a 課 that is new."""
+
+from collections.abc import Collection, Iterable
+from datetime import date, datetime
+
+from django.db import transaction
+from django.utils import timezone
+
+from nerima_core.common import failures, municipality
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM, Actor
+from nerima_core.notices.services import tell
+from nerima_core.organization import modules
+from nerima_core.organization.charge_holders import SECTION_STAFF, holders
+from oversight.safeguards.board.rows import Row, board_of
+from oversight.safeguards.models import Duty, SafeguardPlan, SafeguardReminder
+from oversight.safeguards.services.plans import send_self_checks
+from oversight.safeguards.services.rows import locked, require_open, write
+from registry.records.surveys.services.campaigns import Reminded
+
+_ACTION = "remind_safeguards"
+
+
+def reminder_text(plan: SafeguardPlan, row: Row, note: str = "") -> str:
+    """What the department reads."""
+    return f"{plan}に、未完了のものがあります。{row.owed_words}。{note}"
+
+
+@transaction.atomic
+def remind_safeguards(
+    plan: SafeguardPlan, *, departments: Collection[int], note: str, actor: Actor, on: date
+) -> Reminded:
+    """Tell those of `departments` that owe something, once a day."""
+    plan = locked(plan, actor, _ACTION)
+    require_open(plan)
+    rows = [row for row in board_of(plan.fiscal_year, on).rows if row.department.pk in departments and row.owed]
+    result = _remind(plan, [row for row in rows if row.reminded_on != on], note, actor, on)
+    if not result.departments:
+        raise DomainError(str(result) if result.without else "選択した課は、完了しているか、本日既に督促しています。")
+    return result
+
+
+def follow_up(now: datetime) -> None:
+    """For the night: a new 課 gets its self-check."""
+    municipality.current()  # a job has not read which modules are on
+    if not modules.is_on(Duty.SELF_CHECK):
+        return
+    day = timezone.localdate(now)
+    failures.each(SafeguardPlan.objects.filter(closed_on=None), lambda plan: _follow_up(plan, day))
+
+
+@transaction.atomic
+def _follow_up(plan: SafeguardPlan, day: date) -> None:
+    plan = locked(plan, SYSTEM, _ACTION)
+    send_self_checks(plan, actor=SYSTEM, on=day)
+
+
+def _remind(plan: SafeguardPlan, rows: Iterable[Row], note: str, actor: Actor, on: date) -> Reminded:
+    told, without = 0, []
+    for row in rows:
+        people, text = holders(SECTION_STAFF, on, row.department), reminder_text(plan, row, note)
+        if not people:
+            without.append(row.department.full_name)
+            continue
+        for user in (one for one in people if one != actor):
+            tell(user, text, row.url)
+        write(
+            SafeguardReminder(plan=plan, department=row.department), {"reminded_on": on, "text": text}, actor, _ACTION
+        )
+        told += 1
+    return Reminded(told, without)

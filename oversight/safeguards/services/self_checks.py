@@ -1,0 +1,168 @@
+"""自己点検: answered, approved by the head, returned; and each 否 followed up until the office confirms it."""
+
+from collections.abc import Mapping
+from datetime import date
+from typing import NamedTuple
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+
+from nerima_core.common.wareki import format_date
+from nerima_core.files import services as files
+from nerima_core.files.forms import Upload
+from nerima_core.history import bulk
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
+from nerima_core.notices.services import tell
+from nerima_core.organization import paper_approvals
+from nerima_core.organization.charge_holders import holders
+from nerima_core.organization.models import Role
+from oversight.audits.models import FindingStatus
+from oversight.safeguards.models import CheckReply, CheckStatus, Duty, SelfCheck, SelfCheckAnswer, SelfCheckItem
+from oversight.safeguards.services.rows import locked, require_open, require_past, write
+from registry.records.surveys.services.campaigns import tell_department
+
+PROOF = "self-check-proof"
+
+
+class Said(NamedTuple):
+    """What a department enters for one item."""
+
+    reply: str
+    measure: str = ""
+    due_on: date | None = None
+
+
+def answers_of(sheet: SelfCheck, today: date) -> list[SelfCheckAnswer]:
+    """Before the first save, an unsaved one for each of today's items; from then on the items are fixed."""
+    stored = list(sheet.answers.select_related("item"))
+    return stored or [
+        SelfCheckAnswer(sheet=sheet, item=one, text=one.text) for one in SelfCheckItem.objects.as_of(today)
+    ]
+
+
+@transaction.atomic
+def answer_self_check(sheet: SelfCheck, *, answers: Mapping[int, Said], lock: int, actor: Actor, on: date) -> SelfCheck:
+    """自己点検の回答, by the items' keys; it may be incomplete."""
+    sheet = _locked(sheet, actor, "answer_self_check")
+    sheet.check_lock(lock)
+    new, changed = list[SelfCheckAnswer](), list[SelfCheckAnswer]()
+    for row in answers_of(sheet, on):
+        before = Said(row.reply, row.measure, row.due_on)
+        said = answers.get(row.item_id, before)
+        if row.pk and said == before:
+            continue
+        row.reply, row.measure, row.due_on = said
+        row.clean_fields()
+        (changed if row.pk else new).append(row)
+    bulk.create_all_as(new, actor, action="answer_self_check")
+    bulk.save_all_as(changed, actor, action="answer_self_check")
+    return write(sheet, {}, actor, "answer_self_check")
+
+
+@transaction.atomic
+def submit_self_check(sheet: SelfCheck, *, actor: Actor, on: date) -> SelfCheck:
+    """承認依頼. Raises ValidationError by the form's fields for what is missing."""
+    sheet = _locked(sheet, actor, "submit_self_check")
+    answers, faults = answers_of(sheet, on), {}
+    if not answers:
+        raise DomainError("自己点検の項目がありません。「マスタ管理」での登録が必要です。")
+    for place, row in enumerate(answers, start=1):
+        is_unmet = row.reply == CheckReply.UNMET
+        if not row.reply:
+            faults[f"reply_{row.item_id}"] = f"項目{place}の回答を選択してください。"
+        if is_unmet and not row.measure:
+            faults[f"measure_{row.item_id}"] = f"「否」とした項目{place}の改善策を入力してください。"
+        if is_unmet and (row.due_on is None or (row.due_on < on and not row.status)):
+            faults[f"due_{row.item_id}"] = f"「否」とした項目{place}の改善の期限に、本日以後の日を入力してください。"
+    if faults:
+        raise ValidationError(faults)
+    write(sheet, {"status": CheckStatus.AWAITING_HEAD, "return_reason": ""}, actor, "submit_self_check")
+    for head in holders([Role.HEAD], on, sheet.department):
+        if head != actor:
+            tell(head, f"{sheet}の承認依頼があります。", sheet.get_absolute_url(), [("self_checks", sheet)])
+    return sheet
+
+
+@transaction.atomic
+def approve_self_check(sheet: SelfCheck, *, actor: Actor, on: date) -> SelfCheck:
+    """The head's approval submits it, and each 否 waits for its measure from now on."""
+    sheet = _locked(sheet, actor, "approve_self_check")
+    paper = paper_approvals.required_of(actor, "approve_self_check", sheet)
+    for row in sheet.answers.filter(reply=CheckReply.UNMET, status=""):
+        write(row, {"status": FindingStatus.OPEN}, actor, "approve_self_check")
+    for row in sheet.answers.exclude(reply=CheckReply.UNMET).exclude(status=""):  # a 否 before the sheet was returned
+        write(row, {"status": "", "return_reason": "", "improved_on": None}, actor, "approve_self_check")
+    values = {
+        "status": CheckStatus.SUBMITTED,
+        "submitted_on": on,
+        "approver": paper.approver if paper else actor.acting_as().name,
+    }
+    return write(sheet, values, actor, "approve_self_check", str(paper or ""))
+
+
+@transaction.atomic
+def return_self_check(sheet: SelfCheck, *, reason: str, actor: Actor, on: date) -> SelfCheck:
+    """差戻し, also by the department itself before the approval."""
+    sheet = _locked(sheet, actor, "return_self_check")
+    values = {"status": CheckStatus.DRAFT, "submitted_on": None, "approver": "", "return_reason": reason}
+    return write(sheet, values, actor, "return_self_check", reason)
+
+
+def _locked(sheet: SelfCheck, actor: Actor, action: str) -> SelfCheck:
+    sheet = locked(sheet, actor, action)
+    require_open(sheet.plan, Duty.SELF_CHECK)
+    return sheet
+
+
+@transaction.atomic
+def report_remedy(
+    row: SelfCheckAnswer,
+    *,
+    improvement: str,
+    improved_on: date,
+    proof: Upload | None = None,
+    lock: int,
+    actor: Actor,
+    on: date,
+) -> SelfCheckAnswer:
+    """改善の報告; without a new `proof` the earlier one stays."""
+    row = _unmet(row, actor, "report_remedy")
+    row.check_lock(lock)
+    require_past("improved_on", improved_on, on)
+    if proof is not None:
+        row.proof = files.store(proof.name, proof.content, actor=actor, purpose=PROOF)
+    values = {"improvement": improvement, "improved_on": improved_on, "return_reason": ""}
+    return write(row, values | {"status": FindingStatus.REPORTED}, actor, "report_remedy")
+
+
+@transaction.atomic
+def confirm_remedy(row: SelfCheckAnswer, *, actor: Actor) -> SelfCheckAnswer:
+    """改善の確認."""
+    return write(_unmet(row, actor, "confirm_remedy"), {"status": FindingStatus.DONE}, actor, "confirm_remedy")
+
+
+@transaction.atomic
+def return_remedy(row: SelfCheckAnswer, *, reason: str, actor: Actor, on: date) -> SelfCheckAnswer:
+    """改善の報告の差戻し, also after its confirmation."""
+    values = {"status": FindingStatus.OPEN, "return_reason": reason, "improved_on": None}
+    return write(_unmet(row, actor, "return_remedy"), values, actor, "return_remedy", reason)
+
+
+@transaction.atomic
+def move_remedy_due(row: SelfCheckAnswer, *, due_on: date, reason: str, actor: Actor, on: date) -> SelfCheckAnswer:
+    """改善の期限の変更."""
+    row = _unmet(row, actor, "move_remedy_due")
+    if due_on < on:
+        raise ValidationError({"due_on": "改善の期限は、本日以後の日にしてください。"})
+    write(row, {"due_on": due_on}, actor, "move_remedy_due", reason)
+    words = f"自己点検の改善の期限は、{format_date(due_on)}になりました。"
+    tell_department(row, words, on, actor, task="self_check_remedies")
+    return row
+
+
+def _unmet(row: SelfCheckAnswer, actor: Actor, action: str) -> SelfCheckAnswer:
+    row = locked(row, actor, action)
+    if row.sheet.status != CheckStatus.SUBMITTED:
+        raise DomainError("この自己点検は、差し戻されています。課長の承認の後に操作してください。")
+    return row

@@ -1,0 +1,138 @@
+"""What the pages share: the year and the 課 that a URL names, and the list of a duty's evidence."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from django.db.models import QuerySet
+from django.http import Http404
+from django.urls import reverse
+from django.utils.functional import cached_property
+
+from nerima_core.common import fiscal_year
+from nerima_core.common.paging import ListPage
+from nerima_core.common.text import row_number
+from nerima_core.common.wareki import FIRST_DAY
+from nerima_core.organization import rules
+from nerima_core.organization.models import Department
+from nerima_core.organization.models.departments import with_predecessors
+from nerima_core.web.base import PageMixin
+from nerima_core.web.columns import Column, Kind
+from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.figures import DONE, NOT_APPLICABLE, SECTION, SHOWN, STATE_LABELS, state_cell
+from nerima_core.web.filters import ChipFilter, YearParameter
+from nerima_core.web.lists import ListView
+from oversight.safeguards.board.scopes import Scope, within_reach
+from oversight.safeguards.forms.base import CancelForm
+
+YEAR = YearParameter()
+BOARD_PAGE = ("安全管理措置", "safeguard_board")
+SHOW = ChipFilter("show", choices=[(one, STATE_LABELS.get(one, "対象")) for one in SHOWN])
+
+
+class YearMixin(PageMixin):
+    """`year` is in the path or the query string, else the present one; `?section=` names a 課."""
+
+    @cached_property
+    def year(self) -> int:
+        """404 for one that has not begun."""
+        present = fiscal_year.of(self.today)
+        year = int(self.kwargs.get("year", YEAR.clean(self.request.GET.get("year", ""), self) or present))
+        if not FIRST_DAY.year <= year <= present:
+            raise Http404
+        return year
+
+    @property
+    def year_label(self) -> str:
+        """「令和8年度」."""
+        return fiscal_year.label(self.year)
+
+    @property
+    def board_url(self) -> str:
+        """Of the year."""
+        return f"{reverse('safeguard_board')}?year={self.year}"
+
+    @cached_property
+    def scope(self) -> Scope:
+        """The 課 that the user may see here, or the one of them that is named."""
+        only, named = within_reach(self.user, self.url_name), row_number(self.request.GET.get("section", ""))
+        return Scope(self.year, self.today, only if named is None else {named} if only is None else {named} & only)
+
+    @cached_property
+    def section(self) -> Department:
+        """The one that is named, else the user's own, else the first. 404 where there is none."""
+        own = self.user.department_ids_today
+        found = sorted(self.scope.lines, key=lambda one: one.pk not in own)
+        if not found:
+            raise Http404
+        return found[0]
+
+    @cached_property
+    def section_scope(self) -> Scope:
+        """That of `section` alone."""
+        return self.scope if len(self.scope.lines) == 1 else Scope(self.year, self.today, {self.section.pk})
+
+
+class YearListView(YearMixin, ListView):
+    """A list of one fiscal year, which `?section=` narrows to a 課 with its predecessors."""
+
+    template_name = "safeguards/list.html"
+
+    def filter_year(self, rows: Any, year: str) -> Any:
+        return rows
+
+    def filter_section(self, rows: Any, section: Department) -> Any:
+        if not isinstance(rows, QuerySet):
+            return rows  # `scope` has done it
+        return rows.filter(rows.model.owned_by(with_predecessors([section.pk], day=self.today)))
+
+
+class EvidenceListView(YearListView):
+    """The lines that the board counts, unfinished ones first."""
+
+    filters = [YEAR, SECTION, SHOW]
+
+    def get_lines(self) -> Sequence[Any]:
+        """Each has a `state` and a `department_id`."""
+        raise NotImplementedError
+
+    @cached_property
+    def lines(self) -> list[Any]:
+        return sorted(self.get_lines(), key=lambda line: line.state == DONE)
+
+    def get_queryset(self) -> list[Any]:
+        states = [line.state for line in self.lines]
+        self.counts = {("show", show): sum(map(states.count, shown)) for show, shown in SHOWN.items()}
+        return self.lines
+
+    def filter_queryset(self, rows: Any) -> Any:
+        show = self.values.get("show", "due")
+        return [line for line in rows if line.state in SHOWN.get(show, [NOT_APPLICABLE])]
+
+    def department_column(self) -> Column:
+        """Under today's name."""
+        return Column("所管課", lambda line: self.scope.name_of(line.department_id), kind=Kind.CHOICE)
+
+    def page_context(self, page: ListPage) -> dict[str, Any]:
+        return {"plan": self.scope.plan}
+
+
+STATE = Column(
+    "状態", lambda line: STATE_LABELS[line.state], "nowrap", html=lambda line: state_cell(line.state), kind=Kind.CHOICE
+)
+
+
+class SafeguardFormView(ServiceFormView):
+    list_page: tuple[str, str] | None = BOARD_PAGE
+
+
+class CancelView(SafeguardFormView):
+    """Of a row that may have come with a table."""
+
+    template_name = "web/step.html"
+    form_class = CancelForm
+    submit_label, is_destructive = "取消し", True
+    success_message = "{result:,}件を取り消しました。"
+
+    def form_options(self) -> dict[str, Any]:
+        others = type(self.object).objects.standing().filter(token=self.object.token)
+        return {"together": rules.permitted(others, self.user, self.url_name).count()}

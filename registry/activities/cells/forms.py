@@ -1,0 +1,32 @@
+"""A review's comment and reason, the reply to a comment, and a cell's form that has to go to another version."""
+
+from django import forms
+from django.http import QueryDict
+
+from nerima_core.history.versions import VersionModel
+from nerima_core.web.forms import StepForm, text_box
+
+
+class ReviewForm(StepForm):
+    """What a review's page sends besides the fields of its step.
+
+    `comment` is on the cell that is open, and `saved_comment` is what was stored when the page was drawn.
+    """
+
+    comment = text_box("コメント", rows=1, required=False)
+    saved_comment = text_box("保存済みのコメント", rows=1, required=False)
+    saved_comment.widget = forms.HiddenInput({"form": "review"})
+    return_reason = text_box("差戻しの理由", rows=1, required=False)
+
+    optional_notes = {"return_reason": "コメントがある場合は任意"}
+
+
+class ReplyForm(StepForm):
+    reply = text_box("修正しない理由", rows=2)
+
+
+def take_lock_of(form: forms.BaseForm, version: VersionModel, sent: QueryDict) -> None:
+    """Let the refused form be sent again, to `version`, with all that was typed."""
+    data = sent.copy()
+    data["lock"] = str(version.serializable_value("lock"))
+    form.data = data

@@ -1,0 +1,36 @@
+"""What the two tables of comments have in common."""
+
+from datetime import date
+from typing import Protocol, Self
+
+from django.db import models
+
+from nerima_core.history.writing import Actor
+
+SEE_COMMENTS = "様式の欄へのコメントのとおりです。"  # the reason of a 差戻し for which none was typed
+
+
+class CommentState(models.TextChoices):
+    UNDER_REVIEW = "review", "確認中"  # only reviewers read it
+    OPEN = "open", "未対応"
+    DONE = "done", "対応済"
+    KEPT = "kept", "参考"  # the filing went on all the same, so nobody has to answer it
+
+
+class Comment(Protocol):
+    """A row of `records.ReviewComment` or `file_register.CellComment`."""
+
+    pk: int
+    text: str
+    wording: str
+    state: str
+    reply: str
+    written_by_id: int
+
+    @property
+    def written_on(self) -> date | None: ...
+
+    @property
+    def place(self) -> str: ...
+
+    def store_as(self, actor: Actor, *, action: str, reason: str = "", **values: object) -> Self: ...

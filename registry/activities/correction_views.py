@@ -1,0 +1,82 @@
+"""業務登録の訂正と取消し: the pages."""
+
+from copy import copy
+from dataclasses import replace
+from typing import Any, cast
+
+from django.forms import BaseForm
+
+from nerima_core.history import conflicts
+from nerima_core.history.conflicts import Difference
+from nerima_core.history.errors import StaleEdit
+from registry.activities import corrections, reading
+from registry.activities.corrections import ACTIVITIES
+from registry.activities.custom_fields.forms import custom_conflicts
+from registry.activities.forms import EditActivityForm, LockForm
+from registry.activities.misfits.leftovers import hung_on
+from registry.activities.models import ActivityVersion
+from registry.activities.paper_views import EditCollectingFormsView
+from registry.activities.procedure import views
+from registry.activities.procedure.forms import correction_reason
+from registry.activities.procedure.remainders import Scope
+from registry.activities.services import EDITABLE
+from registry.activities.views import ActivityStepView, VersionFormView
+
+
+class CorrectActivityForm(EditActivityForm):
+    reason = correction_reason()
+
+    field_order = ["reason"]
+
+
+class CorrectCollectingFormsForm(LockForm):
+    reason = correction_reason()
+
+
+class CorrectActivityView(views.CorrectView, VersionFormView):
+    template_name = "registry/correct_entry.html"
+    form_class = CorrectActivityForm
+    service = corrections.correct_activity
+
+    def form_options(self) -> dict[str, Any]:
+        return {"instance": copy(self.object)}
+
+    def perform(self, form: CorrectActivityForm) -> object:
+        return self.call_service(values=form.values(), lock=form.cleaned_data["lock"])
+
+    def compare(self, form: BaseForm, conflict: StaleEdit) -> list[Difference]:
+        conflicts.refuse(form, conflict)
+        current = cast(ActivityVersion, conflict.current)
+        return conflicts.conflicts(form, current, EDITABLE, reading.shown) + custom_conflicts(form, current)
+
+
+class CorrectCollectingFormsView(views.CorrectView, EditCollectingFormsView):
+    form_class = CorrectCollectingFormsForm
+    service: Any = corrections.correct_collecting_forms
+
+
+class CorrectActivityDayView(views.CorrectDayView, ActivityStepView):
+    service = corrections.correct_activity_day
+
+
+class UndoActivityRegistrationView(views.UndoRegistrationView, ActivityStepView):
+    register = ACTIVITIES
+    service = corrections.undo_activity_registration
+
+
+class CorrectActivityAbolitionView(views.CorrectAbolitionView, ActivityStepView):
+    register = ACTIVITIES
+    service = corrections.correct_activity_abolition
+
+
+class UndoActivityAbolitionView(views.UndoAbolitionView, ActivityStepView):
+    register = ACTIVITIES
+    service = corrections.undo_activity_abolition
+
+    def get_scope(self) -> Scope:
+        scope = super().get_scope()
+        return replace(scope, near=[row for _, row in hung_on(self.object.activity_id, scope.ended_on or self.today)])
+
+
+class UndoActivityWithdrawalView(views.UndoWithdrawalView, ActivityStepView):
+    service = corrections.undo_activity_withdrawal

@@ -1,0 +1,218 @@
+"""業務登録の訂正と取消し: the services. `registry.procedure.corrections` says what each does and refuses."""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from datetime import date
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.db.models import QuerySet
+from django.utils import timezone
+
+from nerima_core.common.business_number import validate_business_number
+from nerima_core.history.writing import Actor, Write
+from nerima_core.organization.models import Department
+from registry.activities import collecting, departments, services
+from registry.activities.collecting import FormEntry
+from registry.activities.coming import CARRY, Content, Plan, version_on
+from registry.activities.misfits import leftovers
+from registry.activities.models import ActivityTransfer, ActivityVersion, CollectingForm
+from registry.activities.moving import retitled
+from registry.activities.procedure import corrections, withdrawals
+from registry.activities.procedure.effects import Effect
+from registry.activities.procedure.registers import Register
+from registry.activities.procedure.steps import store
+from registry.activities.signals import activity_revived
+
+
+class Activities(Register):
+    model, identity, noun, page = ActivityVersion, "activity", "業務", "view_activity"
+    editable, parts_label, start_field, rank = services.EDITABLE, "帳票", "started_on", 0
+    revise, endings = "revise_activity", ("request_activity_abolition", "abolish_activity")
+    incomplete = services.ActivityIncomplete
+    submit, approve = "submit_activity", "approve_activity"
+    send_back, register = "return_activity", "register_activity"
+    correct, correct_day = "correct_activity", "correct_activity_day"
+    undo_registration = "undo_activity_registration"
+    correct_abolition, undo_abolition = "correct_activity_abolition", "undo_activity_abolition"
+    withdraw, undo_withdrawal = "withdraw_activity", "undo_activity_withdrawal"
+
+    def required(self, day: date | None = None) -> Sequence[str]:
+        return services.REQUIRED_TO_SUBMIT
+
+    def enact(self, version: Any, **arguments: Any) -> Any:
+        return services.register_activity(version, **arguments)
+
+    def fill(self, version: Any, values: Mapping[str, Any], write: Write) -> None:
+        if str(values.get("number_as_printed", "")).strip():
+            validate_business_number(values["number_as_printed"])
+        services.fill(version, dict(values))
+        services.give_number(version, write)
+
+    def parts(self, version: Any) -> Any:
+        return [(form.name, form.edition, form.items, form.notice) for form in version.collecting_forms.in_use()]
+
+    def set_parts(self, version: Any, parts: Any, write: Write) -> None:
+        collecting.take_out_forms(version, actor=write.actor, reason=write.reason)
+        for position, (name, edition, items, notice) in enumerate(parts):
+            form = CollectingForm(version=version, position=position, name=name, edition=edition, items=items)
+            form.notice = notice
+            store(form, write)
+
+    def abolition(self, last: Any) -> tuple[date | None, str]:
+        return last.abolished_on, last.abolition_reason
+
+    def concerned(self, last: Any, on: date) -> list[Department]:
+        return leftovers.concerned(last, on)
+
+    def set_abolition(self, last: Any, on: date | None, reason: str, write: Write) -> None:
+        store(last, write, valid_to=on, abolished_on=on, abolition_reason=reason)
+
+    def activities(self, version: Any) -> list[int]:
+        return [version.activity_id]
+
+    def of_activities(self, activities: Sequence[int]) -> QuerySet:
+        return ActivityVersion.objects.filter(activity__in=activities)
+
+    def adapt(self, taken: dict[str, Any], before: Any, version: Any, new: Content) -> dict[str, Any]:
+        """After a reorganisation the 責任者 has the successor's title; after a transfer it is the new 課's."""
+        if not version.moved:
+            return taken
+        taken.pop("responsible", None)
+        if not version.activity.transfers.standing().filter(on=version.valid_from).exists():
+            taken["responsible"] = retitled(new["responsible"], before.department, version.department)
+        return taken
+
+    def supersede(self, version: Any, values: Content, write: Write) -> None:
+        super().supersede(version, values, write)
+        for file in version.companions.all() if version.valid_from is None else ():
+            store(file, write, filed_with=self.versions(version).get(supersedes=version, valid_from__isnull=False))
+
+    def move(self, plan: Plan, on: date, write: Write) -> None:
+        """A start that passes a reorganisation or a transfer is under the department of its new day."""
+        version, line, (first, last) = plan.version, self.line(plan.version), sorted([plan.day, on])
+        passed = [one for one in line if one.moved and first <= one.valid_from <= last and not plan.is_end]
+        then = version_on(line, on) if passed else version
+        if on < plan.day and not (version.replaces_id or plan.is_end):  # it may have been put off past one before
+            then = version.history.filter(valid_from__lte=on).order_by("history_id").last() or version
+        for move in passed:
+            corrections.drop_move(move, write)
+        version.refresh_from_db()
+        version.responsible = retitled(version.responsible, version.department, then.department)
+        version.department = then.department
+        super().move(plan, on, write)
+
+    def follow_correction(self, plan: Plan, write: Write) -> None:
+        if plan.is_end:
+            activity_revived.send(None, activity=plan.version.activity_id, write=write)
+
+    def before_new_start(self, version: Any, on: date) -> None:
+        """A change that began with a transfer or a reorganisation starts earlier under the department before."""
+        before, old = version.replaces, version.valid_from
+        if file := version.companions.filter(valid_from__lt=on).first():
+            raise ValidationError({"on": f"個人情報ファイル「{file.name}」の効力発生日も改める必要があります。"})
+        if before is None or on >= old:
+            return
+        if ActivityTransfer.objects.standing().filter(activity=version.activity_id, on=old).exists():
+            version.department, version.responsible = before.department, before.responsible
+        elif before.department.valid_to == old:
+            version.responsible = retitled(version.responsible, version.department, before.department)
+            version.department = before.department
+
+    def before_new_end(self, last: Any, on: date, write: Write) -> Any:
+        """A move from that day on never comes about, unless a transfer has taken other rows along already."""
+        completed = ActivityTransfer.objects.standing().filter(activity=last.activity_id).exclude(completed_on=None)
+        while last.moved and on <= last.valid_from:
+            if completed.filter(on=last.valid_from).exists():
+                raise ValidationError({"on": "実施済みの移管の日より後の日にするか、先に移管を取り消してください。"})
+            corrections.drop_move(last, write)
+            last = self.last(last)
+        return last
+
+    def hand_back(self, change: Any, write: Write) -> None:
+        """The one that submitted it, unless the business has left that since."""
+        rows = change.history.filter(status=change.status).exclude(action__in=[write.action, CARRY])
+        before = rows.order_by("-history_id").first() or change
+        lasting = list(departments.lasting(change.activity_id, timezone.localdate())) or [self.last(change)]
+        owner = before if before.department_id in {one.department_id for one in lasting} else lasting[0]
+        if owner.department_id != change.department_id:
+            change.refresh_from_db()
+            store(change, write, department_id=owner.department_id, responsible=owner.responsible)
+
+    def realign(self, version: Any, since: date, write: Write) -> None:
+        departments.realign(version.activity_id, since, write)
+
+
+ACTIVITIES = Activities()
+
+
+def transfers_in_the_way(version: ActivityVersion) -> Iterator[Effect]:
+    """For the undo of a first registration."""
+    if version.is_first and version.activity.transfers.filter(is_undone=False).exists():
+        yield Effect("この後に移管が登録されています。先に移管を取り消してください。")
+
+
+@transaction.atomic
+def correct_activity(
+    version: ActivityVersion, *, values: Mapping[str, Any], lock: int, reason: str, actor: Actor
+) -> ActivityVersion:
+    """業務登録の誤記の訂正. A business without a number may be given one; a number once given stays."""
+    return corrections.correct(ACTIVITIES, version, Write(actor, ACTIVITIES.correct, reason), values=values, lock=lock)
+
+
+@transaction.atomic
+def correct_collecting_forms(
+    version: ActivityVersion, *, entries: Iterable[FormEntry], lock: int, reason: str, actor: Actor
+) -> ActivityVersion:
+    """帳票の誤記の訂正: `entries` are all lines of the version."""
+    notices = {form.pk: form.notice for form in version.collecting_forms.in_use()}
+    lines = [
+        (one.name.strip(), one.edition.strip(), one.items.strip(), one.notice or notices.get(one.pk or 0, ("", "")))
+        for one in entries
+        if not one.remove
+    ]
+    write = Write(actor, "correct_collecting_forms", reason)
+    return corrections.correct(ACTIVITIES, version, write, values={}, lock=lock, parts=lines)
+
+
+@transaction.atomic
+def correct_activity_day(
+    version: ActivityVersion, *, on: date, reason: str, actor: Actor, registered_on: date | None = None
+) -> ActivityVersion:
+    """業務登録の効力発生日の訂正."""
+    write = Write(actor, ACTIVITIES.correct_day, reason)
+    return corrections.correct_day(ACTIVITIES, version, write, on=on, registered_on=registered_on)
+
+
+@transaction.atomic
+def undo_activity_registration(version: ActivityVersion, *, reason: str, actor: Actor) -> ActivityVersion:
+    """業務の登録の取消し, of the first one or of a change. The business keeps its number."""
+    return corrections.undo_registration(ACTIVITIES, version, Write(actor, ACTIVITIES.undo_registration, reason))
+
+
+@transaction.atomic
+def correct_activity_abolition(
+    version: ActivityVersion, *, on: date, reason: str, actor: Actor, abolition_reason: str
+) -> ActivityVersion:
+    """業務の廃止の訂正."""
+    write = Write(actor, ACTIVITIES.correct_abolition, reason)
+    last = corrections.correct_abolition(ACTIVITIES, version, write, on=on, abolition_reason=abolition_reason)
+    activity_revived.send(None, activity=last.activity_id, write=write)
+    return last
+
+
+@transaction.atomic
+def undo_activity_abolition(
+    version: ActivityVersion, *, reason: str, actor: Actor, alone: bool = False
+) -> ActivityVersion:
+    """業務の廃止の取消し; unless `alone`, also of the 終了 that were filed in bulk for it."""
+    write = Write(actor, ACTIVITIES.undo_abolition, reason)
+    last = corrections.undo_abolition(ACTIVITIES, version, write, alone=alone)
+    activity_revived.send(None, activity=last.activity_id, write=write)
+    return last
+
+
+@transaction.atomic
+def undo_activity_withdrawal(version: ActivityVersion, *, reason: str, actor: Actor) -> ActivityVersion:
+    """業務登録の取下げの取消し."""
+    return withdrawals.undo_withdrawal(ACTIVITIES, version, Write(actor, ACTIVITIES.undo_withdrawal, reason))

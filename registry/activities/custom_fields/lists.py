@@ -1,0 +1,106 @@
+"""The custom fields as columns of a list, and in the Django admin."""
+
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from functools import cache, partial
+from operator import attrgetter
+
+from django.db.models import Model, Q, QuerySet, TextField
+from django.db.models.fields.json import KT
+from django.db.models.functions import Cast
+from django.db.models.lookups import IContains, Regex
+from django.http import HttpRequest
+from django.utils.text import smart_split, unescape_string_literal
+
+from nerima_core.organization.admin_base import MOST_WORDS, text_cell
+from nerima_core.web.columns import Column, Kind
+from nerima_core.web.list_admin import ListAdmin
+from registry.activities.custom_fields.values import fields_of
+from registry.activities.models import CustomField, FiledVersion
+from registry.activities.models.custom_fields import defined_fields
+
+GROUP = "独自項目"
+
+
+def with_custom_columns(columns: Sequence[Column], register: str, path: str = "custom_values") -> list[Column]:
+    """`path` leads from a row of the list to its values, so the cells cost no query."""
+    taken = {column.name for column in columns}
+    # The choices are counted in the query that a standard column of both registers needs anyway.
+    found = [replace(column, is_counted_together=column.expression == "has_sensitive") for column in columns]
+    past_labels = cache(lambda: list(CustomField.history.values_list("id", "label")))
+    for field in defined_fields(register):
+        label = field.label
+        if label in taken:
+            label += f"（{GROUP}）"
+        column = Column(
+            label,
+            partial(_text, field, path),
+            expression=_stored_text(field),
+            kind=Kind.CHOICE if field.options else Kind.TEXT,
+            choices=field.option_labels,
+            is_multiple=field.kind == CustomField.Kind.MULTIPLE,
+            is_counted_together=bool(field.options),
+            has_only_choices=bool(field.options),
+            former_names=partial(_former_names, field, past_labels),
+            is_extra=True,
+            group=GROUP,
+        )
+        found.append(column)
+    return found
+
+
+def _former_names(field: CustomField, past_labels: Callable[[], list[tuple[int, str]]]) -> list[str]:
+    labels = [label for key, label in past_labels() if key == field.pk]
+    return [*labels, *(f"{label}（{GROUP}）" for label in labels)]
+
+
+def _text(field: CustomField, path: str, row: object) -> str:
+    return field.text_in(attrgetter(path)(row))
+
+
+def _stored_text(field: CustomField) -> Cast:
+    """Without the cast, a lookup would read its own argument as JSON."""
+    return Cast(KT(f"custom_values__{field.name}"), TextField())
+
+
+class CustomFieldsAdmin(ListAdmin):
+    """The admin of a register's versions shows and searches their custom values."""
+
+    def get_fieldsets(self, request: HttpRequest, obj: Model | None = None) -> list:
+        fieldsets = super().get_fieldsets(request, obj)
+        if isinstance(obj, FiledVersion) and (fields := fields_of(obj)):
+            cells = [text_cell(field.label, partial(_text, field, "custom_values"), None) for field in fields]
+            fieldsets.insert(-1, (GROUP, {"fields": cells}))
+        return fieldsets
+
+    def get_search_results(self, request: HttpRequest, queryset: QuerySet, search_term: str) -> tuple[QuerySet, bool]:
+        found, has_duplicates = super().get_search_results(request, queryset, search_term)
+        fields = defined_fields(self.model.REGISTER)
+        words = list(smart_split(search_term))
+        if not (fields and 0 < len(words) <= MOST_WORDS):
+            return found, has_duplicates
+        # As in Django's own search, each word may stand in another field.
+        every_word = Q()
+        for word in words:
+            standard, _ = super().get_search_results(request, queryset, word)
+            anywhere = Q(pk__in=standard.values("pk"))
+            for field in fields:
+                anywhere |= _containing(field, _unquoted(word))
+            every_word &= anywhere
+        return found | queryset.filter(every_word), has_duplicates
+
+
+def _unquoted(word: str) -> str:
+    try:
+        return unescape_string_literal(word)
+    except ValueError:
+        return word
+
+
+def _containing(field: CustomField, words: str) -> Q:
+    stored = _stored_text(field)
+    if field.kind == CustomField.Kind.TEXT:
+        return Q(IContains(stored, words))
+    codes = [code for code, label in field.option_labels.items() if words in label]
+    # One condition for a field, not for each choice: SQLite limits the depth of an expression.
+    return Q(Regex(stored, f'(^|")({"|".join(codes)})("|$)')) if codes else Q()

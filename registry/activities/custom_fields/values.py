@@ -1,0 +1,102 @@
+"""Reads and sets a version's custom values. Services take each beside the other `values`, under its field's name."""
+
+from collections.abc import Iterable, Mapping, Sequence
+
+from django.core.exceptions import ValidationError
+
+from nerima_core.history.conflicts import Difference
+from registry.activities.models import CustomField, FiledVersion
+from registry.activities.models.custom_fields import KEY_PREFIX, CustomValuesField, Value, Values, defined_fields
+
+INTERNAL_MARK = "（庁内用）"  # behind the label of a field that is not public
+
+
+def is_custom(name: str) -> bool:
+    return name.startswith(KEY_PREFIX) and name.removeprefix(KEY_PREFIX).isdecimal()
+
+
+def fields_of(version: FiledVersion) -> list[CustomField]:
+    return [field for field in defined_fields(version.REGISTER) if field.applies_to(version.custom_values)]
+
+
+def by_name(version: FiledVersion) -> dict[str, Value]:
+    """Include the empty fields, so that any two versions can be compared key by key."""
+    return {field.name: field.value_in(version.custom_values) for field in defined_fields(version.REGISTER)}
+
+
+def field_named(name: str) -> CustomField:
+    return next(field for field in defined_fields() if field.name == name)
+
+
+def fill(version: FiledVersion, values: Mapping[str, object]) -> None:
+    """Set the custom fields that `values` names, and keep the others. Raises ValidationError."""
+    names = [name for name in values if is_custom(name)]
+    if not names:
+        return
+    fields = [field for field in defined_fields(version.REGISTER) if field.name in names]
+    if len(fields) < len(names):
+        raise ValidationError("この台帳にない独自項目が指定されています。マスタ管理で確認してください。")
+    version.custom_values = merged(version.custom_values, fields, values)
+
+
+def merged(stored: Values, fields: Iterable[CustomField], values: Mapping[str, object]) -> Values:
+    """Return a new mapping, because the copies of a version share the stored one."""
+    found = dict(stored) | {field.name: _cleaned(field, values[field.name]) for field in fields}
+    return {name: value for name, value in found.items() if value}
+
+
+def _cleaned(field: CustomField, value: object) -> Value:
+    if not value:
+        return ""
+    codes = list(field.option_labels)
+    if field.kind == CustomField.Kind.TEXT:
+        return str(value).strip()
+    if field.kind == CustomField.Kind.SINGLE and value in codes:
+        return str(value)
+    if field.kind == CustomField.Kind.MULTIPLE and isinstance(value, list) and all(code in codes for code in value):
+        return sorted(set(value))
+    raise ValidationError({field.name: f"{field.label}は、選択肢の中から選択してください。"})
+
+
+def required_fields(version: FiledVersion) -> list[CustomField]:
+    """Only a new filing has any, so that a field never holds up the change of an older entry."""
+    if version.replaces_id or version.valid_from:
+        return []
+    return [field for field in defined_fields(version.REGISTER) if field.is_required and not field.is_retired]
+
+
+def missing_labels(version: FiledVersion) -> list[str]:
+    return [field.label for field in required_fields(version) if field.name not in version.custom_values]
+
+
+def public_values(version: FiledVersion) -> dict[str, Value]:
+    if not version.custom_values:
+        return {}
+    public_names = {field.name for field in defined_fields(version.REGISTER) if field.is_public}
+    return {name: value for name, value in version.custom_values.items() if name in public_names}
+
+
+def with_internal_values(version: FiledVersion, source: FiledVersion) -> dict[str, Value]:
+    """Return the public values of `version` and the other values of `source`."""
+    public = public_values(source)
+    internal = {name: value for name, value in source.custom_values.items() if name not in public}
+    return public_values(version) | internal
+
+
+def differences(before: FiledVersion, after: FiledVersion) -> list[Difference]:
+    return [Difference(*part) for part in CustomValuesField.changed_parts(before.custom_values, after.custom_values)]
+
+
+def search_texts(versions: Sequence[FiledVersion]) -> dict[int, dict[str, str]]:
+    """Return the texts of each version by label."""
+    filled = [version for version in versions if version.custom_values]
+    if not filled:
+        return {}
+    fields = defined_fields(filled[0].REGISTER)
+    return {version.pk: {field.label: field.text_in(version.custom_values) for field in fields} for version in filled}
+
+
+def entries_using(model: type[FiledVersion], fields: Iterable[CustomField]) -> set[int]:
+    """Return the keys of the activities or files with a version that has a value in one of the fields."""
+    versions = model._default_manager.filter(custom_values__has_any_keys=[field.name for field in fields])
+    return set(versions.values_list(str(model.REGISTER), flat=True))

@@ -1,0 +1,46 @@
+"""The tables of 業務登録, and of the steps that the three registers share."""
+
+from registry.activities.models.activities import (
+    HANDED_ON,
+    ONE_NOTICE,
+    OTHER_NUMBER,
+    UNDECIDED,
+    Activity,
+    ActivityScan,
+    ActivityStatus,
+    ActivityVersion,
+    CollectingForm,
+    Collection,
+    FiledVersion,
+    NoticeException,
+    OfVersion,
+    with_forms,
+)
+from registry.activities.models.custom_fields import CustomField
+from registry.activities.models.dismissals import Dismissal
+from registry.activities.models.entry_updates import EntryUpdate, EntryUpdateStep
+from registry.activities.models.plan_changes import PlanChange
+from registry.activities.models.transfers import ActivityTransfer
+
+__all__ = [
+    "HANDED_ON",
+    "ONE_NOTICE",
+    "OTHER_NUMBER",
+    "UNDECIDED",
+    "Activity",
+    "ActivityScan",
+    "ActivityStatus",
+    "ActivityTransfer",
+    "ActivityVersion",
+    "CollectingForm",
+    "Collection",
+    "CustomField",
+    "Dismissal",
+    "EntryUpdate",
+    "EntryUpdateStep",
+    "FiledVersion",
+    "NoticeException",
+    "OfVersion",
+    "PlanChange",
+    "with_forms",
+]

@@ -1,0 +1,198 @@
+"""A business and the files that are filed with it take each step as one; a file may also go alone.
+
+Every function takes any part of a filing, and a step returns that part as it is stored.
+"""
+
+from datetime import date
+from typing import Any, TypeVar
+
+from django.db import transaction
+
+from nerima_core.common import municipality
+from nerima_core.history.writing import Actor, Write
+from nerima_core.organization import rules
+from nerima_core.organization.locks import lock_parents
+from nerima_core.organization.models import User
+from nerima_core.organization.paper_approvals import note_of, works_alone
+from registry.activities.cells.services import end_review
+from registry.activities.coming import TIMELINES
+from registry.activities.custom_fields import values as custom_values
+from registry.activities.models import UNDECIDED, FiledVersion
+from registry.activities.procedure.approvals import require_same_owner
+from registry.activities.procedure.registers import Register
+from registry.activities.procedure.steps import Status, empty_fields, store
+
+Version = TypeVar("Version", bound=FiledVersion)
+REGISTERS: dict[type, Register] = {}  # by model; each app enters its own while it starts
+
+
+def register_of(version: FiledVersion) -> Register:
+    """The register that holds it."""
+    return REGISTERS[type(version)]
+
+
+def action(version: FiledVersion, step: str) -> str:
+    """The action and route of a step (submit, approve, send_back, withdraw, register) in the version's register."""
+    return str(getattr(register_of(version), step))
+
+
+def lead_of(version: FiledVersion) -> FiledVersion:
+    """The undecided version of the business that it is filed with, else itself."""
+    lead = getattr(version, "filed_with", None)
+    return lead if lead is not None and lead.status in UNDECIDED else version
+
+
+def parts_of(version: FiledVersion) -> list[Any]:
+    """The lead, then its undecided files. One that was drafted later may be a step behind."""
+    lead = lead_of(version)
+    companions = getattr(lead, "companions", None)
+    if companions is None:
+        return [lead]
+    return [lead, *companions.filter(status__in=UNDECIDED).select_related("department__parent").order_by("pk")]
+
+
+def ending_with(request: FiledVersion, on: date | None = None) -> list[Any]:
+    """The 記録票 that end with the activity of a request for 廃止, from `on` or from the day that it asks for."""
+    if not (hasattr(request, "activity") and (day := on or request.ends_on)):
+        return []
+    return [row for its in TIMELINES.values() for row in its.ending_with(request, day)]
+
+
+def page_of(version: FiledVersion) -> str:
+    """The URL of its business or file."""
+    return register_of(version).url(version)
+
+
+def landing_url(version: FiledVersion) -> str:
+    """After a registration: the page of the only file, which shows its publication; else the version's own."""
+    files = list(version.companions.filter(status=Status.REGISTERED)) if hasattr(version, "companions") else []
+    return page_of(files[0] if len(files) == 1 else version)
+
+
+@transaction.atomic
+def submit(version: Version, *, actor: Actor, on: date | None = None, to: Status = Status.SUBMITTED) -> Version:
+    """提出 of the drafts; `on` (today) says whose rules they must satisfy. Raises NotPermitted, Incomplete."""
+    version, parts = _locked(version, actor, "submit")
+    for part in _open_to(actor, "submit", parts, version):
+        its = register_of(part)
+        if not part.ends_on and (labels := _missing_labels(part, on)):
+            raise its.incomplete(labels, f"{its.noun}「{part.name}」の" if len(parts) > 1 else "")
+        store(part, Write(actor, its.submit, ""), status=to, return_reason="")
+    return version
+
+
+def _missing_labels(version: FiledVersion, on: date | None) -> list[str]:
+    register = register_of(version)
+    labels = [register.label(name) for name in empty_fields(version, register.required(on))]
+    return labels + custom_values.missing_labels(version)
+
+
+def goes_to_head(actor: Actor, *, has_records: bool = False) -> bool:
+    """Whether the head must approve, as of every 記録票. The only officer names a 決裁 on paper instead."""
+    is_needed = has_records or municipality.last_read().head_approves_filings
+    return is_needed and isinstance(actor, User) and not works_alone(actor)
+
+
+@transaction.atomic
+def hand_on(version: Version, *, actor: Actor) -> Version:
+    """To the head where the municipality has chosen so, else to the office. What a head hands on is approved."""
+    to_head = goes_to_head(actor, has_records=bool(ending_with(lead_of(version))))
+    version = submit(version, actor=actor, to=Status.AWAITING_HEAD if to_head else Status.SUBMITTED)
+    return approve(version, actor=actor) if rules.may_on(actor, action(version, "approve"), version) else version
+
+
+@transaction.atomic
+def approve(version: Version, *, actor: Actor) -> Version:
+    """課長承認: on to the office. Raises NotPermitted, PaperApprovalMissing."""
+    version, parts = _locked(version, actor, "approve")
+    note = note_of(actor, action(version, "approve"), version)
+    for part in _open_to(actor, "approve", parts, version):
+        write = Write(actor, action(part, "approve"), note)
+        store(part, write, status=Status.SUBMITTED)
+        end_review(part.comments.all(), write, is_returned=False)
+    return version
+
+
+@transaction.atomic
+def send_back(version: Version, *, reason: str, actor: Actor) -> Version:
+    """差戻し, by the head or the office: drafts again. Not validated: what is wrong may be the very reason."""
+    version, parts = _locked(version, actor, "send_back")
+    for part in (one for one in parts if one.status != Status.DRAFT):
+        part.status, part.return_reason = Status.DRAFT, reason
+        write = Write(actor, action(part, "send_back"), reason)
+        part.save_as(actor, action=write.action, reason=reason)
+        end_review(part.comments.all(), write, is_returned=True)
+    return version
+
+
+def withdrawn_with(version: FiledVersion, parts: list[Any]) -> list[Any]:
+    """Those of `parts` that its 取下げ ends: all, but the draft of a file is dropped alone."""
+    return [file for file in parts[1:] if file == version and file.status == Status.DRAFT] or parts
+
+
+@transaction.atomic
+def withdraw(version: Version, *, reason: str, actor: Actor) -> Version:
+    """取下げ: it ends without effect. Raises NotPermitted, ReasonRequired."""
+    version, parts = _locked(version, actor, "withdraw")
+    for part in withdrawn_with(version, parts):
+        store(part, Write(actor, action(part, "withdraw"), reason), status=Status.WITHDRAWN)
+    return version
+
+
+@transaction.atomic
+def register(version: Version, *, on: date, actor: Actor, publish: bool = False, **options: Any) -> Version:
+    """登録 of what is submitted; `options` are those of the lead's service. `publish`: and what is then due today."""
+    version, parts = _locked(version, actor, "register")
+    if parts[0].status != Status.SUBMITTED:
+        parts = [version]  # whose own service says what it waits for
+    require_same_owner(parts[0], parts[0].department)
+    register_of(parts[0]).enact(parts[0], on=on, actor=actor, **options)
+    for part in parts:
+        if part.status == Status.SUBMITTED:
+            end_review(part.comments.all(), Write(actor, action(part, "register"), ""), is_returned=False)
+        if publish and part.status == Status.SUBMITTED:
+            register_of(part).publish(part, actor)
+    version.refresh_from_db()
+    return version
+
+
+def own_start(file: FiledVersion, lead: FiledVersion) -> date | None:
+    """Return the coming day from which a new file is held, if that is after the day which its business asks for."""
+    register = register_of(file)
+    day = register.wanted_day(file)
+    if file.replaces_id or day is None or day <= (register_of(lead).wanted_day(lead) or date.min):
+        return None
+    return day if day > register.filed_on(file) else None
+
+
+def register_companions(lead: FiledVersion, *, on: date, **arguments: Any) -> None:
+    """The submitted files of a business that has just been registered. One that is not goes on alone."""
+    for part in parts_of(lead)[1:]:
+        if part.status == Status.SUBMITTED:
+            register_of(part).enact(part, on=max(on, own_start(part, lead) or on), **arguments)
+
+
+@transaction.atomic
+def complete(version: Version, *, on: date, actor: Actor, **options: Any) -> Version:
+    """The only officer's one step, from any state to the publication. Raises PaperApprovalMissing, and as each step."""
+    for status, step in ((Status.DRAFT, hand_on), (Status.AWAITING_HEAD, approve)):
+        version.refresh_from_db()
+        if waiting := [part for part in parts_of(version) if part.status == status]:
+            step(waiting[0], actor=actor)
+    return register(version, on=on, actor=actor, **options)
+
+
+def _locked(version: Version, actor: Actor, step: str) -> tuple[Version, list[Any]]:
+    """`version` and all parts as they are stored, the lead locked first. Raises NotPermitted."""
+    found = parts_of(type(version)._default_manager.get(pk=version.pk))
+    for part in found:
+        lock_parents(part)
+    parts = [type(part).objects.select_for_update().get(pk=part.pk) for part in found]
+    version = next((part for part in parts if part == version), None) or version
+    rules.require(actor, action(version, step), version)
+    return version, [part for part in parts if part.status in UNDECIDED]
+
+
+def _open_to(actor: Actor, step: str, parts: list[Any], version: FiledVersion) -> list[Any]:
+    """Not those in another state, nor one that a transfer has left with another department."""
+    return [part for part in parts if part == version or rules.may_on(actor, action(part, step), part)]

@@ -1,0 +1,193 @@
+"""What an undo leaves: the writes since its step that still hold, on its rows and on those that refer to them."""
+
+from collections import defaultdict
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from dataclasses import dataclass, field
+from datetime import date, datetime
+from typing import Protocol
+
+from django.db.models import Field, ForeignKey, Model
+from django.urls import NoReverseMatch, resolve, reverse
+
+from nerima_core.common.wareki import format_date
+from nerima_core.history.changes import UNREAD_FIELDS, trails_of
+from nerima_core.history.dependants import dependants
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
+
+Key = tuple[type[Model], int]
+_GONE = ("is_struck", "is_removed")
+# What stands before the key in the routes of a model's undos.
+ROUTE_PREFIXES: dict[type[Model], object] = {}
+
+
+class Entry(Protocol):
+    """A history row."""
+
+    action: str
+    request_id: str
+    history_date: datetime
+    tracked_fields: Sequence[Field]
+
+
+@dataclass(frozen=True)
+class Scope:
+    """Where to look.
+
+    own         the rows of the step; the undo restores the fields that the step wrote there
+    near        other rows that may have followed it
+    restored    rows that the undo deals with as a whole
+    also_steps  actions that count as the step, besides those whose `reverse` the undo is
+    takes_back  later actions that the undo reverses too
+    ended_on    a version that was ended on this day ended with the step, even if that was entered first
+    """
+
+    own: Sequence[Model]
+    near: Sequence[Model] = ()
+    restored: Sequence[Model] = ()
+    also_steps: Collection[str] = ()
+    takes_back: Collection[str] = ()
+    ended_on: date | None = None
+
+
+@dataclass
+class Remainder:
+    """A page's row. `writes`: by action, its history row, the fields that it filled and the URL of its undo."""
+
+    title: str
+    url: str
+    writes: dict[str, tuple[Entry, str, str]] = field(default_factory=dict)
+    outcome: str = ""  # what stays, where the writes do not say it
+
+
+def remainders(user: User, undo: str, scope: Scope) -> list[Remainder]:
+    """As far as `user` may see them. A row without a page is listed under the row that it belongs to."""
+    steps = {*scope.also_steps, *(action for action, rule in rules.RULES.items() if rule.reverse == undo)}
+    own = [one for trail in trails_of(scope.own).values() for one in trail if one.action in steps]
+    if not own:
+        return []
+    step = max(own, key=lambda one: one.history_date)
+
+    def is_later(before: Entry | None, after: Entry) -> bool:
+        is_step = after.request_id == step.request_id and (step.request_id or after.action in steps)
+        if is_step or after.action in scope.takes_back:
+            return False
+        had_end, end = (getattr(one, "valid_to", None) for one in (before, after))
+        ended_with_it = bool(end and getattr(before, "valid_from", None)) and had_end != end == scope.ended_on
+        return ended_with_it or after.history_date > step.history_date
+
+    given = {key: row for row in (*scope.near, *scope.own) for key in (_key(row), _identity(row)) if key}
+    rows = _visible(user, given)
+    pages = given | {key: row for key, row in rows.items() if _url(row)}
+    resumed = {(type(row), getattr(row, "replaces_id", None)) for row in scope.restored}
+    found: dict[str, Remainder] = {}
+    for key, trail in trails_of(rows.values()).items():
+        row = rows[key]
+        page = pages.get(key) or next((pages[one] for one in _targets(row) if one in pages), None)
+        if page is None or _key(page) not in rows or {row, page} & {*scope.restored} or not _url(page):
+            continue
+        if getattr(page, "is_end", False):  # an end is listed under the record that it ends
+            page = getattr(page, "replaces")  # noqa: B009
+        # Where a change has ended a version, the change is listed.
+        is_changed = hasattr(row, "replaced_by") and row.replaced_by.filter(valid_from__isnull=False).exists()
+        restores = {"valid_to"} if key in resumed or is_changed else set()
+        for write, fields in _lasting(trail, is_later, steps if row in scope.own else (), restores):
+            if _view(type(row)) or (write.action in rules.RULES and rules.may(user, write.action)):
+                title = f"{page._meta.verbose_name}：{page}"
+                # A change of state is undone on the proposal.
+                undone = filter(None, [page, getattr(row, "proposal", None) if "status" in fields else None])
+                names = "、".join(fields.values()) if row in scope.own else ""
+                entry = found.setdefault(_url(page), Remainder(title, _url(page)))
+                entry.writes.pop(write.action, None)  # in the order of the end's steps
+                entry.writes[write.action] = write, names, _undo_url(user, write.action, undone)
+                if "valid_to" in fields and "valid_from" not in fields and (last := getattr(row, "last_day", None)):
+                    entry.outcome = f"{format_date(last)}で終了したままになります。"
+    return list(found.values())
+
+
+def _visible(user: User, given: Iterable[Key]) -> dict[Key, Model]:
+    """Those rows and their dependants. Of tables without a permission of their own, only those of the same apps."""
+    keys: dict[type[Model], set[int]] = defaultdict(set)
+    for model, pk in given:
+        keys[model].add(pk)
+    apps = {model._meta.app_label for model in keys}
+    found: dict[Key, Model] = {}
+    for model, pks in dependants(keys).items():
+        keys[model] |= pks
+    for model, pks in keys.items():
+        if hasattr(model, "history") and (_view(model) or model._meta.app_label in apps):
+            rows = model._base_manager.filter(pk__in=pks).order_by("pk")
+            found |= {_key(row): row for row in (rules.permitted(rows, user, _view(model)) if _view(model) else rows)}
+    return found
+
+
+def _lasting(
+    trail: Sequence[Entry], is_later: Callable[[Entry | None, Entry], bool], steps: Collection[str], restores: set[str]
+) -> Iterator[tuple[Entry, dict[str, str]]]:
+    """The later writes whose changes still hold, each with the names and labels of these fields."""
+    now = trail[-1] if trail else None
+    is_gone = getattr(now, "status", "") == "withdrawn" or any(getattr(now, name, False) for name in _GONE)
+    if now is None or (is_gone and is_later(None, trail[0])):
+        return
+    last: dict[Field, tuple[object, Entry]] = {}  # the value before the first later write, and the last of them
+    for before, after in zip([None, *trail], trail, strict=False):
+        for one in after.tracked_fields:
+            if one.name in UNREAD_FIELDS or _value(before, one) == _value(after, one):
+                continue
+            first, _ = last.pop(one, (_value(before, one), None))
+            if is_later(before, after):
+                last[one] = first, after
+            elif after.action in steps:
+                restores.add(one.name)
+    held = {
+        one: write for one, (first, write) in last.items() if one.name not in restores and first != _value(now, one)
+    }
+    for write in trail:
+        if fields := {one.name: str(one.verbose_name) for one in held if held[one] is write}:
+            yield write, fields
+
+
+def _value(entry: Entry | None, column: Field) -> object:
+    value = getattr(entry, column.attname, None)
+    return None if getattr(value, "is_blank", not value) else value
+
+
+def _undo_url(user: User, action: str, rows: Iterable[Model]) -> str:
+    """The page on which `user` can undo `action` on one of `rows`; empty for none."""
+    undo = (rules.RULES[action].reverse if action in rules.RULES else "") or ""
+    for row in rows if undo.startswith("undo_") else ():
+        prefix = [ROUTE_PREFIXES[type(row)]] if type(row) in ROUTE_PREFIXES else []
+        try:
+            url = reverse(undo, args=[*prefix, row.pk])
+        except NoReverseMatch:
+            continue
+        served = getattr(getattr(resolve(url).func, "view_class", None), "queryset", None)
+        if (prefix or (served is not None and served.model is type(row))) and rules.may_on(user, undo, row):
+            return url
+    return ""
+
+
+def _key(row: Model) -> Key:
+    return type(row), row.pk
+
+
+def _targets(row: Model) -> list[Key]:
+    return [(one.related_model, one.value_from_object(row)) for one in row._meta.fields if isinstance(one, ForeignKey)]
+
+
+def _identity(row: Model) -> Key | None:
+    """What it is a version of."""
+    return next((key for key in _targets(row) if f"{key[0].__name__}Version" == type(row).__name__), None)
+
+
+def _view(model: type[Model]) -> str:
+    action = f"view_{model._meta.model_name}"
+    return action if action in rules.RULES else ""
+
+
+def _url(row: Model) -> str:
+    """Its page; empty for a row without one, or without a permission to see it."""
+    if _view(type(row)) and hasattr(row, "get_absolute_url"):
+        return str(row.get_absolute_url())
+    identity = _identity(row)
+    return reverse(_view(identity[0]), args=[identity[1]]) if identity else ""

@@ -1,0 +1,165 @@
+"""The pages of the steps that both registers have; each register adds its service and what stands beside the form."""
+
+from dataclasses import replace
+from typing import Any
+
+from django.http import HttpResponse
+
+from nerima_core.common.municipality import localize
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
+from nerima_core.organization.paper_approvals import works_alone
+from nerima_core.web.editing import ServiceFormView
+from registry.activities.coming import timeline_of
+from registry.activities.procedure import corrections, filings
+from registry.activities.procedure.forms import (
+    CorrectAbolitionForm,
+    CorrectDayForm,
+    ReasonForm,
+    UndoAbolitionForm,
+    UndoForm,
+)
+from registry.activities.procedure.registers import Register
+from registry.activities.procedure.remainders import Scope, remainders
+from registry.activities.procedure.steps import Status
+
+
+class RemaindersMixin(ServiceFormView):
+    """An undo's page, which lists what the undo leaves."""
+
+    def get_scope(self) -> Scope:
+        """Where to look for that."""
+        return Scope([self.object])
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        """With `remainders`, less what the page's `effects` take back."""
+        context = super().get_context_data(**kwargs)
+        restored = [row for effect in context.get("effects") or () for row in effect.rows]
+        return context | {
+            "remainders": remainders(self.user, self.url_name, replace(self.get_scope(), restored=restored))
+        }
+
+
+def links_to(versions: list[Any]) -> list[tuple[str, str]]:
+    """Their titles and URLs."""
+    return [(timeline_of(one).title(one), timeline_of(one).url(one)) for one in versions]
+
+
+def registered_message(version: Any, message: str) -> str:
+    """Say why the page of a file follows the registration of its activity."""
+    if version.ends_on or filings.landing_url(version) == filings.page_of(version):
+        return message
+    return f"{message}このページは、業務「{version.name}」と併せて登録した個人情報ファイルです。"
+
+
+def handed_on_message(user: User, version: Any) -> str:
+    """Who has it now."""
+    if version.status == Status.AWAITING_HEAD:
+        return "課長に承認を依頼しました。"
+    return "" if works_alone(user) else localize("情報公開課へ提出しました。")
+
+
+class WithdrawView(ServiceFormView):
+    service = filings.withdraw
+    form_class = ReasonForm
+    submit_label = "取下げ"
+    explanation = "この下書きは登録されません。現在有効な内容には影響しません。"
+    success_message = "取り下げました。"
+    is_destructive = True
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        parts = filings.withdrawn_with(self.object, filings.parts_of(self.object))
+        return super().get_context_data(withdrawn=links_to(parts) if len(parts) > 1 else [], **kwargs)
+
+
+class UndoWithdrawalView(RemaindersMixin):
+    form_class = UndoForm
+    submit_label = "取下げを取消し"
+    explanation = "誤って行った取下げを取り消します。取下げの前の状態（下書きまたは提出済）に戻ります。"
+    success_message = "取下げを取り消しました。"
+
+
+class AbolishView(ServiceFormView):
+    form_takes = {"version": "object"}
+    submit_label = "廃止"
+    is_destructive = True
+    shows_impact = True
+
+
+class RequestAbolitionView(AbolishView):
+    submit_label = "廃止を申請"
+
+    def get_success_message(self, result: Any) -> str:
+        return handed_on_message(self.user, result)
+
+    def get_next_url(self, result: Any) -> Any:
+        """The only officer would wait for their own registration."""
+        its = filings.register_of(result)
+        return its.url(result, its.register if rules.may_on(self.user, its.register, result) else "")
+
+
+class CorrectView(ServiceFormView):
+    """誤記の訂正. Its form has a `reason`, which the service gets."""
+
+    heading = "誤記の訂正"
+    explanation = (
+        "誤記を、効力発生日に遡って訂正します。同じ誤りを引き継いだ版と手続中の変更も訂正します。"
+        "内容が実際に変わった場合は、「変更する」を使用してください。"
+    )
+    success_message = "誤記を訂正しました。"
+
+    def form_valid(self, form: Any) -> HttpResponse:
+        self.reason = form.cleaned_data["reason"]
+        return super().form_valid(form)
+
+    def call_service(self, **arguments: Any) -> Any:
+        return super().call_service(reason=self.reason, **arguments)
+
+
+class CorrectDayView(ServiceFormView):
+    form_class = CorrectDayForm
+    submit_label = "効力発生日を訂正"
+    explanation = (
+        "誤って登録した日付を訂正します。変更の場合は、変更前の内容の末日も変わります。訂正前の日付は履歴に残ります。"
+    )
+    success_message = "日付を訂正しました。"
+
+
+class CorrectAbolitionView(ServiceFormView):
+    form_class = CorrectAbolitionForm
+    submit_label = "廃止を訂正"
+    explanation = "廃止の日または理由を訂正します。記録票の終了や記載の消除の日は、変わりません。"
+    success_message = "廃止を訂正しました。"
+    register: Register
+
+    def get_initial(self) -> dict[str, Any]:
+        on, reason = self.register.abolition(self.register.last(self.object))
+        return {"on": on, "abolition_reason": reason}
+
+
+class UndoRegistrationView(RemaindersMixin):
+    form_class = UndoForm
+    submit_label = "登録を取消し"
+    explanation = "誤って行った登録を取り消します。取消しの後に、改めて登録、差戻しまたは取下げを行ってください。"
+    success_message = "登録を取り消しました。提出済に戻っています。"
+    is_destructive = True
+    register: Register
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return super().page_context(form) | {"effects": corrections.registration_effects(self.register, self.object)}
+
+
+class UndoAbolitionView(RemaindersMixin):
+    form_class = UndoAbolitionForm
+    submit_label = "廃止を取消し"
+    explanation = "誤って行った廃止を取り消します。廃止と取消しは、どちらも履歴に残ります。"
+    success_message = "廃止を取り消しました。"
+    register: Register
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return super().page_context(form) | {"effects": corrections.abolition_effects(self.register, self.object)}
+
+    def get_scope(self) -> Scope:
+        last = self.register.last(self.object)
+        own = [last, getattr(last, self.register.identity)]
+        return Scope(own, ended_on=self.register.abolition(last)[0])

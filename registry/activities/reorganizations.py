@@ -1,0 +1,46 @@
+"""組織改正の取消し: the activities that a reorganisation moved are their former departments' again.
+
+It goes by the versions as they are now, because they may have been changed, abolished or transferred since.
+"""
+
+from collections.abc import Mapping
+from datetime import date, timedelta
+from typing import Any
+
+from django.db.models import Q
+
+from nerima_core.history.writing import Write
+from nerima_core.organization.models import Department
+from registry.activities.models import UNDECIDED, ActivityStatus, ActivityTransfer, ActivityVersion
+from registry.activities.moving import retitled
+from registry.activities.procedure.corrections import drop_move
+from registry.activities.procedure.steps import store
+
+
+def move_back(successors: Mapping[int, set[int]], on: date, write: Write) -> None:
+    """An `organization.moves.cancellations.Reverser`."""
+    coming = Q(status=ActivityStatus.REGISTERED, valid_from__gte=on) | Q(status__in=UNDECIDED)
+    versions = ActivityVersion.objects.filter(coming, department__in=set().union(*successors.values()))
+    for version in list(versions.select_for_update(of=("self",)).order_by("activity", "valid_from", "pk")):
+        version.refresh_from_db()  # dropping the one before it has changed what it replaces
+        former, successor = _former(version, successors, on), version.department
+        transfers = ActivityTransfer.objects.standing().filter(activity=version.activity_id, on__gte=on)
+        if former is None or transfers.filter(target=successor, on__lte=version.valid_from or date.max).exists():
+            continue
+        store(version, write, department=former, responsible=retitled(version.responsible, successor, former))
+        before: Any = version.replaces
+        if version.moved and version.valid_from == on and before.department == former:
+            drop_move(version, write)
+        for transfer in transfers.filter(source=successor):
+            store(transfer, write, source=former)
+
+
+def _former(version: ActivityVersion, successors: Mapping[int, set[int]], on: date) -> Department | None:
+    """The ended department from which the activity came to the version's; None where it came otherwise."""
+    ended = [pk for pk, after in successors.items() if version.department_id in after]
+    eve = ActivityVersion.objects.filter(activity=version.activity_id).as_of(on - timedelta(days=1)).first()
+    if eve is not None and eve.department_id in (*ended, version.department_id):
+        return eve.department if eve.department_id in ended else None
+    # It begins on the day or later, or is transferred then.
+    trail = ActivityVersion.history.filter(activity=version.activity_id, department__in=ended).order_by("-history_id")
+    return Department.objects.filter(pk=trail.values_list("department", flat=True).first()).first()

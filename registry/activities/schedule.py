@@ -1,0 +1,65 @@
+"""What is registered for a day still to come, for the top of the page of a 業務, a file or a 記録票."""
+
+from collections.abc import Callable, Iterable, Sequence
+from datetime import date
+from itertools import pairwise
+from typing import NamedTuple, Protocol, TypeVar
+
+from nerima_core.common.wareki import format_date
+from nerima_core.history.versions import VersionModel
+
+Version = TypeVar("Version", bound=VersionModel)
+
+
+class Labelled(Protocol):
+    @property
+    def label(self) -> str: ...
+
+
+class Scheduled(NamedTuple):
+    """A sentence, and a link to the version that it speaks of."""
+
+    words: str
+    url: str = ""
+    link: str = ""
+
+
+def version_name(version: VersionModel) -> str:
+    """How a message tells the versions of one 業務 or file apart: 「「収納に関する業務」の令和8年4月1日からの版」."""
+    when = f"{format_date(version.valid_from)}から" if version.valid_from else "手続中"
+    return f"「{version}」の{when}の版"
+
+
+def on_its_day(version: VersionModel) -> str:
+    """The URL of a version, on a page that takes a 基準日."""
+    return f"?as_of={format_date(version.valid_from, 'short')}" if version.valid_from else "?"
+
+
+def scheduled_changes(
+    shown: Version,
+    versions: Sequence[Version],
+    today: date,
+    *,
+    differences: Callable[[Version, Version], Iterable[Labelled]],
+    url_of: Callable[[Version], str] = on_its_day,
+) -> list[Scheduled]:
+    """Of the page that shows `shown`. `differences` gives the fields in which two versions differ."""
+    if shown.valid_from is None or shown.valid_from == shown.valid_to:
+        return []
+    found = []
+    if shown.valid_from > today:
+        words = f"表示している内容は、{format_date(shown.valid_from)}から効力が生じます。"
+        present = next((one for one in versions if one.in_force(today)), None)
+        found.append(Scheduled(words, url_of(present), "現在の内容を表示") if present else Scheduled(words))
+    starts = {one.valid_from: one for one in versions if one.valid_from and one.valid_from != one.valid_to}
+    for earlier, day in pairwise(sorted(starts)):
+        if day > max(today, shown.valid_from):
+            labels = "、".join(one.label for one in differences(starts[earlier], starts[day])) or "内容"
+            words = f"{format_date(day)}から、{labels}が変わります。表示しているのは、変更前の内容です。"
+            found.append(Scheduled(words, url_of(starts[day]), f"{format_date(day)}からの内容を表示"))
+    return found
+
+
+def scheduled_abolition(on: date | None, today: date) -> list[Scheduled]:
+    """`on`: the first day without force."""
+    return [Scheduled(f"廃止が登録されています。{format_date(on)}から効力を失います。")] if on and on > today else []

@@ -1,0 +1,276 @@
+"""業務の移管: entered, completed on its day, undone.
+
+The business's versions are split at once, as by a reorganisation. What hangs on it stays with the old department until
+the day, and then goes as its `reassignment.Share` says.
+"""
+
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass
+from datetime import date, timedelta
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.db.models import Model, QuerySet
+from django.urls import reverse
+from django.utils import timezone
+
+from nerima_core.common import write_lock
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
+from nerima_core.history.versions import VersionModel
+from nerima_core.history.writing import SYSTEM, Actor, Write
+from nerima_core.notices.services import tell
+from nerima_core.organization import reassignment, rules
+from nerima_core.organization.charge_holders import holders
+from nerima_core.organization.models import Department, DepartmentKind, Role, Succession
+from nerima_core.organization.models.walking import reached
+from nerima_core.organization.reassignment import Share, WithActivity
+from nerima_core.organization.signals import work_moved
+from registry.activities.corrections import ACTIVITIES
+from registry.activities.departments import lasting, outlasts_department, realign
+from registry.activities.models import UNDECIDED, Activity, ActivityTransfer, ActivityVersion
+from registry.activities.plans.services import lapse_outdated
+from registry.activities.procedure.corrections import drop_move
+from registry.activities.procedure.effects import BuiltUpon, named
+from registry.activities.procedure.steps import store
+from registry.activities.signals import activity_moved
+from registry.activities.transfers import undo_log
+from registry.activities.transfers.holders import heirs, heirs_of, line_of, with_successors
+
+
+class NotTransferable(DomainError):
+    """移管不可: the message says why."""
+
+
+@dataclass(frozen=True)
+class Dependents:
+    """The rows of one kind that go with a business, and those that other businesses keep in its department."""
+
+    share: Share
+    going: list[Any]
+    staying: list[Any]
+
+
+def dependents(activity: int, source: Department, on: date, *, target: int | None = None) -> Iterator[Dependents]:
+    """What hangs on the business in `source`, under its former and later names too; each kind is read in its turn."""
+    departments = line_of(source, timezone.localdate()) - {target}
+    # What a split left to both halves is kept by the other half's activities too.
+    keepers = reached(departments, Succession.objects.values_list("before_id", "after_id")) - {target}
+    for share, way in _ways():
+        rows = list(way.rows(activity, departments, on))
+        staying = [row for row in rows if way.stays and way.stays(row, activity, keepers, on)]
+        if rows:
+            yield Dependents(share, [row for row in rows if row not in staying], staying)
+
+
+@transaction.atomic
+def transfer_activity(
+    version: ActivityVersion, *, department: Department, on: date, reason: str, actor: Actor
+) -> ActivityTransfer:
+    """業務の移管: from `on`, past or future, the business is `department`'s. Both departments are told.
+
+    The same again (a double click) gives the first back. Raises NotTransferable, ValidationError.
+    """
+    write = Write(actor, "transfer_activity", reason)
+    version = ACTIVITIES.locked(version, write)
+    activity = version.activity_id
+    latest = ActivityTransfer.objects.standing().filter(activity=activity).last()
+    if latest is not None and (latest.target, latest.on) == (department, on):
+        return latest
+    before = _giver(activity, department, on, latest)
+    transfer = ActivityTransfer(
+        activity=version.activity, source=before.department, target=department, on=on, reason=reason.strip(),
+        former_responsible=before.responsible,
+    )  # fmt: skip
+    store(transfer, write)
+    for later in lasting(activity, on).filter(valid_from__gte=on):
+        store(later, write, department=department, responsible=department.head_title or later.responsible)
+    realign(activity, on, write)
+    if outlasts_department(activity, on):
+        fault = "この課は、移管日の後に分割または廃止されます。組織改正の日以後に、その後の課へ移管してください。"
+        raise ValidationError({"department": fault})
+    if on <= timezone.localdate():
+        _complete(transfer, write)
+    else:
+        _notify(transfer, "は、{day}に{source}から{target}へ移管されます。", actor)
+    work_moved.send(None, write=write, activity=activity, entered_at=transfer.entered_at)
+    return transfer
+
+
+@write_lock.named_transaction("業務の移管")
+def complete_activity_transfer(transfer: ActivityTransfer, *, actor: Actor) -> ActivityTransfer:
+    """移管の実施: move what hangs on the business, once its day has come. Raises NotTransferable."""
+    write = Write(actor, "complete_activity_transfer", transfer.reason)
+    transfer = _locked(transfer, write)
+    if not ActivityTransfer.objects.due(timezone.localdate()).filter(pk=transfer.pk).exists():
+        raise NotTransferable("この移管は、移管日の前であるか、実施済みであるか、その日までに業務が廃止されています。")
+    return _complete(transfer, write)
+
+
+def complete_due_transfers(day: date) -> None:
+    """For the housekeeping and for requests. One that is refused holds no other back, and the office is told."""
+    for transfer in write_lock.in_turns(ActivityTransfer.objects.due(day)):
+        # NotTransferable: another process has just completed it.
+        with refusal_reported(transfer.activity), suppress(NotTransferable):
+            complete_activity_transfer(transfer, actor=SYSTEM)
+
+
+@contextmanager
+def refusal_reported(activity: Activity) -> Iterator[None]:
+    """A refusal ends the block, and the office is notified of it."""
+    try:
+        yield
+    except (DomainError, ValidationError) as refusal:
+        why = " ".join(getattr(refusal, "messages", [str(refusal)]))
+        for user in holders([Role.OFFICE], timezone.localdate()):
+            url = reverse("view_activity", args=[activity.pk])
+            tell(user, f"業務 {activity} の移管を実施できませんでした。{why}", url)
+
+
+def complete_passed_transfers(activity: int, write: Write, **kwargs: object) -> None:
+    """Receives `activity_revived`: a transfer whose day passed while the business was abolished takes effect now."""
+    for transfer in ActivityTransfer.objects.due(timezone.localdate()).filter(activity=activity):
+        _complete(transfer, Write(write.actor, "complete_activity_transfer", transfer.reason))
+
+
+def forget_move(move: VersionModel, on: date, write: Write) -> None:
+    """The version `move`, which a transfer split off on `on`, never came about: its undo leaves it alone."""
+    label, split = move._meta.label, (move.serializable_value("replaces"), {"valid_to": on.isoformat()})
+    for transfer in ActivityTransfer.objects.completed().filter(on=on):
+        entries = transfer.undo_log["entries"]
+        own = [one for one in entries if one["model"] == label]
+        if own := [one for one in own if one["pk"] == move.pk or (one["pk"], one["after"]) == split]:
+            store(transfer, write, undo_log=transfer.undo_log | {"entries": [one for one in entries if one not in own]})
+
+
+def move_revived(rows: QuerySet, activities: Iterable[Activity], since: date, write: Write) -> None:
+    """`rows` had ended on `since` and last again: they go with the transfers that passed them by, and their undos."""
+    for transfer in ActivityTransfer.objects.completed().filter(activity__in=activities, on__gte=since):
+        log, own = undo_log.UndoLog(transfer.target, transfer.on, write), set(rows.all())
+        for kind in dependents(transfer.activity_id, transfer.source, transfer.on, target=transfer.target_id):
+            for row in kind.going:
+                if kind.share.with_activity and row in own:
+                    kind.share.with_activity.move(row, log)
+        if log.entries:
+            held = {*transfer.undo_log["held"], *(f"{one['model']}:{one['pk']}" for one in log.entries)}
+            kept = {"entries": transfer.undo_log["entries"] + log.entries, "held": sorted(held)}
+            store(transfer, write, undo_log=kept)
+
+
+@transaction.atomic
+def undo_activity_transfer(transfer: ActivityTransfer, *, reason: str, actor: Actor) -> ActivityTransfer:
+    """移管の取消し: the business never left, and all that went with it is back. Raises NotTransferable, BuiltUpon."""
+    write = Write(actor, "undo_activity_transfer", reason)
+    transfer = _locked(transfer, write)
+    if obstacle := undo_obstacle(transfer):
+        raise BuiltUpon(obstacle)
+    store(transfer, write, is_undone=True)
+    undo_log.reverse(transfer.undo_log.get("entries", []), write)
+    activity, on = transfer.activity_id, transfer.on
+    if transfer.completed_on is not None:
+        activity_moved.send(ActivityTransfer, transfer=transfer, heirs=heirs_of(activity), write=write)
+    for move in list(lasting(activity, on).filter(moved=True, valid_from__gte=on)):
+        drop_move(move, write)
+    # The new department may have begun a change before the day, which no log has.
+    begun = ActivityVersion.objects.filter(activity=activity, status__in=UNDECIDED, department=transfer.target)
+    for version in [*lasting(activity, on).exclude(department=transfer.source), *begun]:
+        is_retitled = version.responsible in (transfer.target.head_title, version.department.head_title)
+        # One that begins after the day may have named another 責任者 than the version before the transfer.
+        own = version.history.filter(department=transfer.source).order_by("-history_id").first()
+        former = own.responsible if own else transfer.former_responsible
+        responsible = former if is_retitled else version.responsible
+        store(version, write, department=transfer.source, responsible=responsible)
+    realign(activity, on, write)
+    work_moved.send(None, write=write, activity=activity, entered_at=transfer.entered_at)
+    _notify(transfer, "の{source}から{target}への移管（{day}）は、取り消されました。", actor)
+    return transfer
+
+
+def undo_obstacle(transfer: ActivityTransfer) -> str:
+    """Why it cannot be undone, as far as that is known beforehand; empty when it can."""
+    if transfer.is_undone:
+        return "この移管は、既に取り消されています。"
+    if ActivityTransfer.objects.standing().filter(activity=transfer.activity_id, on__gt=transfer.on).exists():
+        return "この後にも移管が登録されています。新しい移管から順に取り消してください。"
+    if transfer.completed_on is None:
+        return ""
+    known = set(transfer.undo_log["held"])
+    if new := [text for key, text in _held(transfer).items() if key not in known]:
+        return f"移管の後に、移管先で{named(new)}が加わっています。{undo_log.AGAIN}"
+    return ""
+
+
+def _giver(activity: int, target: Department, on: date, latest: ActivityTransfer | None) -> ActivityVersion:
+    """The version that holds until the transfer. Raises what refuses it."""
+    if latest is not None and (latest.completed_on is None or latest.on >= on):
+        raise NotTransferable(
+            f"{format_date(latest.on)}の移管が登録されています。先にその移管を取り消すか、その実施後の日に移管してください。"
+        )
+    current = lasting(activity, on).first()
+    if current is None or not current.in_force(on):
+        raise ValidationError(
+            {"on": "この日には、業務登録の効力がありません。登録から廃止までの間の日にしてください。"}
+        )
+    if target.kind != DepartmentKind.SECTION or not target.exists_on(on):
+        raise ValidationError({"department": f"{format_date(on)}に存在する課を選択してください。"})
+    if target == current.department:
+        raise ValidationError({"department": "その日の所管課と同じです。別の課を選択してください。"})
+    before = lasting(activity, on - timedelta(days=1))[0]
+    if other := lasting(activity, on).exclude(department__in=line_of(before.department, date.max)).first():
+        since = format_date(other.valid_from or on)
+        raise ValidationError({"on": f"{since}に所管課が変わっています。それより後の日にしてください。"})
+    return before
+
+
+def _complete(transfer: ActivityTransfer, write: Write) -> ActivityTransfer:
+    log = undo_log.UndoLog(transfer.target, transfer.on, write)
+    moved = []
+    for kind in dependents(transfer.activity_id, transfer.source, transfer.on, target=transfer.target_id):
+        if kind.going and kind.share.with_activity:
+            moved.append(kind.share.label)
+            for row in kind.going:
+                kind.share.with_activity.move(row, log)
+    course = [*ActivityTransfer.objects.completed().filter(activity=transfer.activity_id), transfer]
+    answers: list[Any] = activity_moved.send(ActivityTransfer, transfer=transfer, heirs=heirs(course), write=write)
+    # Also what is over or given up: should an undo revive it, the new department has not added it.
+    held = {*_held(transfer), *(_key(row) for _, rows in answers for row in rows)}
+    kept = {"entries": log.entries, "held": sorted(held)}
+    store(transfer, write, completed_on=timezone.localdate(), undo_log=kept)
+    along = f"併せて移管されたもの：{'、'.join(moved)}" if moved else ""
+    _notify(transfer, "は、{day}に{source}から{target}へ移管されました。" + along, write.actor)
+    lapse_outdated(write)
+    return transfer
+
+
+def _held(transfer: ActivityTransfer) -> dict[str, str]:
+    """All that hangs on the business in the new department: its key, and its title."""
+    departments = with_successors(transfer.target)
+    return {
+        _key(row): f"{row._meta.verbose_name}：{share.text(row)}"
+        for share, way in _ways()
+        for row in way.rows(transfer.activity_id, departments, transfer.on)
+    }
+
+
+def _ways() -> list[tuple[Share, WithActivity]]:
+    return [(share, share.with_activity) for share in reassignment.shares() if share.with_activity]
+
+
+def _key(row: Model) -> str:
+    return f"{row._meta.label}:{row.pk}"
+
+
+def _locked(transfer: ActivityTransfer, write: Write) -> ActivityTransfer:
+    activity = type(transfer.activity).objects.select_for_update().get(pk=transfer.activity_id)
+    rules.require(write.actor, write.action, activity)
+    list(activity.versions.select_for_update().order_by("pk"))
+    return ActivityTransfer.objects.get(pk=transfer.pk)
+
+
+def _notify(transfer: ActivityTransfer, words: str, actor: Actor) -> None:
+    source, target = transfer.source, transfer.target
+    text = words.format(day=format_date(transfer.on), source=source.full_name, target=target.full_name)
+    version = ACTIVITIES.last(transfer)
+    ACTIVITIES.notify(version, text, actor, [source, target])

@@ -1,0 +1,61 @@
+"""After a 課 splits, what hangs on an activity goes to the half that has it, as in a transfer.
+
+Nothing is logged for an undo, because a split cannot be cancelled once its day has come. Following twice does no harm.
+"""
+
+from datetime import date
+
+from django.db import transaction
+from django.utils import timezone
+
+from nerima_core.history.writing import SYSTEM, Actor, Write
+from nerima_core.organization.models import Department, OrganizationChange
+from nerima_core.organization.models.changes import SPLIT_WAITS
+from nerima_core.organization.models.departments import split_by
+from nerima_core.organization.models.walking import reached
+from registry.activities.models import Activity, ActivityVersion
+from registry.activities.signals import activity_split
+from registry.activities.transfers.holders import heirs_of, split_heirs
+from registry.activities.transfers.services import dependents, refusal_reported
+from registry.activities.transfers.undo_log import UndoLog
+
+ACTION, REASON = "reorganize", "課の分割により、業務の承継先に合わせるため"
+
+
+def follow_splits(day: date, actor: Actor = SYSTEM) -> None:
+    """For all activities. One that is refused holds no other back, and the office is notified."""
+    versions = ActivityVersion.objects.filter(department__in=reached(*split_by(day)))
+    for activity in Activity.objects.filter(pk__in=versions.values("activity")).order_by("pk"):
+        _follow(activity, actor)
+    for change in OrganizationChange.objects.waiting_splits().filter(on__lte=day):
+        del change.undo_log[SPLIT_WAITS]
+        change.save_as(actor, action=ACTION, reason=REASON)
+
+
+def follow_moved_work(write: Write, activity: int | None = None, **kwargs: object) -> None:
+    """Receives `work_moved`."""
+    today = timezone.localdate()
+    if activity is not None:
+        _follow(Activity.objects.get(pk=activity), write.actor)
+    elif OrganizationChange.objects.waiting_splits().filter(on__lte=today).exists():
+        follow_splits(today, write.actor)
+
+
+def follow_registered(version: ActivityVersion, actor: Actor, **kwargs: object) -> None:
+    """Receives `activity_registered`: a first draft gets its half only then."""
+    _follow(version.activity, actor)
+
+
+def _follow(activity: Activity, actor: Actor) -> None:
+    if not (givers := split_heirs(activity.pk)):
+        return
+    with refusal_reported(activity), transaction.atomic():
+        list(Activity.objects.select_for_update().filter(pk=activity.pk))
+        half = Department.objects.get(pk=next(iter(givers.values())))
+        ends = Department.objects.filter(pk__in=givers).values_list("valid_to", flat=True)
+        log = UndoLog(half, max(filter(None, [*ends, half.valid_from])), Write(actor, ACTION, REASON))
+        for kind in dependents(activity.pk, half, timezone.localdate(), target=half.pk):
+            for row in kind.going:
+                if kind.share.with_activity and row.serializable_value(kind.share.field) in givers:
+                    kind.share.with_activity.move(row, log)
+        activity_split.send(Activity, activity=activity.pk, heirs=heirs_of(activity.pk), write=log.write)

@@ -1,0 +1,74 @@
+"""The writes of one transfer, each with the values before it, so that they can be reversed exactly."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import date
+from typing import Any
+
+from django.apps import apps
+
+from nerima_core.history.writing import Write
+from nerima_core.organization.models import Department
+from registry.activities.procedure.effects import BuiltUpon
+from registry.activities.procedure.steps import Status, rewrite
+
+AGAIN = "元の課に戻すときは、改めて移管を登録してください。"
+
+
+@dataclass
+class UndoLog:
+    """An `organization.reassignment.Transferring`. `entries` are JSON."""
+
+    target: Department
+    on: date
+    write: Write
+    entries: list[dict[str, Any]] = field(default_factory=list)
+
+    def change(self, row: Any, **values: Any) -> None:
+        """Write `values`, by the names of their columns, onto the row as it is stored now."""
+        row = _locked(type(row), row.pk)
+        before = {name: getattr(row, name) for name in values}
+        _save(row, values, self.write)
+        self.created(row, **before)
+
+    def created(self, row: Any, **undone: Any) -> None:
+        """Note that the saved `row` gets the values `undone` when the transfer is undone."""
+        self.entries.append(
+            {
+                "model": row._meta.label,
+                "pk": row.pk,
+                "status": getattr(row, "status", None),
+                "before": {name: _plain(value) for name, value in undone.items()},
+                "after": {name: _plain(getattr(row, name)) for name in undone},
+            }
+        )
+
+
+def reverse(entries: Sequence[Mapping[str, Any]], write: Write) -> None:
+    """Give the rows their values back, last write first. Raises BuiltUpon for a row that has gone on since."""
+    for entry in reversed(entries):
+        row = _locked(apps.get_model(entry["model"]), entry["pk"])
+        after = entry["after"]
+        differing = [name for name, value in after.items() if _plain(getattr(row, name)) != value]
+        texts = [name for name in after if row._meta.get_field(name).get_internal_type() == "CharField"]
+        # A text that somebody has edited stays; one that has gone through a step is no longer ours to rewrite.
+        has_gone_on = bool(texts) and getattr(row, "status", None) not in (entry["status"], Status.WITHDRAWN)
+        if has_gone_on or set(differing) - set(texts):
+            raise BuiltUpon(f"移管の後に、{row._meta.verbose_name}「{row}」が変更されています。{AGAIN}")
+        _save(row, {name: value for name, value in entry["before"].items() if name not in differing}, write)
+
+
+def _locked(model: Any, pk: int) -> Any:
+    return model.objects.select_for_update(of=("self",)).get(pk=pk)
+
+
+def _save(row: Any, values: Mapping[str, Any], write: Write) -> None:
+    for name, value in values.items():
+        setattr(row, name, row._meta.get_field(name).to_python(value))
+    if hasattr(row, "lock"):
+        row.lock += 1  # an editor that is open must not write the old department's words back
+    rewrite(row, write)
+
+
+def _plain(value: Any) -> Any:
+    return value.isoformat() if isinstance(value, date) else value

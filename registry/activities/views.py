@@ -1,0 +1,113 @@
+"""業務登録のページ: read the request, ask the services, answer."""
+
+from datetime import date, timedelta
+from typing import Any
+
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.urls import reverse
+from django.utils import timezone
+
+from nerima_core.common.views import as_of
+from nerima_core.organization.models import User
+from nerima_core.web.editing import ServiceFormView
+from registry.activities import impact_paper, offers, presenting, reading, services
+from registry.activities.coming import timeline_of
+from registry.activities.forms import AbolishActivityForm, NumberForm
+from registry.activities.impact_subjects import of_activity
+from registry.activities.misfits import leftovers
+from registry.activities.misfits.queries import marks
+from registry.activities.models import ActivityVersion
+from registry.activities.number_offers import NumberOfferView
+from registry.activities.procedure import filings
+from registry.activities.procedure import views as steps
+
+
+def view_activity(request: HttpRequest, pk: int) -> HttpResponse:
+    """業務登録: the version in force on a day, its earlier versions, and what may be done next."""
+    today = timezone.localdate()
+    asked = as_of(request)
+    page = presenting.ActivityPage(request.user, pk, asked.day, today, request.GET)
+    activity = page.activity
+    context = page.context(request, asked) | {"misfits": marks(request.user, activity, today)}
+    if page.registered and (last := page.registered[0]).abolished_on:  # the notice of the abolition leads here
+        context["leftovers"] = leftovers.hanging_on(request.user, activity.pk, max(today, last.abolished_on))
+        context["offers"] = offers.shown(request.user, last) if context["leftovers"] else []
+    elif page.undecided:
+        context["ending"] = steps.links_to(filings.ending_with(page.undecided))
+    return render(request, "registry/activity.html", context)
+
+
+_VERSIONS = ActivityVersion.objects.with_first_registered_on().select_related(
+    "activity", "department__parent", "replaces"
+)
+
+
+class VersionFormView(ServiceFormView):
+    """A form about one version of a business."""
+
+    queryset = _VERSIONS
+    context_object_name = "version"
+
+    def get_back_url(self) -> str:
+        return reverse("view_activity", args=[self.object.activity_id])
+
+
+class ActivityStepView(VersionFormView):
+    """A step of the procedure, beside what is registered; `shows_impact`: and beside what it touches."""
+
+    template_name = "registry/step.html"
+    shows_impact = False
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        subject = of_activity(self.object.activity, self.object.name)
+        impact = impact_paper.notice_for(self.user, subject, self.today) if self.shows_impact else ""
+        return {"lines": reading.lines(self.object), "impact": impact}
+
+
+class WithdrawActivityView(steps.WithdrawView, ActivityStepView):
+    pass
+
+
+def ending_context(user: User, version: ActivityVersion, on: date, today: date) -> dict[str, Any]:
+    """For a request for 廃止: what ends with the activity, and what else hangs on it. Each is listed once."""
+    rows = filings.ending_with(version, on)
+    ended = {timeline_of(row).url(one) for row in rows for one in timeline_of(row).line(row)}
+    hanging = leftovers.hanging_on(user, version.activity_id, today)
+    left = [one for one in hanging if one.url not in ended]
+    return {"ending": steps.links_to(rows), "leftovers": left, "is_request": True, "offers": []}
+
+
+class NumberActivityView(NumberOfferView, ActivityStepView):
+    form_class = NumberForm
+    service = services.number_activity
+    submit_label = "番号を付ける"
+    explanation = "この業務のすべての版と記録票に、業務登録番号を記入します。付けた番号は、変更できません。"
+    success_message = "業務登録番号を付けました。"
+
+
+class AbolishActivityView(steps.AbolishView, ActivityStepView):
+    form_class = AbolishActivityForm
+    service = services.abolish_activity
+    explanation = (
+        "廃止年月日から効力を失います。業務登録番号は、他の業務に使用できません。誤って廃止した場合は、取り消せます。"
+    )
+    success_message = "業務を廃止しました。"
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        hanging = leftovers.hanging_on(self.user, self.object.activity_id, self.today)
+        return super().page_context(form) | {"leftovers": hanging, "offers": offers.shown(self.user, self.object)}
+
+
+class RequestActivityAbolitionView(steps.RequestAbolitionView, AbolishActivityView):
+    service = services.request_activity_abolition
+    explanation = (
+        "記録票と、この業務のみが利用する個人情報ファイルも、合わせて終了します。"
+        "他の業務も利用するファイルからは、この業務を外します。"
+    )
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        first = max(self.today, self.object.valid_from) + timedelta(days=1)
+        found = (one.abolition_obstacle(self.object.activity_id, self.user) for one in filings.REGISTERS.values())
+        ending = ending_context(self.user, self.object, first, self.today)
+        return {"lines": reading.lines(self.object), "obstacle": "".join(found)} | ending

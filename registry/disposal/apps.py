@@ -1,0 +1,30 @@
+from django.apps import AppConfig
+
+
+class DisposalConfig(AppConfig):
+    """保存年限と廃棄: what the ward has kept long enough, who needs it longer, and what was destroyed."""
+
+    name = "registry.disposal"
+    verbose_name = "保存年限と廃棄"
+
+    def ready(self) -> None:
+        from nerima_core.history.casekeys import purge_erased
+        from nerima_core.notices import housekeeping, jobs, nightly
+        from registry.disposal.demo import load_retention
+        from registry.disposal.mentions import disposal_of
+        from registry.disposal.proposals import register_proposals
+        from registry.disposal.services.deciding import NAME
+        from registry.disposal.services.jobs import KIND, finish_abandoned, work
+        from registry.disposal.shares import register_shares
+        from registry.disposal.sheets import register_record
+        from registry.records.demo.demo import register_part
+        from registry.records.proposals import mentions
+
+        register_part(load_retention)
+        register_proposals()
+        mentions.register(disposal_of)
+        register_shares()
+        register_record()
+        jobs.register(KIND, work, name=NAME, resumable=True)
+        housekeeping.register(finish_abandoned, "中断した廃棄の続行")
+        nightly.register(purge_erased, "消去した鍵の完全な削除")

@@ -1,0 +1,134 @@
+"""廃棄の決定: the head of the office decides the whole list at once. `jobs` carries out a long one."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from datetime import date
+from hashlib import sha256
+
+from django.db import transaction
+
+from nerima_core.common import write_lock
+from nerima_core.common.wareki import format_date
+from nerima_core.files import issued
+from nerima_core.history.bulk import save_all_as
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
+from nerima_core.organization import paper_approvals, rules
+from nerima_core.organization.models import Department
+from registry.disposal import kinds
+from registry.disposal.models import Disposal, DisposalItem, DisposalStatus
+from registry.disposal.running_out import Key, RunOut, run_out
+from registry.disposal.services.destruction import ACTION, destroy
+from registry.disposal.services.drawing_up import locked
+from registry.disposal.sheets import CODE
+
+NAME = "文書の廃棄"
+
+
+class NothingDue(DomainError):
+    """廃棄する文書なし."""
+
+    default_message = "廃棄する文書がありません。"
+
+
+class ListChanged(DomainError):
+    """確かめたあとの変更: a department extended something, or took an extension back, while the page was read."""
+
+    default_message = "確認中に一覧が更新されました。件数をもう一度確認してください。"
+
+
+class InUseAgain(DomainError):
+    """使われるようになった文書: since the list was drawn up."""
+
+    def __init__(self, items: Sequence[DisposalItem]) -> None:
+        named = "、".join(f"「{item}」" for item in items[:5]) + ("など" if len(items) > 5 else "")
+        super().__init__(
+            f"一覧の作成後に、廃棄の対象でなくなった文書が{len(items)}件あります（{named}）。"
+            "何も廃棄していません。一覧を更新してから、決定してください。"
+        )
+
+
+class DepartmentsAwaited(DomainError):
+    """A department has not confirmed its part, and still has time to."""
+
+    def __init__(self, departments: Sequence[Department], due_on: date) -> None:
+        named = "、".join(one.name for one in departments[:5]) + ("など" if len(departments) > 5 else "")
+        super().__init__(
+            f"確認していない課が{len(departments)}課あります（{named}）。"
+            f"全ての課が確認するか、確認期限（{format_date(due_on)}）が経過した後に、決定してください。"
+        )
+
+
+def require_confirmations(disposal: Disposal, on: date) -> None:
+    """Raise DepartmentsAwaited. A list without a day, as earlier releases made them, waits for nobody."""
+    if disposal.due_on and on <= disposal.due_on and (waiting := disposal.unconfirmed_departments()):
+        raise DepartmentsAwaited(waiting, disposal.due_on)
+
+
+def part_of(item: DisposalItem) -> list[DisposalItem]:
+    """What is due of the same department on the same list."""
+    return list(item.disposal.items.due().filter(department=item.department_id))
+
+
+@transaction.atomic
+def confirm_disposal(item: DisposalItem, *, seen: str, on: date, actor: Actor) -> int:
+    """所管課の確認 of the whole `part_of` an item; gives its size. `seen`: its `seal_of`. Raises ListChanged."""
+    Disposal.objects.select_for_update().get(pk=item.disposal_id)
+    rules.require(actor, "confirm_disposal", item)
+    items = part_of(item)
+    if seen != seal_of(items):
+        raise ListChanged
+    new = [one for one in items if one.confirmed_on is None]
+    for one in new:
+        one.confirmed_on = on
+    save_all_as(new, actor, action="confirm_disposal")
+    return len(items)
+
+
+def seal_of(items: Iterable[DisposalItem]) -> str:
+    """一覧の照合値: of exactly these documents; the form carries what the person saw."""
+    return sha256(",".join(str(pk) for pk in sorted(item.pk for item in items)).encode()).hexdigest()
+
+
+def decide_disposal(disposal: Disposal, *, seen: str, on: date, actor: Actor) -> Disposal:
+    """廃棄の決定: destroy what is due on the list, and nothing when one of it cannot be destroyed.
+
+    `seen`: the `seal_of` what was confirmed. Raises NotPermitted (also when it was decided before), NothingDue,
+    ListChanged, DepartmentsAwaited, InUseAgain.
+    """
+    prepare(disposal)
+    with write_lock.named_transaction(NAME):
+        disposal = record_decision(disposal, run_out(disposal), seen=seen, on=on, actor=actor)
+        for item in disposal.items.due():
+            destroy(item, on=on, actor=actor)
+        return record_end(disposal, on=on, actor=actor)
+
+
+def prepare(disposal: Disposal) -> None:
+    """Do the slow reading for the list's erasures. Call it outside their transactions."""
+    for code in set(disposal.items.due().values_list("kind", flat=True)):
+        kinds.get(code).prepare()
+
+
+def record_decision(
+    disposal: Disposal, expired: Mapping[Key, RunOut], *, seen: str, on: date, actor: Actor
+) -> Disposal:
+    """Check the list against `expired`, its `run_out`, and close it to changes. Raises as `decide_disposal`."""
+    disposal = locked(disposal, actor, ACTION)
+    items = list(disposal.items.due())
+    if not items:
+        raise NothingDue
+    if seen != seal_of(items):
+        raise ListChanged
+    require_confirmations(disposal, on)
+    still = {key for key, found in expired.items() if found.years is not None}
+    if again := [item for item in items if (item.kind, item.document) not in still]:
+        raise InUseAgain(again)
+    note = paper_approvals.note_of(actor, ACTION, disposal)
+    return disposal.store_as(actor, action=ACTION, reason=note, status=DisposalStatus.RUNNING)
+
+
+def record_end(disposal: Disposal, *, on: date, actor: Actor) -> Disposal:
+    """Issue the 廃棄の記録 of a locked list on which nothing is due any more."""
+    disposal.store_as(actor, action=ACTION, status=DisposalStatus.DECIDED, decided_on=on)
+    issued.keep(CODE, disposal, actor=actor)
+    return disposal

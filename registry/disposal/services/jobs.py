@@ -1,0 +1,103 @@
+"""The disposal as a job. Each document is a transaction, and the states of the lines say where to go on."""
+
+from datetime import date, datetime
+from functools import partial
+
+from django.db import transaction
+from django.utils import timezone
+
+from nerima_core.common import failures, write_lock
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM, Actor
+from nerima_core.notices import jobs
+from nerima_core.notices.models import UNFINISHED, Job
+from nerima_core.notices.progress import Progress
+from nerima_core.notices.services import tell
+from nerima_core.organization.locks import lock_rows
+from nerima_core.organization.models import User
+from registry.disposal import kinds
+from registry.disposal.models import Disposal, DisposalItem, DisposalStatus, ItemStatus
+from registry.disposal.running_out import is_run_out, run_out
+from registry.disposal.services import deciding
+from registry.disposal.services.destruction import ACTION, destroy
+
+KIND = "disposal"
+SPARED = "決定の後に廃棄の対象でなくなったため、廃棄していません"
+
+
+def start_disposal(disposal: Disposal, *, seen: str, on: date, actor: User) -> Job:
+    """Record the decision and leave the destruction to the worker. Raises as `decide_disposal`."""
+    expired = run_out(disposal)  # before the lock is taken; the job checks each document again
+    with transaction.atomic():
+        disposal = deciding.record_decision(disposal, expired, seen=seen, on=on, actor=actor)
+        title = f"{disposal.year_label}の文書の廃棄"
+        return jobs.start(KIND, title=title, owner=actor, arguments={"disposal": disposal.pk})
+
+
+def work(job: Job, progress: Progress, disposal: int) -> None:
+    """Destroy what is left of the list."""
+    decided = _carry_out(Disposal.objects.get(pk=disposal), job.owner, progress)
+    for item in decided.items.spared():
+        progress.fail(str(item), SPARED)
+    job.message = decided.outcome
+    job.result_url = decided.get_absolute_url()
+
+
+def finish_abandoned(now: datetime) -> None:
+    """Finish the lists whose job has given up. This is a chore, so it is retried, and its failure is a task."""
+    for disposal in Disposal.objects.filter(status=DisposalStatus.RUNNING):
+        if not Job.objects.filter(kind=KIND, state__in=UNFINISHED, arguments__disposal=disposal.pk).exists():
+            _notify_decider(_carry_out(disposal, SYSTEM, Progress()))
+
+
+def _notify_decider(disposal: Disposal) -> None:
+    """The last that the head has heard is that the job failed."""
+    words = f"中断していた{disposal.year_label}の文書の廃棄が完了しました。{disposal.outcome}"
+    if spared := disposal.items.spared().count():
+        words += f"決定の後に廃棄の対象でなくなった文書が{spared:,}件あります。"
+    decision = disposal.history.filter(action=ACTION).earliest("history_id")
+    tell(User.objects.get(pk=decision.history_user_id), words, disposal.get_absolute_url())
+
+
+def _carry_out(disposal: Disposal, actor: Actor, progress: Progress) -> Disposal:
+    progress.step(*disposal.progress)
+    deciding.prepare(disposal)
+    left = list(disposal.items.due())
+    failures.each(write_lock.in_turns(left), partial(_dispose_of, actor=actor, progress=progress))
+    with transaction.atomic():
+        disposal = Disposal.objects.select_for_update().get(pk=disposal.pk)
+        if disposal.status == DisposalStatus.RUNNING:
+            deciding.record_end(disposal, on=timezone.localdate(), actor=actor)
+    return disposal
+
+
+def _dispose_of(item: DisposalItem, actor: Actor, progress: Progress) -> None:
+    kind = kinds.get(item.kind)
+    # This check is a third of a request's work. Where `erase` repeats it under the lock, others can write meanwhile.
+    is_checked = kind.erase_checks and is_run_out(item)
+    with write_lock.named_transaction(deciding.NAME):
+        lock_rows(Disposal.objects.filter(pk=item.disposal_id))
+        lock_rows(kind.model._default_manager.filter(pk=item.document))
+        item.refresh_from_db()
+        if item.status != ItemStatus.DUE:
+            return
+        if is_checked or is_run_out(item):
+            _destroy_unless_in_use(item, actor)
+        else:
+            _spare(item, actor)
+    progress.step(*item.disposal.progress)
+
+
+def _destroy_unless_in_use(item: DisposalItem, actor: Actor) -> None:
+    try:
+        destroy(item, on=timezone.localdate(), actor=actor)
+    except DomainError:
+        if is_run_out(item):
+            raise
+        item.refresh_from_db()  # `destroy` has counted files that stay
+        _spare(item, actor)
+
+
+def _spare(item: DisposalItem, actor: Actor) -> None:
+    item.status = ItemStatus.OUT
+    item.save_as(actor, action=ACTION)

@@ -1,0 +1,64 @@
+"""個人情報ファイルの訂正と取消し: the pages."""
+
+from copy import copy
+from typing import Any, cast
+
+from django.forms import BaseForm
+
+from nerima_core.history import conflicts
+from nerima_core.history.conflicts import Difference
+from nerima_core.history.errors import StaleEdit
+from registry.activities.procedure import views
+from registry.activities.procedure.forms import correction_reason
+from registry.file_register import reading, services
+from registry.file_register.forms import EditPersonalFileForm
+from registry.file_register.models import PersonalFileVersion
+from registry.file_register.services.corrections import FILES
+from registry.file_register.step_views import VersionStepView
+
+
+class CorrectPersonalFileForm(EditPersonalFileForm):
+    reason = correction_reason()
+
+    field_order = ["reason", "name", "activities"]
+
+
+class CorrectPersonalFileView(views.CorrectView, VersionStepView):
+    template_name = "registry/correct_entry.html"
+    form_class = CorrectPersonalFileForm
+    service = services.correct_personal_file
+    success_message = "誤記を訂正しました。公表している記載が変わる場合は、続けて修正を記録してください。"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"instance": copy(self.object)}
+
+    def perform(self, form: CorrectPersonalFileForm) -> object:
+        lock = form.cleaned_data["lock"]
+        return self.call_service(values=form.values(), activities=form.chosen_activities(), lock=lock)
+
+    def compare(self, form: BaseForm, conflict: StaleEdit) -> list[Difference]:
+        conflicts.refuse(form, conflict)
+        return reading.conflicts(form, cast(PersonalFileVersion, conflict.current))
+
+
+class CorrectFileDayView(views.CorrectDayView, VersionStepView):
+    service = services.correct_file_day
+
+
+class UndoFileRegistrationView(views.UndoRegistrationView, VersionStepView):
+    register = FILES
+    service = services.undo_file_registration
+
+
+class CorrectFileAbolitionView(views.CorrectAbolitionView, VersionStepView):
+    register = FILES
+    service = services.correct_file_abolition
+
+
+class UndoFileAbolitionView(views.UndoAbolitionView, VersionStepView):
+    register = FILES
+    service = services.undo_file_abolition
+
+
+class UndoFileWithdrawalView(views.UndoWithdrawalView, VersionStepView):
+    service = services.undo_file_withdrawal

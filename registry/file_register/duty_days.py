@@ -1,0 +1,54 @@
+"""The day on which a file's duty arose."""
+
+from datetime import date
+
+from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
+from django.db.models.functions import TruncDate
+
+from nerima_core.common import regime
+from registry.file_register.duties import DutyKind
+from registry.file_register.models import FileCount, FilePolicy, PersonalFileVersion
+
+
+def with_duty_days(versions: QuerySet, day: date) -> QuerySet:
+    """Add what `arose_on` reads to rows of `duties.with_facts`. A further change does not put a duty off."""
+    begun = PersonalFileVersion.objects.filter(file=OuterRef("file"), valid_from__lte=day)
+    days = begun.order_by("valid_from").values("valid_from")
+    alike = days.filter(exclusions=OuterRef("exclusions"), is_withheld=OuterRef("is_withheld"))
+    copies = PersonalFileVersion.history.filter(id=OuterRef("entry_version"), is_published_copy=True)
+    publishing = FilePolicy.objects.filter(publishes_small=True)
+    openings = publishing.filter(~Exists(publishing.filter(valid_to=OuterRef("valid_from"))), valid_from__lte=day)
+    closings = publishing.filter(~Exists(publishing.filter(valid_from=OuterRef("valid_to"))), valid_to__lte=day)
+    least = (regime.files_on(day) or regime.FILE_TABLE[0]).minimum_persons
+    annotated: QuerySet = versions.annotate(
+        outdated_on=Subquery(days.filter(replaces=OuterRef("entry_version"))[:1]),
+        classed_on=Subquery(alike[:1]),
+        rewritten_on=Subquery(copies.order_by("history_id").values(day=TruncDate("history_date"))[:1]),
+        small_from=_counted_since(Q(highest__lt=least), day),
+        large_from=_counted_since(Q(lowest__gte=least), day),
+        register_opened_on=Subquery(openings.order_by("-valid_from").values("valid_from")[:1]),
+        register_closed_on=Subquery(closings.order_by("-valid_to").values("valid_to")[:1]),
+    )
+    return annotated
+
+
+def _counted_since(size: Q, day: date) -> Subquery:
+    """Return the day since which all counts of the file have been of that size."""
+    counts = FileCount.objects.as_of(day).filter(file=OuterRef("file"))
+    later_others = counts.filter(counted_on__gt=OuterRef("counted_on")).exclude(size)
+    return Subquery(counts.filter(size, ~Exists(later_others)).order_by("counted_on").values("counted_on")[:1])
+
+
+def arose_on(version: PersonalFileVersion, kind: DutyKind, day: date) -> date | None:
+    facts = vars(version)
+    if kind == DutyKind.RENAME:
+        days = [facts["section_ends"]]
+    elif kind == DutyKind.CORRECT:
+        days = [facts["outdated_on"], facts["rewritten_on"]]
+    elif not version.in_force(day):
+        days = [version.valid_to]
+    else:
+        days = [facts["classed_on"], facts["small_from"], facts["large_from"], regime.FILE_TABLE[0].first]
+        if facts["small_from"]:  # the policy decides whether a small file is published
+            days += [facts["register_opened_on"], facts["register_closed_on"]]
+    return max(filter(None, days), default=version.valid_from)

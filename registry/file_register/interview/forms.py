@@ -1,0 +1,181 @@
+"""The editors' forms, cut down to the questions of a page."""
+
+from collections.abc import Sequence
+
+from django import forms
+from django.http import QueryDict
+from django.utils import timezone
+
+from nerima_core.common import persons
+from nerima_core.common.forms import WardForm, WardModelForm
+from nerima_core.common.wareki import format_date
+from nerima_core.organization import modules, rules
+from nerima_core.organization.models import Department, User
+from nerima_core.web.interview import CHIPS, Block, Question
+from nerima_core.web.routes import link_to
+from registry.activities import reading
+from registry.activities.custom_fields import values as custom_values
+from registry.activities.kind_proposals import proposal_note
+from registry.activities.models import UNDECIDED, ActivityVersion
+from registry.file_register import ordinance_categories
+from registry.file_register.activity_lines import names_of
+from registry.file_register.interview.facts import KEEPING, Version, answers_of, current
+from registry.file_register.interview.steps import ACTIVITY, FILE, QUESTIONS, is_new, kind_of, needed_of
+from registry.file_register.interview.subjects import RECORD_CHOICES
+from registry.file_register.models import PersonalFileVersion
+from registry.file_register.reading import shown
+
+_INCLUSION: dict[bool | None, str] = {True: "含む", False: "含まない"}
+
+
+class PersonsField(forms.CharField):
+    """Cleans to the spelling in which a file's count is stored."""
+
+    def to_python(self, value: object) -> str:
+        text = super().to_python(value)
+        try:
+            return persons.parse(text).text if text else ""
+        except persons.PersonsTextError as error:
+            raise forms.ValidationError(str(error)) from error
+
+
+def inclusion_field(label: str) -> forms.TypedChoiceField:
+    return forms.TypedChoiceField(
+        label=label,
+        choices=list(_INCLUSION.items()),
+        coerce=lambda answer: answer == "True",
+        widget=forms.RadioSelect(CHIPS),
+    )
+
+
+def text_of(version: Version, question: Question) -> str:
+    """The answer as a person reads it."""
+    if question.key == "business":
+        return "、".join(names_of(version.activities).values()) if isinstance(version, PersonalFileVersion) else ""
+    if custom_values.is_custom(question.key):
+        return custom_values.field_named(question.key).text_in(version.custom_values)
+    if question.key == "forms" and isinstance(version, ActivityVersion):
+        return "\n".join(f"{form.line}\n{form.notice_line}" for form in version.forms_in_use)
+    if question.key == "change_day":
+        return format_date(version.starts_on) if version.starts_on else "登録の日"
+    if question.key == "my_number":
+        return _INCLUSION.get(version.has_my_number, "")
+    values = answers_of(version, question.fields)
+    if question.choices:
+        return question.choices[values["keeping"]].label if values["keeping"] else ""
+    texts = [(shown if kind_of(version) is FILE else reading.shown)(name, value) for name, value in values.items()]
+    return "／".join(filter(None, texts)) or (
+        "なし" if question.key in ("recipients", "exclusions", "withholding") else ""
+    )
+
+
+def applies(question: Question, version: Version) -> bool:
+    if question.key == "business":
+        return modules.is_on("activities")
+    if question.key == "number" and isinstance(version, ActivityVersion):
+        return not version.activity.number or version.has_other_number
+    if question.key == "change_day":
+        return bool(version.replaces_id) and not version.valid_from
+    if question.key == "my_number":
+        return version.has_my_number is not None and not version.valid_from
+    if question.key == "entry_start":
+        return isinstance(version, PersonalFileVersion) and is_new(version) and version.filed_with_id is not None
+    if question.key in ("start", "file_start") and version.valid_from:  # one that is to come is moved, not changed
+        return version.valid_from <= timezone.localdate()
+    return question.when != "new" or kind_of(version) is FILE or (modules.is_on("files") and is_new(version))
+
+
+def ask(form: WardModelForm, version: Version, asked: Sequence[Question], *, is_strict: bool = False) -> list[Block]:
+    """Word the fields of `form` as the questions. `is_strict`: what is needed may not be left for later."""
+    asked = [one for one in asked if applies(one, version)]
+    asked = [question for question in asked if question.key in form.fields or not custom_values.is_custom(question.key)]
+    keys = {question.key for question in asked}
+    if "my_number" in keys:
+        form.fields["has_my_number"] = inclusion_field("特定個人情報")
+        form.initial["has_my_number"] = version.has_my_number
+    if "ordinance_sensitive" in keys:
+        _ask_about_ordinance(form, version, is_strict=is_strict)
+    added = [name for one in asked for name in one.fields if name in ("keeping", "persons")]
+    if "keeping" in added:
+        offered = QUESTIONS["keeping"].choices
+        choices = [(code, offered[code].label) for code in offered if code in KEEPING or kind_of(version) is ACTIVITY]
+        widget = forms.RadioSelect(CHIPS)
+        form.fields["keeping"] = forms.ChoiceField(label="保有の方法", choices=choices, widget=widget, required=False)
+    if "persons" in added:
+        field = PersonsField if kind_of(version) is FILE else forms.CharField
+        form.fields["persons"] = field(label="人数", max_length=60, required=False)
+    form.initial.update(answers_of(version, added))
+    form.needed = frozenset([*needed_of(version), *(added if is_new(version) else [])])
+    for name in form.needed & form.fields.keys():
+        form.fields[name].required |= is_strict
+    return [_block(form, version, one) for one in asked]
+
+
+def _ask_about_ordinance(form: WardModelForm, version: Version, *, is_strict: bool) -> None:
+    """The column has no blank, so the 含まない of a draft that was never saved is not served as an answer."""
+    name = "has_ordinance_sensitive"
+    form.fields[name] = forms.TypedChoiceField(
+        label="条例要配慮個人情報",
+        choices=[(True, "含む"), (False, "含まない")],
+        coerce=lambda answer: answer == "True",
+        empty_value=False,  # type: ignore[arg-type]  # Django takes any value here
+        required=is_strict or not form.is_bound,
+        widget=forms.RadioSelect(CHIPS),
+    )
+    is_unanswered = is_new(version) and not (version.lock or getattr(version, name))
+    if is_unanswered and not ordinance_categories.defines_none(timezone.localdate()):
+        form.initial[name] = None
+
+
+def _block(form: forms.BaseForm, version: Version, question: Question) -> Block:
+    fields = [form[name] for name in question.fields if name in form.fields]
+    more = [form[name] for name in question.more if name in form.fields]
+    said = text_of(version, question) if question.when == "drafted" else ""
+    if question.key == "ordinance_sensitive" and is_new(version):
+        if not ordinance_categories.defines_none(timezone.localdate()):
+            said = ""
+        elif not fields[0].initial:
+            said += "（条例に定めがないため）"
+    if custom_values.is_custom(question.key):  # its label and hint are a user's words, and stay as they are
+        return Block(question, "", fields, [], said=said)
+    heading = question.word(*fields)
+    if question.key == "item_kinds" and isinstance(version, ActivityVersion):
+        fields[0].help_text += proposal_note(version.items, version.item_kinds)
+    return Block(question, heading, fields or more, more if fields else [], said=said)
+
+
+def narrow(form: WardModelForm, blocks: Sequence[Block], *kept: str) -> None:
+    """Drop the fields that the page does not ask, so that their values stay as they are."""
+    names = {*kept, *(field.name for one in blocks for field in one.all_fields)}
+    if getattr(form.instance, "has_other_number", False) and "number_as_printed" not in names:
+        names.add("number_as_printed")  # the model's refusal names it
+        form.fields["number_as_printed"].disabled = True
+    form.fields = {name: field for name, field in form.fields.items() if name in names}
+
+
+def activity_field(user: User) -> forms.ModelChoiceField:
+    """The 業務 for which `user` may file a file, also those that are not registered yet."""
+    own = rules.permitted(ActivityVersion.objects.all(), user, "view_activityversion")
+    own = own.filter(department__in=rules.permitted(Department.objects.all(), user, "create_personal_file"))
+    own = own.only("name", "activity", "valid_to").order_by("name")
+    rows = own.filter(pk__in=[one.pk for one in current(own, "activity_id")])
+    return forms.ModelChoiceField(rows, label="業務", required=False, empty_label="選択してください")
+
+
+class SubjectForm(WardForm):
+    """変更する: which 業務, file or 記録票. Its choices are the URLs of their pages."""
+
+    subject = forms.ChoiceField(label="変更する業務・個人情報ファイル")
+
+    def __init__(self, data: QueryDict | None, user: User) -> None:
+        super().__init__(data)
+        groups = []
+        for kind, identity in ((ACTIVITY, "activity"), (FILE, "file")):
+            if rules.may(user, action := f"revise_{kind.code}"):
+                rows = rules.permitted(kind.model.objects.only("name", identity, "valid_to"), user, action)
+                rows = rows.exclude(**{f"{identity}__versions__status__in": UNDECIDED})
+                found = sorted(current(rows, f"{identity}_id"), key=str)
+                groups.append((kind.short, [(link_to(action)(one), one.name) for one in found]))
+        if records := [group for choices_for in RECORD_CHOICES for group in choices_for(user)]:
+            self.fields["subject"].label = "変更する業務・個人情報ファイル・記録票"
+        self.fields["subject"].choices = [("", "選択してください"), *groups, *records]  # type: ignore[attr-defined]

@@ -1,0 +1,270 @@
+"""個人情報ファイルの訂正と取消し: the services. `registry.procedure.corrections` says what each does and refuses."""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from datetime import date
+from functools import partial
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.db.models import Q, QuerySet
+from django.utils import timezone
+
+from nerima_core.common.wareki import format_date
+from nerima_core.history.writing import Actor, Write
+from nerima_core.organization import modules
+from nerima_core.organization.models import Department
+from registry.activities.coming import TIMELINES, Plan
+from registry.activities.corrections import ACTIVITIES
+from registry.activities.models import UNDECIDED, Activity, ActivityVersion
+from registry.activities.procedure import corrections, effects, filings, withdrawals
+from registry.activities.procedure.effects import Effect, named
+from registry.activities.procedure.registers import Register
+from registry.activities.procedure.steps import store
+from registry.activities.signals import row_rewriting
+from registry.activities.transfers.services import forget_move, move_revived
+from registry.file_register import duties, reading
+from registry.file_register.kinds import FileStatus
+from registry.file_register.models import FileActivity, PersonalFileVersion
+from registry.file_register.services import steps
+from registry.file_register.services.drafting import COPIED, EDITABLE, follow_split, link_activities
+from registry.file_register.services.errors import FileIncomplete
+from registry.file_register.services.locks import locked_file
+from registry.file_register.services.published_copies import keep_published_words
+from registry.file_register.services.publishing import record_due
+
+
+class Files(Register):
+    model, identity, noun, page = PersonalFileVersion, "file", "個人情報ファイル", "view_personalfile"
+    editable, parts_label, start_field, rank = EDITABLE, "利用する業務", "held_from", 1
+    revise, endings = "revise_personal_file", ("request_file_abolition", "abolish_personal_file")
+    incomplete = FileIncomplete
+    submit, approve = "submit_personal_file", "approve_personal_file"
+    send_back, register = "return_personal_file", "register_personal_file"
+    correct, correct_day = "correct_personal_file", "correct_file_day"
+    undo_registration = "undo_file_registration"
+    correct_abolition, undo_abolition = "correct_file_abolition", "undo_file_abolition"
+    withdraw, undo_withdrawal = "withdraw_personal_file", "undo_file_withdrawal"
+
+    def required(self, day: date | None = None) -> Sequence[str]:
+        return steps.required_on(day or timezone.localdate())
+
+    def enact(self, version: Any, **arguments: Any) -> Any:
+        return steps.register_personal_file(version, **arguments)
+
+    def abolition_obstacle(self, activity: int, actor: Actor) -> str:
+        busy = steps.files_to_follow(activity, actor).filter(file__versions__status__in=UNDECIDED)
+        return f"ファイル{named(busy)}の変更が手続中です。登録または取下げの後に申請してください。" if busy else ""
+
+    def follow_abolition(self, request: Any, actor: Actor) -> None:
+        steps.follow_abolition(request, actor)
+
+    def publish(self, version: Any, actor: Actor) -> None:
+        record_due(locked_file(version.file), actor=actor)
+
+    def summary(self, version: Any) -> dict[str, Any]:
+        today = timezone.localdate()
+        facts = duties.as_filed(version, today)
+        return {
+            "lines": reading.filing_lines(facts),
+            "differences": reading.differences(version.replaces, version) if version.replaces else [],
+            "lacks_activity": modules.is_on("activities") and not version.activities,
+            "decision": duties.judged(facts, day=today)[0],
+        }
+
+    def parts(self, version: Any) -> Any:
+        return set(version.activities)
+
+    def set_parts(self, version: Any, parts: Any, write: Write) -> None:
+        link_activities(version, parts, actor=write.actor, action=write.action, reason=write.reason)
+
+    def abolition(self, last: Any) -> tuple[date | None, str]:
+        return last.file.abolished_on, last.file.abolition_reason
+
+    def set_abolition(self, last: Any, on: date | None, reason: str, write: Write) -> None:
+        store(last, write, valid_to=on)
+        store(last.file, write, abolished_on=on, abolition_reason=reason)
+
+    def department_after(self, change: Any, base: Any) -> Department:
+        """A successor that has filed it takes the file."""
+        return self.department(base if change.department_id == change.replaces.department_id else change)
+
+    def activities(self, version: Any) -> list[int]:
+        return [one.pk for one in version.activities]
+
+    def of_activities(self, activities: Sequence[int]) -> QuerySet:
+        links = FileActivity.objects.filter(activity__in=activities, is_linked=True)
+        belongs = Q(pk__in=links.values("version")) | Q(filed_with__activity__in=activities)
+        return PersonalFileVersion.objects.filter(belongs).select_related("file", "filed_with")
+
+    def plans(self, versions: Iterable[Any], today: date) -> Iterator[Plan]:
+        for plan in super().plans(versions, today):
+            lead = None if plan.is_end else plan.version.filed_with
+            yield replace(plan, follows_end=bool(lead and lead.ends_on))
+
+    def call_off(self, plan: Plan, write: Write) -> None:
+        """A file that was to lose the activity keeps it."""
+        if plan.is_end:
+            super().call_off(plan, write)
+        for one in [plan.version, *self.followers(plan.version)] if plan.follows_end else ():
+            self.set_parts(one, {*one.activities, plan.version.filed_with.activity}, write)
+
+    def end_again(self, version: Any, day: date, write: Write) -> None:
+        if version.valid_from != day:
+            super().end_again(version, day, write)
+        for one in [version, *self.followers(version)] if version.valid_from == day else ():
+            self.set_parts(one, {*one.activities} - {version.filed_with.activity}, write)
+
+    def unpublish(self, version: Any, write: Write) -> None:
+        """That it was published is a fact, so the entry is struck out from today."""
+        for entry in version.file.public_entries.filter(removed_on=None):
+            store(entry, write, removed_on=timezone.localdate())
+
+    def follow_correction(self, plan: Plan, write: Write) -> None:
+        if plan.is_end:
+            _follow_transfers(self.last(plan.version), plan.day, write)
+        elif not self.versions(plan.version).filter(valid_from__lte=timezone.localdate()).exists():
+            self.unpublish(plan.version, write)
+
+    def before_new_start(self, version: Any, on: date) -> None:
+        steps.refuse_before_activity(version, on)
+
+    def before_new_end(self, last: Any, on: date, write: Write) -> Any:
+        """A file that was no longer held on the day of a transfer did not go with it."""
+        while last.moved and on <= last.valid_from:
+            forget_move(last, last.valid_from, write)
+            before = last.replaces
+            store(last, write, status=FileStatus.WITHDRAWN, valid_from=None, valid_to=None, replaces=None)
+            for draft in last.replaced_by.exclude(status=FileStatus.WITHDRAWN):
+                store(draft, write, replaces=before)
+            last = self.last(last)
+        return last
+
+
+FILES = Files()
+
+
+@transaction.atomic
+def correct_personal_file(
+    version: PersonalFileVersion,
+    *,
+    values: Mapping[str, Any],
+    lock: int,
+    reason: str,
+    actor: Actor,
+    activities: Iterable[Activity] | None = None,
+) -> PersonalFileVersion:
+    """個人情報ファイルの誤記の訂正; `activities` None leaves the links. An entry says it after its 修正."""
+    write, parts = Write(actor, FILES.correct, reason), None if activities is None else set(activities)
+    return follow_split(corrections.correct(FILES, version, write, values=values, lock=lock, parts=parts), write)
+
+
+@transaction.atomic
+def correct_file_day(
+    version: PersonalFileVersion, *, on: date, reason: str, actor: Actor, registered_on: date | None = None
+) -> PersonalFileVersion:
+    """個人情報ファイルの効力発生日の訂正. A file was not published before it was held."""
+    write = Write(actor, FILES.correct_day, reason)
+    version = FILES.locked(version, write)
+    first = version.file.public_entries.order_by("published_on").first()
+    if version.replaces_id is None and first is not None and on > max(first.published_on, version.valid_from or on):
+        day = format_date(first.published_on)
+        raise ValidationError({"on": f"{day}に公表しています。その日以前にするか、先に公表日を訂正してください。"})
+    return corrections.correct_day(FILES, version, write, on=on, registered_on=registered_on)
+
+
+@transaction.atomic
+def undo_file_registration(version: PersonalFileVersion, *, reason: str, actor: Actor) -> PersonalFileVersion:
+    """個人情報ファイルの登録の取消し: of the first one, of a change, or of 名称の変更."""
+    return corrections.undo_registration(FILES, version, Write(actor, FILES.undo_registration, reason))
+
+
+@transaction.atomic
+def undo_file_withdrawal(version: PersonalFileVersion, *, reason: str, actor: Actor) -> PersonalFileVersion:
+    """個人情報ファイルの取下げの取消し."""
+    return withdrawals.undo_withdrawal(FILES, version, Write(actor, FILES.undo_withdrawal, reason))
+
+
+@transaction.atomic
+def correct_file_abolition(
+    version: PersonalFileVersion, *, on: date, reason: str, actor: Actor, abolition_reason: str
+) -> PersonalFileVersion:
+    """個人情報ファイルの廃止の訂正."""
+    write = Write(actor, FILES.correct_abolition, reason)
+    ended = FILES.last(FILES.locked(version, write)).valid_to
+    last = corrections.correct_abolition(FILES, version, write, on=on, abolition_reason=abolition_reason)
+    return _follow_transfers(last, ended, write)
+
+
+@transaction.atomic
+def undo_file_abolition(
+    version: PersonalFileVersion, *, reason: str, actor: Actor, alone: bool = False
+) -> PersonalFileVersion:
+    """個人情報ファイルの廃止の取消し; unless `alone`, also of the 消除 that followed it."""
+    write = Write(actor, FILES.undo_abolition, reason)
+    ended = FILES.last(FILES.locked(version, write)).valid_to
+    return _follow_transfers(corrections.undo_abolition(FILES, version, write, alone=alone), ended, write)
+
+
+def _follow_transfers(last: PersonalFileVersion, ended: date, write: Write) -> PersonalFileVersion:
+    move_revived(FILES.versions(last), last.activities, ended, write)
+    follow_split(last, write)
+    if (moved := FILES.last(last)) != last:
+        FILES.notify(moved, f"は、業務の移管により{moved.department.full_name}の所管になりました。", write.actor)
+    return moved
+
+
+def register_effects() -> None:
+    """Called once, while the application starts."""
+    filings.REGISTERS[FILES.model] = TIMELINES[FILES.identity] = FILES
+    effects.register(FILES.undo_registration, _of_registration)
+    effects.register(FILES.undo_abolition, _of_abolition)
+    effects.register(ACTIVITIES.undo_registration, _of_activity)
+    row_rewriting.connect(_before_rewrite, sender=PersonalFileVersion)
+
+
+def _before_rewrite(row: PersonalFileVersion, write: Write, **kwargs: Any) -> None:
+    keep_published_words(row, write, COPIED)
+
+
+def _of_registration(version: PersonalFileVersion) -> Iterator[Effect]:
+    # What a 一括反映 wrote goes with the registration, and is the office's task again where it is still needed.
+    later = FILES.versions(version).filter(valid_from__gt=version.valid_from, moved=True)
+    if PersonalFileVersion.history.filter(id__in=later, history_type="+").exclude(action="update_entries").exists():
+        yield Effect("この後に、業務とともに移管されています。先に業務の移管を取り消してください。")
+    if version.is_first and version.file.public_entries.open_on(timezone.localdate()).exists():
+        yield Effect("このファイルは公表中です。先に消除を記録してください。")
+
+
+def _of_abolition(last: PersonalFileVersion) -> Iterator[Effect]:
+    """The entry that was struck out because of it, unless the file may not be published today."""
+    file, today = last.file, timezone.localdate()
+    entry = file.public_entries.order_by("published_on", "pk").last()
+    entered = file.history.filter(action="abolish_personal_file").order_by("history_id").last()
+    days = [file.abolished_on]
+    if entered:  # the day may have been corrected since the entry was struck out
+        days += [entered.abolished_on, timezone.localdate(entered.history_date)]
+    since = min(filter(None, days))
+    if entry is None or entry.removed_on is None or entry.removed_on < since:
+        return
+    facts = duties.with_facts(PersonalFileVersion.objects.filter(pk=last.pk), today).get()
+    if not duties.judged(facts, day=today)[0].forbids:
+        text = (
+            f"{entry.get_register_display()}からの消除（{format_date(entry.removed_on)}）を取り消し、再び公表します。"
+        )
+        yield Effect(text, partial(store, entry, removed_on=None), [entry])
+
+
+def _of_activity(version: ActivityVersion) -> Iterator[Effect]:
+    """What was registered with it goes back with it; any other file stands in the way of a first one's undo."""
+    for file in version.companions.filter(status=FileStatus.REGISTERED):
+        for effect in corrections.registration_effects(FILES, file):
+            yield replace(effect, text=f"個人情報ファイル「{file.name}」：{effect.text}")
+    files = PersonalFileVersion.objects.all().serving(version.activity_id).exclude(status=FileStatus.WITHDRAWN)
+    # A file that was already under way before the registration does not rest on it.
+    since = version.history.filter(status=version.status).order_by("history_id").values("history_date")[:1]
+    earlier = PersonalFileVersion.history.filter(history_date__lt=since).values("id")
+    files = files.exclude(valid_from=None, pk__in=earlier)
+    if version.is_first and (names := named(one.name for one in files.exclude(filed_with=version))):
+        yield Effect(f"個人情報ファイル{names}が、この業務を利用しています。先にファイルから業務を外してください。")

@@ -1,0 +1,227 @@
+"""手続: submission, return, withdrawal, registration, change and abolition of a file."""
+
+from dataclasses import replace
+from datetime import date
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.db.models import QuerySet
+from django.urls import reverse
+from django.utils import timezone
+
+from nerima_core.common import regime
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import SYSTEM, Actor, Write
+from nerima_core.organization import rules
+from nerima_core.organization.locks import locked
+from nerima_core.organization.models.departments import heir_for
+from registry.activities.coming import lasting
+from registry.activities.models import UNDECIDED, Activity, ActivityVersion
+from registry.activities.procedure import filings, steps
+from registry.activities.procedure.registers import notify_departments
+from registry.file_register.defaults import organ_name
+from registry.file_register.kinds import FileStatus
+from registry.file_register.models import PersonalFileVersion
+from registry.file_register.services.counting import count_today
+from registry.file_register.services.drafting import COPIED, EDITABLE, follow_split, link_activities
+from registry.file_register.services.errors import Abolished, AlreadyChanged, ChangeUnderWay
+from registry.file_register.services.locks import locked_file, locked_version
+
+# What a draft may leave empty but a submitted one may not: the four items of the ordinance (domain §1.9), …
+REQUIRED_TO_SUBMIT = ["name", "purpose", "items", "scope"]
+# … and what the law demands of every entry (法第74条第1項第2・5・9号, 令第21条第6項第1号).
+REQUIRED_BY_ACT = ["organ_name", "section_name", "collection_method", "has_sensitive", "request_office", "kind"]
+
+
+def required_on(day: date) -> list[str]:
+    """The fields that a submission needs on `day`, in the order of the 単票."""
+    needed = {*REQUIRED_TO_SUBMIT, *(REQUIRED_BY_ACT if regime.files_on(day) else [])}
+    return [name for name in EDITABLE if name in needed]
+
+
+def submit_personal_file(version: PersonalFileVersion, *, actor: Actor, on: date | None = None) -> PersonalFileVersion:
+    """個人情報ファイルの提出: to the disclosure office; `on` (today) says whose rules it must satisfy.
+
+    Raises NotPermitted, Incomplete.
+    """
+    return filings.submit(version, actor=actor, on=on)
+
+
+def return_personal_file(version: PersonalFileVersion, *, reason: str, actor: Actor) -> PersonalFileVersion:
+    """個人情報ファイルの差戻し: back to a draft, with the reason for the department."""
+    return filings.send_back(version, reason=reason, actor=actor)
+
+
+def withdraw_personal_file(version: PersonalFileVersion, *, reason: str, actor: Actor) -> PersonalFileVersion:
+    """個人情報ファイルの取下げ: an undecided version ends without effect; what is in force stays so.
+
+    A first draft leaves a file that never was. Raises NotPermitted, ReasonRequired.
+    """
+    return filings.withdraw(version, reason=reason, actor=actor)
+
+
+@transaction.atomic
+def register_personal_file(
+    version: PersonalFileVersion, *, on: date, actor: Actor, reason: str = "", registered_on: date | None = None
+) -> PersonalFileVersion:
+    """個人情報ファイルの登録: put a submitted version into force from `on`, and end the one that it replaces.
+
+    A request for 廃止 abolishes. Raises NotPermitted, DomainError while the business that it is filed with is
+    undecided, ValidationError when it would start before that or before what it replaces.
+    """
+    version = locked(version, actor, "register_personal_file", ["file", "replaces"])
+    its, write = filings.register_of(version), Write(actor, "register_personal_file", reason)
+    if (lead := filings.lead_of(version)) != version:
+        raise DomainError(f"業務「{lead.name}」が{lead.get_status_display()}です。業務と合わせて登録してください。")
+    if version.replaces and (fault := its.day_fault(version, on, is_end=bool(version.ends_on))):
+        raise ValidationError({"on": f"「{version.name}」：{fault}"})
+    if version.ends_on:
+        last = its.last_before_end(version, on, write)
+        steps.close_request(version, write)
+        business = version.filed_with.replaces if version.filed_with else None  # whose notice stands for both
+        is_joint = business is not None and (business.abolished_on, business.department) == (on, version.department)
+        abolish_personal_file(last, on=on, reason=version.end_reason, actor=actor, notify=not is_joint)
+        return version
+    refuse_before_activity(version, on)
+    if coming := version.coming_count:
+        count_today(version.file, coming, actor)
+    return follow_split(its.enter(version, write, on=on, registered_on=registered_on), write)
+
+
+def refuse_before_activity(version: PersonalFileVersion, on: date) -> None:
+    """A file does not take effect before the business that it was filed with (ValidationError)."""
+    lead = version.filed_with
+    if lead is not None and lead.valid_from is not None and on < lead.valid_from:
+        day = format_date(lead.valid_from)
+        raise ValidationError({"on": f"業務「{lead.name}」の効力発生日（{day}）以後の日にしてください。"})
+
+
+@transaction.atomic
+def revise_personal_file(
+    version: PersonalFileVersion,
+    *,
+    reason: str,
+    actor: Actor,
+    filed_with: ActivityVersion | None = None,
+    starts_on: date | None = None,
+) -> PersonalFileVersion:
+    """個人情報ファイルの変更の起案: a new draft that copies `version`, or the one in force on `starts_on`.
+
+    After a reorganisation it is the successor's, under its name. `filed_with`: the business's change, to go with.
+    The same person with the same reason again (a double click) gets the first draft back. Raises NotPermitted,
+    ChangeUnderWay, AlreadyChanged, Abolished.
+    """
+    locked_file(version.file)
+    version = locked(version, actor, "revise_personal_file", ["file", "replaces"])
+    _require_lasting(version)
+    version = filings.register_of(version).base(version, starts_on)
+    under_way = version.file.versions.filter(status__in=UNDECIDED).first()
+    if under_way and steps.is_second_click(
+        under_way, version, actor=actor, action="revise_personal_file", reason=reason
+    ):
+        return under_way
+    if under_way:
+        raise ChangeUnderWay
+    write = Write(actor, "revise_personal_file", reason)
+    return _draft_after(version, write, version.activities, filed_with, starts_on=starts_on)
+
+
+@transaction.atomic
+def request_file_abolition(version: PersonalFileVersion, *, on: date, reason: str, actor: Actor) -> PersonalFileVersion:
+    """個人情報ファイルの廃止の申請: from `on`; handed on. Raises as `revise_personal_file`, and ValidationError."""
+    locked_file(version.file)
+    version = locked(version, actor, "request_file_abolition", ["file", "replaces"])
+    refuse_unless_newest(version, version.file.versions.filter(status__in=UNDECIDED).first())
+    request = _draft_after(version, Write(actor, "request_file_abolition", reason), version.activities, ends_on=on)
+    return filings.hand_on(request, actor=actor)
+
+
+def files_to_follow(activity: int, actor: Actor) -> QuerySet[PersonalFileVersion]:
+    """The last versions of the actor's files that serve the business and have no end."""
+    newest = PersonalFileVersion.objects.all().serving(activity).filter(status=FileStatus.REGISTERED, valid_to=None)
+    return rules.permitted(newest.order_by("pk"), actor, "request_file_abolition")
+
+
+def follow_abolition(request: ActivityVersion, actor: Actor) -> None:
+    """Draft, to go with a business's request for 廃止, the end of each file of the actor's that serves nothing else.
+
+    The business is taken off their other files. Those of other departments become these departments' tasks.
+    """
+    write, files = (
+        Write(actor, "request_file_abolition", request.end_reason),
+        files_to_follow(request.activity_id, actor),
+    )
+    for version in files:
+        locked_file(version.file)
+    if obstacle := filings.REGISTERS[PersonalFileVersion].abolition_obstacle(request.activity_id, actor):
+        raise ChangeUnderWay(obstacle)
+    for version in files:
+        others = [one for one in version.activities if one != request.activity]
+        if ActivityVersion.objects.filter(activity__in=others, status=FileStatus.REGISTERED, valid_to=None).exists():
+            _draft_after(version, replace(write, action="revise_personal_file"), others, request)
+        else:
+            _draft_after(version, write, version.activities, request, request.ends_on)
+
+
+def _draft_after(
+    version: PersonalFileVersion,
+    write: Write,
+    activities: list[Activity],
+    filed_with: ActivityVersion | None = None,
+    ends_on: date | None = None,
+    starts_on: date | None = None,
+) -> PersonalFileVersion:
+    # After a split, the half that only takes its business off a common file does not take the file.
+    taker = write.actor if activities == version.activities else SYSTEM
+    department = heir_for(taker, version.department, timezone.localdate())
+    draft = PersonalFileVersion(file=version.file, replaces=version, department=department, filed_with=filed_with)
+    filings.register_of(draft).ask_for_day(draft, starts_on)
+    steps.ask_for_end(draft, ends_on, write, since=version.valid_from)
+    for name in COPIED:
+        setattr(draft, name, getattr(version, name))
+    if department != version.department:
+        draft.organ_name, draft.section_name = organ_name(department), department.full_name
+    steps.store(draft, write)
+    link_activities(draft, activities, actor=write.actor, action=write.action, reason=write.reason)
+    return draft
+
+
+@transaction.atomic
+def abolish_personal_file(
+    version: PersonalFileVersion, *, on: date, reason: str, actor: Actor, notify: bool = True
+) -> PersonalFileVersion:
+    """個人情報ファイルの廃止: the ward no longer holds the file from `on`; its newest version ends on that day.
+
+    Raises NotPermitted, ChangeUnderWay, AlreadyChanged, Abolished, ReasonRequired, ValidationError for a day that is
+    not after the version's start.
+    """
+    file = locked_file(version.file)
+    version = locked_version(version)
+    version.file = file  # the locked row, so that the caller sees what was written
+    rules.require(actor, "abolish_personal_file", version)
+    refuse_unless_newest(version, file.versions.filter(status__in=UNDECIDED).first())
+    version.store_as(actor, action="abolish_personal_file", reason=reason, valid_to=on)
+    file.abolished_on, file.abolition_reason = on, reason.strip()
+    file.store_as(actor, action="abolish_personal_file", reason=reason)
+    text = f"個人情報ファイル「{version.name}」の廃止が登録されました（廃止の日：{format_date(on)}）。"
+    if notify:
+        notify_departments([version.department], text, reverse("view_personalfile", args=[file.pk]), actor)
+    return version
+
+
+def _require_lasting(version: PersonalFileVersion) -> None:
+    if (version.file.abolished_on or date.max) <= timezone.localdate():
+        raise Abolished
+    if version not in lasting(filings.register_of(version).line(version)):
+        raise AlreadyChanged
+
+
+def refuse_unless_newest(version: PersonalFileVersion, under_way: PersonalFileVersion | None) -> None:
+    """A step starts from the last version of a file that still exists, with nothing else under way."""
+    if version.file.abolished_on is not None:
+        raise Abolished
+    if under_way is not None:
+        raise ChangeUnderWay
+    if version.replaced_by.exclude(status=FileStatus.WITHDRAWN).exists():
+        raise AlreadyChanged

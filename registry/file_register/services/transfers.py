@@ -1,0 +1,57 @@
+"""How a file goes with a business that is transferred. A published one then has the duty 修正, as after any change."""
+
+from collections.abc import Collection, Mapping
+from datetime import date
+
+from django.db.models import Q, QuerySet
+from django.utils import timezone
+
+from nerima_core.organization.reassignment import Transferring
+from registry.activities.models import ActivityVersion
+from registry.activities.procedure.steps import store
+from registry.file_register.kinds import FileStatus
+from registry.file_register.models import FileActivity, PersonalFileVersion
+from registry.file_register.services.drafting import COPIED, link_activities
+from registry.file_register.services.renaming import names_of
+
+
+def files_of(activity: int, departments: Collection[int], on: date) -> QuerySet:
+    """The versions, from `on`, of the departments' files that serve the business."""
+    serving = _from(on).filter(activity_links__activity=activity, activity_links__is_linked=True)
+    return _from(on).filter(department__in=departments, file__in=serving.values("file")).order_by("pk")
+
+
+def serves_another(version: PersonalFileVersion, activity: int, departments: Collection[int], on: date) -> bool:
+    """Whether a business that stays in the departments uses the file too."""
+    day = max(on, timezone.localdate())
+    links = FileActivity.objects.filter(version__in=_from(day).filter(file=version.file_id), is_linked=True)
+    others = ActivityVersion.objects.as_of(day).filter(activity__in=links.values("activity"))
+    return bool(others.filter(department__in=departments).exclude(activity=activity).exists())
+
+
+def move_file(version: PersonalFileVersion, transferring: Transferring) -> None:
+    """To the target, under its names."""
+    change_from(version, {"department_id": transferring.target.pk, **names_of(transferring.target)}, transferring)
+
+
+def change_from(version: PersonalFileVersion, values: Mapping[str, object], transferring: Transferring) -> None:
+    """Split the version on the day; one that begins then or later, or is under way, changes in place."""
+    on, write = transferring.on, transferring.write
+    values = {"department_id": version.department_id, **values}
+    if version.valid_from is None or version.valid_from >= on:
+        transferring.change(version, **values)
+        return
+    kept = {name: getattr(version, name) for name in (*COPIED, "file", "valid_to", "registered_on", "source_note")}
+    moved = store(PersonalFileVersion(**kept | values, status=FileStatus.REGISTERED, valid_from=on, moved=True), write)
+    transferring.created(moved, status=FileStatus.WITHDRAWN, valid_from=None, valid_to=None)
+    link_activities(moved, version.activities, actor=write.actor, action=write.action, reason=write.reason)
+    # A version is replaced once: those that follow it make room first.
+    for follower in version.replaced_by.exclude(status=FileStatus.WITHDRAWN):
+        transferring.change(follower, replaces_id=moved.pk)
+    transferring.change(moved, replaces_id=version.pk)
+    transferring.change(version, valid_to=on)
+
+
+def _from(day: date) -> QuerySet:
+    rows = PersonalFileVersion.objects.exclude(status=FileStatus.WITHDRAWN)
+    return rows.filter(Q(valid_to=None) | Q(valid_to__gt=day))

@@ -1,0 +1,199 @@
+"""個人情報ファイルのページ: the list, a file, its draft, its history and its sheet."""
+
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.html import format_html
+from django.utils.safestring import SafeString
+
+from nerima_core.common.limits import holds_overlong_text
+from nerima_core.common.paging import ListPage, page_of
+from nerima_core.common.templatetags.ui import chip
+from nerima_core.common.templatetags.wording import wareki_plain
+from nerima_core.common.views import as_of
+from nerima_core.history.errors import DomainError
+from nerima_core.organization import rules
+from nerima_core.organization.department_names import full_name_of
+from nerima_core.printing import output
+from nerima_core.printing import sheets as printing
+from nerima_core.printing.answering import answer_pdf
+from nerima_core.web.batches import print_as_job
+from nerima_core.web.columns import ASCENDING, NUMBER, Column, Kind, field_columns
+from nerima_core.web.filters import OWN, ChipFilter, LinkFilter, SearchFilter, count_each
+from nerima_core.web.routes import link_to
+from nerima_core.web.versions import found_by_old, state_chips, state_text
+from nerima_core.web.word import sheet_word
+from registry.activities.coming_lists import COMING, RegisterListView
+from registry.activities.custom_fields.lists import with_custom_columns
+from registry.activities.misfits.queries import marks
+from registry.activities.models import UNDECIDED, Activity
+from registry.activities.procedure.lists import STATES, USUAL_STATE, state_conditions
+from registry.file_register import duties, listing, presenting, sheets
+from registry.file_register.kinds import FileStatus, PublicRegister
+from registry.file_register.models import PersonalFile, PersonalFileVersion
+from registry.file_register.search import VERSIONS
+
+# With what every page of a version names.
+VERSION_ROWS = PersonalFileVersion.objects.select_related("file", "department__parent", "replaces")
+
+
+def _count_cell(row: listing.Row) -> SafeString:
+    if not row.version.count_text:
+        return SafeString('<span class="muted">未記入</span>')
+    return format_html('<span title="{}">{}</span>', wareki_plain(row.version.counted_on), row.version.count_text)
+
+
+def _register_text(row: listing.Row) -> str:
+    return f"{row.duty.chip} {row.register}".strip() if row.duty else row.register or "―"
+
+
+def _register_cell(row: listing.Row) -> SafeString:
+    if row.duty:
+        return format_html("{} {}", chip(row.duty.chip, "warn", "alert"), row.register)
+    return format_html("{}", _register_text(row))
+
+
+class PersonalFileListView(RegisterListView):
+    """The files in force on a day, or those under way that the user may see (file_register.listing)."""
+
+    template_name = "file_register/personal_file_list.html"
+    title = "個人情報ファイル"
+    caption = "個人情報ファイル（{view.state}）、所管課の順、基準日 {day}"
+    columns = [
+        Column(
+            "個人情報ファイルの名称", "version.name", link=link_to("view_personalfile", "version.file_id"),
+            below=lambda row: found_by_old(row.old), expression="name",
+        ),
+        Column(
+            "所管課", "version.department.name", tooltip="version.department.full_name", heading=ASCENDING,
+            expression=full_name_of("department"), kind=Kind.CHOICE,
+        ),
+        Column(
+            "本人の数", lambda row: row.version.count_text or "未記入", NUMBER, html=_count_cell, expression="lowest"
+        ),
+        Column("掲載の要否", "decision.outcome.label", kind=Kind.CHOICE),
+        Column(
+            "公表", _register_text, html=_register_cell, tooltip=lambda row: row.duty and row.duty.words,
+            expression="entry_register", choices={**dict(PublicRegister.choices), None: "公表していない"},
+        ),
+        Column(
+            "状態", lambda row: state_text(row.version, row.state), html=lambda row: state_chips(row.version, row.state)
+        ),
+        *field_columns(PersonalFileVersion, "has_sensitive", "has_ordinance_sensitive", "items", group="個人情報"),
+        *field_columns(PersonalFileVersion, "purpose", "kind", "recipients", "valid_from"),
+    ]  # fmt: skip
+    department = "department"
+    filters = [
+        SearchFilter(label="名称・利用目的・所管課・記録項目などで検索"),
+        ChipFilter("state", choices=[one for one in STATES.items() if one[0] != USUAL_STATE]),
+        ChipFilter("register", choices=listing.REGISTERS.items()),
+        ChipFilter("duty", choices=[("1", "要対応")]),
+        LinkFilter("activity", queryset=Activity.objects.all(), describe="業務 {}".format),
+        OWN,
+    ]
+    queryset = PersonalFileVersion.objects.select_related("file", "department__parent")
+    ordering = ["department__name", "name", "pk"]
+    has_as_of = True
+    create = ("create_personal_file", "ファイルを登録")
+    batch, list_route, print_route = sheets.BATCH, "personal_file_list", "print_file_entries"
+    old_texts: Mapping[int, Any] = {}
+
+    @property
+    def state(self) -> str:
+        return STATES[self.values.get("state", USUAL_STATE)]
+
+    def filter_queryset(self, rows: QuerySet) -> QuerySet:
+        """State and duty last: their chips count the rows that the other filters leave."""
+        newer = PersonalFileVersion.objects.filter(replaces=OuterRef("pk")).exclude(status=FileStatus.WITHDRAWN)
+        rows = duties.with_facts(rows.annotate(has_newer=Exists(newer)), self.day)
+        self.found = self.apply_filters(rows, without=("state", "duty"))
+        states = state_conditions(self.day, abolished=Q(file__abolished_on__lte=self.day, has_newer=False))
+        states[FileStatus.WITHDRAWN] &= Q(is_published_copy=False)
+        self.conditions = {("state", code): one for code, one in states.items()}
+        self.conditions["duty", "1"] = duties.waiting(self.day)  # also of a file that is held no longer
+        self.shown = ("duty", "1") if "duty" in self.values else ("state", self.values.get("state", USUAL_STATE))
+        return self._versions(self.conditions[self.shown])
+
+    def get_coming(self) -> QuerySet | None:
+        if self.shown != ("state", USUAL_STATE) or self.counts.get(("state", COMING)) == 0:
+            return None
+        return self._versions(self.conditions["state", COMING])
+
+    def describe_coming(self, version: PersonalFileVersion) -> tuple[str, str, str]:
+        return version.name, reverse("view_personalfile", args=[version.file_id]), version.department.name
+
+    def _versions(self, shown: Q) -> QuerySet:
+        changes = PersonalFileVersion.objects.filter(file=OuterRef("file"), status__in=UNDECIDED)
+        in_sight = rules.permitted(changes, self.user, "view_personalfileversion")
+        return self.found.filter(shown).annotate(is_changing=Exists(in_sight))
+
+    def filter_q(self, rows: QuerySet, text: str) -> QuerySet:
+        return rows.filter(VERSIONS.matches(text))
+
+    def filter_register(self, rows: QuerySet, register: str) -> QuerySet:
+        return rows.filter(entry_register=None if register == "none" else register)
+
+    def filter_activity(self, rows: QuerySet, activity: Activity) -> QuerySet:
+        return rows.filter(pk__in=PersonalFileVersion.objects.serving(activity.pk).values("pk"))
+
+    def paginate(self, rows: QuerySet) -> ListPage:
+        self.counts = {} if self.query.conditions else count_each(self.found, self.conditions)
+        page = page_of(self.request, rows.defer(*VERSIONS.long), total=self.counts.get(self.shown), keyset=True)
+        self.old_texts = VERSIONS.other_texts(page.rows, self.values.get("q", ""), self.day)
+        return page
+
+    def present(self, rows: Iterable[Any]) -> Iterable[listing.Row]:
+        return (listing.row(version, self.day, self.old_texts.get(version.pk)) for version in rows)
+
+    def get_columns(self) -> list[Column]:
+        return with_custom_columns(self.columns, PersonalFileVersion.REGISTER, "version.custom_values")
+
+    def get_count(self, page: ListPage) -> str:
+        return f"{self.state} {page.total:,}件"
+
+    def get_empty(self) -> dict[str, str]:
+        return self.nothing_on_the_day("条件に該当する個人情報ファイルはありません")
+
+
+def view_personalfile(request: HttpRequest, pk: int) -> HttpResponse:
+    """個人情報ファイル: the version in force on a day, its sheet, the rule's answer, what may be done."""
+    asked, today = as_of(request), timezone.localdate()
+    file = rules.find(PersonalFile.objects.all(), request.user, "view_personalfile", pk=pk)
+    page = presenting.FilePage(request.user, file, asked.day, today, request.GET)
+    context = page.context(request, asked) | {"misfits": marks(request.user, file, today)}
+    return render(request, "file_register/personal_file.html", context)
+
+
+def print_file_entry(request: HttpRequest, pk: int) -> HttpResponse:
+    """単票の印刷: the official sheet as PDF; characters without a shape are asked about first."""
+    version = rules.find(VERSION_ROWS, request.user, "print_file_entry", pk=pk)
+
+    def printed(allow_missing: bool) -> bytes:
+        if not sheets.has_sheet(version):
+            raise NoSheetYet
+        return output.print_one(printing.get(sheets.CODE), version, timezone.localdate(), allow_missing)
+
+    back = reverse("view_personalfile", args=[version.file_id])
+    if holds_overlong_text(version) and sheets.has_sheet(version):
+        return print_as_job(request, sheets.BATCH, [pk], back=back)
+    return answer_pdf(request, printed, name=f"{sheets.CODE}-{version.pk}", record=version, back=back)
+
+
+def export_file_entry(request: HttpRequest, pk: int) -> HttpResponse:
+    """単票の出力（Word）: a file that the import reads again."""
+    version = rules.find(VERSION_ROWS, request.user, "export_file_entry", pk=pk)
+    if not sheets.has_sheet(version):
+        raise NoSheetYet
+    name = f"{sheets.TITLE}_{version.name[:60]}"
+    return sheet_word(sheets.CODE, version, name, title=f"{sheets.TITLE} {version.name}", author=version.organ_name)
+
+
+class NoSheetYet(DomainError):
+    """単票のない登録: it ended before the law's register began."""
+
+    default_message = "この登録は令和5年3月31日までに終わっているため、単票はありません。"

@@ -1,0 +1,67 @@
+from django.apps import AppConfig
+
+
+class RecordsConfig(AppConfig):
+    """案件と記録票: proposals, the records they carry, and the way to the decision."""
+
+    name = "registry.records"
+    verbose_name = "案件と記録票"
+
+    def ready(self) -> None:
+        from django.db.models.signals import post_migrate
+
+        from nerima_core.history import actions
+        from nerima_core.organization.signals import cancellation_shown, work_moved
+        from registry.activities.coming import TIMELINES
+        from registry.activities.signals import activity_moved, activity_numbered, activity_registered, activity_split
+        from registry.activities.transfers.splits import follow_registered
+        from registry.file_register.interview.subjects import RECORD_CHOICES
+        from registry.records.contracts import recipient_names  # noqa: F401  declares its source
+        from registry.records.contracts.services.supervision_files import register_purpose
+        from registry.records.filings.subjects import record_choices
+        from registry.records.importing.registration import register_resources
+        from registry.records.models.proposals import register_kind
+        from registry.records.papers.attaching import register_attachments
+        from registry.records.papers.sheets import register_papers
+        from registry.records.planning.offers import register_offers
+        from registry.records.planning.services.activity_transfers import follow_split, follow_transfer
+        from registry.records.planning.services.activity_undos import register_effects
+        from registry.records.planning.services.linking import link_registered, number_sheets
+        from registry.records.proposals.services.notifications import notify_of_business_name
+        from registry.records.register.impact import register_impact
+        from registry.records.register.links import register_links
+        from registry.records.register.services import moves
+        from registry.records.register.services.timelines import Sheets
+        from registry.records.search import register_documents
+        from registry.records.shares import register_shares
+        from registry.records.sheets.kinds import KINDS
+        from registry.records.sheets.registration import register_sheets
+        from registry.records.surveys.sheets import register_survey_sheet
+        from registry.records.upgrading import after_migrate
+
+        for kind in KINDS.values():
+            register_kind(kind.code, kind.model, kind.related)
+            TIMELINES[kind.identity] = Sheets(kind)
+        register_sheets()
+        register_papers()
+        register_survey_sheet()
+        register_attachments()
+        register_purpose()
+        register_shares()
+        register_links()
+        register_impact()
+        register_documents()
+        register_resources()
+        register_offers()
+        RECORD_CHOICES.append(record_choices)
+        register_effects()
+        activity_registered.connect(link_registered)
+        activity_registered.connect(notify_of_business_name)
+        activity_numbered.connect(number_sheets)
+        activity_registered.connect(follow_registered)  # after the sheets are linked
+        activity_moved.connect(follow_transfer)
+        activity_split.connect(follow_split)
+        actions.register(moves.ACTION, "移管・組織改正の反映")
+        work_moved.connect(moves.follow_move)
+        cancellation_shown.connect(moves.cancellation_note)
+        post_migrate.connect(after_migrate, sender=self)

@@ -1,0 +1,33 @@
+"""The question which of a contract's companies is meant."""
+
+from collections.abc import Sequence
+
+from django import forms
+
+from registry.records.contracts.companies import CompanyPeriod, period_with
+from registry.records.models import OutsourcingVersion
+
+COMPANY = "contract_version"
+
+
+class CompanyField(forms.TypedChoiceField):
+    """Cleans to the first version of the chosen company's period, which a later renewal does not change."""
+
+    def __init__(self, periods: Sequence[CompanyPeriod], *, required: bool = False) -> None:
+        self.periods = periods
+        versions = {str(period.versions[0].pk): period.versions[0] for period in periods}
+        super().__init__(
+            label="委託先",
+            choices=[(period.versions[0].pk, period.label) for period in periods],
+            coerce=versions.get,
+            empty_value=None,
+            required=required,
+            widget=forms.RadioSelect(attrs={"class": "boxes-v"}),
+            error_messages={"required": "この委託は、委託先が替わっています。該当する委託先を選択してください。"},
+        )
+
+    def prepare_value(self, value: object) -> object:
+        if not isinstance(value, OutsourcingVersion):
+            return value
+        period = period_with(self.periods, value.pk)
+        return period.versions[0].pk if period else None

@@ -1,0 +1,53 @@
+"""The form for an outsourcing's contract, after the acceptance."""
+
+from collections.abc import Iterable
+from typing import Any
+
+from django import forms
+from django.utils import timezone
+
+from nerima_core.web.forms import StepForm, day_box
+from registry.records.contracts.companies import last_of_company
+from registry.records.contracts.subcontract_consents import open_consents
+from registry.records.models import OutsourcingVersion
+from registry.records.sheets.forms.outsourcing import OutsourcingForm
+
+
+def _early_return_field(record: OutsourcingVersion) -> forms.BooleanField:
+    return forms.BooleanField(
+        label="委託の終了前に、この委託先から証明書を受領した",
+        help_text=f"「{record.partner_name}」への委託は、終了していません。前の委託先の証明書は、その記録票で登録します。",
+        error_messages={"required": "委託は終了していません。この委託先の証明書であれば、チェックを付けてください。"},
+    )
+
+
+def _consent_field(row: dict[str, str]) -> forms.Field:
+    hint = "この契約で承諾した日を入力します。"
+    if row["permitted_on"]:
+        hint += f"空欄の場合は、{row['permitted_on']}を「前の契約での承諾」として記載します。"
+    return day_box(f"「{row['name']}」への再委託の承諾日", required=False, help_text=hint)
+
+
+class ContractForm(StepForm):
+    """The fields `names`, as the sheet's form has them."""
+
+    lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)
+
+    def __init__(self, *args: Any, record: OutsourcingVersion, names: Iterable[str], **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.fields["lock"].initial = record.lock
+        asked = OutsourcingForm(instance=record).fields
+        for name, position in open_consents(record).items():
+            asked[name] = _consent_field(record.subcontracts[position])
+        self.fields |= {name: asked[name] for name in names}
+        if "return_certificate_on" in self.fields:
+            self.fields["return_certificate_on"].required = True
+            last_day = last_of_company(record).last_day
+            if last_day is None or last_day > timezone.localdate():
+                self.fields["is_early"] = _early_return_field(record)
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments."""
+        values = dict(self.cleaned_data)
+        values.pop("is_early", None)
+        return {"lock": values.pop("lock"), "values": values}

@@ -1,0 +1,42 @@
+"""相手方の台帳の入力らん."""
+
+import uuid
+from typing import Any
+
+from django import forms
+
+from nerima_core.common.forms import WardModelForm
+from nerima_core.web.forms import area
+from registry.records.models import Partner
+
+
+class PartnerForm(WardModelForm):
+    """相手方: a new one, or one that stands."""
+
+    token = forms.UUIDField(label="送信票", widget=forms.HiddenInput)
+    lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)
+
+    class Meta:
+        model = Partner
+        fields = ["name", "address", "former_names", "certifications", "policies", "note"]
+        widgets = {"note": area(3)}
+        error_messages = {
+            "name": {
+                "unique": "この名称の相手方は、台帳にあります。合併の場合は「合併・承継を登録」を使用してください。"
+            }
+        }
+        help_texts = {
+            "name": "名称を変更すると、従前の名称が旧名称に残ります。記録票の名称は変わりません。",
+            "address": "登録済みの住所を変更すると、所管課に通知します。記録票の住所は、変更の案件で改めます。",
+            "certifications": "例：プライバシーマーク",
+            "policies": "例：個人情報保護方針、情報セキュリティ方針",
+        }
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.fields["token"].initial = self.instance.token or uuid.uuid4
+        self.fields["lock"].initial = self.instance.lock
+
+    def values(self) -> dict[str, Any]:
+        """The service's `values`."""
+        return {name: self.cleaned_data[name] for name in self._meta.fields}

@@ -1,0 +1,129 @@
+"""The table in which a department marks its contracts (年度更新)."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import fields
+from datetime import date
+from typing import Any
+
+from django import forms
+from django.forms.boundfield import BoundField
+
+from nerima_core.common.formfields import WholeDateField
+from nerima_core.common.forms import WardForm
+from nerima_core.common.values.dates import Around, Side
+from nerima_core.common.wareki import PartialDate, format_date
+from nerima_core.history.facts import ChangedFact
+from nerima_core.web.forms import text_box
+from registry.records.contracts.services.renewals import Mark, field_key
+from registry.records.contracts.yearly_contracts import Contract, coming_changes, digest
+from registry.records.importing.services.completing import missing_fields
+from registry.records.models import OutsourcingVersion, RenewalBatch, RenewalLine
+from registry.records.models.renewals import RenewalChoice
+
+NAMES = [field.name for field in fields(Mark)]
+
+
+class _DayNear(WholeDateField):
+    """「3/31」 is the one nearest to `expected`, which may be more than a year away."""
+
+    def __init__(self, expected: date) -> None:
+        super().__init__()
+        self.expected = expected
+
+    def parse(self, text: str, around: Around) -> PartialDate:
+        return super().parse(text, Around(self.expected, Side.EITHER))
+
+
+class RenewalForm(WardForm):
+    """The fields of a row are named after its record: 「choice_12」."""
+
+    lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)
+    facts = forms.CharField(label="表示した変更", widget=forms.HiddenInput)
+    renews_rest = forms.BooleanField(label="未選択の契約は、すべて「そのまま更新」とする", required=False)
+
+    def __init__(
+        self, *args: Any, contracts: Sequence[Contract], batch: RenewalBatch | None, today: date, **kwargs: Any
+    ) -> None:
+        super().__init__(*args, **kwargs)
+        self.contracts = contracts
+        self.fields["lock"].initial = batch.lock if batch else 0
+        saved = {line.record_id: line for line in batch.lines.all()} if batch else {}
+        self.starts: dict[OutsourcingVersion, date] = {}
+        for number, contract in enumerate(contracts, start=1):
+            self._add_row(number, contract, saved.get(contract.record.pk))
+        self.changes = coming_changes(self.starts, today)
+        self.fields["facts"].initial = digest([self.changes, [one.record.lock for one in contracts]])
+        if any(one.next_period[0] < today for one in contracts):
+            self.fields["late_reason"] = text_box(
+                "事後届出の理由",
+                rows=2,
+                required=False,
+                initial=batch.late_reason if batch else "",
+                help_text="新しい契約期間が既に始まっている契約は、事後届出になります。その事情を入力します。",
+            )
+        if self.is_bound:
+            self._compare_rows()
+
+    def _add_row(self, number: int, contract: Contract, line: RenewalLine | None) -> None:
+        if line is None or line.last_day != contract.last_day:
+            first, last = contract.next_period
+            line = RenewalLine(starts_on=first, ends_on=last)
+        self.starts[contract.record] = line.starts_on or contract.next_period[0]
+        row: dict[str, forms.Field] = {
+            "choice": forms.ChoiceField(choices=RenewalChoice.choices),
+            "contract_number": forms.CharField(max_length=100),
+            "starts_on": _DayNear(contract.next_period[0]),
+            "ends_on": _DayNear(contract.next_period[1]),
+            "note": forms.CharField(max_length=200),
+        }
+        for name, field in row.items():
+            value = getattr(line, name)
+            field.label = f"{number}行目の{line._meta.get_field(name).verbose_name}"  # type: ignore[union-attr]
+            field.initial = format_date(value, "short") if isinstance(value, date) else value
+            field.required = False
+            self.fields[field_key(name, contract.record.pk)] = field
+
+    def _compare_rows(self) -> None:
+        """Note whether the table has lost or gained rows since it was opened; a new row shows as it would open."""
+        sent = {key for key in self.data if key.startswith("choice_")}
+        shown = {field_key("choice", one.record.pk): one.record.pk for one in self.contracts}
+        self.has_other_rows = sent != set(shown)
+        data: Any = self.data.copy()  # type: ignore[attr-defined]
+        for key in _keys(pk for choice, pk in shown.items() if choice not in sent):
+            data[key] = self.fields[key].initial or ""
+        present = self.fields["facts"].initial
+        self.has_other_facts = data.get("facts") != present
+        data["facts"] = present
+        self.data = data
+
+    def clean(self) -> dict[str, Any]:
+        """Nothing is decided about a table that the user has not seen."""
+        if self.has_other_rows:
+            raise forms.ValidationError(
+                "この画面を開いた後に、対象の契約が変わりました。表を確認して、もう一度操作してください。"
+            )
+        if self.has_other_facts:
+            raise forms.ValidationError(
+                "この画面を開いた後に、新しい記録票の内容が変わりました。表を確認して、もう一度操作してください。"
+            )
+        return self.cleaned_data
+
+    def rows(self) -> list[tuple[Contract, list[str], list[ChangedFact], list[BoundField]]]:
+        """Each contract, what its migrated sheet lacks (the next one would too), what changes, and its fields."""
+        return [
+            (one, missing_fields(one.record), self.changes.get(pk, []), [self[key] for key in _keys([pk])])
+            for one in self.contracts
+            for pk in [one.record.pk]
+        ]
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments."""
+        given, marks = self.cleaned_data, {}
+        for contract in self.contracts:
+            choice, *rest = (given[key] for key in _keys([contract.record.pk]))
+            marks[contract.record.pk] = Mark(choice or (RenewalChoice.RENEW if given["renews_rest"] else ""), *rest)
+        return {"marks": marks, "lock": given["lock"], "late_reason": given.get("late_reason", "")}
+
+
+def _keys(records: Iterable[int]) -> Iterator[str]:
+    return (field_key(name, record) for record in records for name in NAMES)

@@ -1,0 +1,91 @@
+"""Names of partners (相手方): which spellings mean the same one."""
+
+import re
+import uuid
+from functools import lru_cache
+from unicodedata import normalize
+
+from django.db.models import Q
+
+from nerima_core.common.text import name_key
+from registry.records.models import Partner
+
+# Legal forms and their usual abbreviations. ㈱ and the like fold to the bracketed ones.
+_LEGAL_FORMS = {
+    "株式会社": ["(株)"],
+    "有限会社": ["(有)"],
+    "合同会社": ["(同)"],
+    "合資会社": ["(資)"],
+    "合名会社": ["(名)"],
+    "一般社団法人": ["(一社)"],
+    "一般財団法人": ["(一財)"],
+    "公益社団法人": ["(公社)"],
+    "公益財団法人": ["(公財)"],
+    "社団法人": ["(社)"],
+    "財団法人": ["(財)"],
+    "社会福祉法人": ["(福)", "(社福)"],
+    "医療法人": ["(医)"],
+    "学校法人": ["(学)"],
+    "独立行政法人": ["(独)"],
+    "特定非営利活動法人": ["(特非)", "npo法人", "(npo)"],
+}
+_SPELT_OUT = {short: form for form, shorts in _LEGAL_FORMS.items() for short in shorts}
+_ABBREVIATION = re.compile("|".join(map(re.escape, _SPELT_OUT)))
+_LEGAL_FORM = re.compile("|".join(_LEGAL_FORMS))
+_BRACKETED = re.compile(r"\([^()]*\)")
+_AND = re.compile(r"[、,/・\n]|および|及び")
+
+
+@lru_cache(maxsize=4096)  # an import asks several times for each row
+def partner_key(name: str) -> str:
+    """The same for all spellings of a name: ㈱ＮＴＴデータ = 株式会社 NTTデータ.
+
+    The place of the legal form counts: 株式会社見本 and 見本株式会社 may be two companies.
+    """
+    return _ABBREVIATION.sub(lambda found: _SPELT_OUT[found[0]], name_key(name))
+
+
+def bare_name(name: str) -> str:
+    """The key without its legal form."""
+    return _LEGAL_FORM.sub("", partner_key(name))
+
+
+def names_several(name: str) -> bool:
+    """Return whether it lists companies. Those in brackets, such as the members of a 共同企業体, do not count."""
+    outside = _BRACKETED.sub("", _ABBREVIATION.sub(lambda found: _SPELT_OUT[found[0]], normalize("NFKC", name)))
+    return sum(bool(_LEGAL_FORM.search(part)) for part in _AND.split(outside)) > 1
+
+
+class PartnerBook:
+    """All partners by their present and former names, read in one query, and those that are yet to be saved."""
+
+    def __init__(self, *, locking: bool = False, among: Q | None = None) -> None:
+        rows = Partner.objects.filter(among or Q()).order_by("pk")
+        self.by_pk: dict[int, Partner] = {row.pk: row for row in (rows.select_for_update() if locking else rows)}
+        self._by_key: dict[str, Partner] = {}
+        for partner in self.by_pk.values():
+            self._index(partner)
+        for partner in self.by_pk.values():
+            for former in partner.former_names:
+                self._by_key.setdefault(partner_key(former["name"]), partner)
+
+    def find(self, name: str) -> Partner | None:
+        """The partner that bears or bore the name, in any spelling."""
+        return self._by_key.get(partner_key(name))
+
+    def key(self, name: str) -> str:
+        """The same for all names of one partner."""
+        partner = self.find(name)
+        return partner_key(partner.name if partner else name)
+
+    def names(self) -> list[str]:
+        """Present and former."""
+        return [name for row in self.by_pk.values() for name in (*(one["name"] for one in row.former_names), row.name)]
+
+    def add(self, name: str) -> Partner:
+        """An unsaved partner, which other spellings of the name find from now on."""
+        return self._index(Partner(name=name, token=uuid.uuid4()))
+
+    def _index(self, partner: Partner) -> Partner:
+        self._by_key.setdefault(partner_key(partner.name), partner)
+        return partner

@@ -1,0 +1,87 @@
+"""A partner's name among a file's 経常的提供先 is a copy (`registry.copies`)."""
+
+import re
+from collections.abc import Iterator
+from datetime import date
+from types import SimpleNamespace as Row
+
+from django.db.models import Q
+
+from nerima_core.common.rows import date_in
+from registry.activities.copies.sources import Cause, Line, Outdated, register
+from registry.file_register.copies import FileSource
+from registry.records.contracts.partner_names import PartnerBook, partner_key
+from registry.records.models import Partner
+
+_SEPARATOR = re.compile(r"([、，,；;／/\r\n]+)")
+# A name may stand after a number or a bullet, and before a remark in brackets.
+_LISTED = re.compile(r"\s*(?:[(（]?\d+[)）.．\s]|[・①-⑳])?\s*(.+?)\s*(?:[(（][^(（]*[)）])?\s*")
+
+
+@register
+class RecipientNames(FileSource):
+    """Only a whole name counts: a name inside a sentence or inside another name is a person's text."""
+
+    fields, saved_in = ["recipients"], [Partner]
+
+    def __init__(self) -> None:
+        # A name whose change was undone is no former name; only the trail has it.
+        dropped = Partner.history.exclude(name__in=Partner.objects.values("name")).values_list("name", "id")
+        self.earlier = {partner_key(name): pk for name, pk in dropped}
+        successors = Partner.objects.filter(successor__isnull=False).values("successor")
+        changed = ~Q(former_names=[]) | Q(successor__isnull=False) | Q(pk__in=successors)
+        self.book = PartnerBook(among=changed | Q(pk__in=self.earlier.values()))
+        partners = self.book.by_pk.values()
+        self.has_changed = bool(partners)
+        self.days = [day for one in partners for day in (one.succeeded_on, *(end for _, end in _names(one))) if day]
+
+    def outdated(self, held: Row, day: date) -> Iterator[Outdated]:
+        parts = _SEPARATOR.split(held.recipients)
+        found: dict[Cause, dict[str, str]] = {}
+        for part in parts[::2]:
+            listed = _LISTED.fullmatch(part)
+            names = [part.strip(), listed[1]] if listed else []
+            name, partner = next(((name, one) for name in names if (one := self._named(name))), ("", None))
+            if partner is not None and (change := self._change(partner, name, day)):
+                found.setdefault(change[0], {})[name] = change[1]
+        for cause, renamed in found.items():
+            values = {"recipients": _replaced(parts, renamed)}
+            yield from (Outdated(cause, values, Line("記録情報の経常的提供先", *pair)) for pair in renamed.items())
+
+    def _named(self, name: str) -> Partner | None:
+        return self.book.find(name) or self.book.by_pk.get(self.earlier.get(partner_key(name), 0))
+
+    def _change(self, partner: Partner, written: str, day: date) -> tuple[Cause, str] | None:
+        """The name that stands for it on `day`, where `written` is an earlier one."""
+        heir, since = partner, None
+        while heir.successor_id and heir.succeeded_on and heir.succeeded_on <= day:
+            heir, since = self.book.by_pk[heir.successor_id], heir.succeeded_on
+        borne = [*(name for name, end in _names(heir) if end and end > day), heir.name]
+        if partner_key(written) in map(partner_key, borne):
+            return None
+        if since:
+            return Cause("partner", since, f"相手方「{partner}」の合併・承継", partner.pk), borne[0]
+        return Cause("partner", _last_change(partner, day), f"相手方「{partner}」の名称の変更", partner.pk), borne[0]
+
+
+def _names(partner: Partner) -> list[tuple[str, date | None]]:
+    """The former ones, each with the day of its change."""
+    return [(row["name"], date_in(row, "until").start) for row in partner.former_names]
+
+
+def _last_change(partner: Partner, day: date) -> date | None:
+    return max((end for _, end in _names(partner) if end and end <= day), default=None)
+
+
+def _replaced(parts: list[str], renamed: dict[str, str]) -> str:
+    """`parts` are names and separators in turn. A successor that the list already has is not named twice."""
+    kept = {partner_key(part) for part in parts[::2]}
+    written = []
+    for separator, part in zip(["", *parts[1::2]], parts[::2], strict=True):
+        listed = _LISTED.fullmatch(part)
+        old = next((name for name in (part.strip(), listed and listed[1]) if name in renamed), None)
+        new = part.replace(old, renamed[old], 1) if old else part
+        if not old or partner_key(new) not in kept:
+            kept.add(partner_key(new))
+            written += [separator, new]
+    return "".join(written[1:])

@@ -1,0 +1,95 @@
+"""What is known of an outsourcing only after its acceptance: the signed contract, and the return of the data."""
+
+from collections.abc import Iterable, Mapping
+from datetime import date
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.utils import timezone
+
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from registry.records.contracts.subcontract_consents import open_consents
+from registry.records.importing.services.completing import NothingFilledIn
+from registry.records.models import OutsourcingVersion, RecordVersion
+from registry.records.proposals.services.locks import locked_record
+from registry.records.register.services.errata import carry_into_change, columns_of
+from registry.records.sheets.kinds.base import is_empty
+from registry.records.sheets.kinds.outsourcing import CONTRACT_BACKWARDS, has_backward_contract
+
+ACTION = "record_contract"
+SIGNING = (
+    "contract_number",
+    "contract_from",
+    "contract_to",
+    "contract_renewal",
+    "contract_method",
+    "clauses_signed_on",
+)
+ENDING = ("return_certificate_on",)
+_NOT_PAST = "本日以前の日付を入力してください。"
+_PAST_DAYS = ("clauses_signed_on", "return_certificate_on")
+
+
+class NoContract(DomainError):
+    """The record is no outsourcing that has taken effect."""
+
+    default_message = (
+        "契約内容を登録できるのは、受理または決定が済んだ外部委託記録票に限られます。その後に登録してください。"
+    )
+
+
+def has_contract(record: RecordVersion) -> bool:
+    """Whether the record is an outsourcing that has its period of validity."""
+    return isinstance(record, OutsourcingVersion) and record.valid_from is not None
+
+
+def open_fields(record: RecordVersion, names: Iterable[str] = (*SIGNING, *ENDING)) -> list[str]:
+    """Those of `names` that are still empty. What was approved changes only by a 変更 or a 正誤."""
+    return [name for name in names if is_empty(getattr(record, name))]
+
+
+def open_at_signing(record: OutsourcingVersion) -> list[str]:
+    """Return the names of all that 契約内容の登録 still asks for."""
+    return [*open_fields(record, SIGNING), *open_consents(record)]
+
+
+def _with_consents(record: OutsourcingVersion, days: Mapping[str, date | None]) -> list[dict[str, str]]:
+    rows = [dict(row) for row in record.subcontracts]
+    for name, position in open_consents(record).items():
+        if day := days.get(name):
+            if day > timezone.localdate():
+                raise ValidationError({name: _NOT_PAST})
+            rows[position]["permitted_on"] = format_date(day)
+    return rows
+
+
+@transaction.atomic
+def record_contract(
+    record: OutsourcingVersion, *, values: Mapping[str, Any], lock: int, actor: Actor
+) -> OutsourcingVersion:
+    """Fill in empty fields of the contract. Raises NoContract, StaleEdit, NothingFilledIn, ValidationError."""
+    record = locked_record(record, actor, ACTION)
+    if not has_contract(record):
+        raise NoContract
+    record.check_lock(lock)
+    before = columns_of(record)
+    filled = [name for name in open_fields(record) if not is_empty(values.get(name))]
+    subcontracts = _with_consents(record, values)
+    if subcontracts != record.subcontracts:
+        values = {**values, "subcontracts": subcontracts}
+        filled.append("subcontracts")
+    if not filled:
+        raise NothingFilledIn
+    for name in filled:
+        setattr(record, name, values[name])
+        if name in _PAST_DAYS and values[name].start > timezone.localdate():
+            raise ValidationError({name: _NOT_PAST})
+    if has_backward_contract(record):
+        raise ValidationError(CONTRACT_BACKWARDS)
+    record.store_as(actor, action=ACTION)
+    carry_into_change(record, filled, before, actor=actor, reason=rules.RULES[ACTION].label)
+    return record

@@ -1,0 +1,96 @@
+"""相手方の台帳の手続: companies and bodies outside the ward, once for all kinds of records."""
+
+from collections.abc import Mapping, Sequence
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+
+from nerima_core.common.wareki import format_date
+from nerima_core.history.bulk import create_all_as, save_all_as
+from nerima_core.history.once import once, sent_before
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from nerima_core.organization.locks import locked
+from nerima_core.organization.strike_outs import StrikeOut
+from registry.records.models import Partner
+from registry.records.proposals.services.notifications import notify_of_partner_address, notify_of_partner_name
+from registry.records.sheets.kinds.base import partner_spelt_like
+
+FIELDS = ("name", "address", "former_names", "certifications", "policies", "note")
+PARTNER = StrikeOut(
+    "strike_out_partner",
+    Partner,
+    "先に、それぞれの相手方を変更してください。変更できない場合は、この相手方の編集または合併・承継の登録を行ってください。",
+)
+
+
+@once()
+def create_partner(*, values: Mapping[str, Any], token: UUID, actor: Actor, source_note: str = "") -> Partner:
+    """相手方の登録. The same `token` again gives the first one back.
+
+    Raises AlreadySent, ValidationError for what the table refuses.
+    """
+    rules.require_action(actor, "create_partner")
+    given = {name: values[name] for name in FIELDS if name in values}
+    existing: Partner | None = sent_before(Partner, token, given)
+    if existing is not None:
+        return existing
+    partner = Partner(token=token, source_note=source_note, **given)
+    partner.full_clean()
+    require_new_name(partner)
+    return partner.save_as(actor, action="create_partner")
+
+
+@transaction.atomic
+def edit_partner(partner: Partner, *, values: Mapping[str, Any], lock: int, on: date, actor: Actor) -> Partner:
+    """相手方の編集: a name that changes on `on` stays among the former ones; records keep the name that they print.
+
+    Raises StaleEdit when somebody saved in between, ValidationError for what the table refuses.
+    """
+    partner = locked(partner, actor, "edit_partner")
+    partner.check_lock(lock)
+    before = partner.name
+    former_address = partner.address
+    assign(partner, values, on=on)
+    partner.full_clean()
+    require_new_name(partner)
+    partner.save_as(actor, action="edit_partner")
+    notify_of_partner_name(partner, before, actor=actor)
+    notify_of_partner_address(partner, former_address, actor=actor)
+    return partner
+
+
+def assign(partner: Partner, values: Mapping[str, Any], *, on: date) -> None:
+    """Set `values`; a name that changes on `on` stays among the former ones."""
+    before = partner.name
+    for name in FIELDS:
+        if name in values:
+            setattr(partner, name, values[name])
+    former = {row["name"] for row in partner.former_names}
+    if partner.name != before and before not in former:
+        partner.former_names = [*partner.former_names, {"name": before, "until": format_date(on)}]
+
+
+@transaction.atomic
+def save_partners(rows: Sequence[Partner], *, actor: Actor, action: str, reason: str) -> None:
+    """Write validated partners, new and stored ones, in bulk; the caller has checked the permission."""
+    new, stored = [row for row in rows if row.pk is None], [row for row in rows if row.pk is not None]
+    before = {row.pk: row for row in Partner.objects.filter(pk__in=[row.pk for row in stored])}
+    for row in stored:
+        row.lock += 1
+    save_all_as(stored, actor, action=action, reason=reason)
+    for row in stored:
+        notify_of_partner_name(row, before[row.pk].name, actor=actor)
+        notify_of_partner_address(row, before[row.pk].address, actor=actor)
+    create_all_as(new, actor, action=action, reason=reason)
+
+
+def require_new_name(partner: Partner) -> None:
+    """ValidationError when the register has the name already in another spelling (㈱, blanks, widths)."""
+    if (other := partner_spelt_like(partner.name, but=partner.pk)) is not None:
+        raise ValidationError(
+            {"name": f"この名称の相手方は、「{other.name}」として既にあります。その相手方を使用してください。"}
+        )

@@ -1,0 +1,257 @@
+"""年度更新: a department marks its contracts, and its head approves, returns or undoes them together."""
+
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import asdict, dataclass
+from datetime import date, timedelta
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.utils import timezone
+
+from nerima_core.common import fiscal_year, write_lock
+from nerima_core.common.wareki import format_date
+from nerima_core.history import bulk
+from nerima_core.history.errors import DomainError
+from nerima_core.notices.services import tell
+from nerima_core.organization import paper_approvals, rules
+from nerima_core.organization.charge_holders import holders
+from nerima_core.organization.locks import lock_rows, locked
+from nerima_core.organization.models import Department, Role, User
+from nerima_core.organization.models.departments import heir_for
+from nerima_core.organization.services import one_at_a_time
+from registry.activities.models import Activity
+from registry.records.contracts import yearly_contracts
+from registry.records.contracts.services import renewal_effects
+from registry.records.contracts.yearly_contracts import Contract
+from registry.records.models import OutsourcingVersion, Proposal, RenewalBatch, RenewalLine
+from registry.records.models.renewals import BatchStatus, RenewalChoice
+from registry.records.proposals.services.notifications import notify
+from registry.records.review.services.contradictions import contradictions
+
+_YEAR = timedelta(days=366)
+
+
+@dataclass(frozen=True)
+class Mark:
+    """What the department says of one contract."""
+
+    choice: str
+    contract_number: str = ""
+    starts_on: date | None = None
+    ends_on: date | None = None
+    note: str = ""
+
+
+class RenewalRefused(DomainError):
+    """The batch cannot take the step; the message says what to do first."""
+
+
+@transaction.atomic
+def renew_contracts(
+    department: Department, *, marks: Mapping[int, Mark], lock: int, actor: User, late_reason: str = ""
+) -> RenewalBatch:
+    """Save `marks`, by the key of their records, as the department's draft. Raises RenewalRefused, StaleEdit."""
+    rules.require(actor, "renew_contracts", department)
+    one_at_a_time(department)
+    today = timezone.localdate()
+    contracts = {one.record.pk: one for one in yearly_contracts.contracts_of(department, today)}
+    if not marks or not set(marks) <= set(contracts):
+        raise RenewalRefused("年度更新の対象でない契約があります。表を確認して、もう一度操作してください。")
+    batch = _draft_of(department, lock, today)
+    years = Counter(fiscal_year.of(contracts[pk].next_period[0]) for pk in marks if marks[pk].choice)
+    batch.fiscal_year = years.most_common(1)[0][0] if years else fiscal_year.of(today + yearly_contracts.AHEAD)
+    batch.written_by, batch.late_reason = actor, late_reason
+    batch.store_as(actor, action="renew_contracts")
+    _write_lines(batch, marks, contracts, actor)
+    return batch
+
+
+def _draft_of(department: Department, lock: int, today: date) -> RenewalBatch:
+    found = yearly_contracts.open_batch(department, today)
+    batch = found and RenewalBatch.objects.select_for_update().get(pk=found.pk)
+    if batch is None:
+        return RenewalBatch(department=department, lock=1)
+    if batch.status != BatchStatus.DRAFT:
+        raise RenewalRefused(f"「{batch}」は、承認依頼済みです。残りの契約は、承認または差戻しの後に入力してください。")
+    batch.check_lock(lock)
+    batch.department = department  # a successor goes on under its own name
+    return batch
+
+
+def _write_lines(
+    batch: RenewalBatch, marks: Mapping[int, Mark], contracts: Mapping[int, Contract], actor: User
+) -> None:
+    """Only the lines that change get a history row. One that has left the table loses its choice."""
+    stored = {line.record_id: line for line in batch.lines.all()}
+    wanted: dict[int, dict[str, Any]] = {pk: {"choice": ""} for pk in stored}
+    wanted |= {pk: asdict(mark) | {"last_day": contracts[pk].last_day} for pk, mark in marks.items()}
+    written = []
+    for pk, values in wanted.items():
+        line = stored.get(pk) or RenewalLine(batch=batch, record_id=pk)
+        if any(getattr(line, name) != value for name, value in values.items()):
+            vars(line).update(values)
+            line.clean_fields(exclude={"batch", "record"})
+            written.append(line)
+    bulk.save_all_as([line for line in written if line.pk], actor, action="renew_contracts")
+    bulk.create_all_as([line for line in written if not line.pk], actor, action="renew_contracts")
+
+
+@transaction.atomic
+def request_renewal(batch: RenewalBatch, *, actor: User) -> RenewalBatch:
+    """承認依頼. Raises RenewalRefused, and ValidationError by `field_key`."""
+    batch = locked(batch, actor, "request_renewal")
+    lines = _require_complete(batch)
+    batch.status, batch.return_reason = BatchStatus.AWAITING_HEAD, ""
+    for head in holders([Role.HEAD], timezone.localdate(), _department(batch, actor)):
+        if head.pk != actor.pk:
+            text = f"「{batch}」（{len(lines)}件）の承認依頼があります。"
+            tell(head, text, batch.get_absolute_url(), [("renewals_to_approve", batch)])
+    return _save(batch, "request_renewal", actor)
+
+
+@transaction.atomic
+def submit_renewal(batch: RenewalBatch, *, actor: User) -> RenewalBatch:
+    """A head approves a draft without being asked; the trail says so. Raises as `request_renewal`."""
+    batch = locked(batch, actor, "submit_renewal")
+    _require_complete(batch)
+    return _approve(batch, None, "submit_renewal", actor)
+
+
+@write_lock.named_transaction("年度更新の承認")
+def approve_renewal(batch: RenewalBatch, *, version: str, actor: User) -> RenewalBatch:
+    """課長の承認. A contract that was changed, ended or transferred since the request is left out.
+
+    `version`: `yearly_contracts.version_of` on the head's page. Raises RenewalRefused.
+    """
+    return _approve(locked(batch, actor, "approve_renewal"), version, "approve_renewal", actor)
+
+
+def _approve(batch: RenewalBatch, version: str | None, action: str, actor: User) -> RenewalBatch:
+    today, department = timezone.localdate(), _department(batch, actor)
+    # Whoever begins a change or an end locks the record too, so what is read next stays true.
+    records = OutsourcingVersion.objects.filter(pk__in=batch.lines.values("record")).order_by("pk")
+    lock_rows(Activity.objects.filter(pk__in=records.values("activity")))
+    list(records.select_for_update().values_list("pk"))
+    lines = yearly_contracts.marked_lines(batch)
+    yearly_contracts.note_exclusions(lines, department, today)
+    if version not in (None, yearly_contracts.version_of(batch, lines)):
+        raise RenewalRefused(
+            "この画面を開いた後に、内容が変わりました。最新の内容を確認して、もう一度承認してください。"
+        )
+    standing = [line for line in lines if not line.exclusion]
+    if not standing:
+        raise RenewalRefused("承認できる契約がありません。差戻しまたは取下げを行ってください。")
+    note = paper_approvals.note_of(actor, action, batch)
+    batch.status, batch.approved_by, batch.approved_on, batch.return_reason = BatchStatus.APPROVED, actor, today, ""
+    renewal_effects.Effects(batch, department, actor, action).apply(standing)
+    bulk.save_all_as(lines, actor, action=action)
+    words = f"{department.name}の「{batch}」が承認されました（{summary(lines)}）。"
+    notify([department], words, batch.get_absolute_url(), actor=actor, office=True)
+    return _save(batch, action, actor, note)
+
+
+@transaction.atomic
+def return_renewal(batch: RenewalBatch, *, reason: str, actor: User) -> RenewalBatch:
+    """差戻し: a draft again, with all that was typed."""
+    batch = locked(batch, actor, "return_renewal")
+    batch.status, batch.return_reason = BatchStatus.DRAFT, reason
+    notify([_department(batch, actor)], f"「{batch}」を課長が差し戻しました。", batch.get_absolute_url(), actor=actor)
+    return _save(batch, "return_renewal", actor, reason)
+
+
+@transaction.atomic
+def withdraw_renewal(batch: RenewalBatch, *, reason: str, actor: User) -> RenewalBatch:
+    """取下げ before the approval; the contracts are a task again."""
+    batch = locked(batch, actor, "withdraw_renewal")
+    batch.status = BatchStatus.WITHDRAWN
+    notify([_department(batch, actor)], f"「{batch}」が取り下げられました。", batch.get_absolute_url(), actor=actor)
+    return _save(batch, "withdraw_renewal", actor, reason)
+
+
+@transaction.atomic
+def undo_renewal(batch: RenewalBatch, *, reason: str, actor: User) -> RenewalBatch:
+    """承認の取消し: a draft again; see `renewal_effects.undo`. Raises RenewalRefused, HasSuccessor, CannotUndo."""
+    department = _department(batch, actor)
+    one_at_a_time(department)
+    batch = locked(batch, actor, "undo_renewal")
+    if other := yearly_contracts.open_batch(department, timezone.localdate()):
+        raise RenewalRefused(f"手続中の「{other}」があります。先に、その承認または取下げを行ってください。")
+    lines = yearly_contracts.marked_lines(batch)
+    renewal_effects.undo(lines, reason=reason, actor=actor)
+    bulk.save_all_as(lines, actor, action="undo_renewal", reason=reason)
+    batch.status, batch.approved_by, batch.approved_on = BatchStatus.DRAFT, None, None
+    words = f"{department.name}の「{batch}」の承認が取り消されました。理由：{reason}"
+    notify([department], words, batch.get_absolute_url(), actor=actor, office=True)
+    return _save(batch, "undo_renewal", actor, reason)
+
+
+@transaction.atomic
+def undo_renewal_line(batch: RenewalBatch, *, line: int, reason: str, actor: User) -> RenewalBatch:
+    """One unchanged contract is due again, and can be changed or ended. Raises as `undo_renewal`."""
+    batch = locked(batch, actor, "undo_renewal")
+    found = batch.lines.filter(pk=line, choice=RenewalChoice.RENEW, proposal__isnull=False).first()
+    if found is None:
+        raise RenewalRefused("この契約は、更新されていません。年度更新のページで、現在の状態を確認してください。")
+    renewal_effects.undo_line(found, reason=reason, actor=actor)
+    found.save_as(actor, action="undo_renewal", reason=reason)
+    words = f"「{batch}」のうち、「{found}」の更新が取り消されました。理由：{reason}"
+    notify([_department(batch, actor)], words, batch.get_absolute_url(), actor=actor, office=True)
+    return _save(batch, "undo_renewal", actor, reason)
+
+
+def summary(lines: Sequence[RenewalLine]) -> str:
+    """「そのまま更新38件、変更1件、対象外1件」."""
+    counts = Counter("対象外" if line.exclusion else line.get_choice_display() for line in lines)
+    return "、".join(f"{words}{counts[words]}件" for words in [*RenewalChoice.labels, "対象外"] if counts[words])
+
+
+def field_key(name: str, record: int) -> str:
+    """How an error, and the table's form, name a field of one line."""
+    return f"{name}_{record}"
+
+
+def _require_complete(batch: RenewalBatch) -> list[RenewalLine]:
+    lines = yearly_contracts.marked_lines(batch)
+    if not lines:
+        raise RenewalRefused("扱いを選択した契約がありません。更新する契約の「扱い」を選択してください。")
+    proposal = Proposal(department=batch.department)
+    faults = {field_key(name, line.record_id): words for line in lines for name, words in _faults(line)}
+    renewed = [line for line in lines if line.choice == RenewalChoice.RENEW and not any(_faults(line))]
+    for line, sheet in zip(renewed, renewal_effects.next_versions(renewed, proposal), strict=True):
+        if problems := contradictions(sheet):
+            faults[field_key("choice", line.record_id)] = "".join(problems)
+    if faults:
+        raise ValidationError(faults)
+    return lines
+
+
+def _faults(line: RenewalLine) -> Iterator[tuple[str, str]]:
+    if line.choice == RenewalChoice.CHANGE and not line.note:
+        yield "note", "変更する内容と理由を入力してください。"
+    if line.choice == RenewalChoice.END:
+        return
+    first, last, record = line.starts_on, line.ends_on, line.record
+    if first is None or last is None:
+        yield "starts_on" if first is None else "ends_on", "新しい契約期間を入力してください。"
+    elif not line.last_day < first <= line.last_day + _YEAR:
+        yield "starts_on", f"現在の契約の末日（{format_date(line.last_day)}）の翌日から1年以内の日にしてください。"
+    elif last < first:
+        yield "ends_on", "初日以後の日にしてください。"
+    elif line.choice == RenewalChoice.RENEW:
+        former = line.last_day - (record.contract_from.start or record.period_from.start or line.last_day)
+        if last - first > max(_YEAR, former + timedelta(days=2)):
+            yield (
+                "ends_on",
+                "契約期間が1年を超え、現在の契約より長くなります。延ばす場合は、「変更」を選択してください。",
+            )
+
+
+def _department(batch: RenewalBatch, actor: User) -> Department:
+    return heir_for(actor, batch.department, timezone.localdate())
+
+
+def _save(batch: RenewalBatch, action: str, actor: User, reason: str = "") -> RenewalBatch:
+    batch.lock += 1
+    return batch.store_as(actor, action=action, reason=reason)

@@ -1,0 +1,95 @@
+"""A partner merges into another or is succeeded by it; and the way back from that and from a renaming.
+
+No record is written: sheets keep their names, and `records.present_names` reads the rest from the partner.
+"""
+
+from datetime import date
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from nerima_core.organization.locks import locked
+from registry.records.contracts.services.partners import require_new_name
+from registry.records.models import Partner
+from registry.records.proposals.services.notifications import notify_of_partner
+from registry.records.register.present_names import names_of, naming_successors, succession_words, with_successors
+
+
+class AlreadySucceeded(DomainError):
+    """A partner has one successor."""
+
+    def __init__(self, partner: Partner) -> None:
+        super().__init__(f"{succession_words(partner)}改める場合は、先に「合併・承継の取消し」を行ってください。")
+
+
+class NotSucceeded(DomainError):
+    """There is no succession to undo."""
+
+    default_message = "この相手方には、合併・承継が登録されていません。"
+
+
+class NotRenamed(DomainError):
+    """There is no renaming to undo."""
+
+    default_message = "取り消す名称の変更がありません。名称や旧名称の誤りは、「編集」で修正してください。"
+
+
+@transaction.atomic
+def succeed_partner(partner: Partner, *, successor: Partner, on: date, reason: str, actor: Actor) -> Partner:
+    """合併・承継: `successor` takes over from `on`. Raises AlreadySucceeded, ValidationError for a circle."""
+    # Both, in one order: two who enter opposite successions at once must not close a circle.
+    both = Partner.objects.select_for_update().order_by("pk").in_bulk([partner.pk, successor.pk])
+    partner, successor = both[partner.pk], both[successor.pk]
+    rules.require(actor, "succeed_partner", partner)
+    if partner.successor_id is not None:
+        raise AlreadySucceeded(partner)
+    if partner in with_successors(successor):
+        raise ValidationError({"successor": "この相手方とその承継元は、選択できません。別の相手方を選択してください。"})
+    partner.successor, partner.succeeded_on = successor, on
+    partner.store_as(actor, action="succeed_partner", reason=reason, lock=partner.lock + 1)
+    notify_of_partner(partner, f"合併・承継が登録されました。{succession_words(partner)}", actor=actor)
+    return partner
+
+
+@transaction.atomic
+def undo_partner_succession(partner: Partner, *, reason: str, actor: Actor) -> Partner:
+    """合併・承継の取消し. Raises NotSucceeded."""
+    partner = locked(partner, actor, "undo_partner_succession")
+    if partner.successor is None:
+        raise NotSucceeded
+    text = f"相手方「{partner}」から「{partner.successor}」への合併・承継の登録が取り消されました。"
+    sheets = naming_successors(partner)
+    partner.successor = partner.succeeded_on = None
+    partner.store_as(actor, action="undo_partner_succession", reason=reason, lock=partner.lock + 1)
+    notify_of_partner(partner, text, actor=actor, also=sheets)
+    return partner
+
+
+@transaction.atomic
+def undo_partner_rename(partner: Partner, *, reason: str, lock: int, actor: Actor) -> Partner:
+    """名称の変更の取消し: the name before holds again, and the wrong one is no former name.
+
+    Raises StaleEdit, NotRenamed, ValidationError when another partner has taken the name since.
+    """
+    partner = locked(partner, actor, "undo_partner_rename")
+    partner.check_lock(lock)
+    wrong, before = partner.name, name_before(partner)
+    if not before:
+        raise NotRenamed
+    partner.name = before
+    partner.former_names = [row for row in partner.former_names if row["name"] != before]
+    require_new_name(partner)
+    partner.store_as(actor, action="undo_partner_rename", reason=reason)
+    notify_of_partner(partner, f"相手方「{before}」の「{wrong}」への名称の変更が取り消されました。", actor=actor)
+    return partner
+
+
+def name_before(partner: Any) -> str:
+    """The last of its former names that the partner bore in this register; empty for none."""
+    former = set(names_of(partner)) - {partner.name}
+    borne = partner.history.filter(name__in=former).order_by("-history_id")
+    return borne.values_list("name", flat=True).first() or ""

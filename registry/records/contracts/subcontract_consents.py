@@ -1,0 +1,35 @@
+"""A new contract's sheet is copied with the days on which subcontracts were permitted under the contract before it."""
+
+from datetime import date
+
+from nerima_core.common.rows import date_in
+from registry.records.models import OutsourcingVersion, Renewal
+
+
+def copied_consents(record: OutsourcingVersion) -> list[dict[str, str]]:
+    """Return the rows of 再委託 whose 承諾日 was given under an earlier contract."""
+    first_day = record.contract_from.start
+    if first_day is None or not record.is_change or record.contract_renewal == Renewal.AUTOMATIC:
+        return []
+    rows = [row for row in record.subcontracts if (date_in(row, "permitted_on").start or date.max) < first_day]
+    if not rows:
+        return []
+    versions = OutsourcingVersion.objects.filter(outsourcing=record.outsourcing_id, is_superseded=False)
+    earlier = versions.filter(valid_from__lt=first_day).exclude(pk=record.pk)
+    former_rows = [row for sheet in earlier if _is_of_contract_before(sheet, first_day) for row in sheet.subcontracts]
+    return [row for row in rows if row in former_rows]
+
+
+def _is_of_contract_before(sheet: OutsourcingVersion, first_day: date) -> bool:
+    last_day: date = sheet.contract_to.end or sheet.last_day or date.min
+    return last_day < first_day and sheet.contract_from.start != first_day
+
+
+def open_consents(record: OutsourcingVersion) -> dict[str, int]:
+    """Return the positions of the rows that lack this contract's 承諾日, by the name under which it is asked."""
+    copied = copied_consents(record)
+    return {
+        f"permitted_on_{position}": position
+        for position, row in enumerate(record.subcontracts)
+        if row in copied or not row["permitted_on"]
+    }

@@ -1,0 +1,26 @@
+"""The work that a partner does, or did, as a subcontractor (再委託先). A sheet has only its name."""
+
+from datetime import date
+
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
+from registry.records.contracts.partner_names import partner_key
+from registry.records.models import OutsourcingVersion, Partner
+from registry.records.register.present_names import names_of, with_predecessors
+from registry.records.sheets.kinds import OUTSOURCING
+
+_COLUMNS = (
+    "outsourcing", "subject", "activity_name", "department_name", "partner_name", "valid_from", "valid_to",
+)  # fmt: skip
+
+
+def subcontracted_sheets(partner: Partner, user: User, day: date) -> list[OutsourcingVersion]:
+    """Return, of each contract, the last sheet begun by `day` that names the partner as a subcontractor."""
+    keys = {partner_key(name) for company in with_predecessors([partner]) for name in names_of(company)}
+    begun = OutsourcingVersion.objects.filter(valid_from__lte=day, is_superseded=False).exclude(subcontracts=[])
+    latest = {}
+    for pk, contract, rows in begun.order_by("valid_from").values_list("pk", "outsourcing", "subcontracts"):
+        if any(partner_key(row["name"]) in keys for row in rows):
+            latest[contract] = pk
+    sheets = OutsourcingVersion.objects.filter(pk__in=list(latest.values())).only(*_COLUMNS)
+    return list(rules.permitted(sheets, user, OUTSOURCING.view_page).order_by("-valid_from", "pk"))

@@ -1,0 +1,59 @@
+"""The page for an outsourcing's contract: its signing, or with `?stage=end` the return of the data."""
+
+from typing import Any
+
+from django.http import Http404
+
+from nerima_core.history import conflicts
+from nerima_core.history.errors import StaleEdit
+from registry.records.contracts.forms.contracts import ContractForm
+from registry.records.contracts.services import contracts
+from registry.records.proposals.views.base import RecordFormView
+from registry.records.sheets.values import OPEN_END, written
+
+
+class RecordContractView(RecordFormView):
+    form_class = ContractForm
+    service = contracts.record_contract
+    success_message = "記録票に登録しました。"
+
+    @property
+    def is_ending(self) -> bool:
+        return self.request.GET.get("stage") == "end"
+
+    @property
+    def title(self) -> str:
+        return "返還・廃棄の確認" if self.is_ending else "契約内容の登録"
+
+    @property
+    def submit_label(self) -> str:  # type: ignore[override]
+        return "証明書の受領を登録" if self.is_ending else "契約内容を登録"
+
+    @property
+    def names(self) -> list[str]:
+        if self.is_ending:
+            return contracts.open_fields(self.object, contracts.ENDING)
+        return contracts.open_at_signing(self.object)
+
+    def get_object(self) -> Any:
+        record = super().get_object()
+        if not contracts.has_contract(record):
+            raise Http404
+        return record
+
+    def get_explanation(self) -> str:
+        state = "未入力の項目を登録します。" if self.names else "すべて登録済みです。"
+        start = written(self.object.contract_from or self.object.first_day).removesuffix(OPEN_END)
+        contract = f"「{self.object.partner_name}」との、{start}からの契約です。"
+        return f"{contract}{state}登録済みの内容は、変更の案件または正誤で修正します。"
+
+    def get_back_url(self) -> str:
+        return str(self.object.proposal.get_absolute_url())
+
+    def form_options(self) -> dict[str, Any]:
+        return {"record": self.object, "names": self.names}
+
+    def compare(self, form: Any, conflict: StaleEdit) -> list[conflicts.Difference]:
+        """No differences: a field that somebody filled in meanwhile has left the form."""
+        conflicts.refuse(form, conflict)
+        return []

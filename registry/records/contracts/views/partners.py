@@ -1,0 +1,116 @@
+"""相手方の台帳のページ: list, one partner with its records, and its form."""
+
+from copy import copy
+from datetime import date
+from functools import partial
+from typing import Any
+
+from django.db.models import OuterRef, Q
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.utils import timezone
+
+from nerima_core.common.expressions import CountOf
+from nerima_core.history import changes
+from nerima_core.organization import rules
+from nerima_core.web.columns import Column, Kind, extra_column, words_column
+from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.filters import SearchFilter
+from nerima_core.web.lists import ListView
+from registry.records.contracts.forms.partners import PartnerForm
+from registry.records.contracts.past_contracts import past_contracts
+from registry.records.contracts.services import partners, successions
+from registry.records.contracts.subcontractors import subcontracted_sheets
+from registry.records.models import Partner
+from registry.records.proposals.presenting import records_of_partner, row_tables
+from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION, RecordKind
+
+
+def _count(kind: RecordKind, day: date) -> CountOf:
+    """A sheet that was written before its partner was registered has only the name."""
+    named = Q(partner=OuterRef("pk")) | Q(partner=None, partner_name=OuterRef("name"))
+    return CountOf(kind.model.objects.as_of(day).filter(named))
+
+
+class PartnerListView(ListView):
+    title = "相手方の台帳"
+    caption = "相手方の一覧。名称の順。"
+    queryset = Partner.objects.select_related("successor")
+    columns = [
+        Column("名称", str, link=True, expression="name"),
+        Column("住所", "address"),
+        words_column("認証", lambda partner: [row["name"] for row in partner.certifications], kind=Kind.TEXT),
+        Column("承継先", lambda partner: partner.successor and partner.successor.name, expression="successor__name"),
+    ]
+    filters = [SearchFilter(label="名称または住所で検索", fields=("name", "address", "former_names"))]
+    clearable = False
+    create = ("create_partner", "相手方を登録")
+
+    def get_columns(self) -> list[Column]:
+        """With the numbers of its records in force today."""
+        kinds = [kind for kind in (OUTSOURCING, LINKAGE, PROVISION) if rules.may(self.user, kind.list_page)]
+        counts = {f"{kind.short}の件数": partial(_count, kind, self.today) for kind in kinds}
+        return [
+            *self.columns,
+            *(extra_column(label, one, Kind.NUMBER, group="記録票") for label, one in counts.items()),
+        ]
+
+    def get_empty(self) -> dict[str, str]:
+        return {
+            "title": "該当する相手方はありません" if self.values.get("q") else "登録した相手方はありません",
+            "why": "記録票に入力した相手方は、この台帳に自動では登録されません。"
+            "同じ名称で登録すると、その記録票が表示されます。",
+        }
+
+    def get_column_sets(self) -> dict[str, list[str]]:
+        return {"記録票の件数を表示": [one.name for one in self.query.columns if one.is_extra]}
+
+
+def view_partner(request: HttpRequest, pk: int) -> HttpResponse:
+    """相手方: its names, certifications and policies, and the records that name it."""
+    partner = rules.find(Partner.objects.select_related("successor"), request.user, "view_partner", pk=pk)
+    today = timezone.localdate()
+    subcontracted = subcontracted_sheets(partner, request.user, today)
+    context = {
+        "partner": partner,
+        "predecessors": partner.predecessors.all(),
+        "is_renamed": bool(successions.name_before(partner)),
+        "row_tables": row_tables(partner),
+        "records": records_of_partner(partner, request.user, today),
+        "past_contracts": past_contracts(partner, request.user, today),
+        "subcontracts": [sheet for sheet in subcontracted if sheet.in_force(today)],
+        "past_subcontracts": [sheet for sheet in subcontracted if not sheet.in_force(today)],
+        "entries": changes.entries([partner]),
+    }
+    return render(request, "records/partner.html", context)
+
+
+class CreatePartnerView(ServiceFormView):
+    form_class = PartnerForm
+    service = partners.create_partner
+    template_name = "records/partner_form.html"
+    success_message = "相手方を登録しました。"
+    list_page = ("相手方の台帳", "partner_list")
+
+    def perform(self, form: Any) -> Any:
+        return self.call_service(values=form.values(), token=form.cleaned_data["token"])
+
+
+class EditPartnerView(ServiceFormView):
+    form_class = PartnerForm
+    service = partners.edit_partner
+    template_name = "records/partner_form.html"
+    success_message = "相手方を保存しました。"
+    queryset = Partner.objects.all()
+    context_object_name = "partner"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"instance": copy(self.object)}
+
+    def get_initial(self) -> dict[str, Any]:
+        """台帳の点検 links here with the address that an accepted change has given."""
+        address = self.request.GET.get("address")
+        return super().get_initial() | ({"address": address} if address and self.request.method == "GET" else {})
+
+    def perform(self, form: Any) -> Any:
+        return self.call_service(values=form.values(), lock=form.cleaned_data["lock"])

@@ -1,0 +1,70 @@
+"""Pages for a partner's succession, and for undoing it or a renaming."""
+
+from django.db.models import QuerySet
+
+from nerima_core.organization import rules
+from nerima_core.web.editing import ServiceFormView
+from registry.activities.procedure.remainders import Remainder
+from registry.records.contracts.services import successions
+from registry.records.models import Partner
+from registry.records.register.forms.reversals import SuccessionForm, UndoForm, UndoRenameForm
+from registry.records.register.present_names import bearing_present_name, naming_successors
+
+
+class PartnerStepView(ServiceFormView):
+    template_name = "web/step.html"
+    queryset = Partner.objects.all()
+    list_page = ("相手方の台帳", "partner_list")
+
+    def remaining(self, sheets: list[QuerySet], name: str) -> dict[str, object]:
+        """The context of an undo that leaves `name` on `sheets`."""
+        stays = f"{name}が記載されたままになります。記録票のページで修正してください。"
+        found = [
+            Remainder(f"{row._meta.verbose_name}：{row.shown_title}", row.get_absolute_url(), outcome=stays)
+            for rows in sheets
+            for row in rules.permitted(rows, self.user, f"view_{rows.model._meta.model_name}")
+        ]
+        return {"remainders": found}
+
+
+class SucceedPartnerView(PartnerStepView):
+    form_class = SuccessionForm
+    form_takes = {"partner": "object"}
+    service = successions.succeed_partner
+    heading = "合併・承継の登録"
+    submit_label = "合併・承継を登録"
+    explanation = (
+        "この相手方が、合併や事業譲渡により別の相手方に引き継がれたことを登録します。記録票の記載は変わりませんが、"
+        "承継先の名称でも検索できるようになります。記録票のある課に通知します。"
+    )
+    success_message = "合併・承継を登録しました。"
+
+
+class UndoPartnerSuccessionView(PartnerStepView):
+    form_class = UndoForm
+    service = successions.undo_partner_succession
+    submit_label = "合併・承継の取消し"
+    explanation = "誤って登録した合併・承継を取り消します。記録票のある課に通知します。"
+    success_message = "合併・承継を取り消しました。"
+    is_destructive = True
+
+    def page_context(self, form: UndoForm) -> dict[str, object]:
+        return self.remaining(naming_successors(self.object), "承継先の名称")
+
+
+class UndoPartnerRenameView(PartnerStepView):
+    form_class = UndoRenameForm
+    service = successions.undo_partner_rename
+    submit_label = "名称の変更の取消し"
+    success_message = "名称を「{result}」に戻しました。"
+    is_destructive = True
+
+    def page_context(self, form: UndoRenameForm) -> dict[str, object]:
+        sheets = bearing_present_name(self.object) if successions.name_before(self.object) else []
+        return self.remaining(sheets, f"名称「{self.object}」")
+
+    def get_explanation(self) -> str:
+        before = successions.name_before(self.object)
+        if not before:
+            return str(successions.NotRenamed())
+        return f"名称を「{before}」に戻します。現在の名称は、旧名称に残りません。記録票のある課に通知します。"

@@ -1,0 +1,44 @@
+"""The columns of the list of outsourcings on 再委託 and 実地検査."""
+
+from datetime import date
+from functools import cache, partial
+from typing import Any
+
+from django.db.models import Case, Exists, OuterRef, Q, When
+from django.db.models.lookups import IsNull
+
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
+from nerima_core.web.columns import Column, Kind, extra_column
+from registry.records.contracts.inspections import INSPECTED, InspectionDays
+from registry.records.models import OutsourcingVersion
+from registry.records.sheets.regimes import is_under_act
+
+# A sheet has no box for なし, so no row is no answer.
+_SUBCONTRACTED = Case(When(~Q(subcontracts=[]), then=True))
+
+
+def supervision_columns(user: User, day: date) -> list[Column]:
+    """Every department sees the record, but not its supervision: those cells are empty in the others' rows."""
+    days = cache(partial(InspectionDays, day))
+
+    def in_sight(value: Any) -> Any:
+        value = Case(When(valid_from__lte=day, then=value))  # a coming version may be another company's
+        if rules.may_on_all(user, "supervision"):
+            return value
+        seen = rules.permitted(OutsourcingVersion.objects.filter(pk=OuterRef("pk")), user, "supervision")
+        return Case(When(Exists(seen), then=value))
+
+    def is_inspected() -> Any:
+        return in_sight(Case(When(IsNull(days().last_on(), True), then=False), default=True))
+
+    def due_on() -> Any:
+        return in_sight(days().due_on())
+
+    columns = [extra_column("再委託", _SUBCONTRACTED, choices={None: "記載なし"}, group="契約")]
+    if rules.may(user, "supervision"):
+        columns.append(extra_column("実地検査", is_inspected, choices=INSPECTED, group="監督"))
+        columns.append(extra_column("前回の実地検査", lambda: in_sight(days().last_on()), Kind.DATE, group="監督"))
+        if is_under_act(day):
+            columns.append(extra_column("実地検査の期限", due_on, Kind.DATE, group="監督"))
+    return columns

@@ -1,0 +1,251 @@
+"""The contracts that a department has to renew (年度更新), and when each of them runs out."""
+
+from collections.abc import Collection, Iterable, Mapping
+from copy import copy
+from dataclasses import dataclass
+from datetime import date, timedelta
+from typing import Any
+from zlib import crc32
+
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
+from django.utils import timezone
+
+from nerima_core.common import fiscal_year
+from nerima_core.history.facts import ChangedFact
+from nerima_core.organization import modules
+from nerima_core.organization.models import Department
+from nerima_core.organization.models.departments import with_predecessors
+from registry.records.models import EndingAnswer, OutsourcingVersion, PeriodEnd, Renewal, RenewalBatch, RenewalLine
+from registry.records.models.record_versions import end_in_effect
+from registry.records.models.renewals import OPEN, BatchStatus, RenewalChoice
+from registry.records.register import facts
+from registry.records.register.services.revisions import set_start
+from registry.records.states import UNDECIDED, Status
+
+AHEAD = timedelta(days=120)  # so April's contracts are a task from December on
+_YEAR, _DAY = timedelta(days=365), timedelta(days=1)
+
+
+@dataclass(frozen=True)
+class Contract:
+    """The latest version of an outsourcing, with the last day of its present contract."""
+
+    record: OutsourcingVersion
+    last_day: date
+
+    @property
+    def title(self) -> str:
+        """A migrated record may have no subject."""
+        return self.record.subject or str(self.record)
+
+    @property
+    def is_assumed(self) -> bool:
+        """Whether the sheet names no such day, and it is the end of the fiscal year."""
+        return self.last_day not in (self.record.contract_to.end, self.record.last_day)
+
+    @property
+    def next_period(self) -> tuple[date, date]:
+        """The first and the last day of the following year."""
+        first = self.last_day + _DAY
+        return first, date(first.year + 1, first.month, 1) + (first.day - 2) * _DAY
+
+
+def candidates(day: date) -> QuerySet[OutsourcingVersion]:
+    """What `due` chooses from: not over for a year, and neither followed, being changed nor said to end."""
+    return _running_out(day).filter(~_is_followed())
+
+
+def _is_followed() -> Exists:
+    followers = OutsourcingVersion.objects.filter(replaces=OuterRef("pk"), is_called_off=False)
+    return Exists(followers.exclude(status__in=[Status.WITHDRAWN, Status.REJECTED]))
+
+
+def pending(day: date) -> QuerySet[OutsourcingVersion]:
+    """Those that have left the task 年度更新 for an undecided change or end, or for the head's approval."""
+    return _running_out(day).filter(is_requested())
+
+
+def is_requested() -> Q:
+    """Return the condition that a version's change or end is undecided, or that its renewal awaits the head."""
+    undecided = OutsourcingVersion.objects.filter(replaces=OuterRef("pk"), status__in=UNDECIDED, valid_from=None)
+    lines = RenewalLine.objects.filter(record=OuterRef("pk"), batch__status=BatchStatus.AWAITING_HEAD)
+    awaits_head = Exists(lines.exclude(choice=RenewalChoice.NONE)) & ~_is_followed()
+    return Q(Exists(undecided.exclude(end_in_effect())) | awaits_head)
+
+
+def undecided(records: Iterable[OutsourcingVersion], day: date) -> set[int]:
+    """Return the keys of those records whose renewal or end is still to be entered or decided."""
+    if not modules.is_on("renew_contracts"):
+        return set()
+    keys = [contract.record.pk for contract in with_last_days(records, day)]
+    return set((candidates(day) | pending(day)).filter(pk__in=keys).values_list("pk", flat=True))
+
+
+def may_run_out(record: OutsourcingVersion, day: date) -> bool:
+    """Return False where the record's own days keep it out of `candidates` and `pending`."""
+    if record.valid_from is None or record.contract_renewal == Renewal.NONE:
+        return False
+    if (record.valid_to or date.max) <= day - _YEAR:
+        return False
+    last_day = min(record.last_day or date.max, record.contract_to.end or date.max)
+    return record.contract_renewal == Renewal.YEARLY or last_day <= day + AHEAD
+
+
+def _running_out(day: date) -> QuerySet[OutsourcingVersion]:
+    since, until = day - _YEAR, day + AHEAD
+    may_end = (
+        Q(contract_renewal=Renewal.YEARLY)
+        | Q(valid_to__lte=until + _DAY)
+        | Q(contract_to__end__gte=since.isoformat(), contract_to__end__lte=until.isoformat())
+    )
+    # What was over when it was migrated is asked of nobody.
+    lasted = Q(valid_to__gt=since) & (Q(proposal__migrated_on=None) | Q(proposal__migrated_on__lt=F("valid_to")))
+    answers = PeriodEnd.objects.filter(outsourcingversion=OuterRef("pk"), until=OuterRef("valid_to"))
+    return OutsourcingVersion.objects.filter(
+        may_end,
+        Q(valid_to=None) | lasted,
+        ~Exists(answers.filter(answer=EndingAnswer.ENDS)),
+        valid_from__isnull=False,
+        is_superseded=False,
+    ).exclude(contract_renewal=Renewal.NONE)
+
+
+def runs_out_for_renewal(day: date) -> Q:
+    """Outsourcings whose own period ends soon, and which say that they are renewed or end with the fiscal year."""
+    last_day = fiscal_year.last_day(fiscal_year.of(day))
+    lasts = Q(contract_to__end="") | Q(contract_to__end__gte=last_day.isoformat())
+    seems_yearly = Q(lasts, contract_renewal="", valid_to=last_day + _DAY)
+    return Q(
+        Q(contract_renewal__in=[Renewal.YEARLY, Renewal.AUTOMATIC]) | seems_yearly, valid_to__lte=day + AHEAD + _DAY
+    )
+
+
+def due(rows: QuerySet[OutsourcingVersion], day: date) -> list[Contract]:
+    """Of the `candidates` in `rows`, those that run out soon or have done so, the earliest first; one query."""
+    return with_last_days(rows.select_related("proposal__department__parent", "transferred_to__parent"), day)
+
+
+def with_last_days(records: Iterable[OutsourcingVersion], day: date) -> list[Contract]:
+    """The same of records that are read already."""
+    found = [Contract(record, last) for record in records if (last := _last_day(record, day))]
+    return sorted(found, key=lambda one: (one.last_day, one.record.activity_number, one.record.pk))
+
+
+def _last_day(record: Any, day: date) -> date | None:
+    """None while it is far, and where nothing says that the contract is a yearly one."""
+    named = None if record.contract_renewal == Renewal.AUTOMATIC else record.contract_to.end
+    if named is not None and named < max(record.valid_from, day - _YEAR):
+        named = None  # of an earlier contract: nobody kept the sheet up to date
+    if named is None and record.contract_renewal == Renewal.YEARLY:
+        named = _end_of_year(record, day)
+    last: date | None = min(filter(None, (named, record.last_day)), default=None)
+    if last is None or last > day + AHEAD:
+        return None
+    return last if record.contract_renewal or _ends_a_year(last) else None
+
+
+def _end_of_year(record: Any, day: date) -> date | None:
+    last = fiscal_year.last_day(fiscal_year.of(day + AHEAD + _DAY) - 1)
+    goes_by_years = record.last_day is None or _ends_a_year(record.last_day)
+    return last if goes_by_years and last >= max(record.valid_from, record.proposal.migrated_on or date.min) else None
+
+
+def _ends_a_year(day: date) -> bool:
+    return day == fiscal_year.last_day(fiscal_year.of(day))
+
+
+def contracts_of(department: Department, day: date) -> list[Contract]:
+    """Those of a department, and of the ones whose work it took over."""
+    owned = OutsourcingVersion.owned_by(with_predecessors([department.pk], day=day))
+    return due(candidates(day).filter(owned), day)
+
+
+def under_way(department: Department, day: date) -> list[OutsourcingVersion]:
+    """The undecided changes and ends of its contracts that would be due without them."""
+    owned = OutsourcingVersion.objects.filter(OutsourcingVersion.owned_by(with_predecessors([department.pk], day=day)))
+    rows = OutsourcingVersion.objects.filter(replaces__in=owned, valid_from=None, status__in=UNDECIDED)
+    rows = rows.exclude(replaces__contract_renewal=Renewal.NONE).select_related("proposal", "replaces__proposal")
+    return [row for row in rows.order_by("pk") if _last_day(row.replaces, day)]
+
+
+def open_batch(department: Department, day: date) -> RenewalBatch | None:
+    """The batch that it works on. After a merger or split there may be several: its own, then the earlier."""
+    batches = list(RenewalBatch.objects.filter(status__in=OPEN).order_by("pk"))
+    if own := next((batch for batch in batches if batch.department_id == department.pk), None):
+        return own
+    earlier = with_predecessors([department.pk], day=day) if batches else set()
+    return next((batch for batch in batches if batch.department_id in earlier), None)
+
+
+def marked_lines(batch: RenewalBatch) -> list[RenewalLine]:
+    """The lines with a choice, in the order of the table."""
+    lines = batch.lines.exclude(choice=RenewalChoice.NONE).select_related(
+        "proposal", "record__proposal__department__parent", "record__transferred_to__parent"
+    )
+    return list(lines.order_by("last_day", "record__activity_number", "record"))
+
+
+def later_outcomes(lines: Collection[RenewalLine]) -> dict[int, str]:
+    """Return, by line, why the sheet that its approval made will never be in force."""
+    filed = {(line.proposal_id, line.record.outsourcing_id): line.pk for line in lines if line.proposal_id}
+    in_its_place = OutsourcingVersion.objects.filter(
+        outsourcing=OuterRef("outsourcing"), valid_from=OuterRef("valid_from"), is_superseded=False
+    )
+    sheets = OutsourcingVersion.objects.filter(
+        Q(is_called_off=True) | Q(~Exists(in_its_place), is_superseded=True),
+        proposal__in={proposal for proposal, _ in filed},
+    )
+    return {
+        filed[proposal, contract]: "取りやめ" if is_called_off else "効力発生前に終了"
+        for proposal, contract, is_called_off in sheets.values_list("proposal", "outsourcing", "is_called_off")
+        if (proposal, contract) in filed
+    }
+
+
+def note_exclusions(lines: Iterable[RenewalLine], department: Department, day: date) -> None:
+    """Set, without saving, why each line can no longer be approved for `department`; empty where it can."""
+    last_days = {one.record.pk: one.last_day for one in contracts_of(department, day)}
+    own = with_predecessors([department.pk], day=day)
+    for line in lines:
+        if line.record.owner.pk not in own:
+            line.exclusion = "他の課に移管されています。"
+        elif line.record_id not in last_days:
+            line.exclusion = "別の手続で、変更、終了または訂正が行われています。"
+        else:
+            line.exclusion = "" if last_days[line.record_id] == line.last_day else "契約期間の末日が変わっています。"
+
+
+def coming_changes(starts: Mapping[OutsourcingVersion, date], day: date) -> dict[int, list[ChangedFact]]:
+    """By record, what the sheet that follows it on that first day would print otherwise, where there is any."""
+    sheets = [copy(record) for record in starts]
+    for sheet, (record, first) in zip(sheets, starts.items(), strict=True):
+        sheet.pk, sheet.replaces, sheet.valid_from = None, record, None
+        set_start(sheet, first)
+    found = zip(starts, facts.outdated(sheets, day), strict=True)
+    return {record.pk: facts.changes(record, values) for record, values in found if values}
+
+
+def changes_of(lines: Iterable[RenewalLine], day: date) -> dict[int, list[ChangedFact]]:
+    """The same for the lines that get a new sheet."""
+    going_on = (line for line in lines if line.choice != RenewalChoice.END and not line.exclusion)
+    return coming_changes({line.record: line.starts_on for line in going_on if line.starts_on}, day)
+
+
+def digest(shown: object) -> str:
+    """For a page to say what it showed."""
+    return f"{crc32(repr(shown).encode()):08x}"
+
+
+def version_part(line: RenewalLine, changes: Mapping[int, list[ChangedFact]]) -> str:
+    """A line's key where it is left out, that with a digest where its new sheet changes, else empty."""
+    if found := changes.get(line.record_id):
+        return f"{line.pk}.{digest(found)}"
+    return str(line.pk) if line.exclusion else ""
+
+
+def version_of(
+    batch: RenewalBatch, lines: Collection[RenewalLine], changes: Mapping[int, list[ChangedFact]] | None = None
+) -> str:
+    """What the head has seen: the batch as it was saved, which of its lines are left out, and their `changes_of`."""
+    changes = changes_of(lines, timezone.localdate()) if changes is None else changes
+    return "-".join([str(batch.lock), *filter(None, (version_part(line, changes) for line in lines))])

@@ -1,0 +1,109 @@
+"""Where the comments on a proposal stand, and whether their cells have changed since."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from functools import cache
+
+from django.urls import reverse
+
+from registry.activities.cells.lines import PlacedComment
+from registry.activities.cells.states import SEE_COMMENTS, CommentState
+from registry.records.filings.links import part_url, question_url
+from registry.records.filings.topics import CHANGE_DAY, CHOICE, column_of, day_field, query_for
+from registry.records.interview.cells import all_questions
+from registry.records.models import Paper, Proposal, RecordVersion, ReviewComment
+from registry.records.review.commenting import places_of, reason_lines
+from registry.records.review.services.comments import Part
+from registry.records.sheets.kinds import kind_of
+
+OWN = "filing-"  # begins the key of a line that the proposal says of itself
+
+
+def _field_wordings(part: Part) -> dict[str, str]:
+    return {place.name: place.text for place in places_of(part)}
+
+
+def wordings_of(part: Part, fields: Mapping[str, str] | None = None) -> dict[str, str]:
+    """Return what it says under each name that a comment can have: of a field, a cell or a choice.
+
+    A cell that is named after its first field says all that it prints.
+    """
+    texts = dict(_field_wordings(part) if fields is None else fields)
+    if not isinstance(part, RecordVersion) or part.is_end:
+        return texts
+    choices = [question for question in all_questions(part) if question.choices]
+    cells: dict[str, list[str]] = {}
+    for question in choices:
+        cells.setdefault(question.cell, []).append(question.words(part))
+        texts[CHOICE + question.key] = question.words(part)
+    for field in kind_of(part).fields:
+        cells.setdefault(field.cell, []).append(texts.get(field.name, ""))
+    if part.is_change:
+        texts[CHANGE_DAY] = texts.get(day_field(part), "")
+    return texts | {cell: "\n".join(filter(None, words)) for cell, words in cells.items()}
+
+
+def without_other_mends(text: str, comment: ReviewComment, part: Part, told: Iterable[ReviewComment]) -> list[str]:
+    """Return its lines, but for the sentences of choices that have a comment of their own: they answer that one."""
+    sentences: set[str] = set()
+    if isinstance(part, RecordVersion):
+        commented = {other.field for other in told if other != comment and other.is_about(part)}
+        for question in all_questions(part):
+            if question.target(part) == comment.field and commented & {question.cell, CHOICE + question.key}:
+                sentences.update(question.sentences(list(question.choices)))
+    return [line for line in text.splitlines() if line not in sentences]
+
+
+def place_comments(
+    proposal: Proposal, parts: Sequence[RecordVersion | Paper], comments: Iterable[ReviewComment]
+) -> list[PlacedComment]:
+    """`parts` are the tabs. Nobody can answer for a sheet or paper that was removed, so its comments go."""
+    numbers: dict[Part, int] = {part: number for number, part in enumerate(parts, start=1)}
+    comments = list(comments)
+    told = [comment for comment in comments if comment.state in (CommentState.OPEN, CommentState.DONE)]
+    fields = cache(_field_wordings)
+    wordings = cache(lambda part: wordings_of(part, fields(part)))
+
+    def has_changed(comment: ReviewComment, part: Part) -> bool:
+        # Up to 0.8.0 a comment kept the wording of one field, also where its cell prints more.
+        is_ticked = comment.state == CommentState.DONE and not comment.reply
+        if not is_ticked and fields(part).get(comment.field) == comment.wording:
+            return False
+        now = wordings(part).get(comment.field, comment.wording)
+        then = without_other_mends(comment.wording, comment, part, told)
+        return without_other_mends(now, comment, part, told) != then
+
+    placed = []
+    for comment in comments:
+        part: Part = comment.record or comment.paper or proposal
+        if part is proposal:
+            tab = ""
+            field = OWN + comment.field
+            where = "案件"
+        elif number := numbers.get(part):
+            part = parts[number - 1]
+            tab = str(number)
+            field = column_of(comment.field)
+            where = _name(part, number)
+        else:
+            continue
+        is_mended = comment in told and has_changed(comment, part)
+        reply_url = reverse("answer_comments", args=[proposal.pk], query={"comment": comment.pk})
+        placed.append(PlacedComment(comment, tab, field, where, _edit_url(part, comment.field), reply_url, is_mended))
+    return placed
+
+
+def _name(part: RecordVersion | Paper, number: int) -> str:
+    return f"資料「{part}」" if isinstance(part, Paper) else f"{number}枚目　{kind_of(part).label}"
+
+
+def _edit_url(part: Part, field: str) -> str:
+    if isinstance(part, RecordVersion):
+        return question_url(part, **query_for(part, field))
+    query = "?checking=1" if isinstance(part, Proposal) else ""
+    return f"{part_url(part)}{query}#id_{field}"
+
+
+def own_reason(proposal: Proposal, comments: Iterable[ReviewComment]) -> str:
+    """Return the reason of the 差戻し without the lines that only repeat the comments."""
+    repeated = {SEE_COMMENTS, *reason_lines(comments).splitlines()}
+    return "\n".join(line for line in proposal.return_reason.splitlines() if line not in repeated).strip()

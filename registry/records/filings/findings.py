@@ -1,0 +1,48 @@
+"""The checks of a proposal as its one list of findings, each at the lines that can settle it."""
+
+from collections.abc import Iterator, Sequence
+
+from registry.activities.cells.lines import Finding, FindingSpot, Level
+from registry.records.filings.topics import column_of
+from registry.records.models import Paper, RecordVersion
+from registry.records.review.checks.places import CLAUSES_FIELD, notes, places
+from registry.records.review.checks.running import Checked, Checks
+
+_MISSING = "F1"  # an empty cell says so itself
+
+
+def findings_of(checks: Checks, parts: Sequence[RecordVersion | Paper]) -> list[Finding]:
+    """`parts` are the tabs."""
+    found = [_finding(result, checks, parts) for result in checks.found]
+    return found + [Finding(answer.label, "", Level.UNCONFIRMED, url=answer.url) for answer in checks.newly_unconfirmed]
+
+
+def _finding(result: Checked, checks: Checks, parts: Sequence[RecordVersion | Paper]) -> Finding:
+    if result.answer:
+        changed = "（その後に変更あり）" if result.changed_after else ""
+        return Finding(result.rule.name, f"{result.words}\n回答{changed}：{result.answer.reason}", Level.ANSWERED)
+    mends = places(result, checks.reading, may_edit=True)
+    return Finding(
+        result.rule.name,
+        "\n".join(_words(result)),
+        Level.STOP if result.is_stop else Level.WARNING,
+        tuple(_spots(result, checks, parts)) if mends else (),
+        mends[0].url if mends else "",
+    )
+
+
+def _words(result: Checked) -> Iterator[str]:
+    yield result.words
+    if finding := result.finding:
+        yield from finding.lines
+        if finding.parts:
+            yield f"{result.rule.parts_label}：{'、'.join(finding.part_labels)}"
+
+
+def _spots(result: Checked, checks: Checks, parts: Sequence[RecordVersion | Paper]) -> Iterator[FindingSpot]:
+    for note in notes(result, checks.reading):
+        if note.field != CLAUSES_FIELD and result.rule.code != _MISSING:
+            tab = str(parts.index(note.row) + 1)
+            is_sentence = bool(note.lines) and all(line.endswith("。") for line in note.lines)
+            words = "\n".join(note.lines if is_sentence else [note.words, *note.lines])
+            yield FindingSpot(tab, column_of(note.field), words, note.place(may_edit=True).url)

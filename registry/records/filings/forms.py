@@ -1,0 +1,193 @@
+"""The forms of one cell: its questions, the day and reason of a 変更."""
+
+from collections.abc import Sequence
+from datetime import date
+from typing import cast
+
+from django import forms
+from django.http import QueryDict
+from django.utils import timezone
+from django.utils.html import format_html
+
+from nerima_core.common.wareki import PartialDate, format_date
+from nerima_core.web.forms import day_box, text_box, token_field
+from nerima_core.web.interview import CHIPS
+from registry.activities.coming import Plan
+from registry.activities.plans.menu import plan_url
+from registry.records.filings.topics import ITEM_FIELDS, Topic, day_field
+from registry.records.interview import stored
+from registry.records.interview.cells import question_of
+from registry.records.interview.forms import PageArguments, PageForm
+from registry.records.interview.script import Question
+from registry.records.models import LinkageVersion, RecordVersion
+from registry.records.models.grounds import NumberData, SensitiveData
+from registry.records.models.parts import WithPeriod
+from registry.records.proposals.late_filings import start_of
+from registry.records.register.services.revisions import UNTOUCHED
+from registry.records.sheets import data_categories
+from registry.records.sheets.values import written
+
+_CATEGORIES = {"sensitive_data": SensitiveData.choices, "number_data": NumberData.choices}
+_FIRST_DAYS = ("period_from", "continues_from")
+_STARTS = {*_FIRST_DAYS, "linked_on"}
+_OTHER_PERIOD = {"period_from": "変更する日（末日を定める場合）", "continues_from": "変更する日（以降継続にする場合）"}
+_MOVE_LINK = '開始の日が変わる場合は、<a href="{}">日付の変更</a>から申請します。'
+_FROM_THIS_DAY = "この日から、変更後の内容になります。"
+
+
+def _is_coming_start(record: RecordVersion) -> bool:
+    """A change from a later day would leave the record in force from this one."""
+    if record.valid_from is None or record.valid_from <= timezone.localdate():
+        return False
+    first = record.linked_on if isinstance(record, LinkageVersion) else cast(WithPeriod, record).first_day
+    return not record.is_change or first.start == record.valid_from
+
+
+class CellForm:
+    """The questions of a topic. Where they change the items, 要配慮個人情報 and 特定個人情報 are asked anew."""
+
+    def __init__(
+        self, data: QueryDict | None, record: RecordVersion, topic: Topic, records: Sequence[RecordVersion] = ()
+    ) -> None:
+        self.record = record
+        self.topic = topic
+        questions = list(topic.questions)
+        self.has_items = not ITEM_FIELDS.isdisjoint(topic.names(record))
+        if self.has_items and (categories := question_of(record, "sensitive_data")):
+            questions.append(categories)
+        self.page = PageForm(
+            data, record, questions, cell=topic.cell, only=topic.only, records=records, fills_earlier=True
+        )
+        self.form = self.page.form
+        self.form.needed -= {question.key for question in self.page.choices}
+        if self.has_items:
+            self._ask_categories()
+        if record.is_change and record.valid_from is None and day_field(record) in self.form.fields:
+            day = self.form[day_field(record)]
+            day.label = "変更する日"
+            day.help_text = _FROM_THIS_DAY
+        if topic.only:
+            self.form.fields[topic.only].required = True
+
+    def _ask_categories(self) -> None:
+        """未確認 is stored as "", which a radio button would show as chosen."""
+        for name, choices in _CATEGORIES.items():
+            field = forms.TypedChoiceField(
+                label=self.form[name].label,
+                help_text=self.form[name].help_text,
+                choices=[*choices, (stored.UNCONFIRMED, data_categories.UNCONFIRMED)],
+                coerce=lambda code: "" if code == stored.UNCONFIRMED else code,
+                required=False,
+                widget=forms.RadioSelect(CHIPS),
+            )
+            self.form.fields[name] = field
+            self.form[name].field = field
+            self.form.initial[name] = None
+        self.form.optional_notes = self.form.optional_notes | dict.fromkeys(_CATEGORIES, "項目を変更した場合は必須")
+
+    @property
+    def single_field(self) -> forms.BoundField | None:
+        """Return its only field, if that fits into the cell."""
+        if len(self.page.names) != 1 or self.page.choices:
+            return None
+        field = self.form[self.page.names[0]]
+        return field if isinstance(field.field.widget, forms.TextInput | forms.Textarea) else None
+
+    @property
+    def changed_values(self) -> dict[str, object]:
+        return {name: value for name, value in self.page.values.items() if value != getattr(self.record, name)}
+
+    @property
+    def changed_answers(self) -> dict[Question, list[str]]:
+        answers = self.page.answers.items()
+        return {question: answer for question, answer in answers if answer != question.answer(self.record)}
+
+    def is_valid(self) -> bool:
+        # A migrated sheet has no choices made, and mending one of its fields must not require them.
+        if not self.page.is_valid(is_strict=not self.page.choices):
+            return False
+        if self.has_items:
+            self._require_categories()
+        return not self.form.errors
+
+    def _require_categories(self) -> None:
+        changes_items = not ITEM_FIELDS.isdisjoint(self.changed_values)
+        for name in _CATEGORIES:
+            if self.form[name].data:
+                continue
+            del self.page.values[name]
+            if changes_items:
+                self.form.add_error(name, f"変更後の項目が{self.form[name].label}を含むかどうかを選択してください。")
+
+
+class ChangeForm(CellForm):
+    """A cell of an accepted record, the day and the reason. In the cell of the period, its first day is that day."""
+
+    def __init__(self, data: QueryDict | None, record: RecordVersion, topic: Topic, day: date | None) -> None:
+        super().__init__(data, record, topic)
+        is_continuing = day != record.valid_from
+        fields = self.form.fields
+        self.has_period = "period_from" in fields
+        self.coming_start = start_of(record) if _is_coming_start(record) and not is_continuing else None
+        if self.has_period:
+            self._ask_day_in_period(day)
+        else:
+            fields["starts_on"] = day_box("変更する日", initial=day, help_text=_FROM_THIS_DAY)
+        if self.coming_start:
+            link = format_html(_MOVE_LINK, plan_url(Plan(record, cast(date, record.valid_from))))
+            for name in fields.keys() & _STARTS:
+                self.form[name].help_text = link
+        fields["reason"] = text_box("変更の理由", rows=2)
+        fields["token"] = token_field()
+
+    def _ask_day_in_period(self, day: date | None) -> None:
+        """A start that is still to come stays in its field."""
+        record = self.record
+        if self.coming_start:
+            return
+        present = (
+            f"現在の期間（{written(cast(WithPeriod, record).first_day)}から）の途中の日なら、期間の初日は変わりません。"
+        )
+        for name in _FIRST_DAYS:
+            self.form.initial[name] = format_date(day) if day and getattr(record, name) else ""
+            self.form[name].label = "変更する日" if getattr(record, name) else _OTHER_PERIOD[name]
+            self.form[name].help_text = _FROM_THIS_DAY + present
+
+    def _refuse_moved_start(self, start: PartialDate) -> None:
+        given = self.form.cleaned_data
+        for name in given.keys() & _STARTS:
+            if given[name] and given[name].start not in (start.start, getattr(self.record, name).start):
+                self.form.add_error(name, "開始の日は、この欄では変更できません。「日付の変更」から申請してください。")
+
+    @property
+    def day_field(self) -> str:
+        if not self.has_period:
+            return "starts_on"
+        return "period_from" if self.form.cleaned_data["period_from"] else "continues_from"
+
+    @property
+    def starts_on(self) -> date | None:
+        day: PartialDate | date = self.form.cleaned_data[self.day_field]
+        return day.start if isinstance(day, PartialDate) else day
+
+    @property
+    def values(self) -> dict[str, object]:
+        """Return what the clerk has said. The rest is that of the version in force on the day."""
+        said = [*_CATEGORIES, *_FIRST_DAYS, "period_to"]
+        return self.changed_values | {name: value for name, value in self.page.values.items() if name in said}
+
+    def arguments(self) -> PageArguments:
+        arguments = self.page.arguments()
+        arguments["values"] = self.values
+        arguments["answers"] = self.changed_answers
+        return arguments
+
+    def is_valid(self) -> bool:
+        is_valid = super().is_valid()
+        if is_valid and self.coming_start:
+            self._refuse_moved_start(self.coming_start)
+        if is_valid and not (self.changed_values or self.changed_answers):
+            self.form.add_error(None, UNTOUCHED)
+        elif self.form.is_valid() and self.starts_on is None:
+            self.form.add_error("period_from", "変更後の内容になる日を入力してください。")
+        return self.form.is_bound and not self.form.errors

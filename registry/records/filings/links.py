@@ -1,0 +1,33 @@
+"""Where a clerk corrects a part of a draft."""
+
+from django.urls import reverse
+
+from registry.records.models import Paper, Proposal, RecordVersion
+from registry.records.sheets.kinds import kind_of
+from registry.records.states import Status
+
+
+def sheet_url(record: RecordVersion) -> str:
+    """Return the URL that leads to this sheet's tab of 回答の確認."""
+    return reverse("open_sheet", args=[kind_of(record), record.pk])
+
+
+def question_url(record: RecordVersion, **query: str) -> str:
+    """Return the page of the questions that `query` names (see `topics.find_topic`).
+
+    For an accepted record, that page starts a 変更.
+    """
+    if record.is_end:
+        return part_url(record)
+    route = "answer_cell" if record.status == Status.DRAFT else "revise_record"
+    return reverse(route, args=[kind_of(record), record.pk], query=query)
+
+
+def part_url(part: RecordVersion | Paper | Proposal) -> str:
+    if isinstance(part, Paper):
+        return reverse("edit_paper", args=[part.pk])
+    if isinstance(part, Proposal):
+        return reverse("edit_proposal", args=[part.pk])
+    if part.is_end:
+        return reverse("edit_end", args=[kind_of(part), part.pk])
+    return sheet_url(part)

@@ -1,0 +1,99 @@
+"""Saves one cell through the services of the interview and of a 変更."""
+
+from collections.abc import Iterable
+from datetime import date
+from typing import cast
+from uuid import UUID
+
+from django.db import transaction
+
+from nerima_core.history.once import once
+from nerima_core.history.writing import Actor
+from nerima_core.organization.locks import locked
+from registry.activities.cells.guards import version_to_change
+from registry.activities.cells.services import store_reply
+from registry.activities.cells.states import CommentState
+from registry.records.filings.comments import without_other_mends
+from registry.records.filings.topics import CHOICE, SENTENCE_FIELDS, column_of
+from registry.records.interview.cells import all_questions, cell_of
+from registry.records.interview.forms import PageArguments
+from registry.records.interview.services import answer_questions
+from registry.records.models import Proposal, RecordVersion, ReviewComment
+from registry.records.proposals.services.drafting import CHANGE_SUFFIX
+from registry.records.proposals.services.locks import lock_proposal, locked_record
+from registry.records.register.services.amending import revise_record
+from registry.records.register.services.revisions import START_FIELDS
+from registry.records.sheets.data_categories import FIELDS as CATEGORIES
+from registry.records.sheets.kinds import kind_of
+
+
+@transaction.atomic
+def answer_cell(record: RecordVersion, *, page: PageArguments, actor: Actor) -> list[str]:
+    """Save as `answer_questions` does. An open comment whose cell changes, on any sheet, is thereby answered."""
+    waiting = lock_proposal(record.proposal).comments.filter(state=CommentState.OPEN).with_subjects()
+    before = {comment: _commented_values(comment, waiting) for comment in waiting}
+    remaining = answer_questions(record, **page, actor=actor)
+    for comment in waiting.all():
+        if _commented_values(comment, before) != before[comment]:
+            comment.store_as(actor, action="answer_comments", state=CommentState.DONE)
+    return remaining
+
+
+def _commented_values(comment: ReviewComment, waiting: Iterable[ReviewComment]) -> list[object]:
+    record = comment.record
+    if record is None or record.is_end:
+        return []
+    name = column_of(comment.field)
+    if name.startswith(CHOICE):
+        return [question.answer(record) for question in all_questions(record) if CHOICE + question.key == name]
+    if name in SENTENCE_FIELDS:
+        return [without_other_mends(getattr(record, name), comment, record, waiting)]
+    cell = cell_of(record, name) if name in kind_of(record).editable else name
+    if not cell:
+        return [getattr(record, name, None)]
+    values = [getattr(record, field.name) for field in kind_of(record).fields if field.cell == cell]
+    return values + [question.answer(record) for question in all_questions(record) if question.cell == cell]
+
+
+@transaction.atomic
+def reply_to_comment(proposal: Proposal, *, comment: int, reply: str, actor: Actor) -> ReviewComment:
+    """修正せずに回答. Raises DomainError for a comment that has another reply, or awaits none."""
+    proposal = locked(proposal, actor, "answer_comments")
+    told = proposal.comments.filter(pk=comment).first()
+    store_reply(told, reply=reply, actor=actor, action="answer_comments")
+    return cast(ReviewComment, told)
+
+
+@once()
+def revise_cell(
+    record: RecordVersion, *, page: PageArguments, starts_on: date | None, reason: str, token: UUID, actor: Actor
+) -> Proposal:
+    """Begin a 変更 and save its first cell, or neither. Raises StaleEdit, OtherVersion, and as `revise_record`."""
+    record = locked_record(record, actor, "revise_record")
+    if existing := Proposal.objects.filter(token=token).first():
+        return existing
+    retyped = page["values"].keys() - START_FIELDS - set(CATEGORIES)
+    base = version_to_change(
+        record,
+        lock=page["lock"],
+        starts_on=starts_on,
+        read_cell=lambda version: [getattr(version, name) for name in retyped],
+    )
+    title = change_title(base)
+    proposal = revise_record(record, title=title, reason=reason, token=token, actor=actor, starts_on=starts_on)
+    draft = proposal.records()[0]
+    on_draft = page.copy()
+    on_draft["lock"] = draft.lock
+    answer_questions(draft, **on_draft, actor=actor)
+    return proposal
+
+
+def change_title(record: RecordVersion) -> str:
+    """The title of a proposal for several sheets, or one typed for an earlier change, would name something else."""
+    title = getattr(record, "subject", "")
+    if not title:
+        proposal = record.proposal
+        names_a_change = record.is_change and not proposal.title.endswith(CHANGE_SUFFIX)
+        fits = not names_a_change and len(proposal.records()) == 1
+        title = proposal.title if fits else f"{record}に係る{kind_of(record).short}"
+    return title.removesuffix(CHANGE_SUFFIX)[: 200 - len(CHANGE_SUFFIX)] + CHANGE_SUFFIX

@@ -1,0 +1,124 @@
+"""A 記録票 and a 資料 as tabs of their proposal."""
+
+from collections.abc import Sequence
+from functools import cached_property
+
+from django.urls import reverse
+from django.utils.safestring import SafeString
+
+from nerima_core.web.sheet_margins import Cell, SheetCells, former_texts, read_sheet
+from registry.activities.cells.entries import BEFORE, note_earlier
+from registry.activities.cells.lines import InlineField, PlacedComment, Sentence, SheetLine
+from registry.activities.cells.sheets import FilingSheet
+from registry.records.filings.forms import CellForm
+from registry.records.filings.links import part_url, question_url
+from registry.records.filings.topics import SENTENCE_FIELDS, cell_topic, find_topic, query_for
+from registry.records.filings.unprinted import unprinted_lines
+from registry.records.interview.cells import all_questions, cell_of
+from registry.records.models import Paper, RecordVersion
+from registry.records.register.superseded import filed_against
+from registry.records.review.commenting import places_of
+from registry.records.review.comparing import differs
+from registry.records.review.services.completeness import missing_fields
+from registry.records.sheets.kinds import kind_of
+
+
+class RecordSheet(FilingSheet):
+    """`records`: of its proposal. `returned`: the record as it was last given back."""
+
+    def __init__(
+        self,
+        record: RecordVersion,
+        records: Sequence[RecordVersion],
+        *,
+        returned: RecordVersion | None = None,
+        may_edit: bool = False,
+        marks_change: bool = True,
+    ) -> None:
+        self.record = record
+        self.records = records
+        self.returned = returned
+        self.may_edit = may_edit
+        self.marks_change = marks_change
+        self.kind = kind_of(record)
+        self.heading = "終了の内容" if record.is_end else "記録票に記載されない回答"
+        self.pdf_url = reverse("print_record", args=[self.kind, record.pk])
+
+    @cached_property
+    def earlier(self) -> list[tuple[str, RecordVersion]]:
+        """Return its former states, each with its label. The clerk knows what was mended."""
+        is_change = self.marks_change and not self.record.is_end
+        replaced = filed_against(self.record) if is_change else None
+        states = {BEFORE: replaced, "差戻し時": None if self.may_edit else self.returned}
+        return [(label, version) for label, version in states.items() if version]
+
+    @cached_property
+    def sheet(self) -> SheetCells:
+        return read_sheet(self.kind.sheet_code, self.record, self.earlier[0][1] if self.earlier else self.returned)
+
+    @cached_property
+    def is_incomplete(self) -> bool:
+        return bool(missing_fields(self.record))
+
+    @cached_property
+    def is_mended(self) -> bool:
+        return not self.may_edit and self.returned is not None and differs(self.returned, self.record)
+
+    def read(self) -> list[SheetLine]:
+        lines = [self._line(cell) for cell in self.sheet.cells]
+        for label, version in self.earlier:
+            note_earlier(lines, label, former_texts(self.kind.sheet_code, self.record, version))
+        printed = {line.key for line in lines}
+        return lines + unprinted_lines(self.record, self.records, printed, self.earlier)
+
+    def _line(self, cell: Cell) -> SheetLine:
+        record = self.record
+        names = frozenset(field.name for field in self.kind.fields if field.cell == cell.key)
+        line = SheetLine(cell.key, cell.label, cell.text, cell, names=frozenset() if record.is_end else names)
+        asks_own_day = cell.key == "changed_on" and record.valid_from  # as every 変更 does
+        if cell_topic(record, cell.key, self.records) and not asks_own_day:
+            line.url = question_url(record, cell=cell.key)
+        if self.may_edit and line.url:
+            missing = [name for name in missing_fields(record) if cell_of(record, name) == cell.key]
+            line.missing = [self.kind.label_of(name) for name in missing]
+            line.sentences = self._sentences(cell) if cell.key in SENTENCE_FIELDS else []
+        return line
+
+    def _sentences(self, cell: Cell) -> list[Sentence]:
+        """Return nothing for a text that no choice wrote. A mark never spans a line, so its markup splits safely."""
+        record = self.record
+        writers = {}
+        for question in all_questions(record):
+            if question.target(record) == cell.key:
+                writers.update(dict.fromkeys(question.written_on(record), question))
+        sentences = []
+        for text, html in zip(cell.text.split("\n"), "\n".join(cell.row.content).split("\n"), strict=True):
+            if writer := writers.get(text):
+                sentences.append(Sentence(SafeString(html), writer.label, question_url(record, question=writer.key)))
+            else:
+                sentences.append(Sentence(SafeString(html)))
+        return sentences if any(sentence.url for sentence in sentences) else []
+
+    def inline_field(self, line: SheetLine, placed: PlacedComment) -> InlineField | None:
+        topic = find_topic(self.record, self.records, query_for(self.record, placed.field))
+        asked = CellForm(None, self.record, topic, self.records) if topic else None
+        if asked is None or asked.single_field is None:
+            return None
+        return InlineField(asked.single_field, "records/filings/_shared.html", asked)
+
+
+class PaperSheet(FilingSheet):
+    """A 資料 is read by its sections. The department changes it in its own editor."""
+
+    heading = "資料の項目"
+
+    def __init__(self, paper: Paper, *, may_edit: bool) -> None:
+        self.paper = paper
+        self.may_edit = may_edit
+        self.label = f"資料「{paper}」"
+        self.pdf_url = reverse("print_paper", args=[paper.pk])
+
+    def read(self) -> list[SheetLine]:
+        editor = part_url(self.paper)
+        places = places_of(self.paper)
+        return [SheetLine(place.name, place.label, place.text, url=f"{editor}#id_{place.name}") for place in places]

@@ -1,0 +1,108 @@
+"""記録票に記載されない回答: what a sheet's filing says and no sheet of its proposal prints."""
+
+from collections.abc import Collection, Iterator, Sequence
+from datetime import date
+from typing import cast
+
+from nerima_core.common.wareki import format_date
+from registry.activities.cells.lines import SheetLine
+from registry.records.filings.links import question_url
+from registry.records.filings.topics import CHANGE_DAY, CHOICE, day_field
+from registry.records.interview.cells import all_questions, cell_of, printing_cells, question_of
+from registry.records.interview.script import Question
+from registry.records.interview.steps import applies, follows
+from registry.records.models import RecordVersion
+from registry.records.review.comparing import text_of
+from registry.records.sheets.data_categories import FIELDS as CATEGORIES
+from registry.records.sheets.data_categories import UNCONFIRMED
+from registry.records.sheets.kinds import kind_of
+from registry.records.sheets.kinds.base import is_empty
+from registry.records.sheets.values import written
+
+Earlier = Sequence[tuple[str, RecordVersion]]
+
+
+def unprinted_lines(
+    record: RecordVersion, records: Sequence[RecordVersion], printed: Collection[str], earlier: Earlier = ()
+) -> list[SheetLine]:
+    """`records`: of the proposal. `printed`: the rows that this sheet has. `earlier`: its former states, named."""
+    if record.is_end:
+        url = question_url(record)
+        return [
+            SheetLine("ends_on", "終了する日", format_date(cast(date, record.ends_on)), url=url),
+            SheetLine("reason", "終了の理由", record.end_reason, url=url),
+        ]
+    lines = [*_fields(record, records, printed, earlier), *_choices(record, records, printed, earlier)]
+    # Only a linkage has a cell for the day of a change. The other sheets begin their period on that day.
+    if record.is_change and record.valid_from is None and "changed_on" not in printed:
+        day = written(getattr(record, day_field(record)))
+        lines.insert(0, SheetLine(CHANGE_DAY, "変更する日", day, url=question_url(record, day="1")))
+    return lines
+
+
+def _fields(
+    record: RecordVersion, records: Sequence[RecordVersion], printed: Collection[str], earlier: Earlier
+) -> Iterator[SheetLine]:
+    kind = kind_of(record)
+    for field in kind.fields:
+        question = question_of(record, field.name)
+        if question is None or field.cell in printed:
+            continue
+        text = _field_text(record, field.name)
+        if text or applies(question, record, records):
+            line = SheetLine(field.name, kind.label_of(field.name), text, url=question_url(record, field=field.name))
+            if not text and not is_empty(getattr(record, field.name)):
+                line.label += "の補足"  # the choices wrote all of it, so only the clerk's own words are blank
+            former = [(label, _field_text(version, field.name)) for label, version in earlier]
+            line.earlier = [(label, words) for label, words in former if words != text]
+            if field.name == "sensitive_data" and record.sensitive_data == "yes":
+                line.note = "業務登録と個人情報ファイル簿の記載を確認してください。"
+            yield line
+
+
+def _choices(
+    record: RecordVersion, records: Sequence[RecordVersion], printed: Collection[str], earlier: Earlier
+) -> Iterator[SheetLine]:
+    for question in all_questions(record):
+        if not question.choices or not applies(question, record, records) or question.cell in printed:
+            continue
+        sharing = _sharing(record, records, question)
+        if any(_prints_sentence(other, question) for other in sharing):
+            continue
+        if question.per_filing and record.valid_from:
+            continue  # it was about the filing that made this version
+        url = question_url(record, question=question.key)
+        line = SheetLine(CHOICE + question.key, question.label, question.words(record), url=url)
+        if not record.valid_from and any(_has_sentence(other, question) for other in sharing):
+            line.note = "この回答から作成した文は、書き換えられています。回答が記録票の記載と合うか確認してください。"
+        former = [(label, question.words(version)) for label, version in earlier if not question.per_filing]
+        line.earlier = [(label, words) for label, words in former if words and words != line.text]
+        yield line
+
+
+def _sharing(record: RecordVersion, records: Sequence[RecordVersion], question: Question) -> list[RecordVersion]:
+    """Return the record, and the sheets of other kinds that have the same answer."""
+    others = [other for other in records if type(other) is not type(record)]
+    return [record, *(other for other in others if follows(record, other, question))]
+
+
+def _has_sentence(record: RecordVersion, question: Question) -> bool:
+    """Return whether the answer writes a sentence into a printed cell."""
+    return bool(cell_of(record, question.target(record)) and question.written_on(record))
+
+
+def _prints_sentence(record: RecordVersion, question: Question) -> bool:
+    """A sentence that was reworded no longer leads to its choice, which is then listed here."""
+    if not printing_cells(question, record):
+        return False
+    lines = getattr(record, question.target(record), "").splitlines()
+    return any(sentence in lines for sentence in question.written_on(record))
+
+
+def _field_text(record: RecordVersion, name: str) -> str:
+    """Leave out the sentences of the choices, which have their own lines."""
+    if is_empty(getattr(record, name)):
+        return UNCONFIRMED if name in CATEGORIES else ""
+    writers = [question for question in all_questions(record) if question.target(record) == name]
+    sentences = {sentence for question in writers for sentence in question.written_on(record)}
+    return "\n".join(line for line in text_of(record, name).splitlines() if line not in sentences)

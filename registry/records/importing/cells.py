@@ -1,0 +1,351 @@
+"""How the values of a record stand in the cells of a table."""
+
+import re
+import unicodedata
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from typing import Any
+
+from django.db.models import TextChoices
+
+from nerima_core.common.plausibility.kinds import Kind
+from nerima_core.common.rows import Column, checked
+from nerima_core.common.tables.characters import same_text
+from nerima_core.common.text import name_key
+from nerima_core.common.values import Read, dates, names
+from nerima_core.common.wareki import BLANK, DateTextError, PartialDate
+from nerima_core.exchange.cells import (
+    SEPARATOR,
+    Choices,
+    Lines,
+    Name,
+    PartialDay,
+    Text,
+    UnknownValueError,
+    plain,
+    spelling_key,
+)
+from nerima_core.exchange.departments import DepartmentName
+from nerima_core.exchange.drafts import Remark
+from registry.records.contracts.partner_names import partner_key
+from registry.records.importing.businesses import Business, BusinessBook
+from registry.records.importing.services.migrating import bare_consultation_number
+from registry.records.models import Ground
+from registry.records.register.hits import read_number
+
+_WITHOUT_YEAR = re.compile(r"(?:[同翌]年)?\d+月.*|\d\d?[/／]\d+|\d+(?:年|.月)間|年度末")
+_NONE = {"なし", "無", "無し"}
+_SHOWN = 60  # characters of a cell in a message
+
+
+def _same_words(old: str | None, new: str, encoding: str) -> bool:
+    return same_text(plain(old), new, encoding) or spelling_key(old) == spelling_key(new)
+
+
+class Words(Text):
+    """A text that is the same in another width or with other spaces and line breaks."""
+
+    takes_parts = True
+
+    def same(self, old: Any, new: Any) -> bool:
+        """Whether the register says it already."""
+        return _same_words(old, new, self.encoding)
+
+
+class PartnerName(Name):
+    """The name of a partner, which is the same with ㈱ for 株式会社. An address in its cell goes to `address`."""
+
+    kind = Kind.ORGANISATION
+
+    def __init__(self, name: str = "partner_name", address: str = "partner_address") -> None:
+        super().__init__()
+        self.name, self.address = name, address
+
+    def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> str:
+        """The name alone, unless the register has the whole text as the name."""
+        whole = super().clean(value)
+        read = names.read_party(plain(value))
+        if draft is None or read.value.name == whole or self.same(draft.state.get(self.name), whole):
+            return whole
+        name, address = self.used(read, draft)
+        if address:
+            draft.values[self.address] = address
+            draft.remarks.append(Remark(self.label, f"「{address[:_SHOWN]}」は、住所として読みました。"))
+        return name
+
+    def same(self, old: Any, new: Any) -> bool:
+        """Whether it is another spelling of the same name."""
+        return super().same(old, new) or partner_key(old or "") == partner_key(new)
+
+
+class PartnerAddress(Name):
+    """Its own cell, else what stood beside the name; its column follows that of the name."""
+
+    def __init__(self, attribute: str = "partner_address") -> None:
+        super().__init__()
+        self.attribute = attribute
+
+    def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> str:
+        """The address."""
+        own, beside = super().clean(value), draft.values.get(self.attribute, "") if draft else ""
+        return self.used(Read(own or beside, beside if own and not self.same(own, beside) else ""), draft)
+
+
+class ConsultationNumber(Name):
+    """諮問番号."""
+
+    def clean(self, value: Any, row: Any = None, **kwargs: Any) -> str:
+        """Without 諮問第 and 号."""
+        return bare_consultation_number(super().clean(value))
+
+    def same(self, old: Any, new: Any) -> bool:
+        """Whether it is the same number."""
+        return super().same(bare_consultation_number(old or ""), new)
+
+
+class SmallNumber(Text):
+    """A figure of the criteria, as 「1」 or 「類型1」."""
+
+    def clean(self, value: Any, row: Any = None, **kwargs: Any) -> int | None:
+        """The number; None for an empty cell."""
+        text = unicodedata.normalize("NFKC", plain(value)).removeprefix("類型").strip()
+        if text and not re.fullmatch(r"[0-9]{1,4}", text):
+            raise ValueError("4桁までの数字で記入してください。")
+        return int(text) if text else None
+
+    def same(self, old: Any, new: Any) -> bool:
+        """Whether it is the same number."""
+        return bool(old == new)
+
+
+class Date(PartialDay):
+    """A partial date. Another spelling is no change, because a spreadsheet respells dates when it saves."""
+
+    def same(self, old: Any, new: Any) -> bool:
+        """Whether both mean the same days; `new` may still be a text."""
+        old = old or BLANK
+        if isinstance(new, str):
+            return plain(old) == new
+        return bool((old.start, old.end) == (new.start, new.end))
+
+
+class Start(Date):
+    """The start, or the whole period in one cell (「R3.4.1～R4.3.31」), whose end then stands for an empty `End`."""
+
+    def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> PartialDate:
+        """The start."""
+        period = None if self.same(draft.state.get("start"), plain(value)) else dates.read_period(plain(value))
+        if period is None:
+            return super().clean(value, row, draft=draft)
+        start, draft.values["end"] = self.used(period, draft)
+        if period.value.end and not re.search(r"[～〜~至]|から", plain(value)):
+            draft.remarks.append(Remark(self.label, f"「{start}」から「{period.value.end}」までの期間と読みました。"))
+        return super().clean(start.text, row, draft=draft)
+
+
+class End(Date):
+    """The last day, or a word for none."""
+
+    def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> PartialDate:
+        """The end; blank for a record that goes on."""
+        text = plain(value)
+        if (rest := dates.no_end(text)) is not None:
+            end = self.used(Read(BLANK, rest), draft)
+        else:
+            end = super().clean(_after_start(text, draft), row, draft=draft)
+        of_the_period: PartialDate = draft.values.get("end", BLANK) if draft else BLANK
+        if end and of_the_period and not self.same(of_the_period, end):
+            raise ValueError(f"期間の欄にある末日（{of_the_period}）と異なります。どちらかに合わせてください。")
+        return end or of_the_period
+
+
+def _after_start(text: str, draft: Any) -> str:
+    """An end that leaves its year to the start's cell (「9月30日」, 「1年間」), written out."""
+    words = (dates.split_period(text) or ("", text))[1].removesuffix("まで")
+    if draft and draft.values.get("start") and _WITHOUT_YEAR.fullmatch(words.strip()):
+        return dates.end_after(draft.values["start"], words).text
+    return text
+
+
+def start_in(text: Any) -> PartialDate:
+    """The start that a cell holds; blank where it cannot be read, which is said at the cell."""
+    with suppress(DateTextError):
+        return dates.read_date(plain(text)).value
+    return BLANK
+
+
+class RecordDepartment(DepartmentName):
+    """A department of today, or the former one that kept the record when it began, if another has succeeded it."""
+
+    start_label = ""  # the heading of the start; set before the rows are read
+
+    def __init__(self, attribute: str) -> None:
+        super().__init__()
+        self.attribute = attribute
+
+    def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> Any:
+        """The department; None for an empty cell."""
+        text, standing = plain(value), draft.state.get(self.attribute)
+        if standing is not None and self.is_named(standing, text):
+            return standing
+        try:
+            return super().clean(value, row, draft=draft)
+        except ValueError:
+            began = start_in(row.get(self.start_label)).start
+            then = self.book.bearers(text, began) if began and not self.book.bearers(text, self.today) else []
+            if len(then) == 1 and self.book.successors.get(then[0].pk):
+                return then[0]
+            raise
+
+
+class _BusinessCell(Text):
+    """A cell that names the business in `attribute`; `book` is set before the rows are read."""
+
+    book: BusinessBook
+    is_said_once, kind = True, Kind.NAME
+
+    def __init__(self, attribute: str) -> None:
+        super().__init__()
+        self.attribute = attribute
+
+
+class BusinessNumber(_BusinessCell):
+    """業務登録番号: names the business, unless the name beside it is to say more."""
+
+    def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> str:
+        """The number as typed. UnknownValueError for one that no business has."""
+        text, standing = plain(value), draft.state.get(self.attribute)
+        if not text:
+            return ""
+        found = standing if standing and self.same(standing.number, text) else self.book.numbered(text)
+        if found is None:
+            raise UnknownValueError(
+                f"業務登録番号「{text[:_SHOWN]}」の業務は登録されていません。先に業務登録を取り込むか、番号を空欄にしてください。",
+                sorted(one.number for one in self.book.by_id.values() if one.number),
+            )
+        draft.values[self.attribute] = found
+        return text
+
+    def same(self, old: Any, new: Any) -> bool:
+        """Whether it is another spelling of the same number."""
+        return (read_number(old or "") or plain(old)) == (read_number(new) or new)
+
+
+class BusinessName(_BusinessCell):
+    """業務の名称: a registered business by any name that it has borne; number and department tell namesakes apart."""
+
+    def __init__(self, attribute: str, department: str) -> None:
+        super().__init__(attribute)
+        self.department = department
+
+    def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> Business | None:
+        """The business. UnknownValueError where none or several bear the name, or the number is another's."""
+        text, standing = plain(value), draft.state.get(self.attribute)
+        numbered: Business | None = draft.values.get(self.attribute)
+        if not text:
+            return numbered
+        if standing and _same_words(standing.name, text, self.encoding) and numbered in (None, standing):
+            return standing  # type: ignore[no-any-return]
+        named = self.book.named(text)
+        if numbered is not None:
+            return self._with_number(text, named, numbered)
+        if not named:
+            raise self._unknown(text)
+        return self._one_of(text, named, draft.values.get(self.department))
+
+    def options(self) -> list[str]:
+        """Every business, under a name that means no other."""
+        return sorted(self.book.labels.values())
+
+    def _with_number(self, text: str, named: list[Business], numbered: Business) -> Business:
+        for one in named:
+            if one.key == numbered.key:
+                return one
+        label = self.book.label(numbered)
+        raise UnknownValueError(
+            f"業務登録番号 {numbered.number} は「{label}」の番号で、「{text[:_SHOWN]}」と一致しません。"
+            "どちらの業務か確認してください。",
+            [label],
+        )
+
+    def _one_of(self, text: str, named: list[Business], department: Any) -> Business:
+        own = [one for one in named if department and self.book.has_run(department.pk, one)]
+        if len(own or named) == 1:
+            return (own or named)[0]
+        labels = [self.book.label(one) for one in own or named]
+        raise UnknownValueError(
+            f"「{text[:_SHOWN]}」という業務は{len(labels)}件あります。業務登録番号を記入するか、つぎから選択してください："
+            f"{_quoted(labels[:10])}",
+            labels,
+        )
+
+    def _unknown(self, text: str) -> UnknownValueError:
+        near = self.book.nearest(text)
+        advice = f"名称の近い業務：{_quoted(near)}" if near else "先に業務登録を取り込んでください。"
+        choices = dict.fromkeys([*near, *self.book.labels.values()])
+        return UnknownValueError(f"「{text[:_SHOWN]}」という業務は登録されていません。{advice}", choices)
+
+    def render(self, value: Any, obj: Any = None, **kwargs: Any) -> str:
+        """Its name."""
+        return value.name if value else ""
+
+    def same(self, old: Any, new: Any) -> bool:
+        """Whether it is the same business."""
+        return bool((old and old.key) == (new and new.key))
+
+
+def _quoted(labels: list[str]) -> str:
+    return "、".join(f"「{label}」" for label in labels)
+
+
+class Grounds(Choices):
+    """根拠: the boxes of the form, those of the Act also by their article alone (法第69条第2項第2号)."""
+
+    def __init__(self, of_the_act: Sequence[TextChoices]) -> None:
+        labels = {ground.value: str(ground.label) for ground in (*Ground, *of_the_act)}
+        also = {words: ground.value for ground in of_the_act for words in _citations(str(ground.label))}
+        also |= {"本人同意": Ground.CONSENT.value, "法令等": Ground.LAW.value, "審議会": Ground.COUNCIL.value}
+        super().__init__(labels, also)
+
+    def clean(self, value: Any, row: Any = None, **kwargs: Any) -> list[Any]:
+        """The codes. Some boxes have 「、」 in their words, so a line is split only where it is none of them."""
+        lines = plain(value).split("\n")
+        parts = (part for line in lines for part in ([line] if name_key(line) in self.codes else line.split("、")))
+        return super().clean("\n".join(parts), row, **kwargs)
+
+
+def _citations(label: str) -> Iterator[str]:
+    if cited := re.search(r"（(法|番号法)(第[^（]+)）$", label):
+        laws = ("法", "個人情報保護法", "個人情報の保護に関する法律", "") if cited[1] == "法" else ("番号法",)
+        for law in laws:
+            yield from (f"{law}{cited[2]}", f"{law}{cited[2].replace('第', '')}")
+
+
+class Rows(Lines):
+    """The numbered rows of a `RowsField`, a line each."""
+
+    def __init__(self, columns: Sequence[Column]) -> None:
+        super().__init__(len(columns), SEPARATOR.join(column.label for column in columns))
+        self.columns, self.note = columns, f"1行に1件、{self.example}"
+
+    def clean(self, value: Any, row: Any = None, **kwargs: Any) -> Any:
+        """The rows as the field holds them. ValidationError for what it refuses."""
+        lines = () if plain(value) in _NONE else super().clean(value)
+        return checked([self._row(line) for line in lines], self.columns)
+
+    def _row(self, line: tuple[str, ...]) -> dict[str, str]:
+        return {
+            column.name: next((code for code, words in column.choices.items() if words == text), text)
+            for column, text in zip(self.columns, line, strict=True)
+        }
+
+    def render(self, value: Any, obj: Any = None, **kwargs: Any) -> str:
+        """A line for each row."""
+        return super().render(self._lines(value))
+
+    def same(self, old: Any, new: Any) -> bool:
+        """Whether the rows are the same."""
+        return super().same(self._lines(old), self._lines(new))
+
+    def _lines(self, rows: Any) -> list[list[str]]:
+        return [[column.shown(row) for column in self.columns] for row in rows or ()]

@@ -1,0 +1,411 @@
+"""What the tables of all four kinds of records do alike: one row is one record, and a new row is migrated."""
+
+import uuid
+from collections.abc import Iterator, Sequence
+from copy import copy
+from typing import Any, ClassVar
+
+from django.db.models import Exists, OuterRef, QuerySet
+from tablib import Dataset
+
+from nerima_core.common.batches import batched
+from nerima_core.common.wareki import format_date
+from nerima_core.exchange import doubts
+from nerima_core.exchange.applying import ACTION as IMPORT
+from nerima_core.exchange.cells import plain
+from nerima_core.exchange.drafts import Draft, Fault, Remark
+from nerima_core.exchange.lives import Faults
+from nerima_core.exchange.questions import Question
+from nerima_core.exchange.resources import OWN_NUMBERS, RegisterResource, Step, no_step
+from nerima_core.exchange.versioned import ID, id_text, is_number
+from nerima_core.history.writing import Actor
+from registry.records.contracts.companies import is_known_name, is_similar_name, note_corrected_name
+from registry.records.contracts.company_values import shared_values
+from registry.records.contracts.partner_names import PartnerBook, bare_name, partner_key
+from registry.records.importing.businesses import BusinessBook
+from registry.records.importing.cells import BusinessName, BusinessNumber, Date, RecordDepartment, start_in
+from registry.records.importing.identifying import RecordIndex, content_fields, content_keys, paper_period, sides
+from registry.records.importing.services import completing, migrating
+from registry.records.models import OutsourcingVersion, RecordVersion
+from registry.records.sheets.kinds import RecordKind
+from registry.records.sheets.kinds.base import is_empty
+from registry.records.states import Status
+
+_BATCH = 500
+_TOKENS = uuid.UUID("6f1d4c1e-52a3-4b0c-9a57-3e8f0c2d7b41")
+# The name of a business in `values`, and the column of its number.
+_NUMBERS = {"business": "activity_number", "providing_business": "providing_number"}
+# A record cannot be without these, so an empty cell says nothing of one that is stored.
+_ALWAYS_THERE = (*_NUMBERS, "department", "providing_department", "registered_on")
+ANOTHER_ENTRY = (
+    f"この{ID}は「{{name}}」のもので、この行とは別の記録票と思われます。{OWN_NUMBERS}"
+    "登録をこの行の内容に訂正するときも、同じ画面で指定します（--correct-by-id）。"
+)
+WHICH_USES = (
+    "「{department}」は、利用する業務ではなく、保有する業務「{business}」の所管課です。"
+    "利用する課と保有する課が逆でないか確認してください。保有する課の列であれば、取込先を変更します。"
+)
+ANOTHER_COMPANY = (
+    "この記録票には、「{name}」の再委託、契約、監督または事故の記録があります。"
+    "委託先が替わる場合は、記録票の画面で変更の案件を作成してください。"
+    "当初からの誤りを訂正するときは、「列の対応」でそのように指定します（--correct-by-id）。"
+)
+SAME_COMPANY = (
+    "「{new}」は、「{old}」の表記の訂正として扱い、同じ事業者として、再委託、契約、監督および事故の記録を引き継ぎます。"
+    "別の事業者であれば、名称を元に戻し、記録票の画面で変更の案件または正誤によってください。"
+)
+_BY_PROCEDURE = "承認の手続を経た記録票、または変更・終了の案件がある記録票です。"
+
+
+def _passes_facts_on(stored: RecordVersion, corrected: OutsourcingVersion) -> bool:
+    """A row rewrites its version, so another company's name would stand over what the former one did."""
+    if not isinstance(stored, OutsourcingVersion) or stored.partner_name == corrected.partner_name:
+        return False
+    names = ("subcontracts", "contract_number", "clauses_signed_on", "return_certificate_on", "last_inspected_on")
+    contract = stored.outsourcing
+    has_facts = shared_values(corrected, stored, names) or contract.supervision.exists() or contract.incidents.exists()
+    return bool(has_facts) and not is_known_name(stored, corrected.partner_name)
+
+
+class RecordResource(RegisterResource):
+    """The table of the records of `kind`; a subclass declares the columns."""
+
+    kind: ClassVar[RecordKind]
+
+    # Export
+
+    def get_queryset(self) -> QuerySet:
+        """Every record that has taken effect, in its newest version."""
+        model: Any = self.kind.model  # typed as the abstract base, which lacks the fields of a kind
+        begun = model.objects.filter(valid_from__isnull=False)
+        return begun.filter(~Exists(begun.filter(replaces=OuterRef("pk")))).order_by(self.kind.identity)
+
+    def iter_queryset(self, queryset: QuerySet) -> Iterator[dict[str, Any]]:
+        """The states of the versions, in one query."""
+        return map(self.state_of, queryset.select_related("proposal").iterator(_BATCH))
+
+    def state_of(self, record: Any) -> dict[str, Any]:
+        """attribute → value of one version."""
+        departments = self.fields["department"].widget.book.rows
+        state = migrating.values_of(record) | {
+            "id": self._identity_of(record),
+            "department": departments[record.proposal.department_id],
+            "providing_department": departments.get(getattr(record, "providing_department_id", None)),
+        }
+        return {name: state[name] if name in state else getattr(record, name) for name in self.fields}
+
+    def _identity_of(self, record: Any) -> int:
+        return int(getattr(record, f"{self.kind.identity}_id"))
+
+    # Import
+
+    def missing(self, headers: Any) -> list[str]:
+        """A business may be named by its number alone, and any one column may say what a record is about."""
+        there = set(headers)
+        named = {self.fields[name].label for name, number in _NUMBERS.items() if self._label(number) in there}
+        if any(self._label(name) in there for name in content_fields(self.kind)):
+            named |= {self._label(name) for name in content_fields(self.kind)}
+        if self._label("providing_department") in there:
+            named.add(self._label("department"))  # the using business says it
+        return [label for label in super().missing(there) if label not in named]
+
+    def _label(self, name: str) -> str:
+        return str(self.fields[name].label) if name in self.fields else ""
+
+    def open_book(self, dataset: Dataset) -> None:
+        """The businesses, the partners and every version that has taken effect."""
+        businesses, self.partners = BusinessBook(), PartnerBook()
+        for column in self.columns:
+            if isinstance(column.widget, BusinessName | BusinessNumber):
+                column.widget.book = businesses
+            elif isinstance(column.widget, RecordDepartment):
+                column.widget.start_label = self._label("start")
+        self.businesses = businesses
+        self._read_register()
+        self.new_rows = RecordIndex(self.partners)
+        self.taken: dict[int, int] = {}
+        self.twins: dict[int, int] = {}
+        self.spellings: set[str] = set()
+
+    def _read_register(self) -> None:
+        model: Any = self.kind.model
+        rows = model.objects.filter(valid_from__isnull=False).select_related("proposal").order_by("valid_from", "pk")
+        self.versions: dict[int, list[Any]] = {}
+        self.stored = RecordIndex(self.partners)
+        self.by_token: dict[uuid.UUID, Any] = {}
+        self.stored_sides: set[tuple[Any, ...]] = set()
+        for record in (rows.select_for_update(of=("self", "proposal")) if self.locking else rows).iterator(_BATCH):
+            self.versions.setdefault(self._identity_of(record), []).append(record)
+            self.stored.add(record, record)
+            self.by_token[record.proposal.token] = record
+            if record.in_force(self.today):
+                self.stored_sides.add(sides(record, self.partners))
+        following = model.objects.filter(replaces__isnull=False).exclude(status__in=[Status.WITHDRAWN, Status.REJECTED])
+        self.followed = set(following.values_list("replaces", flat=True))
+        on_pages = model.history.filter(status=Status.MIGRATED, action__in=[completing.ACTION, "correct_record"])
+        self.edited = set(on_pages.values_list("id", flat=True))
+
+    def find(self, draft: Draft, row: Any) -> Faults:
+        """By 管理番号; a row without one is recognised in `settle`, once its cells are read."""
+        text = id_text(row)
+        if not text:
+            return {}
+        versions = self.versions.get(int(text)) if is_number(text) else None
+        if versions is None:
+            return {"id": [f"この{ID}の記録票はありません。新しい記録票は、{ID}を空欄にしてください。{OWN_NUMBERS}"]}
+        self._stand_on(draft, self._version_meant(versions, row))
+        return {}
+
+    def _version_meant(self, versions: list[Any], row: Any) -> Any:
+        """A list exports the version of its 基準日: the one whose dates the row has, else the newest."""
+        if len(versions) == 1:
+            return versions[0]
+        dates = {
+            column.attribute: start_in(row.get(column.label)).start
+            for column in self.columns
+            if isinstance(column.widget, Date)
+        }
+
+        def agreement(version: Any) -> int:
+            state = self.state_of(version)
+            return sum(state[name].start == day for name, day in dates.items())
+
+        return max(reversed(versions), key=agreement)
+
+    def _stand_on(self, draft: Draft, record: Any) -> None:
+        draft.standing, draft.state = record, self.state_of(record)
+
+    def settle(self, draft: Draft) -> None:
+        """Find the record that a row without 管理番号 means, and drop what the row cannot say of it."""
+        draft.values = {name: value for name, value in draft.values.items() if value or name not in _ALWAYS_THERE}
+        if draft.is_new and "providing_business" in draft.values and "business" in draft.values:
+            self._settle_sides(draft)
+        if draft.is_new:
+            self._recognise(draft)
+        self._settle_businesses(draft)
+        if draft.is_new:
+            self._settle_new(draft)
+        elif (first := self.taken.setdefault(draft.standing.pk, draft.line)) != draft.line:
+            self.twins[draft.line] = first
+
+    def _settle_sides(self, draft: Draft) -> None:
+        """Of a 目的外利用: ask where the department that is said to use is the one that holds."""
+        business, provider, label = (
+            draft.values["business"],
+            draft.values["providing_business"],
+            self._label("department"),
+        )
+        department = draft.values.get("department")
+        if department is None and draft.record and label not in draft.record.cells and business.department_id:
+            department = draft.values["department"] = self.fields["department"].widget.book.rows[business.department_id]
+            draft.remarks.append(Remark(label, f"ファイルに列がないため、業務の所管課（{department}）としました。"))
+        has_run = self.businesses.has_run
+        if department and has_run(department.pk, provider) and not has_run(department.pk, business):
+            words = WHICH_USES.format(department=department, business=provider)
+            draft.questions.append(Question(label, words, is_risky=True, topic="sides"))
+
+    def _recognise(self, draft: Draft) -> None:
+        record = self._build(draft)
+        same = self.stored.find(record)
+        if same is not None:
+            self._stand_on(draft, same)
+            self._keep_what_is_newer(draft)
+        elif (corrected := self.by_token.get(record.proposal.token)) is not None:
+            self._stand_on(draft, corrected)
+            draft.values = {}
+            draft.remarks.append(Remark("", "取込み済の行です。その後に記録票が訂正されているため、反映しません。"))
+        else:
+            draft.life = record
+
+    def _keep_what_is_newer(self, draft: Draft) -> None:
+        """A file of the former register empties nothing, and undoes nothing that was done here since."""
+        given = draft.record.given if draft.record else ()  # one value for all rows only fills gaps
+        draft.values = {
+            name: value
+            for name, value in draft.values.items()
+            if not is_empty(value) and (self._label(name) not in given or is_empty(draft.state[name]))
+        }
+        self._settle_businesses(draft)
+        record, changed = draft.standing, self._changed(draft)
+        if not self._may_change(record):
+            kept, why = changed, f"{_BY_PROCEDURE}登録されている内容のままにします。"
+        else:
+            kept = [name for name in changed if record.pk in self.edited and not is_empty(draft.state[name])]
+            why = f"画面で追加入力・訂正された記録票のため、反映しません。改めるときは{ID}を記入してください。"
+        for name in kept:
+            del draft.values[name]
+            draft.remarks.append(Remark(self._label(name), why))
+
+    def _may_change(self, record: Any) -> bool:
+        return bool(record.is_migrated and record.pk not in self.followed and record.consent_ends_on is None)
+
+    def _changed(self, draft: Draft) -> list[str]:
+        labels = {change.column for change in self.changes_of(draft)}
+        return [column.attribute for column in self.columns if column.label in labels]
+
+    def _settle_businesses(self, draft: Draft) -> None:
+        """The number follows the business; one that stays keeps the name and number that its sheet prints."""
+        for name, number in _NUMBERS.items():
+            business, standing = draft.values.get(name), draft.state.get(name)
+            draft.values.pop(number, None)
+            if business and standing and business.key == standing.key:
+                del draft.values[name]
+            elif business:
+                draft.values[number] = business.number
+        provider = draft.values.get("providing_business")
+        if provider and "providing_department" not in draft.values:
+            draft.values["providing_department"] = self.fields["department"].widget.book.rows[provider.department_id]
+
+    def _settle_new(self, draft: Draft) -> None:
+        record = draft.life
+        if department := draft.values.get("providing_department"):
+            migrating.assign(record, {"providing_department": department})
+        if record.valid_from is not None:
+            draft.values["registered_on"] = record.proposal.form_date
+        if (first := self.new_rows.find(record)) is not None:
+            self.twins[draft.line] = first
+        else:
+            self.new_rows.add(record, draft.line)
+
+    def _build(self, draft: Draft) -> Any:
+        """The row as an unsaved record. Its token follows from the row, and so outlasts corrections of the record."""
+        values = {name: value for name, value in draft.values.items() if name not in {"id", *_NUMBERS.values()}}
+        record = migrating.build(self.kind, values, token=_TOKENS, today=self.today)
+        said = [self.kind.code, *sides(record, self.partners), record.proposal.department_id]
+        said += [paper_period(record)[0].start, *content_keys(record).items()]
+        token = uuid.uuid5(_TOKENS, repr(said))
+        record.proposal.token = getattr(record, self.kind.identity).token = token
+        return record
+
+    def title_of(self, draft: Draft, row: Any) -> str:
+        """The business and the other side, as the file or else the register has them."""
+        names = ("business", migrating.other_side_field(self.kind))
+        parts = (plain(row.get(self._label(name))) or str(draft.target(name) or "") for name in names)
+        return "　".join(" ".join(part.split())[:100] for part in parts if part)
+
+    def faults_of(self, draft: Draft) -> Faults:
+        """What a migrated record must have, and what a file may not change."""
+        if not draft.is_new:
+            if faults := self._refusals(draft):
+                return faults
+            corrected = self._corrected(draft)
+            if faults := self._settle_company(draft, corrected):
+                return faults
+            draft.life = corrected
+        faults = migrating.faults_of(draft.life, self.today)
+        if not faults:
+            draft.remarks += self._remarks(draft)
+        found: Faults = {}
+        for name, messages in faults.items():
+            found.setdefault(name if name in self.fields else "", []).extend(messages)
+        return found
+
+    def _corrected(self, draft: Draft) -> Any:
+        record = copy(draft.standing)
+        record.proposal = copy(record.proposal)
+        migrating.assign(record, {name: draft.values[name] for name in self._changed(draft)})
+        return record
+
+    def _refusals(self, draft: Draft) -> Faults:
+        record = draft.standing
+        if draft.values.get("id") and not self.corrects and self._means_another(draft):
+            return {"id": [ANOTHER_ENTRY.format(name=record.proposal.title)]}
+        if not self._may_change(record):
+            return {
+                "": [f"{_BY_PROCEDURE}表からは変更できません。記録票の画面で、変更の案件または正誤によってください。"]
+            }
+        return {}
+
+    def _settle_company(self, draft: Draft, corrected: OutsourcingVersion) -> Faults:
+        """A similar name keeps the facts of a contract, as a guess. Another name needs leave to correct."""
+        stored = draft.standing
+        same_company = None
+        if _passes_facts_on(stored, corrected):
+            same_company = is_similar_name(stored, corrected.partner_name)
+            if same_company:
+                words = SAME_COMPANY.format(new=corrected.partner_name, old=stored.partner_name)
+                is_answered = self.corrects and self.options.is_unattended  # --correct-by-id passes --strict.
+                draft.remarks.append(Remark(self._label("partner_name"), words, is_guess=not is_answered))
+            elif not self.corrects:
+                return {"partner_name": [ANOTHER_COMPANY.format(name=stored.partner_name)]}
+        note_corrected_name(corrected, stored, same_company)
+        return {}
+
+    def _means_another(self, draft: Draft) -> bool:
+        """Whether two of business, other side, content and start differ, or the row is another record outright.
+
+        Stricter than sharing nothing: records of one business that begin on the same 4月1日 are the usual case.
+        """
+        changed = set(self._changed(draft))
+        content = [name for name in content_fields(self.kind) if name in changed and draft.state[name].strip()]
+        differing = len(changed & {"business", migrating.other_side_field(self.kind), "start"}) + bool(content)
+        same = self.stored.find(self._corrected(draft)) if differing else None
+        return differing > 1 or (same is not None and self._identity_of(same) != draft.state["id"])
+
+    def check_together(self) -> None:
+        """Two rows for one record."""
+        for draft in self.drafts:
+            if draft.line in self.twins:
+                message = (
+                    f"{self.twins[draft.line]}行目と同じ記録票です。重複した行を除くか、"
+                    "別の記録票であれば内容の欄で区別してください。"
+                )
+                draft.faults.append(Fault("", "", message))
+
+    def twins_asked(self) -> doubts.Asked:
+        """New partners, but for those that are yet to be chosen."""
+        if "partner_name" in self.fields:
+            drafts = [draft for draft in self.drafts if draft.life is not None and not draft.life.partner_is_open]
+            column, known = self.fields["partner_name"], self.partners.names()
+            yield from doubts.of_twins(drafts, column, known, key=partner_key, bare=bare_name, is_list=False)
+
+    def _remarks(self, draft: Draft) -> list[Remark]:
+        """What the office should know of a row that can be written."""
+        record, found = draft.life, []
+        if "partner_name" in draft.values and (draft.is_new or "partner_name" in self._changed(draft)):
+            found += [Remark(self._label("partner_name"), words) for words in self._of_the_partner(record)]
+        if not draft.is_new:
+            return found
+        business = draft.values["business"]
+        if not self.businesses.has_run(record.proposal.department_id, business):
+            owner = self.fields["department"].widget.book.rows[business.department_id]
+            words = f"業務の所管課（{owner}）と異なります。そのまま登録します。"
+            found.append(Remark(self._label("department"), words, is_guess=True))
+        if business.abolished_on and (record.valid_to is None or record.valid_to > business.abolished_on):
+            words = f"業務は{format_date(business.abolished_on)}に廃止されていますが、記録票はその後も続きます。"
+            found.append(Remark(self._label("end"), words))
+        if record.valid_from > self.today:
+            found.append(Remark(self._label("start"), "本日より後の日です。その日から効力が生じます。"))
+        if record.in_force(self.today) and sides(record, self.partners) in self.stored_sides:
+            words = "業務と相手方が同じ記録票が既にあります。内容、開始年月日または所管課が異なるため、別に登録します。"
+            found.append(Remark("", words, is_guess=True))
+        return found
+
+    def _of_the_partner(self, record: Any) -> Iterator[str]:
+        """Once for each spelling."""
+        name = record.partner_name
+        if record.partner_is_open or name in self.spellings:
+            return
+        self.spellings.add(name)
+        partner = self.partners.find(name)
+        if partner is None:
+            self.partners.add(name)
+            yield f"「{name}」を相手方の台帳に登録します。"
+        elif partner.name != name:
+            yield f"「{name}」は、相手方「{partner}」と同じものとして扱います。"
+
+    def kind_of(self, draft: Draft) -> str:
+        """With what a new record leaves for its department."""
+        if not draft.is_new:
+            return "訂正"
+        missing = "、".join(self._label(name) for name in completing.missing_fields(draft.life))
+        return f"新規（移行）。未記入の項目：{missing}" if missing else "新規（移行）"
+
+    def write(self, drafts: Sequence[Draft], *, actor: Actor, reason: str, step: Step = no_step) -> None:
+        """In batches, with their history and search documents."""
+        done = 0
+        for batch in batched(drafts, _BATCH):
+            records = [draft.life for draft in batch]
+            migrating.save_records(records, self.partners, actor=actor, action=IMPORT, reason=reason)
+            done += len(batch)
+            step(done, len(drafts))

@@ -1,0 +1,34 @@
+"""The task of completing migrated records."""
+
+from django.db.models import QuerySet
+from django.urls import reverse_lazy
+
+from nerima_core.organization.models import Role
+from nerima_core.web.tasks import Priority, register
+from registry.records.importing.services.completing import incomplete_proposals
+from registry.records.models import Proposal
+from registry.records.proposals.tasks import Proposals
+from registry.records.states import Status
+
+
+@register
+class IncompleteRecords(Proposals):
+    """The office may complete any migrated record, but none waits for it."""
+
+    code = "incomplete_records"
+    title = "未記入の項目がある記録票（移行）"
+    order = 130
+    priority = Priority.HOUSEKEEPING
+    verb = "未記入の項目を入力する"
+    button = "追加入力"
+    actions = ("complete_record",)
+    roles = [Role.CLERK, Role.HEAD]
+    list_url = reverse_lazy("incomplete_record_list")
+    due = ""
+    assumed_days = 365
+
+    def probe(self) -> QuerySet:
+        return Proposal.objects.filter(status=Status.MIGRATED)
+
+    def own_rows(self) -> QuerySet:
+        return incomplete_proposals(self.user, self.day).filter(Proposal.owned_by(self.user.department_ids_today))

@@ -1,0 +1,60 @@
+"""Points out that an activity has a sheet about the same counterpart already."""
+
+from collections.abc import Sequence
+
+from django.contrib import messages
+from django.db.models import Q
+from django.utils import timezone
+from django.utils.html import format_html, format_html_join
+
+from nerima_core.organization import rules
+from nerima_core.organization.http import SignedInRequest
+from nerima_core.organization.models import User
+from registry.records.models import RecordVersion
+from registry.records.sheets import sharing
+from registry.records.sheets.kinds import OUTSOURCING, kind_of
+from registry.records.sheets.kinds.base import same_partner
+from registry.records.states import UNDECIDED
+
+_NAMED = 3  # of each sheet's duplicates
+
+
+def warn_of_duplicates(
+    request: SignedInRequest, before: Sequence[RecordVersion], after: Sequence[RecordVersion]
+) -> None:
+    """Send one message for all sheets whose activity or counterpart a save has just named."""
+    known = {record: record for record in before}
+    links = {}
+    for record in after:
+        if before and record not in known:
+            continue  # it takes both from the sheet that called for it, which was checked
+        names = ["activity_number", "activity_name", *kind_of(record).counterpart]
+        if not before or sharing.differing(record, known[record], names):
+            links.update(_links(record, request.user))
+    if links:
+        listed = format_html_join("、", '<a href="{}">{}</a>', links.items())
+        advice = "同じ内容の場合は、この案件を取り下げ、そちらを変更してください。"
+        messages.warning(request, format_html("業務と相手方が同じものが、既にあります：{}。{}", listed, advice))
+
+
+def _links(record: RecordVersion, user: User) -> dict[str, str]:
+    """Return the names of its duplicates by their URLs."""
+    if record.is_change:
+        return {}
+    kind = kind_of(record)
+    # Two clerks seldom word the 件名 of one contract alike.
+    pair = same_partner(record) if kind is OUTSOURCING else kind.same_pair(record)
+    if pair is None:
+        return {}
+    first_day = kind.period(record)[0] or timezone.localdate()
+    lasts = Q(valid_from__isnull=False, is_superseded=False) & ~Q(valid_to__lte=first_day)
+    is_under_way = Q(valid_from=None, replaces=None, status__in=UNDECIDED)
+    others = kind.model.objects.filter(pair, lasts | is_under_way).exclude(proposal=record.proposal_id)
+    others = rules.permitted(others, user, kind.view_page).select_related("proposal").order_by("-pk")
+    links = {}
+    for other in others[:_NAMED]:
+        if other.valid_from:
+            links[other.get_absolute_url()] = f"{kind.label}「{getattr(other, 'subject', '') or other}」"
+        else:
+            links[other.proposal.get_absolute_url()] = f"手続中の案件「{other.proposal.title}」"
+    return links

@@ -1,0 +1,220 @@
+"""Saves a page of the interview through `edit_record`."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from copy import copy
+from uuid import UUID, uuid4
+
+from django.db import transaction
+from django.db.models import TextField
+
+from nerima_core.common.wareki import PartialDate
+from nerima_core.history.once import once
+from nerima_core.history.writing import Actor
+from nerima_core.organization.locks import locked
+from registry.records.interview import stored
+from registry.records.interview.linked_contracts import linkages_beside
+from registry.records.interview.script import Question, pages_of, questions_of
+from registry.records.interview.shared_answers import contracts_beside
+from registry.records.interview.steps import followers
+from registry.records.models import LinkageVersion, OutsourcingVersion, PaperSection, Proposal, RecordVersion
+from registry.records.planning.procedures import Plan
+from registry.records.planning.services.planning import start_proposal
+from registry.records.proposals.services import drafting
+from registry.records.proposals.services.locks import lock_proposal
+from registry.records.review.checks.procedures import called_for, chosen_for, is_missing
+from registry.records.sheets import sharing
+from registry.records.sheets.carrying import carried_values, said_on
+from registry.records.sheets.contract_titles import contract_title
+from registry.records.sheets.data_categories import FIELDS as CATEGORIES
+from registry.records.sheets.handled_items import with_received, without_received
+from registry.records.sheets.kinds import RecordKind, kind_of
+
+Answers = Mapping[Question, list[str]]
+
+
+@once()
+def start_interview(plan: Plan, *, title: str, purpose: str, token: UUID, actor: Actor) -> Proposal:
+    """The draft, with the answers of its first page. The same `token` again gives it back as it is."""
+    proposal = start_proposal(plan, title=title, token=token, actor=actor)
+    for first in [one for one in proposal.records()[:1] if not one.lock]:
+        asked = pages_of(first)[0].questions
+        answer_questions(first, questions=asked, values={"purpose": purpose}, answers={}, lock=0, actor=actor)
+    return proposal
+
+
+@transaction.atomic
+def add_missing_sheet(proposal: Proposal, *, kind: RecordKind, token: UUID, actor: Actor) -> RecordVersion:
+    """The sheet that another one calls for, with all that this one has answered. One that is there is given back."""
+    records = [one for one in locked(proposal, actor, "add_record").records() if not one.is_end]
+    if added := next((one for one in records if kind_of(one) is kind), None):
+        return added
+    (record,) = drafting.add_records(proposal, kind=kind, activities=[], token=token, actor=actor)
+    if not (source := next((one for one in records if kind in called_for(one)), None)):
+        return record
+    values = {"subject": contract_title(proposal.title)} | carried_values(record, source)
+    values |= {name: getattr(source, name) for name in ("activity", "department_name", "responsible", *CATEGORIES)}
+    if isinstance(source, OutsourcingVersion) and (last_day := _common_last_day(source)):
+        values["linked_until"] = last_day
+    answers = {}
+    for question in questions_of(record):
+        if question in questions_of(source):
+            answers[question] = question.answer(source)
+        elif not question.when:  # beside a linkage, an outsourcing's data goes over the line
+            beside = kind_of(source).code
+            answers[question] = [code for code, one in question.choices.items() if one.calls_for == beside]
+    return _save(record, values, answers, record.lock, actor)
+
+
+@transaction.atomic
+def answer_questions(
+    record: RecordVersion,
+    *,
+    questions: Sequence[Question],
+    values: Mapping[str, object],
+    answers: Answers,
+    lock: int,
+    actor: Actor,
+    alone: Sequence[Question] = (),
+    fills_earlier: bool = False,
+    same_company: bool | None = None,
+) -> list[str]:
+    """Save fields and choices, also on the later sheets that share a question. Raises as `edit_record`.
+
+    `alone`: the questions that change no other sheet. `fills_earlier`: earlier sheets share too.
+    A choice that is newly made brings the sheet that it calls for.
+    Returns the labels of the changed choices whose former sentence may remain: reworded by hand, or in a 資料.
+    """
+    records = lock_proposal(record.proposal).records()
+    before = next((one for one in records if one == record), record)
+    shared = [question for question in questions if question not in alone]
+    following = followers(before, shared, records, fills_earlier=fills_earlier)
+    saved = _save(before, values, answers, lock, actor, same_company)
+    current = list(records)
+    for other, its_questions in following.items():
+        if type(other) is type(saved) and not sharing.shares_counterpart(saved, other):
+            continue  # this very page has set them apart
+        carried = _shared_values(before, saved, other, its_questions)
+        chosen = {question: answers[question] for question in its_questions if question in answers}
+        current[records.index(other)] = _save(other, carried, chosen, other.lock, actor, same_company)
+    passed_on = copy(saved)  # what the other sheets may learn of it
+    for question in alone:
+        for name in question.names(saved):
+            setattr(passed_on, name, getattr(before, name))
+    if isinstance(before, LinkageVersion) and isinstance(passed_on, LinkageVersion):
+        _share_received_items(before, passed_on, current, actor)
+    if isinstance(before, OutsourcingVersion) and isinstance(passed_on, OutsourcingVersion):
+        _share_last_day(before, passed_on, current, actor)
+    for kind in chosen_for(saved):
+        if kind not in chosen_for(before) or any(_new_gaps(kind, before, passed_on, current)):
+            _serve_called_sheet(kind, before, passed_on, actor)
+    return [one.label for one, answer in answers.items() if _leaves_sentence(before, one, answer)]
+
+
+def _shared_values(
+    before: RecordVersion, saved: RecordVersion, other: RecordVersion, questions: Sequence[Question]
+) -> dict[str, object]:
+    names = [name for question in questions for name in question.names(other)]
+    if type(other) is type(before):  # a text that was equal stays equal when it is reworded
+        texts = filter(None, (question.target(other) for question in questions))
+        names += [name for name in texts if getattr(other, name) == getattr(before, name)]
+    carried = {name: said_on(saved, other, name) for name in names}
+    return {name: value for name, value in carried.items() if value is not None}
+
+
+def _share_last_day(
+    before: OutsourcingVersion, saved: OutsourcingVersion, records: Sequence[RecordVersion], actor: Actor
+) -> None:
+    """Give a linkage the contract's last day for as long as the clerk says that both end together."""
+    old_day = _common_last_day(before)
+    new_day = _common_last_day(saved)
+    if old_day == new_day:
+        return
+    for linkage in linkages_beside(saved, records):
+        if linkage.linked_until.is_blank or linkage.linked_until == old_day:
+            _save(linkage, {"linked_until": new_day or ""}, {}, linkage.lock, actor)
+
+
+def _common_last_day(contract: OutsourcingVersion) -> PartialDate | None:
+    return contract.period_to if contract.answers.get("linkage_end") == ["with_contract"] else None
+
+
+def _share_received_items(
+    before: LinkageVersion, saved: LinkageVersion, records: Sequence[RecordVersion], actor: Actor
+) -> None:
+    """Add what a linkage now receives to the items that the same company handles as a contractor."""
+    if saved.received_items == before.received_items:
+        return
+    for other in contracts_beside(saved, records):
+        items = without_received(other.items, before)
+        if items != before.provided_items:  # a list that the clerk wrote separately loses nothing
+            items = other.items
+        _save(other, {"items": with_received(items, saved)}, {}, other.lock, actor)
+
+
+def _serve_called_sheet(kind: RecordKind, before: RecordVersion, saved: RecordVersion, actor: Actor) -> None:
+    """Add it once, so that it can be removed. Its gaps then take later answers, which it would ask in other words."""
+    records = saved.proposal.records()
+    if kind not in chosen_for(before) and is_missing(kind, saved, records):
+        add_missing_sheet(saved.proposal, kind=kind, token=uuid4(), actor=actor)
+    else:
+        for other, values in _new_gaps(kind, before, saved, records):
+            _save(other, values, {}, other.lock, actor)
+
+
+def _new_gaps(
+    kind: RecordKind, before: RecordVersion, saved: RecordVersion, records: Sequence[RecordVersion]
+) -> Iterator[tuple[RecordVersion, dict[str, object]]]:
+    """Yield each later sheet of `kind` with the values that this page's answers can add to it."""
+    for other in records[records.index(saved) + 1 :]:
+        if kind_of(other) is kind and not other.is_change:
+            known = _gaps(other, before)
+            values = {name: value for name, value in _gaps(other, saved).items() if value != known.get(name)}
+            if values:
+                yield other, values
+
+
+def _gaps(record: RecordVersion, source: RecordVersion) -> dict[str, object]:
+    values = carried_values(record, source)
+    if getattr(record, "partner_name", "") == getattr(source, "partner_name", ""):
+        values |= {name: getattr(source, name) for name in CATEGORIES if not getattr(record, name)}
+    return values
+
+
+def _save(
+    record: RecordVersion,
+    values: Mapping[str, object],
+    answers: Answers,
+    lock: int,
+    actor: Actor,
+    same_company: bool | None = None,
+) -> RecordVersion:
+    values = dict(values)
+    for question, answer in answers.items():
+        if (name := question.target(record)) and answer != question.answer(record):
+            text = str(values.get(name, getattr(record, name)))
+            takes_lines = isinstance(record._meta.get_field(name), TextField)
+            old = question.written_on(record)
+            new = question.sentences(answer)
+            values[name] = _rewritten(text, old, new) if takes_lines or not new else "、".join(new)
+    given = stored.read(record.answers) | {question.key: answer for question, answer in answers.items()}
+    given = {key: answer for key, answer in given.items() if answer}
+    return drafting.edit_record(
+        copy(record), values=values, answers=given, lock=lock, actor=actor, same_company=same_company
+    )
+
+
+def _rewritten(text: str, old: Sequence[str], new: Sequence[str]) -> str:
+    """The new sentences in the place of the old, one a line; every other line stays."""
+    lines = text.splitlines()
+    at = next((number for number, line in enumerate(lines) if line in old), len(lines))
+    kept = [line for line in lines if line in new or line not in old]
+    return "\n".join([*kept[:at], *(one for one in new if one not in kept and one not in old), *kept[at:]])
+
+
+def _leaves_sentence(record: RecordVersion, question: Question, answer: Sequence[str]) -> bool:
+    dropped = {*question.written_on(record)} - {*question.sentences(answer)}
+    if not (dropped and (name := question.target(record))):
+        return False
+    sections = PaperSection.objects.filter(paper__in=record.proposal.papers.in_use())
+    is_reworded = not dropped <= {*getattr(record, name).splitlines()}
+    return is_reworded or any(sections.filter(text__contains=one).exists() for one in dropped)

@@ -1,0 +1,184 @@
+"""Which pages a proposal's sheets are asked, and where a draft goes on."""
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+
+from django.db.models import TextField
+from django.urls import reverse
+
+from nerima_core.organization.models import User
+from nerima_core.web.interview import resume_at
+from registry.records.contracts.companies import QUESTION as COMPANY
+from registry.records.contracts.company_values import changes_company
+from registry.records.interview.linked_contracts import may_end_a_linkage
+from registry.records.interview.script import Page, Question, page_url, pages_of, questions_of
+from registry.records.interview.unconfirmed import unconfirmed_of
+from registry.records.models import Proposal, RecordVersion
+from registry.records.planning.recipient_lists import may_be_repeated
+from registry.records.proposals.progress import hand_on_url
+from registry.records.review.checks import RULES
+from registry.records.review.checks.procedures import chosen_for
+from registry.records.review.checks.reading import Reading
+from registry.records.review.services.completeness import missing_fields
+from registry.records.sheets import sharing
+from registry.records.sheets.carrying import said_on
+from registry.records.sheets.kinds import OUTSOURCING, RecordKind, is_judged_by_act, kind_of
+from registry.records.sheets.kinds.base import is_empty
+
+_LAST_PAGE = "further"
+
+
+def found_by(rule: str, record: RecordVersion) -> tuple[str, ...]:
+    """Return the items or places that a check finds on this one sheet."""
+    finding = RULES[rule].find(Reading(record.proposal, [record], []))
+    return finding.parts if finding else ()
+
+
+_CONDITIONS: dict[str, Callable[[RecordVersion], bool]] = {
+    "change": lambda record: record.is_change,
+    "duty": lambda record: record.is_change or kind_of(record) is OUTSOURCING,
+    "fixed_term": may_be_repeated,
+    "open_term": lambda record: not (getattr(record, "period_to", None) or getattr(record, "contract_to", None)),
+    "ordinance": lambda record: not is_judged_by_act(record) or bool(getattr(record, "criterion_type", None)),
+    "other_company": lambda record: not getattr(record, "partner_is_open", True) and changes_company(record),
+    "sensitive": lambda record: record.sensitive_data == "yes" or bool(found_by("K7", record)),
+    "undecided": lambda record: bool(found_by("K12", record)),
+}
+
+
+def applies(question: Question, record: RecordVersion, records: Sequence[RecordVersion]) -> bool:
+    """An answer stays in view, and can be changed, when its condition no longer holds. `records`: of the proposal."""
+    if not question.when or question.answer(record):
+        return True
+    if question.when == "sheet":  # it only finds out whether another sheet is needed
+        return question.may_call_for_more(records)
+    if question.when == "linked_contract":
+        return may_end_a_linkage(record, records)
+    return _CONDITIONS[question.when](record)
+
+
+def _lacks(record: RecordVersion, question: Question) -> bool:
+    return not {*question.names(record)}.isdisjoint(missing_fields(record))
+
+
+def _is_alike(record: RecordVersion, earlier: RecordVersion, question: Question) -> bool:
+    """Of one kind, only the sheets of two activities with one counterpart share answers."""
+    target = question.target(record)
+    # A choice replaces the whole of a one-line field, where a long text keeps its other lines.
+    replaced = [target] if target and not isinstance(record._meta.get_field(target), TextField) else []
+    names = [*kind_of(record).counterpart, *replaced]
+    return sharing.are_of_two_activities(record, earlier) and not sharing.differing(record, earlier, names)
+
+
+def follows(record: RecordVersion, earlier: RecordVersion, question: Question) -> bool:
+    """Whether one answer serves both sheets: both are asked it, about one partner, and say the same so far."""
+    if not all(question in questions_of(one) and applies(question, one, ()) for one in (record, earlier)):
+        return False
+    if type(record) is type(earlier) and not _is_alike(record, earlier, question):
+        return False
+    partners = {one.partner_name for one in (record, earlier) if hasattr(one, "partner_name")}
+    if len(partners) > 1 and question.key != "business":
+        return False
+    said = [(getattr(record, name), said_on(earlier, record, name)) for name in question.names(record)]
+    is_same = all(other is None or own == other or (is_empty(own) and is_empty(other)) for own, other in said)
+    return is_same and question.answer(record) == question.answer(earlier)
+
+
+def _is_implied(question: Question, record: RecordVersion, earlier: Sequence[RecordVersion]) -> bool:
+    """The contract that a cloud's linkage has called for gets its data over the line."""
+    for caller in earlier:
+        implied = [code for code, choice in question.choices.items() if choice.calls_for == kind_of(caller).code]
+        if implied and question.answer(record) == implied and kind_of(record) in chosen_for(caller):
+            return True
+    return False
+
+
+def _is_answered_by(record: RecordVersion, earlier: RecordVersion, question: Question) -> bool:
+    """A contract takes its first day from a linkage, and is still asked for its last."""
+    if not follows(record, earlier, question):
+        return False
+    if type(record) is type(earlier):
+        return True
+    main = [field.name for field in question.sheet_fields(record) if not field.is_folded]
+    return all(said_on(earlier, record, name) is not None for name in main)
+
+
+def followers(
+    record: RecordVersion,
+    questions: Sequence[Question],
+    records: Sequence[RecordVersion],
+    *,
+    fills_earlier: bool = False,
+) -> dict[RecordVersion, list[Question]]:
+    """The other sheets of `records` for which `record` answers some of `questions`, each with these."""
+    others = [other for other in records if other != record and (fills_earlier or other.position > record.position)]
+    shared = {other: [question for question in questions if follows(other, record, question)] for other in others}
+    return {one: its for one, its in shared.items() if its}
+
+
+@dataclass(frozen=True)
+class Step:
+    """A page of one sheet, with the questions that no earlier sheet answers for it."""
+
+    record: RecordVersion
+    page: Page
+    questions: Sequence[Question]
+    records: Sequence[RecordVersion] = ()  # of the proposal
+
+    @property
+    def kind(self) -> RecordKind:
+        return kind_of(self.record)
+
+    @property
+    def url(self) -> str:
+        return page_url(self.record, self.page)
+
+    @property
+    def place(self) -> tuple[int, ...]:
+        # Any sheet's answers can call for a question of 追加の確認, which must not appear behind the user.
+        return self.page.slug == _LAST_PAGE, self.record.position, pages_of(self.record).index(self.page)
+
+    @property
+    def is_awaited(self) -> bool:
+        return not self.is_done
+
+    @property
+    def lacks_fields(self) -> bool:
+        """Whether it asks for something that the sheet requires and does not have."""
+        return any(_lacks(self.record, one) for one in self.questions)
+
+    @property
+    def has_unconfirmed(self) -> bool:
+        return any(answer.page == self.page.slug for answer in unconfirmed_of(self.record, self.records))
+
+    @property
+    def is_done(self) -> bool:
+        needed = (one for one in self.questions if one.choices and not one.optional)
+        return not self.lacks_fields and all(one.answer(self.record) for one in needed)
+
+
+def steps_of(records: Sequence[RecordVersion]) -> list[Step]:
+    """Sheet by sheet, and 追加の確認 last; a page with nothing left to ask is dropped."""
+    steps = []
+    for at, record in enumerate(records):
+        for page in pages_of(record):
+            applying = [one for one in page.questions if applies(one, record, records)]
+            own = [
+                question
+                for question in applying
+                if not any(_is_answered_by(record, other, question) for other in records[:at])
+            ]
+            own = [question for question in own if not _is_implied(question, record, records[:at])]
+            # The company is asked about beside its name. The page is for a name that came by another way.
+            if own and not (page.slug == COMPANY and own[0].answer(record)):
+                steps.append(Step(record, page, own, records))
+    return sorted(steps, key=lambda step: step.page.slug == _LAST_PAGE)
+
+
+def resume_url(user: User, proposal: Proposal) -> str:
+    """The first page that is not done, else 回答の確認. A returned draft and a change open there."""
+    records = proposal.records()
+    if not records:
+        return reverse("add_record", args=[proposal.pk])
+    new_steps = [step for step in steps_of(records) if not step.record.is_change]
+    return resume_at([] if proposal.return_reason else new_steps, lambda: hand_on_url(user, proposal, records))

@@ -1,0 +1,69 @@
+"""未確認: the answers of a sheet that nobody has confirmed yet. No check counts as passed on such an answer."""
+
+import re
+import unicodedata
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from nerima_core.common.values import counts
+from registry.records.filings.links import question_url
+from registry.records.interview import stored
+from registry.records.interview.script import pages_of
+from registry.records.models import RecordVersion
+from registry.records.sheets.data_categories import FIELDS as CATEGORIES
+from registry.records.sheets.kinds import kind_of
+
+# How such a sentence ends. 「所在不明」 and 「未確認の口座」 speak of something else.
+_UNKNOWN = re.compile(
+    r"(?:^|[はが:、(\s])(?:現在|まだ)?(?:未確認|不明|不詳|要確認|確認中|調査中|[分わ]か(?:らない|りません))(?:です|である)?\)?$"
+    r"|(?:未確認|[にをへ]確認中)(?:です|である)?\)?$"
+)
+_SENTENCE = re.compile(r"[^。\n]+")
+
+
+class Unconfirmed(NamedTuple):
+    """`check`: the code of the rule that depends on it, if any. `url`: where it is answered."""
+
+    label: str
+    check: str
+    url: str
+    page: str = ""  # the slug of the interview's page that asks it
+
+
+def _is_unknown(sentence: str) -> bool:
+    return bool(_UNKNOWN.search(unicodedata.normalize("NFKC", sentence).strip()))
+
+
+def says_unknown(text: str) -> bool:
+    return any(map(_is_unknown, _SENTENCE.findall(text)))
+
+
+def confirmed_part(text: str) -> str:
+    """「ログの点検は未確認」 has a check's keywords and does not answer it."""
+    return _SENTENCE.sub(lambda found: "" if _is_unknown(found[0]) else found[0], text)
+
+
+def unconfirmed_of(record: RecordVersion, records: Sequence[RecordVersion]) -> list[Unconfirmed]:
+    """Chosen, typed, or left open where 未確認 is the default. `records`: of its proposal."""
+    if record.is_end:
+        return []
+    kind, found, own = kind_of(record), [], set()
+    asked: dict[str, tuple[str, str]] = {}  # by field: the check and the page of its question
+    for page in pages_of(record):
+        for question in page.questions:
+            asked |= dict.fromkeys(question.names(record), (question.check, page.slug))
+            answer = question.answer(record)
+            typed = question.own_words(answer)
+            own |= {typed, question.own_line(answer)}
+            is_skipped = question.optional and record.answers and not answer and question.may_call_for_more(records)
+            if is_skipped or stored.UNCONFIRMED in answer or says_unknown(typed):
+                url = question_url(record, question=question.key)
+                found.append(Unconfirmed(question.label, question.check, url, page.slug))
+    for name in kind.editable:
+        value = record.serializable_value(name)
+        lines = {*value.splitlines()} - own if isinstance(value, str) else ()
+        is_pending = name == "volume" and value.strip() in counts.UNKNOWN
+        if is_pending or (name in CATEGORIES and not value) or any(map(says_unknown, lines)):
+            check, slug = asked.get(name, ("", ""))
+            found.append(Unconfirmed(kind.label_of(name), check, question_url(record, field=name), slug))
+    return found

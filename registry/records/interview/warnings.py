@@ -1,0 +1,35 @@
+"""What a changed answer leaves behind, said on the next page."""
+
+from collections.abc import Sequence
+
+from django.contrib import messages
+
+from nerima_core.organization.http import SignedInRequest
+from registry.records.models import RecordVersion
+from registry.records.review.checks.procedures import REASONS, chosen_for
+from registry.records.sheets.kinds import kind_of
+
+
+def warn_of_sentences(request: SignedInRequest, remaining: Sequence[str]) -> None:
+    for label in remaining:
+        messages.warning(
+            request,
+            f"「{label}」の回答を変更しました。修正した文や資料に、以前の内容が残っていないか確認してください。",
+        )
+
+
+def warn_of_spare_sheets(request: SignedInRequest, before: RecordVersion, records: Sequence[RecordVersion]) -> None:
+    """An answer that is taken back removes no sheet: somebody may have written in it."""
+    called = {*chosen_for(before)} & {*map(kind_of, records)}
+    for kind in called - {kind for sheet in records for kind in chosen_for(sheet)}:
+        words = "不要な場合は、「回答の確認」で「この記録票を削除」を押してください。"
+        messages.warning(request, f"回答を変更しましたが、{kind.label}は残っています。{words}")
+
+
+def tell_of_added_sheets(
+    request: SignedInRequest, before: Sequence[RecordVersion], records: Sequence[RecordVersion]
+) -> None:
+    for record in records:
+        if record not in before:
+            kind = kind_of(record)
+            messages.info(request, f"{REASONS[kind.code]}、{kind.label}を追加しました。続けて入力してください。")

@@ -1,0 +1,105 @@
+"""年度更新: what a department decides about its yearly contracts, and its head approves at once."""
+
+from django.db import models
+from django.urls import reverse
+
+from nerima_core.common import fiscal_year
+from nerima_core.common.pages import HasPage
+from nerima_core.common.validators import reason_text
+from nerima_core.history.locking import CountedSaves
+from nerima_core.history.models import TrackedModel
+from nerima_core.organization.models import Department, User
+from nerima_core.organization.scoping import DepartmentScoped
+from registry.records.models.outsourcings import OutsourcingVersion
+from registry.records.models.proposals import Proposal, ShownState
+
+
+class BatchStatus(models.TextChoices):
+    """年度更新の状態."""
+
+    DRAFT = "draft", "下書き"
+    AWAITING_HEAD = "awaiting_head", "課長承認待ち"
+    APPROVED = "approved", "承認済"
+    WITHDRAWN = "withdrawn", "取下げ"
+
+
+OPEN = (BatchStatus.DRAFT, BatchStatus.AWAITING_HEAD)
+
+
+class RenewalChoice(models.TextChoices):
+    """What becomes of a contract."""
+
+    NONE = "", "未選択"
+    RENEW = "renew", "そのまま更新"
+    CHANGE = "change", "変更"
+    END = "end", "終了"
+
+
+class RenewalBatch(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
+    """年度更新: a department works on one at a time."""
+
+    department = models.ForeignKey(Department, models.PROTECT, related_name="+", verbose_name="所管課")
+    fiscal_year = models.PositiveSmallIntegerField("年度")  # in which most of the new periods begin
+    status = models.CharField("状態", max_length=16, choices=BatchStatus, default=BatchStatus.DRAFT)
+    written_by = models.ForeignKey(User, models.PROTECT, related_name="+", verbose_name="起案者")
+    approved_by = models.ForeignKey(
+        User, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="承認者"
+    )
+    approved_on = models.DateField("承認日", null=True, blank=True)
+    return_reason = models.TextField("差戻しの理由", blank=True, validators=[reason_text])
+    late_reason = models.TextField("事後届出の理由", blank=True, validators=[reason_text])
+    lock = models.PositiveIntegerField("保存回数", default=0)
+
+    class Meta:
+        verbose_name = "年度更新"
+        verbose_name_plural = "年度更新"
+
+    def __str__(self) -> str:
+        return f"{fiscal_year.label(self.fiscal_year)}の年度更新"
+
+    @property
+    def table_url(self) -> str:
+        """Where its department marks the contracts."""
+        return table_url(self.department)
+
+    @property
+    def shown_state(self) -> ShownState:
+        """A returned batch is a draft again, but says so."""
+        if self.status == BatchStatus.DRAFT and self.return_reason:
+            return ShownState("returned", "差戻し")
+        return ShownState("decided" if self.status == BatchStatus.APPROVED else self.status, self.get_status_display())
+
+
+def table_url(department: Department) -> str:
+    """The table of a department's contracts."""
+    return reverse("renew_contracts", query={"department": department.pk})
+
+
+class RenewalLine(TrackedModel):
+    """One contract of a batch. Without a choice it is no part of it."""
+
+    batch = models.ForeignKey(RenewalBatch, models.PROTECT, related_name="lines", verbose_name="年度更新")
+    record = models.ForeignKey(OutsourcingVersion, models.PROTECT, related_name="+", verbose_name="外部委託記録票")
+    last_day = models.DateField("現在の契約の末日")
+    choice = models.CharField("扱い", max_length=8, choices=RenewalChoice, blank=True)
+    contract_number = models.CharField("新しい契約番号", max_length=100, blank=True)
+    starts_on = models.DateField("新しい初日", null=True, blank=True)
+    ends_on = models.DateField("新しい末日", null=True, blank=True)
+    note = models.CharField("変更・終了の理由", max_length=200, blank=True)
+    # What the approval made of it: a proposal, none where the record runs out by itself, or why it was left out.
+    proposal = models.ForeignKey(Proposal, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="案件")
+    exclusion = models.CharField("対象外の理由", max_length=200, blank=True)
+
+    class Meta:
+        verbose_name = "年度更新の契約"
+        verbose_name_plural = "年度更新の契約"
+        constraints = [
+            models.UniqueConstraint(
+                name="renewalline_one_a_record",
+                fields=["batch", "record"],
+                violation_error_message="この契約は、年度更新に既に含まれています。",
+            )
+        ]
+
+    def __str__(self) -> str:
+        return self.record.subject or str(self.record)

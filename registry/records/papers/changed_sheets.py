@@ -1,0 +1,16 @@
+"""Reads why a record was changed or ended, for a paper that tells of it."""
+
+from nerima_core.history.actions import typed_reason
+from registry.records.models import RecordVersion
+
+
+def reason_of(record: RecordVersion) -> str:
+    """Return the reason that was typed when it was filed, as the record's own page shows it."""
+    if record.is_end:
+        return record.end_reason
+    if not record.is_change:
+        return ""
+    filed = record.history.order_by("history_id").first()
+    if filed is None:
+        return ""
+    return typed_reason(filed.action, filed.action_label, filed.history_change_reason)

@@ -1,0 +1,20 @@
+"""The items of a checklist, with those of an earlier default that a stored list has answered."""
+
+from collections.abc import Collection, Mapping
+from typing import Any
+
+from nerima_core.common.municipality import localize
+from nerima_core.printing.seeds import seeds_of
+
+Item = Mapping[str, str]
+
+
+def former_items(layout: Mapping[str, Any], answered: Collection[str]) -> list[Item]:
+    """Of the `answered` keys, those that only an earlier default has. None in a wording of that time."""
+    wording = layout["wording"]
+    if "former_mark" not in wording:
+        return []
+    lost = set(answered) - {item["key"] for item in wording["items"]}
+    earlier = (seed["wording"] for seed in seeds_of(layout["code"]) if "former_mark" not in seed["wording"])
+    texts = {item["key"]: item["text"] for one in earlier for item in one["items"] if item["key"] in lost}
+    return [{"key": key, "text": wording["former_mark"] + localize(text)} for key, text in texts.items()]

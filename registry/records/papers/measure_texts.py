@@ -1,0 +1,73 @@
+"""The sheets' protective measures in a new paper, each under the side that takes it."""
+
+from collections.abc import Mapping, Sequence
+
+from registry.records.interview.script import measures_of, questions, questions_of
+from registry.records.models import RecordVersion, Side
+from registry.records.papers.layouts import EMPTY_ITEM, Wording, measure_side, sections_of
+
+_UNKNOWN = ""  # the side of a line that a clerk wrote or reworded
+
+
+def measure_texts(wording: Wording, texts: Mapping[str, str], records: Sequence[RecordVersion]) -> dict[str, str]:
+    """Return the `texts` of the sections for measures, with the measures of `records` added."""
+    known_sides = _sides_of_sentences(records)
+    waiting = {line: known_sides.get(line, _UNKNOWN) for line in measures_of(records)}
+    sections = sections_of(wording, "measures")
+    has_contract = not any("no_contract" in questions()["terms"].answer(record) for record in records)
+    filled = {}
+    for section in sections:
+        first_lines = texts[section["key"]].splitlines()
+        lines = _fill_items(section, first_lines, waiting, has_contract)
+        rest = list(waiting)
+        if section is not sections[-1]:
+            rest = _take(waiting, measure_side(section, ""))
+        items = [f"・{line}" for line in rest]
+        if any(map(_is_heading, first_lines)):
+            lines = items + lines  # below a heading, they would be credited to its side
+        else:
+            lines += items
+        filled[section["key"]] = "\n".join(lines)
+    return filled
+
+
+def _sides_of_sentences(records: Sequence[RecordVersion]) -> dict[str, str]:
+    sides: dict[str, str] = {}
+    for record in records:
+        for question in questions_of(record):
+            sides |= dict.fromkeys(question.sentences(list(question.choices)), Side.WARD)
+            sides |= dict.fromkeys(question.sentences(question.by_partner), Side.PARTNER)
+            answer = question.answer(record)
+            own_lines = [question.own_words(answer), question.own_line(answer)]
+            if not question.by_partner:
+                sides |= dict.fromkeys(own_lines, Side.WARD)
+            elif set(question.by_partner) == set(question.choices):
+                sides |= dict.fromkeys(own_lines, Side.PARTNER)
+    return sides
+
+
+def _fill_items(section: Wording, lines: Sequence[str], waiting: dict[str, str], has_contract: bool) -> list[str]:
+    """Number each side's measures in place of its empty item, which stays for the clerk where it has none."""
+    filled = []
+    side = _UNKNOWN
+    for line in lines:
+        if _is_heading(line):
+            side = measure_side(section, line)
+            filled.append(line)
+        elif EMPTY_ITEM.fullmatch(line):
+            measures = _take(waiting, side or measure_side(section, ""))
+            filled += [f"({number}) {measure}" for number, measure in enumerate(measures, start=1)] or [line]
+        elif has_contract or side != Side.PARTNER:  # the partner's opening sentence cites the contract
+            filled.append(line)
+    return filled
+
+
+def _is_heading(line: str) -> bool:
+    return line.startswith(("【", "＜", "〔"))
+
+
+def _take(waiting: dict[str, str], side: str) -> list[str]:
+    taken = [line for line in waiting if waiting[line] == side]
+    for line in taken:
+        del waiting[line]
+    return taken

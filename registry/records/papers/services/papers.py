@@ -1,0 +1,188 @@
+"""資料の起案: a department writes the papers of its file. What the rows of a paper say follows from its text."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from django.db import transaction
+from django.utils import timezone
+
+from nerima_core.history.errors import DomainError, StaleEdit
+from nerima_core.history.once import once
+from nerima_core.history.writing import Actor, Write
+from nerima_core.organization import rules
+from nerima_core.organization.locks import locked
+from nerima_core.printing import sheets
+from nerima_core.printing.models import SheetLayout
+from nerima_core.printing.prose.cleaning import clean
+from registry.records.models import Attachment, Checklist, Paper, PaperSection, Proposal
+from registry.records.papers.layouts import checklists_of, first_texts, sections_of, with_current_defaults
+from registry.records.papers.measure_texts import measure_texts
+from registry.records.papers.services.paper_rows import keep_attachments, keep_measures
+from registry.records.papers.sheet_facts import text_from_sheets
+from registry.records.papers.sheets import PAPER
+from registry.records.proposals.services.locks import lock_proposal
+from registry.records.sheets.kinds import kind_of
+
+MAX_POSITION = 32_000
+
+
+@dataclass(frozen=True)
+class PaperEntry:
+    """資料の入力: what a person wrote; a text that is not given stays as it is."""
+
+    title: str = ""
+    choices: Mapping[str, int] = field(default_factory=dict)
+    texts: Mapping[str, str] = field(default_factory=dict)
+    marks_changes: bool = False
+    baseline_name: str = ""
+    old_texts: Mapping[str, str] = field(default_factory=dict)
+    # 保護措置の種別 that the person corrected, by the measure's number in the database.
+    categories: Mapping[int, str] = field(default_factory=dict)
+
+
+@once()
+def create_paper(
+    proposal: Proposal,
+    *,
+    layout: SheetLayout,
+    token: UUID,
+    actor: Actor,
+    copy_of: Paper | None = None,
+    made_on: date | None = None,
+    source_note: str = "",
+) -> Paper:
+    """資料の追加: with the layout's first words, or with the texts of an earlier paper, whose changes it then shows.
+
+    Measures and attachments are read from the texts when somebody saves them. The same `token` again gives the first
+    paper back.
+    """
+    proposal = locked(proposal, actor, "create_paper")
+    paper = Paper(proposal=proposal, made_on=made_on, token=token, source_note=source_note)
+    return begin_paper(paper, layout=layout, copy_of=copy_of, actor=actor, action="create_paper")
+
+
+def begin_paper(paper: Paper, *, layout: SheetLayout, copy_of: Paper | None, actor: Actor, action: str) -> Paper:
+    """Save a new paper with its first texts, for a service that has locked the proposal and checked `action`."""
+    proposal = paper.proposal
+    existing = Paper.objects.filter(token=paper.token).first()
+    if existing is not None:
+        return existing
+    last = proposal.papers.order_by("-position").first()
+    paper.position, paper.layout_code = min(last.position + 1, MAX_POSITION) if last else 1, layout.code
+    texts = first_texts(layout.wording, proposal)
+    old: Mapping[str, str] = {}
+    if copy_of is None:
+        paper.title = "" if layout.wording.get("fixed_title") else proposal.title
+        records = proposal.records()
+        for section in layout.wording["sections"]:
+            if not section.get("default"):
+                key = section["key"]
+                texts[key] = text_from_sheets(key, section.get("starter", ""), layout.code, records) or texts[key]
+        own_sheets = [record for record in records if kind_of(record).code in layout.code]
+        texts |= measure_texts(layout.wording, texts, own_sheets)
+        for section in sections_of(layout.wording, "attachments"):
+            texts[section["key"]] = _first_attachments(section["key"], texts, proposal)
+    else:
+        paper.title, paper.heading_choices, paper.copied_from = copy_of.title, copy_of.heading_choices, copy_of
+        paper.marks_changes = True
+        old = dict(copy_of.sections.values_list("key", "text"))
+        earlier = sheets.layout_for(sheets.get(PAPER), copy_of, today=timezone.localdate())
+        texts |= with_current_defaults(old, earlier.wording, layout.wording)
+    paper.store_as(actor, action=action)
+    _write_sections(paper, texts, {key: old.get(key, "") for key in texts}, actor, action)
+    for code in checklists_of(layout.wording):
+        checklist = Checklist(paper=paper, layout_code=code)
+        checklist.store_as(actor, action=action)
+    return paper
+
+
+def _first_attachments(key: str, texts: Mapping[str, str], proposal: Proposal) -> str:
+    """Keep the layout's usual attachments that are sheets, that the proposal has, or that a text cites."""
+    present = {row.name for row in proposal.attachments.select_related("file") if row.has_content}
+    lines = []
+    for line in texts[key].splitlines():
+        name = line.removeprefix("・").strip()
+        is_cited = any(f"「{name}」" in text for text in texts.values())
+        if Attachment(name=name).is_record or name in present or is_cited:
+            lines.append(line)
+    return "\n".join(lines)
+
+
+@transaction.atomic
+def edit_paper(paper: Paper, *, layout: SheetLayout, entry: PaperEntry, lock: int, actor: Actor) -> Paper:
+    """資料の編集: save what was typed, cleaned; then 保護措置 and 添付資料 as the texts say.
+
+    What would stay as it is is not written. Raises StaleEdit when somebody saved in between, ValidationError.
+    """
+    paper = lock_paper(paper)
+    rules.require(actor, "edit_paper", paper)
+    if lock != paper.lock:
+        raise StaleEdit(paper)
+    before = _fields(paper)
+    paper.title = clean(entry.title)
+    paper.heading_choices = {key: number for key, number in entry.choices.items() if number}
+    paper.marks_changes, paper.baseline_name = entry.marks_changes, entry.baseline_name.strip()
+    written = _write_sections(paper, entry.texts, entry.old_texts, actor, "edit_paper")
+    written |= keep_rows(paper, layout=layout, categories=entry.categories, write=Write(actor, "edit_paper", ""))
+    if written or _fields(paper) != before:
+        paper.lock += 1
+        paper.store_as(actor, action="edit_paper")
+    return paper
+
+
+@transaction.atomic
+def remove_paper(paper: Paper, *, actor: Actor) -> Paper:
+    """資料の取りやめ: the paper leaves the draft; it is not deleted."""
+    paper = lock_paper(paper)
+    rules.require(actor, "remove_paper", paper)
+    return paper.store_as(actor, action="remove_paper", is_removed=True)
+
+
+def lock_paper(paper: Paper) -> Paper:
+    """The paper as it stands now, its file locked with it."""
+    lock_proposal(paper.proposal)
+    paper = Paper.objects.select_for_update(of=("self",)).select_related("proposal").get(pk=paper.pk)
+    if paper.is_removed:
+        raise DomainError("この資料は、削除されています。案件のページを開き直してください。")
+    return paper
+
+
+def _fields(paper: Paper) -> tuple[Any, ...]:
+    return (paper.title, paper.heading_choices, paper.marks_changes, paper.baseline_name)
+
+
+def _write_sections(
+    paper: Paper, texts: Mapping[str, str], old_texts: Mapping[str, str], actor: Actor, action: str
+) -> bool:
+    """Write the sections that differ; answers whether there were any."""
+    standing = {section.key: section for section in paper.sections.all()}
+    written = False
+    for key in {**texts, **old_texts}:
+        section = standing.get(key) or PaperSection(paper=paper, key=key)
+        before = (section.text, section.baseline_text)
+        section.text = clean(texts.get(key, section.text))
+        section.baseline_text = clean(old_texts.get(key, section.baseline_text))
+        if section.pk is not None and (section.text, section.baseline_text) == before:
+            continue
+        section.store_as(actor, action=action)
+        written = True
+    return written
+
+
+def keep_rows(
+    paper: Paper,
+    *,
+    write: Write,
+    layout: SheetLayout | None = None,
+    categories: Mapping[int, str] | None = None,
+) -> bool:
+    """保護措置 and 添付資料 as the texts say; part of a step that has asked the table and locked the paper."""
+    wording = (layout or sheets.layout_for(sheets.get(PAPER), paper, today=timezone.localdate())).wording
+    texts = dict(PaperSection.objects.filter(paper=paper).values_list("key", "text"))
+    measures = [(section, texts.get(section["key"], "")) for section in sections_of(wording, "measures")]
+    attached = [texts.get(section["key"], "") for section in sections_of(wording, "attachments")]
+    changed = keep_measures(paper, measures, categories or {}, write)
+    return keep_attachments(paper, "\n".join(attached), texts.values(), write) or changed

@@ -1,0 +1,106 @@
+"""Papers after the acceptance (受理後の資料): the secretariat requests one from the department, or adds it."""
+
+from datetime import date
+from uuid import UUID
+
+from django.db import transaction
+from django.urls import reverse
+from django.utils import timezone
+
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
+from nerima_core.history.once import once
+from nerima_core.history.writing import Actor
+from nerima_core.notices.services import tell
+from nerima_core.organization.charge_holders import holders
+from nerima_core.organization.locks import locked
+from nerima_core.organization.models import Role
+from nerima_core.printing import sheets
+from nerima_core.printing.models import SheetLayout
+from registry.records.models import Paper, Proposal
+from registry.records.papers.layouts import has_empty_list, unfinished
+from registry.records.papers.services.papers import begin_paper
+from registry.records.papers.sheets import PAPER
+from registry.records.proposals.services.telling import tell_department
+
+
+class DueInThePast(DomainError):
+    """A request whose deadline has passed already."""
+
+    default_message = "提出期限は、本日以降の日にしてください。"
+
+
+class NoPaperToSubmit(DomainError):
+    """No paper was added since the acceptance."""
+
+    default_message = "提出する資料がありません。「資料を追加」で作成してから提出してください。"
+
+
+class PaperUnfinished(DomainError):
+    """A paper with required sections still empty."""
+
+    def __init__(self, paper: Paper, headings: list[str], *, has_bare_number: bool = False) -> None:
+        named = "」「".join(headings)
+        message = f"資料「{paper}」の「{named}」が未記入です。入力してから提出してください。"
+        if has_bare_number:
+            message += "番号「(1)」のみの行も、未記入として扱います。"
+            message += "該当がない場合は、その見出しから「(1)」までを削除してください。"
+        super().__init__(message)
+
+
+@transaction.atomic
+def request_paper(proposal: Proposal, *, due_on: date, actor: Actor, text: str = "") -> Proposal:
+    """Request a paper; until it submits, the department may add and edit supplements. Raises DueInThePast."""
+    proposal = locked(proposal, actor, "request_paper")
+    if due_on < timezone.localdate():
+        raise DueInThePast
+    if (proposal.paper_due_on, proposal.paper_request) != (due_on, text):
+        proposal.store_as(actor, action="request_paper", paper_due_on=due_on, paper_request=text)
+        words = f"の資料の提出依頼があります（{format_date(due_on)}まで）。"
+        tell_department(proposal, words, actor=actor, task="requested_papers")
+    return proposal
+
+
+@transaction.atomic
+def cancel_paper_request(proposal: Proposal, *, actor: Actor) -> Proposal:
+    """End the request without a submission; what the department has written stays."""
+    proposal = locked(proposal, actor, "cancel_paper_request")
+    if proposal.paper_due_on is not None:
+        proposal.store_as(actor, action="cancel_paper_request", paper_due_on=None, paper_request="")
+        tell_department(proposal, "の資料の提出依頼が取り消されました。", actor=actor)
+    return proposal
+
+
+@once()
+def supplement_paper(
+    proposal: Proposal, *, layout: SheetLayout, token: UUID, actor: Actor, copy_of: Paper | None = None
+) -> Paper:
+    """Add a paper to an accepted proposal. It is dated today, whenever the proposal was submitted."""
+    proposal = locked(proposal, actor, "supplement_paper")
+    paper = Paper(proposal=proposal, made_on=timezone.localdate(), token=token, is_supplement=True)
+    return begin_paper(paper, layout=layout, copy_of=copy_of, actor=actor, action="supplement_paper")
+
+
+@transaction.atomic
+def submit_papers(proposal: Proposal, *, actor: Actor) -> Proposal:
+    """Answer the request and notify the secretariat. Raises NoPaperToSubmit, PaperUnfinished."""
+    proposal, today = locked(proposal, actor, "submit_papers"), timezone.localdate()
+    papers = list(proposal.papers.in_use().filter(is_supplement=True))
+    if not papers:
+        raise NoPaperToSubmit
+    for paper in papers:
+        _require_finished(paper, today)
+    proposal.store_as(actor, action="submit_papers", paper_due_on=None, paper_request="")
+    url = reverse("view_proposal", args=[proposal.pk])
+    for user in holders([Role.SECRETARIAT], today) or holders([Role.OFFICE], today):
+        if user != actor:
+            tell(user, f"案件「{proposal.title}」の資料が提出されました。", url)
+    return proposal
+
+
+def _require_finished(paper: Paper, today: date) -> None:
+    wording = sheets.layout_for(sheets.get(PAPER), paper, today=today).wording
+    texts = dict(paper.sections.values_list("key", "text"))
+    keys = unfinished(wording, texts)
+    if headings := [one["heading"].replace("\n", "") or "本文" for one in wording["sections"] if one["key"] in keys]:
+        raise PaperUnfinished(paper, headings, has_bare_number=any(has_empty_list(texts.get(key, "")) for key in keys))

@@ -1,0 +1,78 @@
+"""What a new paper takes from the sheets (記録票) of its proposal."""
+
+from collections.abc import Sequence
+
+from nerima_core.common.wareki import format_date
+from registry.activities.kinds import ItemKind
+from registry.records.models import RecordVersion
+from registry.records.models.parts import WithGrounds
+from registry.records.sheets.kinds import PROVISION, kind_of
+from registry.records.sheets.values import written
+
+_START = ("changed_on", "linked_on", "period_from", "continues_from")
+# By the key of a section: the fields that may hold its text. The first that a sheet has filled in counts.
+_FIELDS = {
+    "name": ("subject", "activity_name"),
+    "purpose": ("purpose",),
+    "outline": ("purpose",),
+    "content": ("work",),
+    "providing": ("providing_department_name",),
+    "form": ("linkage_form",),
+    "media": ("media",),
+    "items": ("items",),
+    "start": _START,
+    "period": _START,
+    "applied_on": ("applied_on", *_START),
+}
+# The paper of a 目的外利用 serves an 外部提供 too, where the department is the one that provides.
+_PROVISION_FIELDS = _FIELDS | {"using": ("partner_name",), "providing": ("department_name",)}
+# These layouts ask for 登録業務の名称, not for a 件名, and for the reason without its legal ground.
+_SHEET_FIELDS = {"name": ("activity_name",), "reason": ("purpose",)}
+
+
+def text_from_sheets(key: str, starter: str, layout_code: str, records: Sequence[RecordVersion]) -> str:
+    """Under the headings of the section's `starter`; empty where the sheets say nothing that fits them."""
+    kinds = ("out-of-purpose", "provision") if "criterion" in layout_code else layout_code
+    sheets = [one for one in records if kind_of(one).code in kinds]
+    headings = [line for line in starter.splitlines() if line.strip() not in ("", "(1)")]
+    fields = _PROVISION_FIELDS if all(kind_of(one) is PROVISION for one in sheets) else _FIELDS
+    parts = [_said(sheets, fields.get(key, ()))]
+    if key == "items" and "linkage" in layout_code:
+        parts = [_said(sheets, ["provided_items"]), _said(sheets, ["received_items"])]
+        headings = headings or ["【送信する項目】", "【受信する項目】"]
+    elif key == "items" and "criterion" in layout_code:
+        used = (_items_used(one) for one in sheets if isinstance(one, WithGrounds))
+        parts = ["\n".join(dict.fromkeys(filter(None, used)))]
+    elif key == "partner":
+        partners = (f"{_said([sheet], ['partner_name'])}\n{_said([sheet], ['partner_address'])}" for sheet in sheets)
+        parts = ["\n".join(dict.fromkeys(partner.strip() for partner in partners))]
+    elif key in _SHEET_FIELDS and layout_code.endswith("-sheet"):
+        parts = [_said(sheets, _SHEET_FIELDS[key])]
+    elif key in ("start", "period", "applied_on"):
+        days = (_days(sheet, key) for sheet in sheets)
+        parts = ["\n".join(dict.fromkeys(filter(None, days)))]
+    if not any(parts) or len(headings) not in (0, len(parts)):
+        return ""
+    return "\n".join(f"{heading}\n{part}" for heading, part in zip(headings, parts, strict=False)) or parts[0]
+
+
+def _days(sheet: RecordVersion, key: str) -> str:
+    """An end is a copy of the sheet that it ends, whose days alone would read as a plan."""
+    if sheet.ends_on:
+        return f"{format_date(sheet.ends_on)}で終了"
+    first = _said([sheet], _FIELDS[key])
+    last = _said([sheet], ["linked_until", "period_to"])
+    if key == "period" and first and last:
+        return f"{first.removesuffix('から')}から{last.removesuffix('まで')}まで"
+    return first
+
+
+def _items_used(sheet: WithGrounds) -> str:
+    """A 目的外利用記録票 lists no items, only their kinds (記録の種別)."""
+    kinds = [ItemKind(code).short for code in sheet.kinds if code != ItemKind.OTHER]
+    return getattr(sheet, "items", "") or "、".join(filter(None, [*kinds, sheet.kinds_other]))
+
+
+def _said(sheets: Sequence[RecordVersion], fields: Sequence[str]) -> str:
+    values = (next(filter(None, (getattr(sheet, name, "") for name in fields)), "") for sheet in sheets)
+    return "\n".join(dict.fromkeys(value if isinstance(value, str) else written(value) for value in values if value))

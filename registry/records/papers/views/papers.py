@@ -1,0 +1,278 @@
+"""資料のページ: write it, look at it, print it, take it to Word."""
+
+from functools import partial
+from typing import Any
+
+from django.contrib import messages
+from django.db.models import Exists, Model, OuterRef
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.urls import reverse
+from django.utils import timezone
+from django.views.decorators.http import require_POST
+
+from nerima_core.common.views import answer_form, go_to
+from nerima_core.files.gate.queries import flagged
+from nerima_core.history import changes, conflicts
+from nerima_core.history.conflicts import Difference
+from nerima_core.history.errors import StaleEdit
+from nerima_core.organization import rules
+from nerima_core.printing import output, sheets
+from nerima_core.printing.answering import answer_pdf
+from nerima_core.printing.models import SheetLayout
+from nerima_core.web.editing import ActionView, ServiceFormView
+from nerima_core.web.word import sheet_word
+from registry.records.models import Paper, PaperAttachment
+from registry.records.papers.composing import heading_of
+from registry.records.papers.forms.papers import CreatePaperForm, PaperForm, paper_form
+from registry.records.papers.layouts import citing_repealed, offered, with_headings
+from registry.records.papers.packet import print_packet
+from registry.records.papers.previewing import preview, typed_texts
+from registry.records.papers.services import papers as services
+from registry.records.papers.services.paper_errata import correct_paper as correct
+from registry.records.papers.services.policies import takes_policies
+from registry.records.papers.sheets import PAPER, paper_values
+from registry.records.proposals.views.base import ProposalFormView, chosen_url
+from registry.records.register.errata import Erratum, paper_errata
+from registry.records.register.forms.errata import CorrectPaperForm
+from registry.records.review.aids import Aids, paper_aids
+from registry.records.review.commenting import offer_comments
+from registry.records.review.forms.comments import answers_to, take_answers
+from registry.records.review.services.comments import answering_comments
+from registry.records.review.views.aids import ALONE, WHOLE, answer_aid_button, asked, is_aid_button, render_aids
+from registry.records.sheets import buffering
+from registry.records.sheets.views.closing import answer_closed
+from registry.records.states import SETTLED
+
+CLOSED = "この資料は、現在編集できません。入力した内容は保存していませんが、この画面に残っています。"
+MAX_NUMBER = 20  # characters of a 資料番号
+_PAPERS = Paper.objects.in_use().select_related("proposal__department__parent__parent").prefetch_related("sections")
+
+
+def view_paper(request: HttpRequest, pk: int) -> HttpResponse:
+    """資料: the paper, its attachments and its checklists."""
+    paper = rules.find(_PAPERS, request.user, "view_paper", pk=pk)
+    layout = _layout(paper)
+    attachments = paper.attachments.in_use().select_related("attachment__file")
+    context = {
+        "paper": paper,
+        "proposal": paper.proposal,
+        "layout": layout,
+        "fragment": sheets.render_fragment(sheets.get(PAPER), paper_values(paper), layout),
+        "attachments": attachments,
+        "flagged_files": flagged(line.attachment.file for line in attachments),
+        "checklists": with_headings(layout.wording, paper.checklists.all()),
+        "errata": _errata(paper, layout) if paper.proposal.status in SETTLED else [],
+    }
+    return render(request, "records/paper.html", context)
+
+
+def _errata(paper: Paper, layout: SheetLayout) -> list[Erratum]:
+    """What was corrected; the trail is asked only where there can be anything."""
+    parts = layout.wording["sections"]
+    headings = {part["key"]: heading_of(part, paper.heading_choices).replace("\n", "") for part in parts}
+    rows = {section: headings.get(section.key) or "本文" for section in paper.sections.all()}
+    subjects: dict[Model, str] = {paper: "資料", **rows}
+    return paper_errata(changes.entries(subjects, subjects))
+
+
+class CorrectPaperView(ServiceFormView):
+    form_class = CorrectPaperForm
+    service = correct
+    submit_label = "正誤を登録"
+    template_name = "records/correct_paper.html"
+    success_message = "正誤を登録しました。"
+    context_object_name = "paper"
+    queryset = _PAPERS
+
+    def form_options(self) -> dict[str, Any]:
+        return {"paper": self.object, "layout": _layout(self.object)}
+
+    def perform(self, form: Any) -> Any:
+        return self.call_service(layout=_layout(self.object), **form.arguments())
+
+    def succeed(self, result: Any) -> HttpResponse:
+        response = super().succeed(result)
+        for left in result.left:
+            where = f"変更中の資料「{left}」（{left.proposal}）"
+            messages.warning(self.request, f"{where}には、反映できない箇所がありました。所管課に連絡してください。")
+        return response
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return {"proposal": self.object.proposal}
+
+
+class CreatePaperView(ProposalFormView):
+    form_class = CreatePaperForm
+    service = services.create_paper
+    submit_label = "作成"
+    template_name = "records/create_paper.html"
+    success_message = ""
+
+    def form_options(self) -> dict[str, Any]:
+        return {"layouts": offered(self.today), "actor": self.user}
+
+    def get_next_url(self, result: Any) -> Any:
+        return reverse("edit_paper", args=[result.pk])
+
+
+def edit_paper(request: HttpRequest, pk: int) -> HttpResponse:
+    """資料の編集: 保存 writes it and forgets what was buffered; a stale edit shows both versions."""
+    try:
+        paper = rules.find(_PAPERS, request.user, "edit_paper", pk=pk)
+    except rules.NotPermitted as refusal:
+        if request.method != "POST":
+            if asked(request) == ALONE:  # handed on since the editor was opened; the next autosave says so
+                return HttpResponse(status=204)
+            raise
+        return _closed(request, pk, refusal)
+    return _save_paper(request, paper) if request.method == "POST" else _show_editor(request, paper)
+
+
+def _show_editor(request: HttpRequest, paper: Paper) -> HttpResponse:
+    buffer = buffering.find(request.user, paper)
+    layout = _layout(paper)
+    form = paper_form(paper, layout, buffering.as_form_data(buffer) if buffer else None)
+    offer_comments(form, paper)
+    if asked(request) == ALONE:
+        return render_aids(request, paper_aids(form, paper), paper.proposal)
+    aids = paper_aids(form, paper) if asked(request) == WHOLE else Aids(form)
+    context = _context(paper, layout, form) | {"buffer": buffer, "differences": [], "aids": aids}
+    return render(request, "records/edit_paper.html", context)
+
+
+def _save_paper(request: HttpRequest, paper: Paper) -> HttpResponse:
+    layout = _layout(paper)
+    form = paper_form(paper, layout, request.POST)
+    offer_comments(form, paper)
+    if is_aid_button(request):
+        return answer_aid_button(request, paper, form.fields)
+    stale: list[Difference] = []
+    if form.is_valid():
+        answers = take_answers(form)
+        try:
+            with answering_comments(paper.proposal, answers=answers, actor=request.user):
+                services.edit_paper(
+                    paper, layout=layout, entry=form.entry(), lock=form.cleaned_data["lock"], actor=request.user
+                )
+        except StaleEdit as refusal:
+            stale = _refuse(form, refusal)
+        else:
+            buffering.forget(request.user, paper)
+            messages.success(request, "資料を保存しました。")
+            return go_to(request, chosen_url(request, paper.proposal) or reverse("edit_paper", args=[paper.pk]))
+    context = _context(paper, layout, form) | {"buffer": None, "differences": stale, "aids": paper_aids(form, paper)}
+    return answer_form(request, "records/edit_paper.html", context, invalid=True)
+
+
+def _lines(paper: Paper) -> list[PaperAttachment]:
+    """The attachments of the paper; `is_shared`: another paper has it too, or it is kept with another file."""
+    others = PaperAttachment.objects.in_use().filter(attachment=OuterRef("attachment"), is_omitted=False)
+    rows = paper.attachments.in_use().select_related("attachment__file")
+    rows = list(rows.annotate(others=Exists(others.exclude(pk=OuterRef("pk")))))
+    for row in rows:
+        foreign = row.attachment.proposal_id != paper.proposal_id
+        row.is_shared = (row.others or foreign) and not row.is_omitted and not row.attachment.is_record
+    return rows
+
+
+def _refuse(form: PaperForm, stale: StaleEdit) -> list[Difference]:
+    """Somebody saved in between: every box side by side; the next attempt counts from what stands now."""
+    current = _PAPERS.get(pk=stale.current.pk)
+    return conflicts.refuse_form(form, stale, paper_form(current, _layout(current), None))
+
+
+def _closed(request: HttpRequest, pk: int, refusal: rules.NotPermitted) -> HttpResponse:
+    """編集できない状態: what was typed is given back to be copied (409)."""
+    paper = _PAPERS.get(pk=pk)
+    form = paper_form(paper, _layout(paper), request.POST)
+    return answer_closed(request, paper, "資料", paper.proposal, refusal, typed_texts(form))
+
+
+@require_POST
+def autosave_paper(request: HttpRequest, pk: int) -> HttpResponse:
+    """資料の自動保存: keep what is being typed, and answer with the paper as it would print."""
+    try:
+        paper = rules.find(_PAPERS, request.user, "autosave_paper", pk=pk)
+    except rules.NotPermitted as refusal:
+        return HttpResponse(f"{CLOSED}{refusal}", status=409, content_type="text/plain; charset=utf-8")
+    layout = _layout(paper)
+    form = paper_form(paper, layout, request.POST)
+    offer_comments(form, paper)
+    buffering.keep(request.user, paper, request.POST, names=form.fields, at=timezone.now())
+    return render(request, "records/_autosaved.html", _preview_context(paper, layout, form))
+
+
+@require_POST
+def discard_paper_buffer(request: HttpRequest, pk: int) -> HttpResponse:
+    """一時保存を破棄: back to what was last saved."""
+    paper = rules.find(_PAPERS, request.user, "discard_paper_buffer", pk=pk)
+    buffering.forget(request.user, paper)
+    messages.success(request, "一時保存を破棄し、保存済みの内容に戻しました。")
+    return go_to(request, "edit_paper", pk=pk)
+
+
+class RemovePaperView(ActionView):
+    queryset = Paper.objects.in_use()
+    service = services.remove_paper
+    success_message = "資料を削除しました。"
+
+    @property
+    def subject(self) -> Any:
+        return self.object.proposal
+
+
+def print_paper(request: HttpRequest, pk: int) -> HttpResponse:
+    """資料の印刷; `?number=` prints a 資料番号 in its box, `?whole=1` adds what is attached and the 記録票."""
+    paper = rules.find(_PAPERS, request.user, "print_paper", pk=pk)
+    paper.printed_number = request.GET.get("number", "").strip()[:MAX_NUMBER]
+    today, whole = timezone.localdate(), request.GET.get("whole") == "1"
+    return answer_pdf(
+        request,
+        partial(print_packet, paper, today) if whole else partial(output.print_one, sheets.get(PAPER), paper, today),
+        name=f"paper-{paper.pk}",
+        record=paper,
+        back=paper.get_absolute_url(),
+    )
+
+
+def export_paper(request: HttpRequest, pk: int) -> HttpResponse:
+    """資料の書出し: the same paper as .docx."""
+    paper = rules.find(_PAPERS, request.user, "export_paper", pk=pk)
+    return sheet_word(PAPER, paper, str(paper)[:60])
+
+
+def _layout(paper: Paper) -> SheetLayout:
+    return sheets.layout_for(sheets.get(PAPER), paper, today=timezone.localdate())
+
+
+def _context(paper: Paper, layout: SheetLayout, form: PaperForm) -> dict[str, Any]:
+    rows = form.rows()
+    context = _preview_context(paper, layout, form)
+    missing = context.pop("missing")
+    return {
+        "paper": paper,
+        "proposal": paper.proposal,
+        "layout": layout,
+        "form": form,
+        "title_answers": answers_to(form, "title"),
+        "rows": [(row, row.key in missing or row.text.errors, answers_to(form, row.text.name)) for row in rows],
+        "attachments": (lines := _lines(paper)),
+        "shared": {line.pk for line in lines if line.is_shared},
+        "repealed": citing_repealed(layout, {row.key: str(row.text.value() or "") for row in rows}),
+        "takes_policies": takes_policies(layout),
+        **context,
+    }
+
+
+def _preview_context(paper: Paper, layout: SheetLayout, form: PaperForm) -> dict[str, Any]:
+    """What the editor and the answer to an autosave both show of what is typed."""
+    shown = preview(form, paper, layout)
+    return {
+        "fragment": shown.fragment,
+        "missing": shown.missing,
+        "missing_boxes": " ".join(shown.missing),
+        "missing_links": [(form[f"text_{key}"].id_for_label, form[f"text_{key}"].label) for key in shown.missing],
+        "missing_words": "未入力",
+        "too_long": shown.too_long,
+    }

@@ -1,0 +1,136 @@
+"""The sheets of a proposal that wait for a 業務登録, and the registrations that may be theirs."""
+
+from collections import defaultdict
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+from functools import reduce
+from operator import or_
+from urllib.parse import urlencode
+
+from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.urls import reverse
+from django.utils import timezone
+
+from nerima_core.common.text import name_key
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from registry.activities.models import UNDECIDED, Activity, ActivityStatus, ActivityVersion
+from registry.records.models import Proposal, RecordVersion
+from registry.records.register.hits import read_number
+from registry.records.sheets.kinds import KINDS
+from registry.records.states import FINAL, Status
+
+_CLOSED = (Status.WITHDRAWN, Status.REJECTED, Status.MIGRATED)
+HANDED_ON = [status for status in (Status.AWAITING_HEAD, *FINAL) if status not in _CLOSED]
+
+
+@dataclass(frozen=True)
+class Unlinked:
+    """The sheets that name one business, and lack its link or its number."""
+
+    sheets: Sequence[RecordVersion]
+    candidates: Sequence[ActivityVersion]  # registered or under way
+
+    @property
+    def name(self) -> str:
+        """As the first sheet spells it."""
+        return self.sheets[0].activity_name
+
+    @property
+    def linkable(self) -> list[ActivityVersion]:
+        """The registered candidates; a number that was typed is never replaced by another."""
+        typed = read_number(self.sheets[0].activity_number)
+        registered = [one for one in self.candidates if one.status == ActivityStatus.REGISTERED]
+        return [one for one in registered if not typed or typed == one.activity.number]
+
+    @property
+    def has_taken_effect(self) -> bool:
+        """Whether linking takes a 正誤."""
+        return any(sheet.valid_from for sheet in self.sheets)
+
+
+def start_url(proposal: Proposal, name: str) -> str:
+    """The page that drafts the 業務登録 of `name` for this proposal."""
+    return f"{reverse('start_registration', args=[proposal.pk])}?{urlencode({'name': name})}"
+
+
+def unlinked(proposal: Proposal, records: Sequence[RecordVersion], actor: Actor) -> list[Unlinked]:
+    """By business, in the order of the sheets; one query, and none where every sheet is linked."""
+    groups: dict[tuple[int | None, str, str], list[RecordVersion]] = defaultdict(list)
+    for record in filter(_waits, records):
+        groups[record.activity_id, read_number(record.activity_number), name_key(record.activity_name)].append(record)
+    if not groups:
+        return []
+    known = Q(department=proposal.department_id) | Q(activity__number__in=[number for _, number, _ in groups])
+    known |= Q(activity__in=[pk for pk in (proposal.new_activity_id, *(pk for pk, _, _ in groups)) if pk])
+    latest = ActivityVersion.objects.latest_of_each().filter(known, abolished_on=None)
+    rows = rules.permitted(latest.exclude(status=ActivityStatus.WITHDRAWN), actor, "view_activityversion")
+    versions = list(rows.select_related("activity").order_by("pk"))
+    found = [Unlinked(sheets, _candidates(sheets[0], versions, proposal)) for sheets in groups.values()]
+    # The registration that was started here may have been given another name.
+    taken = {one.activity_id for group in found for one in group.candidates} | {one.activity_id for one in records}
+    renamed = [one for one in versions if one.activity_id == proposal.new_activity_id and one.activity_id not in taken]
+    return [
+        group if group.candidates else replace(group, candidates=renamed)
+        for group in found
+        if group.candidates or group.sheets[0].activity_id is None
+    ]
+
+
+def _waits(record: RecordVersion) -> bool:
+    """A 変更 under way gets the link from the sheet that it replaces."""
+    is_over = record.valid_to is not None and record.valid_to <= timezone.localdate()
+    if record.status in _CLOSED or is_over or record.is_end or (record.is_change and record.valid_from is None):
+        return False
+    if record.activity is None:
+        return bool(record.activity_name.strip())
+    return bool(record.activity.number) and not record.activity_number.strip()
+
+
+def _candidates(sheet: RecordVersion, versions: list[ActivityVersion], proposal: Proposal) -> list[ActivityVersion]:
+    if sheet.activity_id:
+        return [one for one in versions if one.activity_id == sheet.activity_id]
+    number, name = read_number(sheet.activity_number), name_key(sheet.activity_name)
+    namesakes = [one for one in versions if name_key(one.name) == name]
+    return (
+        [one for one in versions if number and one.activity.number == number]
+        or [one for one in namesakes if one.activity_id == proposal.new_activity_id]
+        or [one for one in namesakes if one.department_id == proposal.department_id]
+    )
+
+
+def awaits_department(today: date) -> Q:
+    """Proposals that were handed on with a sheet whose business is neither linked nor being registered."""
+    under_way = ActivityVersion.objects.filter(status__in=UNDECIDED, activity=OuterRef("new_activity"))
+    waits = Q(activity=None, ends_on=None) & (Q(replaces=None) | Q(valid_from__isnull=False))
+    waits &= ~Q(status__in=_CLOSED) & ~Q(valid_to__lte=today)
+    # The few unlinked sheets are found once by their index; `Exists` would search them for every proposal.
+    sheets = (Q(pk__in=kind.model.objects.filter(waits).values("proposal")) for kind in KINDS.values())
+    return Q(reduce(or_, sheets), ~Exists(under_way), status__in=HANDED_ON)
+
+
+def awaits_office(today: date) -> Q:
+    """Proposals with a sheet that has taken effect, and lacks the link to a registered business or its number."""
+    registered = ActivityVersion.objects.filter(status=ActivityStatus.REGISTERED, valid_to=None)
+    # Lists are read once. The subquery that is run for each sheet comes last, for the few that have a namesake.
+    namesake = registered.filter(name=OuterRef("activity_name"), department=OuterRef("proposal__department"))
+    named = Q(proposal__new_activity__in=registered.values("activity"))
+    named |= Q(activity_name__in=registered.values("name")) & Q(Exists(namesake))
+    is_known = Q(activity_number__in=registered.values("activity__number")) | (Q(activity_number="") & named)
+    waits = (Q(activity=None) & is_known) | Q(activity__number__isnull=False, activity_number="")
+    return reduce(or_, (Q(pk__in=sheets.filter(waits).values("proposal")) for sheets in _effective_sheets(today)))
+
+
+def unnumbered_activities(today: date) -> QuerySet:
+    """Those whose missing number leaves a gap on such a sheet. None in a municipality that gives no numbers."""
+    gaps = (Q(activity__in=sheets.filter(activity_number="").values("activity")) for sheets in _effective_sheets(today))
+    gives_numbers = Exists(Activity.objects.filter(number__isnull=False))
+    registered = ActivityVersion.objects.filter(status=ActivityStatus.REGISTERED, valid_to=None)
+    return registered.filter(gives_numbers, reduce(or_, gaps), activity__number=None)
+
+
+def _effective_sheets(today: date) -> list[QuerySet]:
+    """Of each kind: in force, now or from a later day."""
+    is_effective = Q(valid_from__isnull=False) & ~Q(valid_to__lte=today) & ~Q(status__in=_CLOSED)
+    return [kind.model.objects.filter(is_effective) for kind in KINDS.values()]

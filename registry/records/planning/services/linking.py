@@ -1,0 +1,117 @@
+"""A proposal's new business: its 業務登録 is started from the proposal, and its sheets are linked to it."""
+
+from contextlib import suppress
+from typing import Any
+from uuid import UUID
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+
+from nerima_core.common.municipality import localize
+from nerima_core.common.text import name_key
+from nerima_core.history import side_effects
+from nerima_core.history.errors import DomainError
+from nerima_core.history.once import once
+from nerima_core.history.writing import Actor, Write
+from nerima_core.organization import rules
+from nerima_core.organization.locks import locked
+from nerima_core.organization.models import Department
+from registry.activities.models import Activity, ActivityVersion
+from registry.activities.services import create_activity
+from registry.records.models import OutOfPurposeUseVersion, Proposal
+from registry.records.planning.registrations import Unlinked, unlinked
+from registry.records.planning.services.activity_transfers import follow_link
+from registry.records.proposals.services.locks import lock_proposal
+from registry.records.register.services.amending import correct_record
+from registry.records.sheets.kinds import KINDS, kind_of, sheet_name
+from registry.records.states import Status
+
+ACTION = "link_activity"
+
+
+class NothingToLink(DomainError):
+    """The business is not one that the proposal's page offers now."""
+
+    default_message = (
+        "この業務は関連付けできません。関連付けが済んでいるか、内容が変更されています。案件の手順を確認してください。"
+    )
+
+
+class NeedsCorrection(DomainError):
+    """A sheet that has taken effect changes only by the office's 正誤."""
+
+    def __init__(self) -> None:
+        super().__init__(localize("効力発生日が確定した記録票は、情報公開課が関連付けます。照会で依頼してください。"))
+
+
+@once()
+def start_registration(
+    proposal: Proposal, *, department: Department, values: dict[str, Any], token: UUID, actor: Actor
+) -> ActivityVersion:
+    """Draft a 業務登録, and remember that it is this proposal's."""
+    proposal = locked(proposal, actor, "start_registration")
+    version = create_activity(department=department, values=values, token=token, actor=actor)
+    if proposal.new_activity_id != version.activity_id:
+        proposal.new_activity = version.activity
+        proposal.save_as(actor, action="start_registration")
+    return version
+
+
+@transaction.atomic
+def link_activity(proposal: Proposal, *, sheet: str, activity: str, actor: Actor) -> Proposal:
+    """Confirm a candidate for a group of `unlinked`; `sheet` is the group's `sheet_key`, `activity` a primary key.
+
+    Raises NothingToLink, NeedsCorrection, and what `correct_record` raises.
+    """
+    proposal = locked(proposal, actor, ACTION)
+    for group in unlinked(proposal, proposal.records(), actor):
+        for version in group.linkable:
+            if (sheet_key(group), str(version.activity_id)) == (sheet, activity):
+                _link(group, version, actor)
+                follow_link(group.sheets[0], actor)
+                return proposal
+    raise NothingToLink
+
+
+def sheet_key(group: Unlinked) -> str:
+    """Names the group's first sheet as it was saved, so that a click on an outdated page links nothing."""
+    sheet = group.sheets[0]
+    return f"{kind_of(sheet).code}:{sheet.pk}:{sheet.lock}"
+
+
+def link_registered(version: ActivityVersion, actor: Actor, **kwargs: Any) -> None:
+    """Receives `activity_registered`: link the sheets of its name in the proposal from which it was started."""
+    for proposal in map(lock_proposal, Proposal.objects.filter(new_activity=version.activity_id)):
+        for group in unlinked(proposal, proposal.records(), actor):
+            if version in group.linkable and name_key(group.name) == name_key(version.name):
+                # A refusal must not undo the registration: the step stays open, and its button gives the reason.
+                with suppress(DomainError, ValidationError), transaction.atomic():
+                    rules.require(actor, ACTION, proposal)
+                    _link(group, version, actor)
+
+
+def number_sheets(activity: Activity, write: Write, **kwargs: Any) -> None:
+    """Receives `activity_numbered`: the number goes onto each of its sheets that has none. That is no 正誤."""
+    boxes: list[tuple[Any, str, str]] = [(kind.model, "activity", "activity_number") for kind in KINDS.values()]
+    boxes.append((OutOfPurposeUseVersion, "providing_activity", "providing_number"))
+    for model, link, box in boxes:
+        sheets = model.objects.filter(**{link: activity, box: ""})
+        for sheet in sheets.exclude(status__in=[Status.WITHDRAWN, Status.REJECTED]).select_for_update():
+            setattr(sheet, box, activity.number)
+            sheet.lock += 1
+            sheet.save_as(write.actor, action="number_activity")
+            side_effects.report(f"{sheet_name(sheet)}の業務登録番号")
+
+
+def _link(group: Unlinked, version: ActivityVersion, actor: Actor) -> None:
+    if group.has_taken_effect and not rules.may(actor, "correct_record"):
+        raise NeedsCorrection
+    for sheet in group.sheets:
+        number = sheet.activity_number.strip() or version.activity.number or ""
+        values: dict[str, Any] = {"activity": version.activity, "activity_number": number}
+        if sheet.valid_from is None:
+            sheet.store_as(actor, action=ACTION, lock=sheet.lock + 1, **values)
+        else:
+            correct_record(
+                sheet, values=values, reason=f"業務登録「{version.name}」との関連付け", lock=sheet.lock, actor=actor
+            )

@@ -1,0 +1,114 @@
+"""A proposal from a department's answers to 必要な手続を調べる."""
+
+from typing import Any
+from uuid import UUID, uuid5
+
+from django.utils import timezone
+
+from nerima_core.history.errors import DomainError
+from nerima_core.history.once import once
+from nerima_core.history.writing import Actor
+from nerima_core.organization.models import User
+from registry.records.contracts.services.partners import create_partner
+from registry.records.interview import stored
+from registry.records.interview.script import pages, questions
+from registry.records.models import OutsourcingVersion, Proposal
+from registry.records.models.grounds import NumberData
+from registry.records.planning.procedures import UNKNOWN, Plan, further_procedures
+from registry.records.proposals.services import drafting
+from registry.records.sheets.contract_titles import contract_title
+from registry.records.sheets.kinds import RecordKind
+from registry.records.sheets.kinds.base import partner_named
+from registry.records.states import Status
+
+
+class NoRecordNeeded(DomainError):
+    """The answers call for no 記録票."""
+
+    default_message = "記録票が必要な事項が選択されていないため、案件は作成しません。回答を修正してください。"
+
+
+def has_new_partner(plan: Plan) -> bool:
+    """Whether the plan names a partner that the register lacks; 未定 is no name."""
+    is_named = bool(plan.partner_name) and not OutsourcingVersion(partner_name=plan.partner_name).partner_is_open
+    return is_named and partner_named(plan.partner_name) is None
+
+
+def started_with(token: UUID, user: User) -> Proposal | None:
+    """The proposal that `user` has created with this token."""
+    return Proposal.objects.filter(token=token, written_by=user).first()
+
+
+def similar_drafts(plan: Plan) -> list[Proposal]:
+    """The department's drafts that have a sheet of the plan's first kind for the same business."""
+    if not plan.kinds:
+        return []
+    sheets = plan.kinds[0].model.objects.filter(status=Status.DRAFT, activity_name=plan.activity_name)
+    return list(
+        Proposal.objects.filter(department=plan.department, pk__in=sheets.values("proposal")).order_by("-pk")[:5]
+    )
+
+
+@once(ignoring=["registers_partner"])
+def start_proposal(plan: Plan, *, title: str, token: UUID, actor: Actor, registers_partner: bool = False) -> Proposal:
+    """One draft with a sheet of each kind, filled in with what the answers and the registers say.
+
+    The same `token` again gives the first one back. Raises NoRecordNeeded, AlreadySent.
+    """
+    if not plan.kinds:
+        raise NoRecordNeeded
+    proposal = drafting.create_proposal(title=title, department=plan.department, token=token, actor=actor)
+    if proposal.records() or proposal.removed_records():
+        return proposal
+    found = [one.code for one in further_procedures(plan, timezone.localdate()) if one.is_needed is not False]
+    if codes := [code for code in found if code in Proposal.CODE_LISTS["further_procedures"]]:
+        proposal.further_procedures = codes
+        proposal.save_as(actor, action="create_proposal")
+    if registers_partner and has_new_partner(plan):
+        create_partner(values={"name": plan.partner_name}, token=uuid5(token, "partner"), actor=actor)
+    known = _known(plan) | {"subject": contract_title(title)}
+    for kind in plan.kinds:
+        values = _of_kind(kind, known) | {"answers": _answers(plan, kind)}
+        drafting.begin_record(proposal, kind, plan.activity, uuid5(token, kind.code), actor, values)
+    return proposal
+
+
+def _of_kind(kind: RecordKind, values: dict[str, Any]) -> dict[str, Any]:
+    return {name: value for name, value in values.items() if name in kind.editable}
+
+
+def _answers(plan: Plan, kind: RecordKind) -> dict[str, list[str]]:
+    """What the plan says to the interview's choices. A yes to cloud or line has brought its sheet, and is not asked."""
+    given = {
+        "cloud": plan.uses_cloud is False and "no",
+        "connects": plan.connects is False and "no",
+        "handover": plan.connects and "line",
+        "persons": plan.persons != UNKNOWN and stored.OWN + plan.persons.label,
+    }
+    asked = {one.key for page in pages()[kind.code] for one in page.questions}
+    return {key: [code] for key, code in given.items() if code and key in asked}
+
+
+def _known(plan: Plan) -> dict[str, Any]:
+    values: dict[str, Any] = {"activity_name": plan.activity_name, "partner_name": plan.partner_name}
+    if plan.start:
+        values |= {"linked_on": plan.start, "continues_from" if plan.start.is_open else "period_from": plan.start}
+    if plan.uses_cloud:
+        values["media"] = "クラウドサービス"  # the checks then ask what stays there, and about recovery
+    if plan.connects:
+        values["protection"] = "".join(questions()["handover"].sentences(["line"]))
+    if plan.uses_numbers is not None:
+        values["number_data"] = NumberData.SPECIFIC if plan.uses_numbers else NumberData.NONE
+    if plan.persons != UNKNOWN:
+        values["volume"] = plan.persons.label
+    if (partner := partner_named(plan.partner_name)) is not None:
+        values |= {"partner_name": partner.name, "partner_address": partner.address}
+    if (provider := plan.providing_activity) is not None:
+        values |= {
+            "providing_activity": provider.activity,
+            "providing_number": provider.activity.number or "",
+            "providing_activity_name": provider.name,
+            "providing_department": provider.department,
+            "providing_department_name": provider.department.sheet_name,
+        }
+    return values

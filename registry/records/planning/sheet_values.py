@@ -1,0 +1,44 @@
+"""What a proposal's sheets propose for the 業務登録 that is started from it."""
+
+from collections.abc import Sequence
+
+from django.core.exceptions import ValidationError
+
+from nerima_core.common.text import name_key
+from registry.activities.models import ActivityVersion
+from registry.records.models import Proposal, RecordVersion
+from registry.records.models.grounds import SensitiveData
+
+_ITEM_FIELDS = ("items", "provided_items", "received_items")
+
+
+def values_from_sheets(proposal: Proposal, name: str) -> dict[str, object]:
+    """Return the values of the unlinked sheets of that activity; without a name, of the first such activity."""
+    unlinked = [sheet for sheet in proposal.records() if sheet.activity_id is None]
+    sheets = [
+        sheet for sheet in unlinked if name_key(sheet.activity_name) == name_key(name or unlinked[0].activity_name)
+    ]
+    if not sheets:
+        return {}
+    items = [getattr(sheet, field, "").strip() for sheet in sheets for field in _ITEM_FIELDS]
+    values: dict[str, object] = {
+        "name": sheets[0].activity_name,
+        "responsible": sheets[0].responsible,
+        "items": "\n".join(text for text in dict.fromkeys(items) if text not in ("", "なし")),
+        "persons": _persons(sheets),
+    }
+    # A sheet covers a part of the activity's data, so its 含まない says nothing about the whole.
+    if any(sheet.sensitive_data == SensitiveData.YES for sheet in sheets):
+        values["has_sensitive"] = True
+    return values
+
+
+def _persons(sheets: Sequence[RecordVersion]) -> str:
+    """Return the number of persons on which the sheets agree. Households and cases are none."""
+    volumes = {getattr(sheet, "volume", "") for sheet in sheets} - {""}
+    if len(volumes) != 1:
+        return ""
+    try:
+        return str(ActivityVersion._meta.get_field("persons").clean(volumes.pop(), None))
+    except ValidationError:
+        return ""

@@ -1,0 +1,145 @@
+"""案件の歩みの入力らん: what each step asks."""
+
+from collections.abc import Iterable
+from typing import Any, NamedTuple
+
+from django import forms
+
+from nerima_core.common.formfields import WholeDateField
+from nerima_core.common.validators import reason_text
+from nerima_core.web.forms import ECHO, StepForm, area, text_box
+from nerima_core.web.interview import CHIPS
+from registry.records.models import Proposal, RecordVersion
+from registry.records.proposals.late_filings import LateFiling
+from registry.records.proposals.services.routes import offered_routes
+from registry.records.states import Route
+
+
+def _late_reason(**options: Any) -> forms.CharField:
+    return forms.CharField(
+        label="事後届出の理由",
+        widget=area(3),
+        validators=[reason_text],
+        help_text="提出より前に開始した事情を入力します。",
+        **options,
+    )
+
+
+class HandOnForm(StepForm):
+    """承認依頼, 提出 and 承認; of a 事後届出 with its reason, which may also be given later."""
+
+    def __init__(self, *args: Any, late: LateFiling | None = None, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if late is not None:
+            self.fields["late_reason"] = _late_reason(required=False, initial=late.proposal.late_reason)
+
+
+class LateReasonForm(StepForm):
+    """事後届出の理由 by itself."""
+
+    late_reason = _late_reason()
+
+    @staticmethod
+    def of(proposal: Proposal) -> dict[str, Any]:
+        """The values that it opens with."""
+        return {"late_reason": proposal.late_reason}
+
+
+class ReasonForm(StepForm):
+    """A step that needs a reason."""
+
+    reason = text_box("理由", rows=4)
+
+
+class ConfirmForm(StepForm):
+    """提供課の確認."""
+
+    note = text_box("意見", required=False)
+
+
+_ROUTES = {Route.NOTIFICATION: "届出", Route.REPORT: "報告", Route.CONSULTATION: "諮問"}
+_WAY_TO_CONSULT = (
+    "専門的な知見に基づく意見が特に必要な場合（法第129条）も、報告として受理します。"
+    "論点は、審議会事務局が会議の次第の「論点を諮問する」で諮問します。"
+)
+
+
+class RouteRow(NamedTuple):
+    """One sheet's 手続区分. It has no `field` where only one route is open. `reason` is not repeated from above."""
+
+    label: str
+    reason: str
+    route: str
+    field: forms.BoundField | None
+
+
+class AcceptForm(StepForm):
+    """受理: the route of each record, as the rules suggest it, with the reason; the office decides."""
+
+    def __init__(
+        self, *args: Any, records: Iterable[RecordVersion] = (), labels: Iterable[str] = (), **kwargs: Any
+    ) -> None:
+        super().__init__(*args, **kwargs)
+        self.records, self.suggested = list(records), {}
+        self.rows: list[RouteRow] = []
+        self.way_to_consult = ""
+        last_reason = ""
+        for record, label in zip(self.records, labels, strict=True):
+            offered = offered_routes(record, record.proposal.form_date)
+            route = self.suggested[record] = next(iter(offered))
+            field = None
+            if len(offered) > 1:
+                self.fields[self._name(record)] = forms.ChoiceField(
+                    label=f"{label}の手続区分",
+                    choices=[(other.value, _ROUTES[other]) for other in offered],
+                    initial=route.value,
+                    widget=forms.RadioSelect(CHIPS),
+                )
+                field = self[self._name(record)]
+                self.way_to_consult = "" if Route.CONSULTATION in offered else _WAY_TO_CONSULT
+            reason = "" if offered[route] == last_reason else offered[route]
+            last_reason = offered[route]
+            self.rows.append(RouteRow(label, reason, _ROUTES[route], field))
+
+    def arguments(self) -> dict[str, Any]:
+        """`routes` by record."""
+        return {"routes": self._routes()}
+
+    def _routes(self) -> dict[RecordVersion, Route]:
+        asked = {record: self.cleaned_data.get(self._name(record), route) for record, route in self.suggested.items()}
+        return {record: Route(route) for record, route in asked.items() if route}
+
+    @staticmethod
+    def _name(record: RecordVersion) -> str:
+        return f"route_{record._meta.model_name}_{record.pk}"
+
+
+class DecideForm(StepForm):
+    """審議会の決定の記入."""
+
+    council_date = WholeDateField(label="審議会の日付", widget=forms.TextInput(attrs=ECHO))
+    consultation_number = forms.CharField(
+        label="諮問番号", max_length=20, help_text="数字のみ入力します。例：第26号なら 26"
+    )
+    conditions = text_box("付された条件", required=False)
+
+
+class RejectForm(DecideForm):
+    """審議会の不承認の記入."""
+
+    conditions = None
+    reason = text_box("不承認の理由", rows=4)
+
+
+class ReportForm(StepForm):
+    """審議会への報告の記入."""
+
+    on = WholeDateField(label="報告した審議会の日付", widget=forms.TextInput(attrs=ECHO))
+    conditions = forms.CharField(label="付された条件", required=False, widget=area(3), validators=[reason_text])
+
+
+class FulfilForm(StepForm):
+    """条件への対応の報告."""
+
+    met_on = WholeDateField(label="対応した日", widget=forms.TextInput(attrs=ECHO))
+    report = forms.CharField(label="対応の内容", widget=area(4), validators=[reason_text])

@@ -1,0 +1,122 @@
+"""事後届出: a record that began before its proposal was submitted. Computed from the dates, never stored.
+
+A migrated record and an end are never late. A change counts from its own first day. Of a start without a day
+(「令和8年12月」) it must be certain: the whole month lies before the submission.
+"""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import date
+from functools import cache
+from typing import Any
+
+from django.db.models import BooleanField
+from django.db.models.expressions import RawSQL
+from django.utils import timezone
+
+from nerima_core.common.wareki import PartialDate, format_date
+from registry.records.models import Ground, Proposal, RecordVersion
+from registry.records.sheets.kinds import KINDS, LINKAGE, RecordKind, kind_of, sheet_name
+from registry.records.sheets.values import written
+from registry.records.states import FINAL, Status
+
+MARK = "事後届出"
+_FILED = [status for status in FINAL if status != Status.MIGRATED]
+_UNFILED = [Status.DRAFT, Status.AWAITING_HEAD]
+
+
+@dataclass(frozen=True)
+class LateFiling:
+    """The late sheets of one proposal. One that is not submitted yet is judged as if it were today."""
+
+    proposal: Proposal
+    records: list[RecordVersion]
+
+    @property
+    def words(self) -> str:
+        """What the mark means."""
+        are_changes = all(record.is_change for record in self.records)
+        start, deed = ("変更する日", "変更") if are_changes else ("開始日", "開始")
+        if self.proposal.status in _UNFILED:
+            return f"{start}が本日より前のため、事後届出になります。"
+        return f"提出日（{format_date(filed_on(self.proposal))}）より前に{deed}しています。"
+
+    @property
+    def lines(self) -> list[str]:
+        """Each sheet with its start."""
+        return [f"{sheet_name(record)}：{written(start_of(record))}" for record in self.records]
+
+    @property
+    def reason(self) -> str:
+        """As the department gave it."""
+        return self.proposal.late_reason or "未記入"
+
+
+def late_filing(proposal: Proposal, records: Iterable[RecordVersion]) -> LateFiling | None:
+    """None when none of `records` is late; no query."""
+    late = [record for record in records if is_late(record, filed_on(proposal))]
+    return LateFiling(proposal, late) if late else None
+
+
+def filed_on(proposal: Proposal) -> date:
+    """提出日; a returned proposal is submitted again, today at the earliest."""
+    return proposal.form_date if proposal.form_date and proposal.status not in _UNFILED else timezone.localdate()
+
+
+def is_late(record: Any, filed: date) -> bool:
+    """Whether `record` began before the day `filed`."""
+    start = start_of(record)
+    if record.is_end or record.status not in (*_FILED, *_UNFILED) or start.start is None:
+        return False
+    # The draft of a change begins as a copy, with the old start; it cannot be submitted so.
+    if record.status in _UNFILED and record.is_change and start.start <= (record.replaces.valid_from or date.min):
+        return False
+    return (start.end or start.start) < filed
+
+
+def start_of(record: Any) -> PartialDate:
+    """The date on the sheet from which `RecordKind.period` counts."""
+    kind = kind_of(record)
+    if kind is LINKAGE:
+        start = record.changed_on if record.is_change else record.linked_on
+    elif kind.has_grounds and Ground.PREAPPROVED in record.grounds and record.applied_on:
+        start = record.applied_on
+    else:
+        start = record.period_from or record.continues_from
+    return start  # type: ignore[no-any-return]
+
+
+def was_filed_late() -> RawSQL:
+    """`is_late` of any sheet of a submitted proposal, for a query of proposals that is no subquery.
+
+    Written out, because Django takes longer to build the four subqueries than a list takes to show its rows.
+    """
+    return RawSQL(_any_late_sheet(), [], output_field=BooleanField())  # noqa: S611  our own names and codes
+
+
+@cache
+def _any_late_sheet() -> str:
+    proposals, filed = Proposal._meta.db_table, ", ".join(f"'{status.value}'" for status in _FILED)
+    return " OR ".join(
+        f'EXISTS (SELECT 1 FROM "{kind.model._meta.db_table}" s WHERE s.proposal_id = "{proposals}".id'  # noqa: S608
+        f' AND s.status IN ({filed}) AND s.ends_on IS NULL AND {_start(kind)} < CAST("{proposals}".form_date AS TEXT))'
+        for kind in KINDS.values()
+    )
+
+
+def _start(kind: RecordKind) -> str:
+    if kind is LINKAGE:
+        return f"CASE WHEN s.replaces_id IS NULL THEN {_latest('linked_on')} ELSE {_latest('changed_on')} END"
+    days = [_latest("period_from"), _latest("continues_from")]
+    if kind.has_grounds:
+        is_preapproved = f"""CAST(s.grounds AS TEXT) LIKE '%%"{Ground.PREAPPROVED.value}"%%'"""
+        days.insert(0, f"CASE WHEN {is_preapproved} THEN {_latest('applied_on')} END")
+    return f"COALESCE({', '.join(days)})"
+
+
+def _latest(column: str) -> str:
+    """The last day that a PartialDateField (`START/END/…`) can mean; its start without an end; NULL for a blank."""
+    return (
+        f"CASE WHEN SUBSTR(s.{column}, 1, 1) IN ('', '/') THEN NULL"
+        f" WHEN SUBSTR(s.{column}, 12, 1) = '/' THEN SUBSTR(s.{column}, 1, 10) ELSE SUBSTR(s.{column}, 12, 10) END"
+    )

@@ -1,0 +1,48 @@
+"""案件についての一行: what applications above say of a file on its page.
+
+They register while they start, as in `registry.offers`; the page shows what they answer without knowing their tables.
+"""
+
+from collections.abc import Callable
+
+from django.utils.safestring import SafeString
+
+from nerima_core.organization.models import User
+from registry.records.models import Proposal, RecordVersion
+
+# (who looks, the file) → lines of the page, empty where there is nothing to say
+Mention = Callable[[User, Proposal], SafeString]
+
+RecordMention = Callable[[User, RecordVersion], SafeString]
+
+_MENTIONS: dict[str, Mention] = {}
+_NOTES: dict[str, Mention] = {}
+_RECORD_MENTIONS: dict[str, RecordMention] = {}
+
+
+def register(mention: Mention) -> None:
+    """Make a mention known; the same one registered again replaces itself."""
+    _MENTIONS[f"{mention.__module__}.{mention.__qualname__}"] = mention
+
+
+def register_note(mention: Mention) -> None:
+    """Make known a note for the top of a proposal's page."""
+    _NOTES[f"{mention.__module__}.{mention.__qualname__}"] = mention
+
+
+def notes(user: User, proposal: Proposal) -> list[SafeString]:
+    return [mention(user, proposal) for mention in _NOTES.values()]
+
+
+def register_for_records(mention: RecordMention) -> None:
+    """Make known a note for the page of a record."""
+    _RECORD_MENTIONS[f"{mention.__module__}.{mention.__qualname__}"] = mention
+
+
+def shown_on_record(user: User, record: RecordVersion) -> list[SafeString]:
+    return [mention(user, record) for mention in _RECORD_MENTIONS.values()]
+
+
+def shown(user: User, proposal: Proposal) -> list[SafeString]:
+    """The lines of all applications, in the order of their registration, without the empty ones."""
+    return [piece for piece in (mention(user, proposal) for mention in _MENTIONS.values()) if piece]

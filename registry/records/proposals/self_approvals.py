@@ -1,0 +1,52 @@
+"""自己承認: an approval by the person who asked for it, such as a clerk who stands in for the head.
+
+Read from the audit trail. A head who submits their own proposal has asked nobody.
+"""
+
+from functools import cache
+from typing import Any
+
+from django.db.models import Exists, OuterRef, Subquery
+from django.db.models.functions import JSONObject
+
+from nerima_core.history.writing import Actor
+from registry.records.models import Proposal
+from registry.records.states import Status
+
+HANDING_ON = ("request_approval", "submit_proposal")
+OWN_FILINGS = ("submit_proposal", "submit_renewal")
+
+
+@cache  # putting it together takes longer than the database's answer
+def self_approver() -> Subquery:
+    """For a query of proposals: the name of who approved their own last request; NULL without one."""
+    asked_again = _requests(OuterRef("id")).filter(history_id__gt=OuterRef("history_id"))
+    asked = _requests(OuterRef("id")).filter(history_id__lt=OuterRef("history_id"))
+    own = Proposal.history.filter(action="approve_proposal", history_user_id=asked.values("history_user_id")[:1])
+    return Subquery(own.filter(~Exists(asked_again), id=OuterRef("pk")).values("actor_name")[:1])
+
+
+@cache
+def submission() -> Subquery:
+    """For a query of proposals: `action`, `name` and `reason` of the step that last sent each to the office."""
+    steps = Proposal.history.filter(id=OuterRef("pk"), action__in=[*OWN_FILINGS, "approve_proposal", "approve_renewal"])
+    told = JSONObject(action="action", name="actor_name", reason="history_change_reason")
+    return Subquery(steps.order_by("-history_id").values(told=told)[:1])
+
+
+def self_approver_of(proposal: Proposal) -> str:
+    """That name, while the approval holds; one query unless `proposal` is annotated with `self_approver`."""
+    if proposal.status in (Status.DRAFT, Status.AWAITING_HEAD):
+        return ""
+    if hasattr(proposal, "self_approver"):
+        return proposal.self_approver or ""
+    return Proposal.objects.filter(pk=proposal.pk).values_list(self_approver(), flat=True).get() or ""
+
+
+def was_requested_by(proposal: Proposal, actor: Actor) -> bool:
+    """Whether an approval by `actor` would be their own."""
+    return bool(_requests(proposal.pk).values_list("history_user_id", flat=True).first() == actor.pk)
+
+
+def _requests(proposal: Any) -> Any:
+    return Proposal.history.filter(id=proposal, action__in=HANDING_ON).order_by("-history_id")

@@ -1,0 +1,92 @@
+"""付された条件: what the council attached to a decision or a report, until the department reports it as met."""
+
+from datetime import date
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.utils import timezone
+
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
+from nerima_core.organization.locks import locked
+from nerima_core.organization.models import Role
+from registry.activities.coming import timeline_of
+from registry.records.models import Proposal, RecordVersion
+from registry.records.proposals.services.steps import handed_in_on
+from registry.records.proposals.services.telling import tell_department, tell_roles
+from registry.records.states import Route
+
+_FIELDS: dict[str, str] = {Route.CONSULTATION: "conditions", Route.REPORT: "report_conditions"}
+
+
+class NothingToFulfil(DomainError):
+    """No condition is open."""
+
+    default_message = "この案件には、未対応の条件がありません。"
+
+
+class NotFulfilled(DomainError):
+    """There is no report to undo."""
+
+    default_message = "この案件には、条件への対応の報告がありません。"
+
+
+def conditions_of(proposal: Proposal, route: str) -> str:
+    """What holds for its records of `route`."""
+    return str(getattr(proposal, _FIELDS[route])) if route in _FIELDS else ""
+
+
+def set_conditions(proposal: Proposal, route: Route, text: str) -> None:
+    """Part of a result or of its undo, which saves the proposal. An earlier report does not meet a new condition."""
+    setattr(proposal, _FIELDS[route], text.strip())
+    if text.strip() or not proposal.all_conditions:
+        proposal.conditions_met_on, proposal.conditions_report = None, ""
+
+
+def restore_fulfilment(proposal: Proposal) -> None:
+    """Part of a result's undo: the conditions that remain are met if they were before that result."""
+    if proposal.has_unmet_conditions:
+        same = proposal.history.filter(conditions=proposal.conditions, report_conditions=proposal.report_conditions)
+        if before := same.order_by("-history_id").first():
+            proposal.conditions_met_on, proposal.conditions_report = before.conditions_met_on, before.conditions_report
+
+
+def conditions_on(record: RecordVersion) -> list[tuple[Proposal, str]]:
+    """The conditions on this version and on those before it, each with its proposal; a query only for a 変更."""
+    versions = [record]
+    if record.is_change:
+        same = timeline_of(record).versions(record).filter(pk__lte=record.pk)
+        versions = list(same.select_related("proposal").order_by("pk"))
+    return [(one.proposal, text) for one in versions if (text := conditions_of(one.proposal, one.route))]
+
+
+@transaction.atomic
+def fulfil_conditions(proposal: Proposal, *, met_on: date, report: str, actor: Actor) -> Proposal:
+    """条件への対応の報告. Raises NothingToFulfil, ValidationError."""
+    proposal = locked(proposal, actor, "fulfil_conditions")
+    if not proposal.has_unmet_conditions:
+        raise NothingToFulfil
+    if not report.strip():
+        raise ValidationError({"report": "対応の内容を入力してください。"})
+    if not handed_in_on(proposal) <= met_on <= timezone.localdate():
+        raise ValidationError({"met_on": "対応した日は、案件の提出日から本日までの日にしてください。"})
+    proposal.conditions_met_on, proposal.conditions_report = met_on, report
+    return _save(proposal, "について、審議会の条件への対応が報告されました。", actor, "fulfil_conditions")
+
+
+@transaction.atomic
+def undo_fulfilment(proposal: Proposal, *, reason: str, actor: Actor) -> Proposal:
+    """条件への対応の報告の取消し: the conditions are open again. Raises NotFulfilled."""
+    proposal = locked(proposal, actor, "undo_fulfilment")
+    if proposal.conditions_met_on is None:
+        raise NotFulfilled
+    proposal.conditions_met_on, proposal.conditions_report = None, ""
+    words = f"について、審議会の条件への対応の報告が取り消されました。理由：{reason}"
+    return _save(proposal, words, actor, "undo_fulfilment", reason)
+
+
+def _save(proposal: Proposal, words: str, actor: Actor, action: str, reason: str = "") -> Proposal:
+    proposal.store_as(actor, action=action, reason=reason)
+    tell_department(proposal, words, actor=actor)
+    tell_roles(proposal, [Role.OFFICE, Role.SECRETARIAT], words, actor=actor)
+    return proposal

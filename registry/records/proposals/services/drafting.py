@@ -1,0 +1,246 @@
+"""起案: a department writes a proposal and its records."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from copy import copy
+from typing import Any
+from uuid import UUID, uuid5
+
+from django.db import IntegrityError, transaction
+
+from nerima_core.common.text import looks_same
+from nerima_core.history import side_effects, unchanged
+from nerima_core.history.errors import DomainError, StaleEdit, in_words
+from nerima_core.history.once import once, sent_before
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from nerima_core.organization.locks import locked
+from nerima_core.organization.models import Department, User
+from nerima_core.organization.services import one_at_a_time
+from registry.activities.coming import timeline_of
+from registry.activities.models import ActivityVersion
+from registry.records.contracts.company_values import follow_company
+from registry.records.models import Proposal, RecordVersion
+from registry.records.planning.services.activity_transfers import follow_link
+from registry.records.proposals.services.errors import EndHasNoSheet
+from registry.records.proposals.services.locks import lock_proposal, locked_record
+from registry.records.proposals.services.titles import follow_sheets, title_of_contract, was_typed_at_start
+from registry.records.register.running_periods import follow_period
+from registry.records.sheets.contract_titles import contract_title
+from registry.records.sheets.kinds import RecordKind, kind_of
+from registry.records.states import Status
+
+CHANGE_SUFFIX = "（変更）"  # ends the title that is offered for a change
+
+
+class AlreadyRemoved(DomainError):
+    """取りやめ済みの送信: a form sent before whose sheet has been taken out since; it would add nothing, silently."""
+
+    default_message = (
+        "この画面から追加した記録票は、削除されています。改めて追加する場合は、もう一度「追加」を押してください。"
+    )
+
+
+@once()
+def create_proposal(
+    *, title: str, department: Department, token: UUID, actor: Actor, source_note: str = ""
+) -> Proposal:
+    """案件の起案: an empty draft. The same `token` again gives the first one back. Raises AlreadySent."""
+    rules.require(actor, "create_proposal", department)
+    return begin_file(
+        title=title, department=department, token=token, actor=actor, action="create_proposal", source_note=source_note
+    )
+
+
+@once()
+def begin_file(
+    *,
+    title: str,
+    department: Department,
+    token: UUID,
+    actor: Actor,
+    action: str,
+    reason: str = "",
+    source_note: str = "",
+) -> Proposal:
+    """An empty draft for `action`, whose service has asked the table; the first one again for the same `token`.
+
+    Raises AlreadySent.
+    """
+    one_at_a_time(department)
+    existing: Proposal | None = sent_before(Proposal, token, {"title": title, "department": department})
+    if existing is not None:
+        return existing
+    written_by = actor if isinstance(actor, User) else None
+    proposal = Proposal(title=title, department=department, token=token, written_by=written_by, source_note=source_note)
+    return proposal.store_as(actor, action=action, reason=reason)
+
+
+@transaction.atomic
+def edit_proposal(proposal: Proposal, *, title: str, filing_reason: str, lock: int, actor: Actor) -> Proposal:
+    """案件の編集: its title, and why. Raises StaleEdit when somebody saved in between."""
+    proposal = locked(proposal, actor, "edit_proposal")
+    proposal.check_lock(lock)
+    proposal.title = title
+    proposal.filing_reason = filing_reason
+    return proposal.store_as(actor, action="edit_proposal")
+
+
+@transaction.atomic
+def add_records(
+    proposal: Proposal, *, kind: RecordKind, activities: Iterable[ActivityVersion], token: UUID, actor: Actor
+) -> list[RecordVersion]:
+    """記録票の追加: one sheet for each business, in one step; a further sheet starts as a copy of the last of its kind.
+
+    Without a business one sheet is added whose business is chosen later. The same `token` again gives back the sheets
+    that it has added; another business with it is added. Raises AlreadyRemoved when one of them was taken out since.
+    """
+    proposal = locked(proposal, actor, "add_record")
+    before = proposal.records()
+    added = []
+    for activity in list(activities) or [None]:
+        own_token = uuid5(token, f"{kind.code}:{activity.activity_id if activity else ''}")
+        existing = kind.model.objects.filter(**{f"{kind.identity}__token": own_token}).first()
+        if existing is not None and existing.status == Status.WITHDRAWN:
+            raise AlreadyRemoved
+        added.append(existing or begin_record(proposal, kind, activity, own_token, actor))
+    follow_sheets(proposal, before, [*before, *added], actor)
+    return added
+
+
+def begin_record(
+    proposal: Proposal,
+    kind: RecordKind,
+    activity: ActivityVersion | None,
+    token: UUID,
+    actor: Actor,
+    known: Mapping[str, Any] | None = None,
+) -> RecordVersion:
+    """One more sheet, with the values `known`, in a draft that the caller has locked and may write."""
+    identity = kind.identity_model(token=token)
+    identity.save_as(actor, action="add_record")
+    siblings = proposal.records()
+    values: dict[str, Any] = {kind.identity: identity}
+    same_kind = [sibling for sibling in siblings if isinstance(sibling, kind.model) and not sibling.is_end]
+    if same_kind:
+        values |= {name: getattr(same_kind[-1], name) for name in (*kind.shared_fields, "answers")}
+    else:
+        values |= {
+            "department_name": proposal.department.sheet_name,
+            "responsible": proposal.department.head_title,
+        }
+    if activity is not None:
+        values |= {
+            "activity": activity.activity,
+            "activity_number": activity.activity.number or "",
+            "activity_name": activity.name,
+        }
+    position = siblings[-1].position + 1 if siblings else 1
+    record = kind.model(proposal=proposal, position=position, **values | dict(known or {}))
+    if known:
+        kind.derive(record)
+    return record.store_as(actor, action="add_record")
+
+
+@transaction.atomic
+def edit_record(
+    record: RecordVersion,
+    *,
+    values: dict[str, Any],
+    lock: int,
+    actor: Actor,
+    answers: Mapping[str, Sequence[str]] | None = None,
+    same_company: bool | None = None,
+) -> RecordVersion:
+    """記録票の編集: save what was typed. A sheet that would stay as it is is not written.
+
+    Raises StaleEdit when somebody saved it in between; ValidationError for what the tables refuse.
+    `answers` replaces the interview's stored choices.
+    `same_company`: whether a contractor's new name means the company that was saved before.
+    """
+    record = locked_record(record, actor, "edit_record")
+    if record.is_end:
+        raise EndHasNoSheet
+    if lock != record.lock:
+        raise StaleEdit(record)
+    kind = kind_of(record)
+    own, linked = {name: values[name] for name in kind.editable if name in values}, record.activity_id
+    _write(record, own if answers is None else own | {"answers": answers}, actor, same_company)
+    if record.activity_id != linked:
+        follow_link(record, actor)
+    return record
+
+
+def _siblings_of(record: RecordVersion) -> list[RecordVersion]:
+    """The sheets of the same kind beside `record` in its file, in the order of the file."""
+    beside = type(record).objects.filter(proposal=record.proposal, status=record.status, ends_on__isnull=True)
+    beside = beside.exclude(pk=record.pk)
+    return list(beside.order_by("position", "pk"))
+
+
+def _write(record: RecordVersion, values: dict[str, Any], actor: Actor, same_company: bool | None) -> None:
+    before = _columns(record)
+    saved = copy(record)
+    for name, value in values.items():
+        setattr(record, name, value)
+    _follow_day(record)
+    kind_of(record).derive(record)
+    follow_company(record, saved, same_company)
+    follow_period(record)
+    if (after := _columns(record)) == before:
+        return
+    if not all(map(looks_same, before.values(), after.values())):
+        unchanged.release("edit_record")  # else `save_as` would read the row again to find a change
+    # The database asks each constraint once, when it writes.
+    record.full_clean(validate_constraints=False)
+    record.lock += 1
+    try:
+        record.save_as(actor, action="edit_record")
+    except IntegrityError as refusal:
+        raise in_words(record, refusal) from refusal
+    if (old := before.get("subject")) and (new := values.get("subject")) and new != old:
+        _follow_subject(record, old, new, actor)
+    if record.position > 1 and record.activity_name != saved.activity_name:
+        records = record.proposal.records()
+        earlier = [saved if sheet == record else sheet for sheet in records]
+        follow_sheets(lock_proposal(record.proposal), earlier, records, actor)
+
+
+def _follow_day(record: RecordVersion) -> None:
+    """A change whose first day now lies in another version is drafted from that one."""
+    replaced, its, day = record.replaces, timeline_of(record), kind_of(record).period(record)[0]
+    if replaced is None or day is None or replaced.in_force(day) or (base := its.base(replaced, day)) == replaced:
+        return
+    for name, value in its.rebased(record, base).items():
+        setattr(record, name, value)
+        side_effects.report(f"{its.label(name)}（変更する日に有効な記録票の内容）")
+    record.replaces = base
+
+
+def _follow_subject(record: RecordVersion, old: str, new: str, actor: Actor) -> None:
+    """A proposal that was named as its first 外部委託 takes that sheet's new 件名; any other title is a person's."""
+    proposal = lock_proposal(record.proposal)
+    suffix = CHANGE_SUFFIX if proposal.title.endswith(CHANGE_SUFFIX) and proposal.title != old else ""
+    room = 200 - len(suffix)
+    is_named_alike = old[:room] + suffix in (proposal.title, contract_title(proposal.title))
+    records = proposal.records()
+    is_named_alike = is_named_alike or proposal.title == title_of_contract(old, records)
+    if not record.is_change and was_typed_at_start(proposal):
+        return
+    if is_named_alike and all(sibling.position > record.position for sibling in _siblings_of(record)):
+        title = title_of_contract(new, records)[:room] + suffix
+        record.proposal = proposal.store_as(actor, action="edit_proposal", title=title, lock=proposal.lock + 1)
+
+
+def _columns(record: RecordVersion) -> dict[str, Any]:
+    """What the row would hold; of a date its column text, since a date respelt is a change."""
+    fields = record._meta.concrete_fields
+    return {field.attname: field.get_prep_value(field.value_from_object(record)) for field in fields}
+
+
+@transaction.atomic
+def remove_record(record: RecordVersion, *, actor: Actor) -> RecordVersion:
+    """記録票の取りやめ: the sheet leaves the draft; it is withdrawn, not deleted."""
+    record = locked_record(record, actor, "remove_record")
+    records = record.proposal.records()
+    follow_sheets(record.proposal, records, [sheet for sheet in records if sheet != record], actor)
+    return record.store_as(actor, action="remove_record", status=Status.WITHDRAWN)

@@ -1,0 +1,29 @@
+"""事後届出の理由, given or corrected apart from the submission."""
+
+from django.db import transaction
+
+from nerima_core.history.errors import DomainError, ReasonRequired
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from nerima_core.organization.locks import locked
+from registry.records.models import Proposal
+from registry.records.proposals.late_filings import late_filing
+
+ACTION = "explain_late_filing"
+
+
+class NotLate(DomainError):
+    """No sheet of the proposal began before it was filed."""
+
+    default_message = "この案件には、提出日より前に開始した記録票がありません。理由の入力は不要です。"
+
+
+@transaction.atomic
+def explain_late_filing(proposal: Proposal, *, late_reason: str, actor: Actor) -> Proposal:
+    """Say why the proposal was filed late. Raises NotLate, ReasonRequired."""
+    proposal = locked(proposal, actor, ACTION)
+    if late_filing(proposal, proposal.records()) is None:
+        raise NotLate
+    if not late_reason.strip():
+        raise ReasonRequired(rules.RULES[ACTION].label)
+    return proposal.store_as(actor, action=ACTION, late_reason=late_reason.strip())

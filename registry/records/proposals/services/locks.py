@@ -1,0 +1,35 @@
+"""行の確保: the present row, locked for the transaction (SQLite: the IMMEDIATE transaction is the lock)."""
+
+from typing import TypeVar
+
+from nerima_core.history.writing import Actor
+from nerima_core.organization import rules
+from nerima_core.organization.locks import lock_parents
+from registry.records.models import Proposal, RecordVersion
+from registry.records.proposals.services.errors import Superseded
+
+Version = TypeVar("Version", bound=RecordVersion)
+# These concern the whole record, whichever of its versions they are called with.
+OPEN_TO_SUPERSEDED = ("withdraw_consent", "undo_consent_withdrawal", "add_supervision")
+
+
+def lock_proposal(proposal: Proposal) -> Proposal:
+    """The proposal as it stands now; nobody else moves it until the transaction ends."""
+    lock_parents(proposal)
+    return Proposal.objects.select_for_update().get(pk=proposal.pk)
+
+
+def lock_record(record: Version) -> Version:
+    """The record version as it stands now, its proposal locked with it."""
+    lock_parents(record)
+    Proposal.objects.select_for_update().values_list("pk").get(pk=record.proposal_id)
+    return type(record).objects.select_for_update(of=("self",)).select_related("proposal").get(pk=record.pk)
+
+
+def locked_record(record: Version, actor: Actor, action: str) -> Version:
+    """`lock_record`, for an `action` that `actor` may take on the record. Raises NotPermitted, Superseded."""
+    record = lock_record(record)
+    rules.require(actor, action, record)
+    if record.is_superseded and action not in OPEN_TO_SUPERSEDED:
+        raise Superseded
+    return record

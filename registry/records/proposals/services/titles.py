@@ -1,0 +1,48 @@
+"""A proposal's title follows its sheets until a person words it otherwise."""
+
+from collections.abc import Sequence
+
+from nerima_core.history.writing import Actor
+from registry.records.models import OutsourcingVersion, Proposal, RecordVersion
+from registry.records.sheets.contract_titles import is_suggested
+from registry.records.sheets.kinds import OUTSOURCING, kind_of
+
+_LONGEST = 200
+
+
+def title_of_contract(subject: str, records: Sequence[RecordVersion]) -> str:
+    """Return a contract's 件名 with the other kinds of sheets, which the council would not learn from its agenda."""
+    other_kinds = _kinds([record for record in records if kind_of(record) is not OUTSOURCING])
+    note = f"（{other_kinds}を含む）" if other_kinds else ""
+    return subject[: _LONGEST - len(note)] + note
+
+
+def follow_sheets(
+    proposal: Proposal, before: Sequence[RecordVersion], after: Sequence[RecordVersion], actor: Actor
+) -> None:
+    """Retitle a locked draft whose sheets have changed from `before` to `after`."""
+    title = _offered_title(after)
+    if title and title != proposal.title and proposal.title == _offered_title(before):
+        proposal.store_as(actor, action="edit_proposal", title=title, lock=proposal.lock + 1)
+
+
+def was_typed_at_start(proposal: Proposal) -> bool:
+    """Such a title is also its contract's first 件名, but it does not follow that."""
+    return not is_suggested(proposal.title) and not proposal.history.exclude(title=proposal.title).exists()
+
+
+def _offered_title(records: Sequence[RecordVersion]) -> str:
+    activities = list(dict.fromkeys(record.activity_name for record in records if record.activity_name))
+    if not activities:
+        return ""
+    name = activities[0][:150]
+    subject = next((record.subject for record in records if isinstance(record, OutsourcingVersion)), "")
+    if subject and subject != f"{name}に係る{OUTSOURCING.short}":
+        return title_of_contract(subject, records)
+    if len(activities) > 1:
+        name += f"ほか{len(activities) - 1}業務"
+    return f"{name}に係る{_kinds(records)}"
+
+
+def _kinds(records: Sequence[RecordVersion]) -> str:
+    return "・".join(dict.fromkeys(kind_of(record).short for record in records))

@@ -1,0 +1,214 @@
+"""取消し: a result, an acceptance or a withdrawal that was entered wrongly is undone, with the reason.
+
+The trail keeps what was believed meanwhile; the right step is taken afterwards.
+"""
+
+from collections.abc import Sequence
+
+from django.db import transaction
+
+from nerima_core.common.municipality import localize
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor, Write
+from nerima_core.organization import rules
+from nerima_core.organization.locks import locked
+from nerima_core.organization.models import User
+from registry.activities.cells.states import CommentState
+from registry.records.models import Precedent, Proposal, RecordVersion
+from registry.records.proposals import undo_signals
+from registry.records.proposals.services.conditions import restore_fulfilment, set_conditions
+from registry.records.proposals.services.errors import AlreadyChanged, NothingToUndo, SamePairInForce
+from registry.records.proposals.services.locks import lock_proposal
+from registry.records.proposals.services.routes import suggested_route
+from registry.records.proposals.services.settling import bracket_of
+from registry.records.proposals.services.telling import notify_rejected_providers, tell_department
+from registry.records.register.services.amending import require_latest
+from registry.records.register.services.validity import leave_line, put_into_force, take_back_force
+from registry.records.sheets.kinds import kind_of
+from registry.records.states import RESULTS, UNDECIDED, WAITING, Route, Status
+
+
+class HasSuccessor(AlreadyChanged):
+    """A later change or end was built on the record."""
+
+    def __init__(self, record: RecordVersion, later: Proposal) -> None:
+        cause = f"後続の案件「{later}」（{later.get_status_display()}）があります。"
+        if later == record.proposal:
+            cause = "後から受理された変更の案件が引き継がれています。"
+        DomainError.__init__(
+            self,
+            f"記録票「{record}」には、{cause}"
+            "先にその案件の結果や受理を取り消し、取り下げてください。取り下げた案件の内容は残ります。",
+        )
+
+
+class CannotUndo(DomainError):
+    """What has happened since stands in the way; the message says what."""
+
+
+@transaction.atomic
+def undo_decision(proposal: Proposal, *, reason: str, actor: Actor, route: Route | None = None) -> Proposal:
+    """結果の取消し of the records that went by `route` (None: by any), and of the meeting's outcome with them.
+
+    Date and number leave the bracket that they filled, the version before is in force again. A reported record stays
+    in force, as before its report. Of a proposal that was merely notified the acceptance is undone.
+    Raises NothingToUndo, HasSuccessor, CannotUndo.
+    """
+    action = "undo_decision"
+    proposal = locked(proposal, actor, action)
+    records = [one for one in proposal.records() if one.status in RESULTS and route in (None, one.route)]
+    if proposal.status == Status.NOTIFIED and not records:
+        return _undo_acceptance(proposal, reason, actor, action)
+    if not records:
+        raise NothingToUndo
+    if not proposal.is_waiting:
+        proposal.status = _last_status(proposal, WAITING) or Status.ACCEPTED
+    if any(record.status == Status.REJECTED for record in records):
+        notify_rejected_providers(proposal, "の目的外利用の不承認が、取り消されました。", actor=actor)
+    for record in records:
+        _take_back(record, proposal.status, reason, actor)
+    routes = {Route(record.route) for record in records}
+    for one in routes:
+        set_conditions(proposal, one, "")
+    restore_fulfilment(proposal)
+    if Route.CONSULTATION in routes:
+        proposal.rejection_reason = ""
+    proposal.store_as(actor, action=action, reason=reason)
+    tell_department(proposal, f"の審議会の結果が取り消されました。理由：{reason}", actor=actor)
+    undo_signals.result_undone.send(
+        Proposal, proposal=proposal, routes=routes, actor=actor, action=action, reason=reason
+    )
+    return lock_proposal(proposal)
+
+
+@transaction.atomic
+def undo_acceptance(proposal: Proposal, *, reason: str, actor: Actor) -> Proposal:
+    """受理の取消し, by whichever route: nothing of the proposal is in force or on an agenda, and it is 提出済 again.
+
+    Raises HasSuccessor, CannotUndo.
+    """
+    proposal = locked(proposal, actor, "undo_acceptance")
+    return _undo_acceptance(proposal, reason, actor, "undo_acceptance")
+
+
+@transaction.atomic
+def undo_withdrawal(proposal: Proposal, *, reason: str, actor: Actor) -> Proposal:
+    """取下げの取消し: the proposal goes on where it was.
+
+    Raises CannotUndo, and what `require_latest` and `put_into_force` raise.
+    """
+    action = "undo_withdrawal"
+    proposal = locked(proposal, actor, action)
+    if proposal.migrated_on is not None:
+        raise CannotUndo(localize("移行を取り消した記録票です。必要な場合は、情報公開課が改めて登録します。"))
+    status = _last_status(proposal, UNDECIDED) or Status.DRAFT
+    _require_same_side(proposal, status, actor)
+    for record in proposal.records():
+        record.status = status
+        _require_revivable(record)
+        if status in WAITING and record.route == Route.REPORT:
+            put_into_force(record, actor=actor, action=action, reason=reason)
+        else:
+            record.store_as(actor, action=action, reason=reason)
+    proposal.store_as(actor, action=action, reason=reason, status=status)
+    _resume_review(proposal, "withdraw_proposal", actor, action, reason)
+    tell_department(proposal, f"の取下げが取り消されました。理由：{reason}", actor=actor)
+    undo_signals.withdrawal_undone.send(Proposal, proposal=proposal, actor=actor, action=action, reason=reason)
+    return lock_proposal(proposal)
+
+
+def is_finally_called_off(records: Sequence[RecordVersion]) -> bool:
+    """Whether each is a start or a change that was called off. Accepted again, none would come into force."""
+    return bool(records) and all(record.is_called_off and not record.is_end for record in records)
+
+
+def _undo_acceptance(proposal: Proposal, reason: str, actor: Actor, action: str) -> Proposal:
+    records = proposal.records()
+    if any(record.status in RESULTS for record in records):
+        raise CannotUndo("審議会の結果が登録された記録票があります。先に「結果の取消し」を行ってください。")
+    if is_finally_called_off(records):
+        raise CannotUndo("取りやめた案件の受理は、取り消せません。再び行う場合は、改めて起案してください。")
+    for record in records:
+        record.status, record.route = Status.SUBMITTED, suggested_route(record, proposal.form_date)
+        end_force(record, actor, action, reason)
+    proposal.store_as(actor, action=action, reason=reason, status=Status.SUBMITTED, paper_due_on=None, paper_request="")
+    _resume_review(proposal, "accept_proposal", actor, action, reason)
+    tell_department(proposal, f"の受理が取り消されました。記録票に効力はありません。理由：{reason}", actor=actor)
+    undo_signals.acceptance_undone.send(Proposal, proposal=proposal, actor=actor, action=action, reason=reason)
+    return proposal
+
+
+def _take_back(record: RecordVersion, status: str, reason: str, actor: Actor) -> None:
+    was, record.status, record.reported_on = record.status, status, None
+    if was == Status.REPORTED:
+        record.store_as(actor, action="undo_decision", reason=reason)
+        _take_out_precedent(record, actor, reason)
+        return
+    # A record that came from paper with its decision never waited here.
+    earlier = record.history.filter(status__in=WAITING).order_by("-history_id").first() or type(record)()
+    for name in bracket_of(record):
+        setattr(record, name, getattr(earlier, name))
+    if was == Status.DECIDED:
+        end_force(record, actor, "undo_decision", reason)
+    else:
+        _require_revivable(record)
+        record.store_as(actor, action="undo_decision", reason=reason)
+
+
+def end_force(record: RecordVersion, actor: Actor, action: str, reason: str) -> None:
+    """The version before goes on, unless something has followed this one or taken the place of that one."""
+    if later := leave_line(record, Write(actor, action, reason)):
+        raise HasSuccessor(record, later.proposal)
+    try:
+        take_back_force(record, actor=actor, action=action, reason=reason)
+    except SamePairInForce as refusal:
+        raise CannotUndo(
+            f"取り消すと「{record.replaces}」の効力が戻り、業務と相手方が同じ後の記録票と重複します。"
+            "先に、後の記録票の結果や受理を取り消してください。"
+        ) from refusal
+
+
+def _require_revivable(record: RecordVersion) -> None:
+    """A change or an end that was given up goes on only while what it follows can still be changed."""
+    if record.replaces is None:
+        return
+    if record.replaces.valid_from is None:
+        raise CannotUndo(
+            f"変更・終了の対象の記録票「{record.replaces}」に効力がないため、取り消せません。効力のある記録票から起案してください。"
+        )
+    require_latest(record.replaces, revived=record)
+
+
+def _require_same_side(proposal: Proposal, status: str, actor: Actor) -> None:
+    """A department does not overturn the office's withdrawal, nor the office that of a department's draft."""
+    is_submitted = status in (Status.SUBMITTED, *WAITING)
+    if not is_submitted and isinstance(actor, User) and proposal.owner.pk not in actor.department_ids_today:
+        raise CannotUndo("提出前の案件の取下げは、所管課が取り消します。")
+    withdrawals = proposal.history.filter(action="withdraw_proposal").order_by("-history_id")
+    who = User.objects.filter(pk=withdrawals.values_list("history_user_id", flat=True).first()).first()
+    if is_submitted and who and rules.may(who, "accept_proposal") and not rules.may(actor, "accept_proposal"):
+        raise CannotUndo(localize("情報公開課が行った取下げは、情報公開課が取り消します。"))
+
+
+def _last_status(proposal: Proposal, states: list[Status]) -> str | None:
+    """None for a proposal that came from paper in a later state."""
+    rows = proposal.history.filter(status__in=states).order_by("-history_id")
+    found: str | None = rows.values_list("status", flat=True).first()
+    return found
+
+
+def _resume_review(proposal: Proposal, step: str, actor: Actor, action: str, reason: str) -> None:
+    """The comments of the review that `step` ended."""
+    for comment in proposal.comments.filter(state=CommentState.KEPT):
+        if comment.history.latest("history_id").action == step:
+            comment.store_as(actor, action=action, reason=reason, state=CommentState.UNDER_REVIEW)
+
+
+def _take_out_precedent(record: RecordVersion, actor: Actor, reason: str) -> None:
+    """事例: what a report added to the criteria is none while no version of the record is reported."""
+    kind = kind_of(record)
+    same = {kind.identity: getattr(record, f"{kind.identity}_id")}
+    if not kind.has_grounds or kind.model.objects.filter(**same, status=Status.REPORTED).exists():
+        return
+    for precedent in Precedent.objects.filter(**same, is_removed=False):
+        precedent.store_as(actor, action="undo_decision", reason=reason, is_removed=True)

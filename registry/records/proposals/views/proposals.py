@@ -1,0 +1,205 @@
+"""案件のページ: detail, history, and the first steps of a draft."""
+
+import uuid
+from dataclasses import replace
+from typing import Any
+
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.urls import reverse
+from django.utils import timezone
+
+from nerima_core.history import changes
+from nerima_core.organization import rules
+from nerima_core.web.editing import ServiceFormView
+from registry.activities.misfits.queries import marks
+from registry.records.contracts.supervising import earlier_parts
+from registry.records.filings.links import sheet_url
+from registry.records.filings.same_partner import left_sheets
+from registry.records.interview.services import add_missing_sheet
+from registry.records.interview.steps import steps_of
+from registry.records.models import Proposal
+from registry.records.papers import clauses
+from registry.records.planning import procedures
+from registry.records.planning.registration_steps import registration_steps
+from registry.records.planning.registrations import unlinked
+from registry.records.proposals import mentions
+from registry.records.proposals.forms.proposals import (
+    AddRecordsForm,
+    CopyProposalForm,
+    CreateProposalForm,
+    EditProposalForm,
+)
+from registry.records.proposals.late_filings import late_filing
+from registry.records.proposals.presenting import cards, trail_subjects
+from registry.records.proposals.progress import Progress, open_actions
+from registry.records.proposals.self_approvals import self_approver, self_approver_of, submission
+from registry.records.proposals.services import copying, drafting
+from registry.records.proposals.views.base import PROPOSALS, CommentedFormView, DraftFormView, ProposalFormView
+from registry.records.review.inquiring import of_file
+from registry.records.review.services.completeness import missing_fields
+from registry.records.review.services.inquiries import sides_of
+from registry.records.sheets import buffering
+from registry.records.sheets.kinds import kind_of
+
+# How many earlier files the page of a new one offers to begin from; the others are found in their list.
+EARLIER = 5
+
+
+def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
+    """案件: its state, its sheets, and what may be done next."""
+    today = timezone.localdate()
+    rows = PROPOSALS.with_kinds().annotate(self_approver=self_approver(), submission=submission())
+    rows = rows.annotate(clauses_id=clauses.attached("pk"))
+    proposal = rules.find(rows, request.user, "view_proposal", pk=pk)
+    records = proposal.records()
+    rights = open_actions(request.user, proposal, records)
+    papers = list(proposal.papers.in_use())
+    may_edit = "edit_proposal" in rights
+    sheets = cards(request.user, records)
+    unsaved = buffering.unsaved(request.user, [*records, *papers]) if may_edit else []
+    waiting, is_own = unlinked(proposal, records, request.user), _is_own(request.user, proposal)
+    registrations = registration_steps(proposal, records, waiting, request.user, rights)
+    context = {
+        "proposal": proposal,
+        "misfits": marks(request.user, proposal, today, records),
+        "cards": sheets,
+        "papers": papers,
+        "late": late_filing(proposal, records),
+        "left_sheets": left_sheets(records, request.user),
+        "may_explain": "explain_late_filing" in rights,
+        "self_approver": self_approver_of(proposal),
+        "steps": Progress(proposal, sheets, papers, unsaved, rights, registrations).steps(),
+        "further": procedures.noted_for(proposal, records, waiting, request.user) if is_own else [],
+        "may_edit": may_edit,
+        "earlier_parts": earlier_parts(request.user, records),
+        "inquiries": of_file(request.user, proposal, records),
+        "mention_notes": mentions.notes(request.user, proposal),
+        "mentions": mentions.shown(request.user, proposal),
+        "may_number": "number_proposal" in rights,
+        "rights": rights,
+        "may_ask": "ask_inquiry" in rights and (not proposal.transferred_to_id or sides_of(request.user, proposal)),
+        "may_copy": is_own and rules.may(request.user, "copy_proposal"),
+    }
+    return render(request, "records/proposal.html", context)
+
+
+def _is_own(user: Any, proposal: Proposal) -> bool:
+    return proposal.owner.pk in user.department_ids_today and rules.may(user, "find_procedures")
+
+
+def _with_last_words(entries: list[changes.Entry]) -> list[changes.Entry]:
+    """Keep only the last save of a comment: what a reviewer wrote first and then took back was never told."""
+    kept = []
+    commented = set()
+    for entry in entries:
+        if entry.action != "comment_on_proposal":
+            kept.append(entry)
+        elif entry.subject not in commented:
+            commented.add(entry.subject)
+            kept.append(replace(entry, changes=[]))
+    return kept
+
+
+def _with_cut_offs_named(entries: list[changes.Entry]) -> list[changes.Entry]:
+    """A later filing ends this one's sheet, and its step must not read as a step of this one."""
+    return [
+        replace(entry, action_label=f"後の版の{entry.action_label}")
+        if [change.label for change in entry.changes] == ["失効日"]
+        else entry
+        for entry in entries
+    ]
+
+
+def proposal_history(request: HttpRequest, pk: int) -> HttpResponse:
+    """案件の履歴: of the file and of every sheet in it."""
+    proposal = rules.find(PROPOSALS, request.user, "proposal_history", pk=pk)
+    subjects = trail_subjects(proposal)
+    entries = _with_cut_offs_named(_with_last_words(changes.entries(subjects, subjects)))
+    may_restore = rules.may_on(request.user, "edit_proposal", proposal)
+    removed = [(kind_of(record), record) for record in proposal.removed_records()] if may_restore else []
+    context = {"proposal": proposal, "entries": entries, "removed": removed}
+    return render(request, "records/proposal_history.html", context)
+
+
+class CreateProposalView(ServiceFormView):
+    form_class = CreateProposalForm
+    form_takes = {"actor": "user"}
+    service = drafting.create_proposal
+    submit_label = "作成して次へ"
+    template_name = "records/create_proposal.html"
+    success_message = ""
+    list_page = ("案件", "proposal_list")
+
+    def get_next_url(self, result: Any) -> Any:
+        return reverse("add_record", args=[result.pk])
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return {"earlier": copying.files_to_copy(self.user)[:EARLIER]}
+
+
+class CopyProposalView(ProposalFormView):
+    form_class = CopyProposalForm
+    form_takes = {"actor": "user"}
+    service = copying.copy_proposal
+    submit_label = "複写"
+    template_name = "records/copy_proposal.html"
+    success_message = "前回の案件を複写して、下書きを作成しました。"
+    opens_result = True
+
+    def get_initial(self) -> dict[str, Any]:
+        return {"title": self.object.title, "department": self.object.department}
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        records = [record for record in self.object.records() if not record.is_end]
+        return {"records": records, "papers": list(self.object.papers.in_use())}
+
+
+class EditProposalView(CommentedFormView, DraftFormView):
+    form_class = EditProposalForm
+    service = drafting.edit_proposal
+    template_name = "records/edit_proposal.html"
+    success_message = "件名と理由を保存しました。"
+    queryset = PROPOSALS
+    part_label = "案件"
+
+    def get_proposal(self) -> Proposal:
+        return self.object
+
+    def get_back_url(self) -> str:
+        """`?checking=` comes from 回答の確認."""
+        records = self.object.records() if "checking" in self.request.GET else []
+        return sheet_url(records[0]) if records else super().get_back_url()
+
+
+class AddRecordView(ProposalFormView):
+    form_class = AddRecordsForm
+    form_takes = {"department": "object.department"}
+    service = drafting.add_records
+    submit_label = "追加"
+    template_name = "records/add_record.html"
+    success_message = ""
+
+    @property
+    def is_offered(self) -> bool:
+        """Whether the checks offered the sheet; it then goes on in the interview."""
+        return "offered" in self.request.GET
+
+    def perform(self, form: Any) -> Any:
+        try:
+            if self.is_offered:
+                given = form.cleaned_data
+                return add_missing_sheet(self.object, kind=given["kind"], token=given["token"], actor=self.user)
+            return super().perform(form)
+        except drafting.AlreadyRemoved:
+            form.data = form.data.copy()
+            form.data["token"] = uuid.uuid4()  # so that the button, pressed again, adds the sheets anew
+            raise
+
+    def get_next_url(self, result: Any) -> Any:
+        if self.is_offered:
+            return reverse("resume_proposal", args=[self.object.pk])
+        awaited = [step for step in steps_of(self.object.records()) if step.record in result and step.is_awaited]
+        if awaited and any(map(missing_fields, result)):
+            return awaited[0].url
+        return sheet_url(result[0])

@@ -1,0 +1,251 @@
+"""The steps by which a proposal is handed on, reviewed and returned. Their pages show its checks and comments."""
+
+from typing import Any, cast
+
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.urls import reverse
+from django.utils.functional import cached_property
+
+from nerima_core.common.views import go_to
+from nerima_core.history.approvals import Line, approval_lines, change_reasons
+from nerima_core.history.errors import DomainError
+from nerima_core.history.facts import FactsChanged
+from nerima_core.organization.paper_approvals import works_alone
+from nerima_core.web.forms import StepForm
+from nerima_core.web.obstacles import Obstacle
+from nerima_core.web.steps import Link
+from registry.activities.cells.filing import Filing
+from registry.activities.cells.forms import ReviewForm
+from registry.activities.cells.lines import PlacedComment, SheetLine
+from registry.activities.cells.views import ReviewView
+from registry.activities.duplicates import near_duplicates
+from registry.activities.misfits.relations import foreseen
+from registry.activities.procedure.approvals import require_same_owner
+from registry.records.filings.comments import OWN, own_reason, wordings_of
+from registry.records.filings.links import question_url, sheet_url
+from registry.records.filings.pages import filing_of, labels_of
+from registry.records.filings.same_partner import left_sheets
+from registry.records.filings.sheets import PaperSheet, RecordSheet
+from registry.records.filings.unsaved import unsaved_text
+from registry.records.models import OutOfPurposeUseVersion, Proposal, ReviewComment
+from registry.records.planning.deadlines import Deadlines
+from registry.records.planning.draft_deadlines import deadline_of
+from registry.records.planning.procedures import reviewed_procedures
+from registry.records.proposals.forms.steps import AcceptForm, HandOnForm
+from registry.records.proposals.late_filings import LateFiling, late_filing
+from registry.records.proposals.self_approvals import HANDING_ON, self_approver_of, was_requested_by
+from registry.records.proposals.services import settling, steps
+from registry.records.proposals.services.authorship import is_own_work
+from registry.records.proposals.services.errors import WrittenByAnother
+from registry.records.proposals.views.step_base import StepView
+from registry.records.register.facts import require_current
+from registry.records.register.services.revisions import is_untouched
+from registry.records.review.aids import takes_clauses
+from registry.records.review.checks.places import places
+from registry.records.review.checks.running import Checks, check_file
+from registry.records.review.services.comments import Part, Place, comment_on_proposal
+from registry.records.review.services.completeness import missing_fields, require_complete
+from registry.records.sheets import buffering
+from registry.records.states import Status
+
+
+class FilingView(StepView):
+    """The proposal on its sheets, open at the tab `?sheet=`, with the marks 事後届出 and 自己承認."""
+
+    template_name = "records/filings/filing.html"
+    form_class: type[StepForm] = HandOnForm
+    form_takes = {"late": "late"}
+
+    @cached_property
+    def comments(self) -> list[ReviewComment]:
+        return list(self.proposal.comments.with_named_subjects())
+
+    @cached_property
+    def checks(self) -> Checks:
+        return check_file(self.proposal, self.records)
+
+    @cached_property
+    def late(self) -> LateFiling | None:
+        return late_filing(self.proposal, self.records)
+
+    def get_obstacle(self) -> Obstacle | None:
+        """What the service would refuse, shown in place of its button."""
+        try:
+            self.require_ready()
+        except FactsChanged as refusal:
+            return Obstacle(str(refusal), f"{refusal.refresh_url}?then=proposal", changes=tuple(refusal.found))
+        except DomainError as refusal:
+            return Obstacle(str(refusal), remedy=self.get_remedy())
+        return None
+
+    def require_ready(self) -> None:
+        """Raise what the service would."""
+        if self.checks.stops:
+            require_complete(self.records)
+        require_current(self.records)
+
+    def get_remedy(self) -> Link | None:
+        """A reviewer edits no sheet."""
+        return None
+
+    def get_submission(self) -> list[Line]:
+        """The reasons of its changes, the providing departments' opinions, and the head's approval."""
+        given = change_reasons([record for record in self.records if record.is_change])
+        if self.proposal.status == Status.DRAFT:
+            return given
+        for record in self.records:
+            if isinstance(record, OutOfPurposeUseVersion) and record.confirmation_note:
+                given.append(("提供課の意見", f"{record.confirmation_note}（{record.providing_department_name}）"))
+        returns = ["return_proposal"]
+        if self.proposal.status == Status.AWAITING_HEAD:
+            returns.append("send_back_proposal")
+        approval = approval_lines(self.proposal, hands_on=HANDING_ON, approves="approve_proposal", returns=returns)
+        return [*dict.fromkeys(given), *approval]
+
+    def get_filing(self) -> Filing:
+        return filing_of(self.checks, self.comments, self.get_submission(), self.request.GET.get("sheet", ""))
+
+    def get_sheets(self) -> list[RecordSheet]:
+        return []
+
+    def page_context(self, form: StepForm) -> dict[str, Any]:
+        return super().page_context(form) | {
+            "related": reviewed_procedures(self.proposal, self.records, self.user),
+            "checks": self.checks,
+            "foreseen": foreseen(self.records, self.today),
+            "duplicates": near_duplicates(self.records),
+            "late": self.late,
+            "left_sheets": left_sheets(self.records, self.user),
+            "self_approver": self_approver_of(self.proposal),
+            "obstacle": self.get_obstacle(),
+        }
+
+
+class HandOnView(FilingView):
+    """The department hands its draft on. It is told of unsaved input, which would stay behind."""
+
+    def get_remedy(self) -> Link:
+        if not self.records:
+            return Link("記録票を追加", reverse("add_record", args=[self.proposal.pk]))
+        for record in self.records:
+            if missing := missing_fields(record):
+                return Link("記録票を修正", question_url(record, field=missing[0]))
+        for stop in self.checks.stops:
+            if mends := places(stop, self.checks.reading, may_edit=True):
+                return Link("記録票を修正", mends[0].url)
+        return Link("記録票を修正", sheet_url(self.records[0]))
+
+    def perform(self, form: StepForm) -> object:
+        if self.proposal.return_reason and self.get_filing().open:
+            raise DomainError("未対応のコメントがあります。すべてのコメントについて、修正または回答してください。")
+        return super().perform(form)
+
+    def page_context(self, form: StepForm) -> dict[str, Any]:
+        unsaved = buffering.unsaved(self.user, [*self.records, *self.proposal.papers.in_use()])
+        filing = self.get_filing()
+        record = filing.shown.record if isinstance(filing.shown, RecordSheet) else None
+        elsewhere = [part for part in unsaved if part.row != record]
+        return super().page_context(form) | {
+            "filing": filing,
+            "return_reason": own_reason(self.proposal, self.comments),
+            "record": record,
+            "is_untouched": record and is_untouched(record),
+            "takes_clauses": record and takes_clauses(record) and not record.is_end,
+            "unsaved": elsewhere,
+            "unsaved_text": unsaved_text(self.user, record) if record and elsewhere != unsaved else None,
+            "deadline": deadline_of(self.records, Deadlines(self.today)),
+        }
+
+
+class RequestApprovalView(HandOnView):
+    service = steps.request_approval
+    submit_label = "承認依頼"
+    explanation = "内容を確認して、課長に承認を依頼します。依頼後は、差し戻されない限り編集できません。"
+    success_message = "課長に承認を依頼しました。"
+
+
+class SubmitProposalView(HandOnView):
+    service = steps.submit_proposal
+    submit_label = "提出"
+    explanation = "自ら起案した案件を、承認依頼をせずに提出します。その旨が変更履歴に残ります。"
+    success_message = "情報公開課へ提出しました。"
+
+    def get_obstacle(self) -> Obstacle | None:
+        return super().get_obstacle() if is_own_work(self.proposal, self.user) else Obstacle(str(WrittenByAnother()))
+
+    def get_next_url(self, result: object) -> str:
+        """The only officer would wait for their own acceptance."""
+        is_next = works_alone(self.user) and not settling.awaiting_provider(self.records)
+        return reverse("accept_proposal", args=[self.proposal.pk]) if is_next else super().get_next_url(result)
+
+
+class ProposalReviewView(FilingView, ReviewView):
+    review_route = "review_proposal"
+    late_form_class = ReviewForm
+
+    def save_comment(self, line: SheetLine, own: PlacedComment | None, text: str) -> None:
+        shown = self.filing.shown
+        part: Part = self.proposal
+        if not line.key.startswith(OWN):
+            part = shown.paper if isinstance(shown, PaperSheet) else cast(RecordSheet, shown).record
+        name = cast(ReviewComment, own.comment).field if own else line.key.removeprefix(OWN)
+        place = Place(name, line.label, wordings_of(part).get(name, line.text))
+        comment_on_proposal(self.proposal, part=part, places=[place], texts={name: text}, actor=self.user)
+
+
+class ApproveProposalView(ProposalReviewView):
+    step_route = "approve_proposal"
+    service = steps.approve_proposal
+    submit_label = "承認"
+    explanation = "個人情報保護管理責任者として承認し、情報公開課へ提出します。"
+    success_message = "承認し、情報公開課へ提出しました。"
+    returned_message = "担当へ差し戻しました。"
+
+    def send_back(self, reason: str) -> None:
+        steps.send_back_proposal(self.proposal, reason=reason, actor=self.user)
+
+    def page_context(self, form: StepForm) -> dict[str, Any]:
+        return super().page_context(form) | {"approves_own": was_requested_by(self.proposal, self.user)}
+
+
+class AcceptProposalView(ProposalReviewView):
+    step_route = "accept_proposal"
+    service = settling.accept_proposal
+    form_class = AcceptForm
+    form_takes = {"records": "records", "labels": "tab_labels"}
+    warns_of_inquiries = True
+    submit_label = "受理"
+    success_message = "受理しました。"
+
+    @property
+    def tab_labels(self) -> list[str]:
+        return list(labels_of(self.records))
+
+    def require_ready(self) -> None:
+        require_same_owner(self.proposal, self.proposal.department)
+        super().require_ready()
+        settling.require_confirmed(self.records)
+
+    def send_back(self, reason: str) -> None:
+        steps.return_proposal(self.proposal, reason=reason, actor=self.user)
+
+
+def review_proposal(request: HttpRequest, pk: int) -> HttpResponseBase:
+    is_with_head = Proposal.objects.filter(pk=pk, status=Status.AWAITING_HEAD).exists()
+    view = ApproveProposalView if is_with_head else AcceptProposalView
+    return view.as_view()(request, pk=pk)
+
+
+class ReturnProposalView(StepView):
+    """For a 諮問 that the council has deferred. A proposal under review is returned on the review's page."""
+
+    service = steps.return_proposal
+    submit_label = "差戻し"
+    is_destructive = True
+    explanation = "理由を添えて、所管課に戻します。修正後は、改めて課長の承認が必要です。"
+    success_message = "所管課へ差し戻しました。"
+
+    def get(self, request: HttpRequest, *args: object, **kwargs: object) -> HttpResponse:
+        if self.proposal.status == Status.SUBMITTED:
+            return go_to(request, "accept_proposal", pk=self.proposal.pk)
+        return super().get(request, *args, **kwargs)

@@ -1,0 +1,55 @@
+"""The page of a proposal's step: its form beside the sheets, bound to the version of the proposal that it shows."""
+
+from typing import Any
+
+from django.db.models import QuerySet
+from django.utils.functional import cached_property
+
+from nerima_core.common.municipality import localize
+from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.forms import StepForm
+from registry.activities.coming import merge_notes
+from registry.records.filings.sheets import RecordSheet
+from registry.records.models import Proposal, RecordVersion
+from registry.records.proposals.forms.steps import ReasonForm
+from registry.records.review.services import inquiries
+
+
+class StepView(ServiceFormView):
+    """A step on a proposal.
+
+    warns_of_inquiries  whether it names the unanswered 照会, which never block a step
+    """
+
+    queryset: QuerySet = Proposal.objects.select_related("department__parent")
+    template_name = "records/step.html"
+    form_class: type[StepForm] = ReasonForm
+    context_object_name = "row"
+    warns_of_inquiries = False
+
+    @property
+    def proposal(self) -> Proposal:
+        """The row, or the proposal that it belongs to."""
+        return self.object
+
+    @cached_property
+    def records(self) -> list[RecordVersion]:
+        """Those that the page shows."""
+        return self.proposal.records()
+
+    def get_next_url(self, result: object) -> str:
+        return self.proposal.get_absolute_url()
+
+    def get_success_message(self, result: object) -> str:
+        return localize(self.success_message)
+
+    def page_context(self, form: StepForm) -> dict[str, Any]:
+        return {
+            "proposal": self.proposal,
+            "warning": inquiries.warning(self.proposal) if self.warns_of_inquiries else "",
+            "merges": list(merge_notes(self.records)),
+            "sheets": self.get_sheets(),
+        }
+
+    def get_sheets(self) -> list[RecordSheet]:
+        return [RecordSheet(record, self.records) for record in self.records]

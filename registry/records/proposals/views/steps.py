@@ -1,0 +1,159 @@
+"""The pages of a proposal's results, undos and withdrawal, and of the providing department's answer."""
+
+from typing import Any
+
+from django.urls import reverse
+from django.utils.functional import cached_property
+
+from nerima_core.web.forms import StepForm
+from registry.activities.procedure.remainders import Scope
+from registry.activities.procedure.views import RemaindersMixin
+from registry.records.models import OutOfPurposeUseVersion, Proposal, RecordVersion
+from registry.records.proposals.forms.steps import ConfirmForm, DecideForm, FulfilForm, RejectForm, ReportForm
+from registry.records.proposals.services import conditions, settling, steps, undoing
+from registry.records.proposals.views.step_base import StepView
+from registry.records.states import Status
+
+
+class UndoStepView(RemaindersMixin, StepView):
+    also_steps: tuple[str, ...] = ()
+    takes_back: tuple[str, ...] = ()
+
+    def get_scope(self) -> Scope:
+        own = [self.proposal, *self.records, *(one.replaces for one in self.records if one.replaces)]
+        return Scope(own, also_steps=self.also_steps, takes_back=self.takes_back)
+
+
+class DecideProposalView(StepView):
+    service = settling.decide_proposal
+    form_class = DecideForm
+    warns_of_inquiries = True
+    submit_label = "決定を登録"
+    explanation = "諮問した記録票に、審議会の日付と諮問番号を記載します。"
+    success_message = "審議会の決定を登録しました。"
+
+
+class RejectProposalView(StepView):
+    service = settling.reject_proposal
+    form_class = RejectForm
+    warns_of_inquiries = True
+    submit_label = "不承認を登録"
+    is_destructive = True
+    explanation = "諮問した記録票に、審議会の日付と諮問番号を記載し、不承認とします。効力は生じません。"
+    success_message = "審議会の不承認を登録しました。"
+
+
+class ReportProposalView(StepView):
+    service = settling.report_proposal
+    form_class = ReportForm
+    warns_of_inquiries = True
+    submit_label = "報告を登録"
+    explanation = "事前一括承認基準などにより報告した記録票を、報告済みにします。審議会事項の欄は空欄のままです。"
+    success_message = "審議会への報告を登録しました。"
+
+
+class UndoAcceptanceView(UndoStepView):
+    service = undoing.undo_acceptance
+    also_steps = ("submit_renewal", "approve_renewal")
+    submit_label = "受理の取消し"
+    is_destructive = True
+    explanation = (
+        "受理を取り消し、提出済に戻します。記録票の効力は当初からなかったものとなり、会議の議題からも外れます。"
+        "所管課に通知します。取消し後に、改めて受理または差戻しを行ってください。"
+    )
+    success_message = "受理を取り消しました。"
+
+
+class UndoDecisionView(UndoStepView):
+    service = undoing.undo_decision
+    also_steps, takes_back = ("accept_proposal", *UndoAcceptanceView.also_steps), ("fulfil_conditions",)
+    submit_label = "結果の取消し"
+    is_destructive = True
+    explanation = (
+        "誤って登録した審議会の結果を、会議の記録とともに取り消します。記録票の日付、諮問番号および条件は削除され、"
+        "審議待ちに戻ります。所管課に通知します。確定済みの会議要録は、別に訂正が必要です。"
+    )
+    success_message = "審議会の結果を取り消しました。"
+
+    def get_object(self) -> Proposal:
+        """A 届出 has no result but its acceptance, so its page has the words of that undo."""
+        proposal: Proposal = super().get_object()
+        if proposal.status == Status.NOTIFIED:
+            for name in ("submit_label", "explanation", "success_message"):
+                setattr(self, name, getattr(UndoAcceptanceView, name))
+        return proposal
+
+
+class ReopenProposalView(StepView):
+    service = steps.reopen_proposal
+    submit_label = "修正を開始"
+    explanation = (
+        "案件を下書きに戻します。修正後は、改めて課長の承認と情報公開課の受理が必要です。諮問番号は変わりません。"
+    )
+    success_message = "下書きに戻しました。記録票を修正してください。"
+
+
+class FulfilConditionsView(StepView):
+    service = conditions.fulfil_conditions
+    form_class = FulfilForm
+    submit_label = "対応を報告"
+    explanation = "審議会が付した条件に対応したことを、情報公開課と審議会の事務局に報告します。"
+    success_message = "条件への対応を報告しました。"
+
+
+class UndoFulfilmentView(UndoStepView):
+    service = conditions.undo_fulfilment
+    submit_label = "対応の報告の取消し"
+    is_destructive = True
+    explanation = "条件への対応の報告を取り消し、未対応に戻します。"
+    success_message = "条件への対応の報告を取り消しました。"
+
+
+class UndoWithdrawalView(UndoStepView):
+    service = undoing.undo_withdrawal
+    submit_label = "取下げの取消し"
+    is_destructive = True
+    explanation = "取下げを取り消し、取下げ前の状態に戻します。"
+    success_message = "取下げを取り消しました。"
+
+
+class WithdrawProposalView(StepView):
+    service = steps.withdraw_proposal
+    submit_label = "取下げ"
+    is_destructive = True
+    explanation = "この案件を取り下げます。誤りは「取下げの取消し」で戻せます。"
+    success_message = "取り下げました。"
+
+
+class ProviderStepView(StepView):
+    """A step of the providing department, on the one 目的外利用 that it is asked about."""
+
+    queryset = OutOfPurposeUseVersion.objects.select_related("proposal__department__parent")
+    object: OutOfPurposeUseVersion
+
+    @property
+    def proposal(self) -> Proposal:
+        return self.object.proposal
+
+    @cached_property
+    def records(self) -> list[RecordVersion]:
+        return [self.object]
+
+
+class ConfirmProvisionView(ProviderStepView):
+    service = steps.confirm_provision
+    form_class = ConfirmForm
+    submit_label = "確認"
+    explanation = "提供する側の課として、この目的外利用に支障がないことを確認します。"
+    success_message = "提供課の確認を登録しました。"
+
+    def page_context(self, form: StepForm) -> dict[str, Any]:
+        return super().page_context(form) | {"objection_url": reverse("object_to_provision", args=[self.object.pk])}
+
+
+class ObjectToProvisionView(ProviderStepView):
+    service = steps.object_to_provision
+    submit_label = "異議の申出"
+    is_destructive = True
+    explanation = "提供する側の課として、異議とその理由を情報公開課に伝えます。"
+    success_message = "異議を申し出ました。"

@@ -1,0 +1,55 @@
+"""A 記録票 on its own page: the sheet, and below it what the sheet does not print."""
+
+from collections.abc import Collection, Iterator, Sequence
+
+from nerima_core.common.rows import RowsField
+from nerima_core.history.stories import Chapter
+from registry.activities.cells.entries import EntrySheet
+from registry.activities.cells.lines import SheetLine
+from registry.records.interview.cells import all_questions, question_of
+from registry.records.models import RecordVersion
+from registry.records.proposals.presenting import row_tables
+from registry.records.register.superseded import filed_against
+from registry.records.review.comparing import text_of
+from registry.records.sheets.data_categories import FIELDS as CATEGORIES
+from registry.records.sheets.data_categories import UNCONFIRMED
+from registry.records.sheets.kinds import kind_of
+from registry.records.sheets.kinds.base import is_empty
+
+_TERM = ("linked_until", "continuing_clause")  # which a linkage's earlier layouts leave out of its cell
+
+
+def entry_sheet(
+    record: RecordVersion, chapters: Sequence[Chapter], *, marks_change: bool, confirm_url: str
+) -> EntrySheet:
+    """`confirm_url` is where the reader may settle a category that is 未確認."""
+    entry = EntrySheet(record, chapters, tables=row_tables(record))
+    entry.read(kind_of(record).sheet_code, filed_against(record) if marks_change else None)
+    if not record.is_end:
+        printed = {line.key: line.text for line in entry.lines}
+        answers = [*_fields(record, printed, confirm_url), *_choices(record, printed)]
+        entry.answers = sorted(answers, key=lambda line: line.is_long)
+    return entry
+
+
+def _fields(record: RecordVersion, printed: dict[str, str], confirm_url: str) -> Iterator[SheetLine]:
+    kind = kind_of(record)
+    for field in kind.fields:
+        name = field.name
+        if not question_of(record, name) or isinstance(record._meta.get_field(name), RowsField):
+            continue
+        if is_empty(getattr(record, name)):
+            if name in CATEGORIES:
+                yield SheetLine(name, kind.label_of(name), UNCONFIRMED, url=confirm_url)
+            continue
+        text = text_of(record, name)
+        if field.cell not in printed or (name in _TERM and text not in printed[field.cell]):
+            yield SheetLine(name, kind.label_of(name), text)
+
+
+def _choices(record: RecordVersion, printed: Collection[str]) -> Iterator[SheetLine]:
+    """A choice that writes a sentence is read in that sentence's field."""
+    for question in all_questions(record):
+        is_written = question.cell in printed or question.target(record)
+        if question.choices and not (is_written or question.per_filing) and (words := question.words(record)):
+            yield SheetLine(question.key, question.label, words)

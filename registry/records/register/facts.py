@@ -1,0 +1,273 @@
+"""The facts that a sheet was made from, compared with those that hold on its first day (`history.facts`).
+
+No snapshot is stored: the audit trail shows when each field was written, and what its source said until then. A field
+is outdated when it holds such a value and the source now gives another. Any other text is a person's, and stays.
+"""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from datetime import UTC, date, datetime, time, timedelta
+from itertools import pairwise
+from types import SimpleNamespace as Row
+
+from django.db.models import Q
+from django.urls import reverse
+from django.utils import timezone
+
+from nerima_core.common.rows import date_in
+from nerima_core.common.text import name_key
+from nerima_core.history import facts
+from nerima_core.organization.models import Department, Succession
+from nerima_core.organization.models.departments import NAMED_WITH_SECTION
+from nerima_core.organization.models.walking import reached
+from registry.activities.models import ActivityVersion
+from registry.records.contracts.company_values import COMPANY_FIELDS
+from registry.records.contracts.partner_names import partner_key
+from registry.records.models import Partner, RecordVersion
+from registry.records.register.present_names import business_fields
+from registry.records.register.services.revisions import OWN_FIELDS
+from registry.records.register.trails import Trail
+from registry.records.sheets.kinds import OUTSOURCING, kind_of, sheet_name
+from registry.records.sheets.kinds.base import NAMES, partner_named
+from registry.records.sheets.stale import in_words_of
+
+Values = dict[str, object]  # by field
+NOW = datetime.max.replace(tzinfo=UTC)
+RECENT = timedelta(days=366)  # an undecided sheet that began earlier records the past, in the names of its time
+_UNDOS = ("undo_", "cancel_")
+_FROM_REGISTERS = NAMES - {"activity_number"} | {"partner_name", "partner_address"}
+
+
+def outdated(sheets: Sequence[RecordVersion], day: date, moment: datetime = NOW) -> list[Values]:
+    """For each sheet, saved or not and all of one kind, the new values of its outdated fields; five queries at most.
+
+    Only what had been entered at `moment` counts.
+    """
+    firsts = [first_day(sheet, day) for sheet in sheets]
+    if not any(firsts):
+        return [{} for _ in sheets]
+    sources, found = _Sources(sheets), []
+    for sheet, first in zip(sheets, firsts, strict=True):
+        values = sources.compare(sheet, first, moment) if first else {}
+        if values and first and first <= day:
+            # One that has begun may bear today's names too, and what was entered after it took effect is no fault.
+            others = [sources.compare(sheet, day, moment)]
+            if sheet.valid_from:
+                others.append(sources.compare(sheet, first, timezone.make_aware(datetime.combine(first, time.min))))
+            values = {name: value for name, value in values.items() if all(name in one for one in others)}
+        found.append(values)
+    return found
+
+
+def changes(sheet: RecordVersion, values: Values) -> list[facts.ChangedFact]:
+    """What `outdated` found, in words and in the order of the sheet."""
+    kind, shown = kind_of(sheet), in_words_of(sheet)
+    names = [name for name in kind.editable if name in values]
+    return [
+        facts.ChangedFact(kind.label_of(one), shown(one, getattr(sheet, one)), shown(one, values[one])) for one in names
+    ]
+
+
+def take(sheet: RecordVersion, values: Values) -> None:
+    """Set what `outdated` found, and the links that follow from it, without saving."""
+    for name, value in values.items():
+        setattr(sheet, name, value)
+    if values.keys() - _FROM_REGISTERS:
+        route = sheet.route
+        kind_of(sheet).derive(sheet)
+        sheet.route = route
+    elif "partner_name" in values:
+        setattr(sheet, "partner", partner_named(str(values["partner_name"])))  # noqa: B010  not every kind has one
+
+
+def require_current(sheets: Sequence[RecordVersion]) -> None:
+    """Raise FactsChanged for a sheet that is still to be decided and differs."""
+    for sheet in (one for one in sheets if one.valid_from is None):
+        if found := changes(sheet, outdated([sheet], timezone.localdate())[0]):
+            url = reverse("refresh_record", args=[kind_of(sheet), sheet.pk])
+            raise facts.FactsChanged(found, f"{sheet_name(sheet)}の「{facts.REFRESH}」を押してください。", url)
+
+
+def retitled(title: object, old: object, new: object) -> str:
+    """A 件名 that was offered for the activity `old` (`Plan.title`), for its `new` name; any other as it is."""
+    name, joint, rest = str(title).rpartition("に係る")
+    offered = re.fullmatch(rf"{re.escape(str(old))}(ほか\d+業務|)", name)
+    return f"{str(new)[:150]}{offered[1]}{joint}{rest}" if joint and offered else str(title)
+
+
+def first_day(sheet: RecordVersion, day: date) -> date | None:
+    """That whose facts count; None for a sheet that is not compared."""
+    first: date | None = None if sheet.is_end else kind_of(sheet).period(sheet)[0]
+    return sheet.valid_from or (first if first and first > day - RECENT else None)
+
+
+def _original(sheet: RecordVersion) -> int | None:
+    pk: int | None = sheet.serializable_value("replaces")
+    return pk
+
+
+def _has_partner_of(sheet: RecordVersion, *rows: Row) -> bool:
+    key = partner_key(sheet.serializable_value("partner_name"))
+    partner = sheet.serializable_value("partner")
+    return any(partner_key(row.partner_name) == key or (partner and row.partner_id == partner) for row in rows)
+
+
+def _exists(row: Row, day: date) -> bool:
+    return bool((row.valid_from or date.min) <= day < (row.valid_to or date.max))
+
+
+class _Sources:
+    """The history of some sheets, of the two versions before each, and of the registers that they name."""
+
+    def __init__(self, sheets: Sequence[RecordVersion]) -> None:
+        self.kind = kind = kind_of(sheets[0])
+        plain = (name for name in kind.editable if not kind.model._meta.get_field(name).is_relation)
+        self.copied = [name for name in plain if name not in OWN_FIELDS and name not in kind.not_copied]
+        self.has_partner = "partner_name" in self.copied
+        before = {_original(one) for one in sheets} - {None}
+        keys = Q(id__in=[*before, *(one.pk for one in sheets if one.pk)])
+        keys |= Q(id__in=kind.model.history.filter(id__in=before).values("replaces_id"))
+        columns = ["action", "replaces_id", "valid_from", *self.copied, *(["partner_id"] if self.has_partner else [])]
+        self.sheets = Trail(kind.model.history.filter(keys), *columns)
+        activities = {one.serializable_value(field) for one in sheets for field in business_fields(kind)} - {None}
+        period = "valid_from", "valid_to"
+        versions = ActivityVersion.history.filter(activity_id__in=activities)
+        self.activities = Trail(versions, "activity_id", "name", "department_id", *period)
+        self.versions: dict[int | None, list[int | None]] = defaultdict(list)
+        for pk, rows in self.activities.rows.items():
+            self.versions[rows[-1].activity_id].append(pk)
+        self.units = Trail(Department.history.all(), "kind", "name", "head_title", "parent_id", "is_cancelled", *period)
+        self.successions = Trail(Succession.history.all(), "before_id", "after_id", "on", "is_cancelled")
+        partners = Partner.history.all() if self.has_partner else Partner.history.none()
+        self.partners = Trail(partners, "name", "address", "former_names", "successor_id", "succeeded_on")
+        self.by_name = {partner_key(row.name): pk for pk, rows in self.partners.rows.items() for row in rows}
+
+    def compare(self, sheet: RecordVersion, day: date, moment: datetime) -> Values:
+        """The fields that are outdated on `day`, by what had been entered at `moment`."""
+        texts = {name: self._inherited(sheet, name, moment) for name in self.copied}
+        texts |= dict(self._of_activity(sheet, texts, "", sheet.proposal.department_id, day, moment))
+        if provider := getattr(sheet, "providing_department_id", None):
+            texts |= dict(self._of_activity(sheet, texts, "providing_", provider, day, moment))
+        if self.has_partner:
+            texts |= dict(self._of_partner(sheet, texts, day, moment))
+        return {name: value for name, value in texts.items() if value != getattr(sheet, name)}
+
+    def _written(self, pk: int | None, name: str) -> Row:
+        """The history row in which a field got its value; an undo that gave an earlier one back does not count."""
+        rows = self.sheets.rows.get(pk) or [Row(history_date=NOW, history_id=float("inf"))]
+        writes = [rows[0]]
+        for row in (new for old, new in pairwise(rows) if getattr(old, name) != getattr(new, name)):
+            if row.action.startswith(_UNDOS) and len(writes) > 1 and getattr(writes[-2], name) == getattr(row, name):
+                writes.pop()
+            else:
+                writes.append(row)
+        return writes[-1]
+
+    def _inherited(self, sheet: RecordVersion, name: str, moment: datetime) -> object:
+        """A copied text follows its original, also through a version that has not taken the correction."""
+        value, pk, source = getattr(sheet, name), sheet.pk, _original(sheet)
+        while present := self.sheets.at(source, moment):
+            written = self._written(pk, name).history_id
+            then = [row for row in self.sheets.rows[source] if row.history_id < written]
+            if not then or getattr(then[-1], name) != value:
+                break
+            if self.kind is OUTSOURCING and name in COMPANY_FIELDS and not _has_partner_of(sheet, then[-1], present):
+                break
+            if getattr(present, name) != value:
+                return getattr(present, name)
+            pk, source = source, present.replaces_id
+        return value
+
+    def _of_activity(
+        self, sheet: RecordVersion, texts: Values, side: str, filed: int, day: date, moment: datetime
+    ) -> Iterator[tuple[str, str]]:
+        """The activity's name, its department and that one's 責任者; `side` begins the names of their fields."""
+        keys, field = self.versions[sheet.serializable_value(f"{side}activity")], f"{side}activity_name"
+        versions = [row for row in self.activities.all_at(keys, moment) if row.valid_from]
+        known = self.activities.known(keys, self._written(sheet.pk, field).history_date, moment)
+        for version in (one for one in versions if _exists(one, day)):
+            former = {name_key(row.name) for row in known if row.valid_from} - {name_key(version.name)}
+            if name_key(str(texts[field])) in former:
+                yield field, version.name
+                if "subject" in texts and _original(sheet) is None:  # a contract in force keeps its 件名
+                    yield "subject", retitled(texts["subject"], texts[field], version.name)
+        if (unit := self._unit(filed, versions, day, moment)) is None:
+            return
+        before = self.sheets.at(_original(sheet), moment)
+        was = before and before.valid_from and self._unit(filed, versions, before.valid_from, moment)
+        has_moved = bool(was and was.id != unit.id)
+        parent = self.units.at(unit.parent_id, moment)
+        prefix = f"{parent.name}\u3000" if parent and parent.kind in NAMED_WITH_SECTION else ""
+        fields = [
+            (f"{side}department_name", "name", prefix + unit.name),
+            ("responsible", "head_title", unit.head_title),
+        ]
+        for field, column, present in fields[: 1 if side else 2]:
+            text, written = name_key(str(texts[field])), self._written(sheet.pk, field).history_date
+            # A transfer that was entered after the text and undone again was never its source.
+            sources = self.activities.known(keys, written, moment)
+            held = {filed, *(row.department_id for row in sources if row.valid_from)}
+            line = self._line(held, self.successions.known(self.successions.rows, written, moment))
+            former = self._spellings(self.units.known(line, written, moment), column, written, moment)
+            # After a move, the old sheet's own wording of its department is outdated as well.
+            if has_moved and name_key(getattr(before, f"{side}department_name")) != name_key(prefix + unit.name):
+                former.add(name_key(getattr(before, field)))
+            right = {name_key(above + getattr(unit, column)) for above in ("", parent.name if parent else "")}
+            if present and text in former - right:
+                yield field, present
+
+    def _unit(self, filed: int, versions: list[Row], day: date, moment: datetime) -> Row | None:
+        """Who has the sheet on `day`. None after an abolition, or a split that no activity decides."""
+        ties = self.successions.all_at(self.successions.rows, moment)
+        if not self._line({filed}, ties).isdisjoint(one.department_id for one in versions):
+            filed = next((one.department_id for one in versions if _exists(one, day)), filed)
+        later = reached([filed], [(tie.before_id, tie.after_id) for tie in ties if tie.on <= day])
+        found = [row for row in self.units.all_at(later, moment) if _exists(row, day)]
+        return found[0] if len(found) == 1 else next((row for row in found if row.id == filed), None)
+
+    def _line(self, units: set[int], ties: list[Row]) -> set[int]:
+        """With their predecessors and successors."""
+        onward = [(tie.before_id, tie.after_id) for tie in ties]
+        return reached(units, onward) | reached(units, [(after, before) for before, after in onward])
+
+    def _spellings(self, units: list[Row], column: str, written: datetime, moment: datetime) -> set[str]:
+        """Their names or titles, with and without the 部."""
+        return {
+            name_key(above + getattr(row, column))
+            for row in units
+            if getattr(row, column)
+            for above in ("", *(one.name for one in self.units.known([row.parent_id], written, moment)))
+        }
+
+    def _of_partner(
+        self, sheet: RecordVersion, texts: Values, day: date, moment: datetime
+    ) -> Iterator[tuple[str, str]]:
+        text, written = partner_key(str(texts["partner_name"])), self._written(sheet.pk, "partner_name").history_date
+        is_kept = texts["partner_name"] == sheet.serializable_value("partner_name")
+        named = (is_kept and sheet.serializable_value("partner")) or self.by_name.get(text)
+        # A successor that was taken from a merger goes with it, if that is undone.
+        earlier = [row for pk in (_original(sheet), sheet.pk) for row in self.sheets.until(pk, written)]
+        linked = [(row, row.partner_id or self.by_name.get(partner_key(row.partner_name))) for row in earlier]
+        merged = (pk for _, pk in linked if (heir := self._heir(pk, day, written)) and heir.id == named)
+        if (partner := self._heir(next(merged, named), day, moment)) is None:
+            return
+        borne = [row["name"] for row in partner.former_names if (date_in(row, "until").start or date.min) > day]
+        if text != partner_key(name := [*borne, partner.name][0]):
+            yield "partner_name", name
+        if partner.id != named:
+            typed = [row.partner_address for row, pk in linked if pk == partner.id]
+            yield "partner_address", partner.address or ["", *typed][-1]
+        elif partner.address:
+            written = self._written(sheet.pk, "partner_address").history_date
+            # A blank is outdated only if there was no address to copy.
+            known = self.partners.until(named, written)[0 if texts["partner_address"] else -1 :]
+            if texts["partner_address"] in {row.address for row in known}:
+                yield "partner_address", partner.address
+
+    def _heir(self, pk: int | None, day: date, moment: datetime) -> Row | None:
+        """The partner, or the one that has succeeded it by `day`; a circle of successions cannot be entered."""
+        row = self.partners.at(pk, moment)
+        return (
+            self._heir(row.successor_id, day, moment) if row and row.successor_id and row.succeeded_on <= day else row
+        )

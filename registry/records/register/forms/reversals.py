@@ -1,0 +1,62 @@
+"""Forms for what changes after a step: a withdrawn consent, a partner's succession, and undos."""
+
+from collections.abc import Iterable
+from typing import Any
+
+from django import forms
+
+from nerima_core.common.formfields import WholeDateField
+from nerima_core.common.validators import reason_text
+from nerima_core.web.forms import ECHO, RowForm, StepForm, area, day_box
+from registry.records.models import Partner
+
+
+class UndoForm(StepForm):
+    """A step that needs nothing but its reason."""
+
+    reason = forms.CharField(label="理由", widget=area(3), validators=[reason_text])
+
+
+class WithdrawConsentForm(UndoForm):
+    """同意の撤回."""
+
+    ends_on = day_box("利用できる最終日", help_text="翌日から、効力がなくなります。")
+
+    field_order = ["ends_on", "reason"]
+
+
+class EmptyFieldsForm(UndoForm):
+    """Which of the fields that were filled in later become empty again."""
+
+    names = forms.MultipleChoiceField(
+        label="空欄に戻す項目", widget=forms.CheckboxSelectMultiple(attrs={"class": "boxes-v"})
+    )
+
+    field_order = ["names", "reason"]
+
+    def __init__(self, *args: Any, choices: Iterable[tuple[str, str]], **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.fields["names"].choices = choices  # type: ignore[attr-defined]
+
+
+class SuccessionForm(UndoForm):
+    """合併・承継."""
+
+    successor = forms.ModelChoiceField(
+        label="承継先", queryset=Partner.objects.none(), help_text="一覧にない場合は、先に相手方の台帳に登録します。"
+    )
+    on = WholeDateField(label="承継日", widget=forms.TextInput(attrs=ECHO))
+
+    field_order = ["successor", "on", "reason"]
+
+    def __init__(self, *args: Any, partner: Partner, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        others = Partner.objects.exclude(pk=partner.pk).only("name")
+        self.fields["successor"].queryset = others  # type: ignore[attr-defined]
+        self.fields["reason"].help_text = "例：吸収合併、事業譲渡、重複して登録した相手方の統合"
+
+
+class UndoRenameForm(UndoForm, RowForm):
+    """With the lock, so that a second click does not undo the renaming before."""
+
+    lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)

@@ -1,0 +1,208 @@
+"""関連記録一覧のうち、四つの記録票; and the partner of a record as a subject."""
+
+from collections.abc import Iterable, Sequence
+from datetime import date, timedelta
+from functools import partial
+from typing import Any
+
+from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.urls import reverse
+
+from nerima_core.common.municipality import localize_lazy
+from nerima_core.common.text import search_key
+from nerima_core.common.wareki import format_date
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
+from registry.activities.impact import (
+    Entry,
+    Group,
+    Source,
+    Subject,
+    named,
+    place,
+    register_source,
+    register_subject,
+    shortened,
+)
+from registry.records.contracts.partner_names import partner_key
+from registry.records.models import LinkageVersion, OutOfPurposeUseVersion, RecordVersion
+from registry.records.register.present_names import related_name_keys
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind, kind_of
+
+PROVIDED = Group(
+    "uses-providing",
+    "目的外利用（提供側）",
+    "他の業務が、この情報を目的外に利用しています。",
+    frozenset({"activity", "department", "file"}),
+    20,
+)
+USED = Group(
+    "uses-using",
+    "この{label}が利用している他の業務の情報",
+    "他の業務の情報を、目的外に利用しています（利用側）。",
+    frozenset({"activity", "department"}),
+    91,
+    is_use=False,
+)
+LINKAGES = Group(
+    "linkages",
+    "電算結合",
+    "相手方の電子計算機と結合しています。",
+    frozenset({"activity", "department", "file", "partner"}),
+    40,
+)
+OUTSOURCED = Group(
+    "outsourcings",
+    "外部委託",
+    "委託先が、個人情報を取り扱っています。",
+    frozenset({"activity", "department", "file", "partner"}),
+    30,
+)
+GIVEN = Group(
+    "provisions",
+    "外部提供",
+    localize_lazy("区の外部に、個人情報を提供しています。"),
+    frozenset({"activity", "department", "file", "partner"}),
+    31,
+)
+
+
+_PARTNER_KINDS = (LINKAGE, OUTSOURCING, PROVISION)
+
+
+def register_impact() -> None:
+    """Called once, while the application starts."""
+    register_source(Source("uses", (PROVIDED, USED), _uses, "view_outofpurposeuseversion", _use_entries))
+    for kind, group in zip(_PARTNER_KINDS, (LINKAGES, OUTSOURCED, GIVEN), strict=True):
+        entries = _linkage_entries if kind is LINKAGE else partial(_partner_entries, group)
+        register_source(Source(group.code, (group,), partial(_with_partner, kind), kind.view_page, entries))
+        register_subject(partner_slug(kind), partial(_partner, kind))
+
+
+def partner_slug(kind: RecordKind) -> str:
+    """What the URL calls the partner of a record of `kind`; its number is the record's."""
+    return "partner" if kind is LINKAGE else f"{kind.code}-partner"
+
+
+def _partner(kind: RecordKind, user: User, pk: int, day: date) -> Subject:
+    """相手方: that of the record `pk`, under every spelling and former name in force on `day`, with those it has
+    succeeded or is succeeded by.
+    """
+    record = rules.find(kind.model.objects.all(), user, kind.view_page, pk=pk)
+    key = search_key(record.partner_name)
+    first, *rest = (one.model.objects.as_of(day).order_by().values_list("partner_name") for one in _PARTNER_KINDS)
+    related = related_name_keys(record)
+    found = {
+        name
+        for (name,) in first.union(*rest).order_by()
+        if key and (search_key(name) == key or partner_key(name) in related)
+    }
+    names = sorted(found | {record.partner_name})
+    others = [name for name in names if name != record.partner_name]
+    note = f"「{'」「'.join(others)}」と記載された記録票を含みます。" if others else ""
+    title = record.partner_name or "相手方の記入がない記録票"
+    return Subject(
+        "partner",
+        record.pk,
+        "相手方",
+        title,
+        record.get_absolute_url(),
+        note,
+        partners=names if key else (),
+        partner_url=reverse("view_partner", args=[record.partner_id]) if record.partner_id else "",
+        url_kind=partner_slug(kind),
+    )
+
+
+def _in_force(kind: RecordKind, day: date) -> QuerySet:
+    """Each with `goes_on`: whether a change within its period follows it."""
+    is_within = Q(linked_on=OuterRef("linked_on")) if kind is LINKAGE else ~Q(period_began__start="")
+    following = Q(replaces=OuterRef("pk"), valid_from=OuterRef("valid_to"))
+    rows: QuerySet = kind.model.objects.as_of(day)
+    return rows.annotate(goes_on=Exists(kind.model.objects.filter(following, is_within)))
+
+
+def _period(record: RecordVersion) -> str:
+    """A change neither ends the period nor begins another."""
+    began = record.linked_on if isinstance(record, LinkageVersion) else record.serializable_value("period_began")
+    first = (record.is_change and began.start) or record.valid_from
+    end = kind_of(record).period(record)[1] if vars(record)["goes_on"] else record.valid_to
+    last = f"{format_date(end - timedelta(days=1))}まで" if end else ""
+    changed = f"（{format_date(record.valid_from)}変更）" if first != record.valid_from else ""
+    return f"{format_date(first)}から{last}{changed}"
+
+
+def _uses(subject: Subject, day: date) -> QuerySet:
+    """In force, with one of the businesses or departments meant on either side; of a file's businesses as provider."""
+    providing = Q(providing_activity__in=subject.activities) | Q(providing_department__in=subject.departments)
+    using = Q(activity__in=subject.activities) | OutOfPurposeUseVersion.owned_by(subject.departments)
+    wanted = providing if subject.kind == "file" else providing | using
+    rows = _in_force(OUT_OF_PURPOSE, day).annotate(is_providing=providing, is_using=using)
+    return rows.filter(wanted).select_related("activity", "providing_activity").order_by("activity__number", "pk")
+
+
+def _use_entries(rows: Sequence[Any], subject: Subject, day: date) -> Iterable[Sequence[Entry]]:
+    """On both sides of a use stands one 組織 alone: then it is no use by others."""
+    for use in rows:
+        uses_itself = use.is_using and subject.kind in USED.subjects
+        sides = [(PROVIDED, use.is_providing and not uses_itself), (USED, uses_itself)]
+        yield [_use_entry(use, group) for group, is_on_it in sides if is_on_it]
+
+
+def _use_entry(use: OutOfPurposeUseVersion, group: Group) -> Entry:
+    words = OutOfPurposeUseVersion.CODE_LISTS["kinds"]
+    kinds = [words[code] for code in words if code in use.kinds]
+    return Entry(
+        group=group.code,
+        who=place(use.department_name),
+        business=named(use.activity_number, use.activity_name),
+        source=named(use.providing_number, use.providing_activity_name),
+        source_place=place(use.providing_department_name),
+        data=shortened("、".join([*kinds, use.kinds_other] if use.kinds_other else kinds)),
+        period=_period(use),
+        url=use.get_absolute_url(),
+    )
+
+
+def _with_partner(kind: RecordKind, subject: Subject, day: date) -> QuerySet:
+    wanted = Q(activity__in=subject.activities) | kind.model.owned_by(subject.departments)
+    wanted |= Q(partner_name__in=subject.partners)
+    rows = _in_force(kind, day).filter(wanted)
+    return rows.select_related("activity").order_by("activity__number", "pk")
+
+
+def _partner_entries(group: Group, rows: Sequence[Any], subject: Subject, day: date) -> Iterable[Sequence[Entry]]:
+    for record in rows:
+        business = named(record.activity_number, record.activity_name)
+        yield [
+            Entry(
+                group=group.code,
+                who=record.partner_name,
+                business=getattr(record, "subject", ""),
+                source="　".join(part for part in (record.department_name, business) if part),
+                data=shortened(record.items),
+                period=_period(record),
+                url=record.get_absolute_url(),
+            )
+        ]
+
+
+def _linkage_entries(rows: Sequence[Any], subject: Subject, day: date) -> Iterable[Sequence[Entry]]:
+    for linkage in rows:
+        yield [_linkage_entry(linkage)]
+
+
+def _linkage_entry(linkage: LinkageVersion) -> Entry:
+    """The partner uses what is provided; what the ward receives stands beside it."""
+    given = [("提供する", linkage.provided_items), ("提供を受ける", linkage.received_items)]
+    return Entry(
+        group=LINKAGES.code,
+        who=linkage.partner_name,
+        business="",
+        source=named(linkage.activity_number, linkage.activity_name),
+        source_place=place(linkage.department_name),
+        leads_to_source=True,
+        data="／".join(f"{side}：{shortened(items)}" for side, items in given if items.strip()),
+        period=_period(linkage),
+        url=linkage.get_absolute_url(),
+    )

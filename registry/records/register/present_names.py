@@ -1,0 +1,188 @@
+"""What the businesses and the partner of a record are called now. The sheet keeps the names that it was filed with."""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from datetime import date
+from typing import Any
+
+from django.db.models import F, OuterRef, Q, QuerySet, Subquery
+
+from nerima_core.common.text import name_key
+from nerima_core.common.wareki import format_date
+from registry.activities.models import ActivityVersion
+from registry.records.contracts.partner_names import PartnerBook, partner_key
+from registry.records.models import Partner, RecordVersion
+from registry.records.sheets.kinds import KINDS, OUT_OF_PURPOSE, RecordKind
+from registry.records.states import Status
+
+ACTIVITY_NAMES, PARTNER_NAMES = "activity_names", "partner_names"
+_GIVEN_UP = (Status.WITHDRAWN, Status.REJECTED)
+
+
+def business_fields(kind: RecordKind) -> tuple[str, ...]:
+    """The foreign keys to businesses; each has its name on the sheet as `<field>_name`."""
+    return ("activity", "providing_activity") if kind is OUT_OF_PURPOSE else ("activity",)
+
+
+def with_present_names(rows: QuerySet[Any], kind: RecordKind, day: date) -> QuerySet[Any]:
+    """Records with what `renamed_business` and `renamed_partner` read, in the same query."""
+    begun = ActivityVersion.objects.filter(valid_from__lte=day).order_by("-valid_from")
+    names: dict[str, Any] = {
+        f"{field}_now": Subquery(begun.filter(activity=OuterRef(field)).values("name")[:1])
+        for field in business_fields(kind)
+    }
+    if kind is not OUT_OF_PURPOSE:
+        names |= {"partner_now": F("partner__name"), "successor_name": F("partner__successor__name")}
+    annotated: QuerySet[Any] = rows.annotate(**names)
+    return annotated
+
+
+def renamed_business(record: Any, field: str = "activity") -> str:
+    """The present name of a business; empty where the sheet has it."""
+    now = getattr(record, f"{field}_now", None) or ""
+    return now if name_key(now) != name_key(getattr(record, f"{field}_name", "")) else ""
+
+
+def renamed_partner(record: Any) -> str:
+    """The present name of the partner; empty where the sheet has it."""
+    now = record.partner_now or ""
+    return now if partner_key(now) != partner_key(record.partner_name) else ""
+
+
+def name_changes(record: Any) -> list[str]:
+    """A sentence for each name on the sheet of an annotated `record` that is outdated."""
+    found = [
+        f"{words}「{getattr(record, f'{field}_name')}」の現在の名称は、「{now}」です。"
+        for field, words in (("activity", "業務"), ("providing_activity", "提供する業務"))
+        if (now := renamed_business(record, field))
+    ]
+    if not getattr(record, "partner_name", ""):
+        return found
+    # A sheet that was written before its partner was registered has only the name.
+    partner = record.partner or PartnerBook().find(record.partner_name)
+    if partner is None:
+        return found
+    if partner_key(partner.name) != partner_key(record.partner_name):
+        found.append(f"相手方「{record.partner_name}」の現在の名称は、「{partner}」です。")
+    if has_other_address(record.partner_address, partner) and not is_former_address(record, partner):
+        found.append(f"相手方の台帳では、「{partner}」の住所は「{partner.address}」です。")
+    return found + [succession_words(one) for one in with_successors(partner) if one.successor_id]
+
+
+def has_other_address(printed: str, partner: Partner) -> bool:
+    return bool(printed and partner.address) and name_key(printed) != name_key(partner.address)
+
+
+def is_former_address(change: RecordVersion, partner: Partner) -> bool:
+    """Return whether the register of partners still has the address that `change` replaced."""
+    before = getattr(change.replaces, "partner_address", "")
+    return bool(before) and name_key(before) == name_key(partner.address)
+
+
+def succession_words(partner: Any) -> str:
+    """Who takes over from `partner`, and when."""
+    return f"相手方「{partner}」の承継先は、「{partner.successor}」です（{format_date(partner.succeeded_on)}から）。"
+
+
+def with_successors(partner: Partner | None, book: PartnerBook | None = None) -> Iterator[Partner]:
+    """`partner`, its successor, and so on; a query for each unless `book` has them."""
+    seen = set()
+    while partner is not None and partner.pk not in seen:
+        seen.add(partner.pk)
+        yield partner
+        partner = book.by_pk.get(partner.successor_id or 0) if book else partner.successor
+
+
+def names_of(partner: Partner) -> list[str]:
+    """Its present name and its former ones."""
+    return [partner.name, *(row["name"] for row in partner.former_names)]
+
+
+def other_names(kind: RecordKind, records: Sequence[Any]) -> dict[int, dict[str, str]]:
+    """By record, the earlier and later names that its sheet does not have, a line each; two queries at most."""
+    fields = business_fields(kind)
+    keys = {getattr(record, f"{field}_id") for record in records for field in fields} - {None}
+    registered: dict[int, list[str]] = defaultdict(list)
+    versions = ActivityVersion.objects.filter(activity__in=keys, valid_from__isnull=False).order_by("-valid_from")
+    for activity, name in versions.values_list("activity", "name"):
+        registered[activity].append(name)
+    book = _book({record.partner_id for record in records}) if records and kind is not OUT_OF_PURPOSE else None
+    found = {}
+    for record in records:
+        businesses = [name for field in fields for name in registered[getattr(record, f"{field}_id")]]
+        found[record.pk] = {ACTIVITY_NAMES: _lines(businesses, [getattr(record, f"{one}_name") for one in fields])}
+        if book is not None:
+            partner = book.by_pk.get(record.partner_id) or book.find(record.partner_name)
+            names = [name for one in with_successors(partner, book) for name in names_of(one)]
+            found[record.pk][PARTNER_NAMES] = _lines(names, [record.partner_name])
+    return found
+
+
+def _lines(names: Iterable[str], on_sheet: Collection[str]) -> str:
+    return "\n".join(name for name in dict.fromkeys(names) if name not in on_sheet)
+
+
+def _book(keys: Collection[int | None]) -> PartnerBook:
+    """The partners of `keys`, and the few that have more than one name or take part in a succession."""
+    successors = Partner.objects.filter(successor__isnull=False).values("successor")
+    changed = ~Q(former_names=[]) | Q(successor__isnull=False) | Q(pk__in=successors)
+    return PartnerBook(among=changed | Q(pk__in=[key for key in keys if key]))
+
+
+def with_predecessors(partners: Iterable[Partner]) -> list[Partner]:
+    """`partners` and all that they have succeeded, at any remove; one query."""
+    found = {partner.pk: partner for partner in partners}
+    succeeded = list(Partner.objects.filter(successor__isnull=False)) if found else []
+    while more := {one.pk: one for one in succeeded if one.successor_id in found and one.pk not in found}:
+        found |= more
+    return list(found.values())
+
+
+def related_name_keys(record: Any) -> set[str]:
+    """The `partner_key` of every name whose records have ended up with the same partner as `record`; one query."""
+    book = _book([record.partner_id])
+    line = list(with_successors(book.by_pk.get(record.partner_id) or book.find(record.partner_name), book))
+    same = [one for one in book.by_pk.values() if line and line[-1] in with_successors(one, book)]
+    return {partner_key(name) for one in same for name in names_of(one)}
+
+
+def naming_partners(kind: RecordKind, partners: Collection[Partner]) -> QuerySet[Any]:
+    """The records of a kind with one of `partners`: by the link, or without one by any of its names."""
+    model: Any = kind.model
+    keys = {partner_key(name) for partner in partners for name in names_of(partner)}
+    unlinked = model.objects.filter(partner=None).order_by().values_list("partner_name", flat=True).distinct()
+    spelt = [name for name in unlinked if partner_key(name) in keys] if keys else []
+    rows: QuerySet[Any] = model.objects.filter(Q(partner__in=partners) | Q(partner=None, partner_name__in=spelt))
+    return rows
+
+
+def naming_successors(partner: Partner) -> list[QuerySet[RecordVersion]]:
+    """Of each kind, the sheets that name a successor of `partner` where they, or the version before, had named it."""
+    later, found = [one for one in with_successors(partner) if one != partner], []
+    for kind in (one for one in KINDS.values() if one is not OUT_OF_PURPOSE):
+        had = kind.model.history.filter(partner=partner).values("id")
+        rows: QuerySet = kind.model.objects.filter(Q(pk__in=had) | Q(replaces__in=naming_partners(kind, [partner])))
+        rows = rows.exclude(status__in=_GIVEN_UP)
+        found.append(rows.filter(partner__in=later, ends_on=None))
+    return found
+
+
+def bearing_present_name(partner: Partner) -> list[QuerySet[RecordVersion]]:
+    """Of each kind, the sheets that have the present name of `partner`, in any spelling."""
+    found = []
+    for kind in (one for one in KINDS.values() if one is not OUT_OF_PURPOSE):
+        rows = naming_partners(kind, [partner]).filter(ends_on=None).exclude(status__in=_GIVEN_UP)
+        names = set(rows.values_list("partner_name", flat=True))
+        found.append(
+            rows.filter(partner_name__in=[one for one in names if partner_key(one) == partner_key(partner.name)])
+        )
+    return found
+
+
+def naming_businesses(kind: RecordKind, activities: Collection[int]) -> QuerySet[Any]:
+    """The records of a kind with one of `activities` on either side."""
+    on_a_side = Q()
+    for field in business_fields(kind):
+        on_a_side |= Q((f"{field}__in", activities))
+    rows: QuerySet[Any] = kind.model.objects.filter(on_a_side)
+    return rows

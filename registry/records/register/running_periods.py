@@ -1,0 +1,40 @@
+"""A change within a running period leaves that period as it is, and has its own day above the table."""
+
+from typing import cast
+
+from django.db.models import Q
+from django.utils import timezone
+
+from nerima_core.common.wareki import BLANK, PartialDate
+from nerima_core.history.writing import Write
+from nerima_core.printing import sheets
+from registry.activities.procedure.steps import store
+from registry.records.contracts.company_values import changes_company
+from registry.records.models import RecordVersion
+from registry.records.models.parts import ChangeKind, WithPeriod
+from registry.records.sheets.kinds import kind_of
+from registry.records.sheets.values import has_change_line
+
+
+def follow_period(change: RecordVersion) -> None:
+    """Set `period_began` from the version that it replaces, after its day, its company or that version has changed."""
+    if isinstance(change, WithPeriod) and change.change_kind == ChangeKind.DATED:
+        change.period_began = _running_start(change, change.period_from or change.continues_from)
+
+
+def carry_period(record: RecordVersion, write: Write) -> None:
+    """Give the later changes within its period the first day that `record` has now."""
+    if not isinstance(record, WithPeriod):
+        return
+    for change in kind_of(record).model.objects.filter(Q(replaces=record), ~Q(period_began__start="")):
+        if change.serializable_value("period_began") != record.first_day:
+            carry_period(store(change, write, period_began=record.first_day), write)
+
+
+def _running_start(change: RecordVersion, own_day: PartialDate) -> PartialDate:
+    before = cast(WithPeriod, change.replaces)
+    is_over = before.period_to.end is not None and (own_day.start is None or own_day.start > before.period_to.end)
+    if is_over or changes_company(change):
+        return BLANK
+    layout = sheets.layout_on(kind_of(change).sheet_code, change.proposal.form_date or timezone.localdate())
+    return before.first_day if layout and has_change_line(layout.wording) else BLANK

@@ -1,0 +1,143 @@
+"""提供課の同意の撤回: after the acceptance the providing department ends a 目的外利用 on a day, without a proposal.
+
+Every submitted version that reaches beyond the day carries it, so that no later decision, correction or undo brings
+the use back (`records.register.services.validity`). A change that the provider confirms afterwards is a new consent.
+"""
+
+from datetime import date, timedelta
+
+from django.db import transaction
+from django.db.models import Q
+from django.utils import timezone
+
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
+from nerima_core.organization.models.departments import successors_on
+from registry.records.models import Confirmation, OutOfPurposeUseVersion
+from registry.records.proposals.services.errors import SamePairInForce
+from registry.records.proposals.services.locks import lock_record, locked_record
+from registry.records.proposals.services.notifications import notify
+from registry.records.register.services.validity import end_with_consent, period_on_paper, put_into_force
+from registry.records.states import FINAL, Status
+
+Use = OutOfPurposeUseVersion
+_GONE = (Status.WITHDRAWN, Status.REJECTED)
+
+
+class AlreadyWithdrawn(DomainError):
+    """The consent is withdrawn once; another day needs an undo first."""
+
+    def __init__(self, day: date) -> None:
+        super().__init__(
+            f"同意の撤回（{format_date(day)}まで）は、既に登録されています。"
+            "日付を改める場合は、先に「同意の撤回の取消し」を行ってください。"
+        )
+
+
+class NotWithdrawn(DomainError):
+    """There is no withdrawal to undo."""
+
+    default_message = "この目的外利用には、同意の撤回が登録されていません。"
+
+
+class WrongLastDay(DomainError):
+    """The day lies outside the use."""
+
+
+class FiledAgain(DomainError):
+    """Another record has taken the place of the use."""
+
+    default_message = (
+        "同じ業務の間の目的外利用が別の記録票で有効になっており、期間が重なるため取り消せません。"
+        "先に、その記録票の受理または結果を取り消してください。"
+    )
+
+
+def may_be_withdrawn(use: Use, today: date) -> bool:
+    """Whether this version is one whose page offers the withdrawal."""
+    return not use.is_end and use.consent_ends_on is None and (use.valid_to is None or use.valid_to > today)
+
+
+@transaction.atomic
+def withdraw_consent(use: Use, *, ends_on: date, reason: str, actor: Actor) -> Use:
+    """同意の撤回: `ends_on` is the last day of the use. A version that would begin later never takes effect.
+
+    Raises AlreadyWithdrawn, WrongLastDay.
+    """
+    use, versions = _lock(use, "withdraw_consent", actor)
+    if use.consent_ends_on is not None:
+        raise AlreadyWithdrawn(use.consent_ends_on)
+    after = ends_on + timedelta(days=1)
+    provided = [one for one in versions if _rests_on_consent(one) and _has_same_provider(one, use)]
+    earliest = min([timezone.localdate(), *(one.valid_from for one in provided if one.valid_from)])
+    if ends_on < earliest:
+        raise WrongLastDay(f"利用できる最終日は、{format_date(earliest)}以後の日にしてください。")
+    reaching = [one for one in provided if _reaches(period_on_paper(one)[1], after)]
+    reaching = [one for one in reaching if _reaches(one.consent_until, after)]
+    if not any(_reaches(one.valid_to, after) for one in reaching if one.status not in _GONE):
+        raise WrongLastDay("この目的外利用は、その日までに終了します。終了する日より前の日にしてください。")
+    for version in reaching:
+        version.refresh_from_db()  # the version before may have changed it
+        version.consent_ends_on, version.consent_end_reason = ends_on, reason.strip()
+        version.lock += 1
+        end_with_consent(version, actor=actor, action="withdraw_consent", reason=reason)
+    _notify(use, f"の同意を、提供課が撤回しました。利用できるのは{format_date(ends_on)}までです。", reason, actor)
+    return Use.objects.get(pk=use.pk)
+
+
+@transaction.atomic
+def undo_consent_withdrawal(use: Use, *, reason: str, actor: Actor) -> Use:
+    """同意の撤回の取消し: the use goes on as its sheets say. Raises NotWithdrawn, FiledAgain."""
+    use, versions = _lock(use, "undo_consent_withdrawal", actor)
+    if use.consent_ends_on is None:
+        raise NotWithdrawn
+    for version in (one for one in versions if one.consent_ends_on == use.consent_ends_on):
+        version.refresh_from_db()
+        # An earlier withdrawal, with a later last day, holds again.
+        rows = version.history.filter(Q(consent_ends_on=None) | Q(consent_ends_on__gt=use.consent_ends_on))
+        before = rows.order_by("-history_id").first() or Use()
+        version.consent_ends_on, version.consent_end_reason = before.consent_ends_on, before.consent_end_reason
+        version.lock += 1
+        if version.has_effect:
+            try:
+                put_into_force(version, actor=actor, action="undo_consent_withdrawal", reason=reason)
+            except SamePairInForce as refusal:
+                raise FiledAgain from refusal
+        else:
+            version.save_as(actor, action="undo_consent_withdrawal", reason=reason)
+    _notify(use, "について、提供課の同意の撤回が取り消されました。", reason, actor)
+    return Use.objects.get(pk=use.pk)
+
+
+def _lock(use: Use, action: str, actor: Actor) -> tuple[Use, list[Use]]:
+    """`use`, and all its versions in the order of their first days."""
+    use = locked_record(use, actor, action)
+    versions = [lock_record(one) for one in Use.objects.filter(use=use.use_id).only("proposal").order_by("pk")]
+    return use, sorted(versions, key=lambda one: period_on_paper(one)[0] or date.max)
+
+
+def _reaches(end: date | None, day: date) -> bool:
+    return end is None or end > day
+
+
+def _rests_on_consent(version: Use) -> bool:
+    """Also a rejected or withdrawn one, which an undo may revive without asking the provider again."""
+    is_revivable = version.status == Status.WITHDRAWN and version.confirmation == Confirmation.CONFIRMED
+    return not version.is_end and (version.status in FINAL or is_revivable)
+
+
+def _has_same_provider(version: Use, use: Use) -> bool:
+    """A change may have turned to another department's information, about which this one has no say."""
+    if version.providing_department_id == use.providing_department_id:
+        return True
+    if use.providing_activity_id is not None and version.providing_activity_id == use.providing_activity_id:
+        return True
+    one, other, today = version.providing_department, use.providing_department, timezone.localdate()
+    return bool(one and other and {*successors_on(one, today)} & {*successors_on(other, today)})
+
+
+def _notify(use: Use, words: str, reason: str, actor: Actor) -> None:
+    sides = [one for one in (use.owner, use.providing_department) if one is not None]
+    text = f"目的外利用「{use}」{words}理由：{reason.strip()}"
+    notify(sides, text, use.get_absolute_url(), actor=actor, office=True)

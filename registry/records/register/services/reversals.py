@@ -1,0 +1,155 @@
+"""Undos of the steps on a single record. Each needs a reason, and the audit trail keeps both steps."""
+
+import uuid
+from collections.abc import Collection
+from itertools import pairwise
+from typing import Any
+
+from django.db import transaction
+
+from nerima_core.common.municipality import localize
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
+from registry.records.contracts.services.supervision import entries_of
+from registry.records.importing.services.completing import COUNCIL_FIELDS, carry_into_renewals
+from registry.records.importing.services.migrating import require_essentials
+from registry.records.models import Confirmation, EndingAnswer, OutOfPurposeUseVersion, PeriodEnd
+from registry.records.proposals.services.locks import locked_record
+from registry.records.proposals.services.titles import follow_sheets
+from registry.records.register.services.amending import require_latest
+from registry.records.register.services.endings import answer_of
+from registry.records.register.services.errata import carry_into_change, columns_of
+from registry.records.sheets.kinds import OUTSOURCING, kind_of
+from registry.records.sheets.regimes import derive_criterion
+from registry.records.states import Status
+
+# An undo, and the step that filled in what it empties.
+FILLED_BY = {"undo_contract": "record_contract", "undo_completion": "complete_record"}
+_GONE = [Status.WITHDRAWN, Status.REJECTED]
+
+
+class NothingToReverse(DomainError):
+    """The step was not taken, or is undone already."""
+
+    def __init__(self, what: str) -> None:
+        super().__init__(f"取り消す{what}がありません。最新の内容を確認してください。")
+
+
+class NotReversible(DomainError):
+    """Something rests on the step; the message says what to undo first."""
+
+
+@transaction.atomic
+def undo_record_removal(record: Any, *, reason: str, actor: Actor) -> Any:
+    """記録票の削除の取消し: the sheet returns to its draft. Raises NotReversible, and what `require_latest` raises."""
+    record = locked_record(record, actor, "undo_record_removal")
+    if record.proposal.status != Status.DRAFT:
+        raise NotReversible("記録票を戻せるのは、案件が下書きの間に限られます。別の案件で記録票を作成してください。")
+    if record.replaces is not None:
+        if record.replaces.valid_from is None:
+            raise NotReversible(
+                f"変更・終了の対象の記録票「{record.replaces}」に効力がないため、戻せません。効力のある記録票から起案してください。"
+            )
+        require_latest(record.replaces, revived=record)
+    others = record.proposal.records()
+    follow_sheets(record.proposal, others, sorted([*others, record], key=lambda sheet: sheet.position), actor)
+    record.status = Status.DRAFT
+    return record.store_as(actor, action="undo_record_removal", reason=reason, lock=record.lock + 1)
+
+
+@transaction.atomic
+def undo_provider_answer(use: OutOfPurposeUseVersion, *, reason: str, actor: Actor) -> Any:
+    """提供課の回答の取消し: a confirmation or an objection is unanswered again. Raises NothingToReverse."""
+    use = locked_record(use, actor, "undo_provider_answer")
+    if use.confirmation == Confirmation.PENDING:
+        raise NothingToReverse("回答")
+    use.confirmation, use.confirmation_note = Confirmation.PENDING, ""
+    return use.store_as(actor, action="undo_provider_answer", reason=reason, lock=use.lock + 1)
+
+
+@transaction.atomic
+def undo_ending_answer(record: Any, *, reason: str, actor: Actor) -> PeriodEnd:
+    """「終了する」の回答の取消し: the question is the department's task again. Raises NothingToReverse."""
+    end = answer_of(locked_record(record, actor, "undo_ending_answer"))
+    if end is None:
+        raise NothingToReverse("回答")
+    return end.store_as(actor, action="undo_ending_answer", reason=reason, answer=EndingAnswer.NONE, note="")
+
+
+def filled_in(record: Any, undo: str) -> dict[str, Any]:
+    """The fields that still hold what the step of `undo` wrote, each with the blank that it had before; one query."""
+    names = [*kind_of(record).editable, *COUNCIL_FIELDS]
+    columns = {name: record._meta.get_field(name).attname for name in names}
+    found: dict[str, Any] = {}
+    for before, after in pairwise(record.history.order_by("history_id")):
+        for name, column in columns.items():
+            if getattr(before, column) != getattr(after, column):
+                found.pop(name, None)
+                if after.action == FILLED_BY[undo]:
+                    found[name] = getattr(before, column)
+    return {name: found[name] for name in names if name in found}
+
+
+@transaction.atomic
+def undo_contract(record: Any, *, names: Collection[str], reason: str, actor: Actor) -> Any:
+    """契約内容の登録の取消し: empty the fields `names` that it filled in. Raises NothingToReverse."""
+    return _empty(record, "undo_contract", names, reason, actor)
+
+
+@transaction.atomic
+def undo_completion(record: Any, *, names: Collection[str], reason: str, actor: Actor) -> Any:
+    """追加入力の取消し: as `undo_contract`. Also raises NotReversible, ValidationError."""
+    return _empty(record, "undo_completion", names, reason, actor)
+
+
+def _empty(record: Any, undo: str, names: Collection[str], reason: str, actor: Actor) -> Any:
+    record = locked_record(record, actor, undo)
+    kind, before, blanks = kind_of(record), columns_of(record), filled_in(record, undo)
+    chosen = list(names)
+    period = kind.period(record)
+    if not chosen or not set(chosen) <= set(blanks):
+        raise NothingToReverse("項目")
+    for name in chosen:
+        setattr(record, record._meta.get_field(name).attname, blanks[name])
+    if kind.period(record) != period:
+        raise NotReversible(localize("根拠を空欄に戻すと、効力発生日が変わります。情報公開課が正誤で訂正します。"))
+    if record.is_migrated:
+        require_essentials(record)
+    if kind.has_grounds:
+        derive_criterion(record, kind.criterion_scope)
+    record.store_as(actor, action=undo, reason=reason, lock=record.lock + 1)
+    copied = [name for name in chosen if name in before]
+    carry_into_change(record, copied, before, actor=actor, reason=reason)
+    if undo == "undo_completion":
+        carry_into_renewals(record, copied, before, actor=actor, reason=reason)
+    return record
+
+
+@transaction.atomic
+def undo_migration(record: Any, *, reason: str, actor: Actor) -> Any:
+    """移行の取消し: a record that the former register never had, or had once, was never in force.
+
+    It may be typed in or imported again. Raises NotReversible.
+    """
+    record = locked_record(record, actor, "undo_migration")
+    _require_unused(record)
+    record.status, record.valid_from, record.valid_to = Status.WITHDRAWN, None, None
+    record.store_as(actor, action="undo_migration", reason=reason, lock=record.lock + 1)
+    record.proposal.status = Status.WITHDRAWN
+    for row in (record.proposal, getattr(record, kind_of(record).identity)):
+        row.token = uuid.uuid4()  # an import derives the token from the row, and would meet it again
+        row.store_as(actor, action="undo_migration", reason=reason)
+    return record
+
+
+def _require_unused(record: Any) -> None:
+    if record.replaced_by.exclude(status__in=_GONE).exists():
+        raise NotReversible(
+            "この記録票には、変更または終了の案件があります。先に、その案件を取り下げてください。取り下げた案件の内容は残ります。"
+        )
+    if entries_of(record).filter(is_struck=False).exists():
+        raise NotReversible("この記録票には、監督の記録があります。先に、監督の記録の「訂正」で取り消してください。")
+    if kind_of(record) is OUTSOURCING and (linkage := record.outsourcing.linkages.exclude(status__in=_GONE).first()):
+        raise NotReversible(
+            f"電算結合「{linkage}」が、この外部委託を経由しています。先に、その記録票を修正してください。"
+        )

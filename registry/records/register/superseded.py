@@ -1,0 +1,25 @@
+"""Finds what has taken the place of a superseded sheet, and what that sheet was filed against."""
+
+from typing import TypeVar, cast
+
+from registry.activities.coming import timeline_of
+from registry.records.models import RecordVersion
+
+Sheet = TypeVar("Sheet", bound=RecordVersion)
+
+
+def current_version(record: Sheet) -> Sheet:
+    """Return the version that replaced a superseded one from its first day. Any other stands for itself."""
+    if not record.is_superseded:
+        return record
+    same_day = timeline_of(record).versions(record).filter(valid_from=record.valid_from, is_superseded=False)
+    return same_day.first() or record
+
+
+def filed_against(record: RecordVersion) -> RecordVersion | None:
+    """Return the version that it changed. A superseded one has since been placed behind the earlier change."""
+    if not (record.is_superseded and record.is_change):
+        return cast(RecordVersion | None, record.replaces)
+    accepted = record.history.filter(valid_from__isnull=False).earliest("history_id")
+    before: RecordVersion = timeline_of(record).versions(record).get(pk=accepted.replaces_id)
+    return before

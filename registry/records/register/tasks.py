@@ -1,0 +1,124 @@
+"""The tasks of records whose period ends soon."""
+
+from collections.abc import Collection, Hashable, Iterator
+from datetime import date, timedelta
+from typing import cast
+
+from django.db.models import QuerySet
+from django.urls import reverse
+
+from nerima_core.common.wareki import format_date
+from nerima_core.organization import modules, rules
+from nerima_core.organization.models import Role
+from nerima_core.web.tasks import Calendar, Due, Task, TaskSource, register
+from registry.records.contracts import yearly_contracts
+from registry.records.models import RecordVersion
+from registry.records.register.services.endings import ending, reminder_days
+from registry.records.sheets.kinds import KINDS, OUTSOURCING, RecordKind
+from registry.records.states import UNDECIDED
+
+AHEAD = 366  # days for which the calendar has the ends of periods
+
+
+class Endings(TaskSource):
+    """Records whose period ends soon. A department answers each of its own, and no list has them all."""
+
+    kind: RecordKind
+    probe_days: int
+    code = "ending"
+    order = 150
+    verb = "事業の継続を回答する"
+    button = "回答"
+    actions: tuple[str, ...] = ("answer_ending", "correct_record")
+    roles: Collection[str] = [Role.CLERK]
+    except_roles: Collection[str] = [Role.OFFICE]
+    name = "{row.shown_title}"
+    calendar: Calendar | None = Calendar("endings", "期間が満了する記録票", 140, actions)
+    has_later_dates = True
+    related = ["proposal__department__parent", "transferred_to__parent"]
+    ordering = ["valid_to", "pk"]
+
+    @property
+    def title(self) -> str:  # type: ignore[override]
+        return f"期間が満了する記録票（{self._within()}日以内）"
+
+    def _within(self) -> int:
+        return max(self.reminder_days(None))
+
+    def reminder_days(self, item: object) -> list[int]:
+        return self.shared("reminder_days", lambda: reminder_days(self.day))
+
+    def for_reminders(self) -> TaskSource | None:
+        asked = EndingsToAsk(self.user, self.day, self._shared, kind=self.kind, counted_in=self.counted_in)
+        return asked if self.counted_in and asked.is_on() and asked.is_offered() else None
+
+    def is_on(self) -> bool:
+        return modules.is_on(self.kind.code)
+
+    def probe_options(self) -> dict[str, Hashable]:
+        # Not `_within`: the memo of the tasks must see that one read the setting.
+        return {"probe_days": self.shared("days of the probe", lambda: max(reminder_days(self.day)))}
+
+    def probe(self) -> QuerySet:
+        last = self.day + timedelta(days=self.probe_days + 1)
+        return self.kind.model.objects.filter(valid_to__gt=self.day, valid_to__lte=last)
+
+    def rows(self) -> QuerySet:
+        return ending(self.kind, self.day, self._within())
+
+    def own_rows(self) -> QuerySet:
+        """A department answers for its yearly contracts in one table, which is one task."""
+        rows = super().own_rows()
+        is_renewed = self.kind is OUTSOURCING and self.counted_in and modules.is_on("renew_contracts")
+        return rows.exclude(yearly_contracts.runs_out_for_renewal(self.day)) if is_renewed else rows
+
+    def read(self, rows: QuerySet) -> QuerySet:
+        return super().read(rows.defer("purpose", *self.kind.long_texts))
+
+    def day_of(self, row: RecordVersion) -> date | None:
+        return row.last_day
+
+    def task(self, row: RecordVersion) -> Task:
+        asks = rules.may(self.user, "answer_ending")
+        question = "事業は継続しますか　" if asks else ""
+        department = row.owner.full_name
+        about = f"{self.kind.short}　{getattr(row, 'partner_name', '')}".strip()
+        detail = f"{about}　{format_date(cast(date, row.last_day))}まで　{question}{department}"
+        step_url = reverse("answer_ending", args=[self.kind, row.pk]) if asks else ""
+        return self.line(row, detail=detail, state=(row.status, row.get_status_display()), step_url=step_url)
+
+    def calendar_items(self) -> QuerySet:
+        return self.read(self.permitted(ending(self.kind, self.day, AHEAD), self.actions))
+
+    def dates(self, row: RecordVersion) -> Iterator[Due]:
+        identity = f"{self.kind.code} {row.serializable_value(self.kind.identity)}"
+        title = f"{self.kind.short}：{row.shown_title}"
+        return self.entry(row, title=title, departments=[row.owner.full_name], identity=identity)
+
+
+class EndingsToAsk(Endings):
+    """継続の確認 goes to whoever may answer it, heads too, unless a 変更 is under way."""
+
+    actions = ("answer_ending",)
+    roles = except_roles = ()
+    announces_arrival = False  # its first reminder is its arrival
+
+    def own_rows(self) -> QuerySet:
+        rows = self.permitted(self.rows(), self.actions)
+        changing = rows.model.objects.filter(replaces__isnull=False, status__in=UNDECIDED).values("replaces")
+        return rows.exclude(pk__in=changing)
+
+
+class WatchedEndings(Endings):
+    """The office sees those of all departments, and only watches them."""
+
+    code = "watched_ending"
+    roles = [Role.OFFICE]
+    except_roles = []
+    counted_in = None
+    calendar = None
+
+
+for _kind in KINDS.values():
+    register(Endings, kind=_kind, counted_in=_kind.list_page)
+    register(WatchedEndings, kind=_kind)

@@ -1,0 +1,234 @@
+"""The columns of the lists of records, and the fields that they read."""
+
+from collections.abc import Callable
+from datetime import date
+from typing import Any, cast
+
+from django.db.models import Case, CharField, Field, Q, Value, When
+from django.db.models.functions import Cast, Coalesce, Concat, Left, NullIf
+from django.utils.html import format_html, format_html_join
+from django.utils.safestring import SafeString
+
+from nerima_core.common.fields import StartTransform
+from nerima_core.common.templatetags.ui import chip, state_chip
+from nerima_core.common.templatetags.wording import wareki_dense
+from nerima_core.common.wareki import PartialDate
+from nerima_core.organization.department_names import full_name_of
+from nerima_core.web.columns import Column, Kind, extra_column
+from nerima_core.web.routes import link_to
+from registry.records.importing.identifying import subject_of
+from registry.records.models import RecordVersion
+from registry.records.models.grounds import NumberData, SensitiveData
+from registry.records.models.parts import GROUND_CODES, WithPeriod
+from registry.records.models.record_versions import OWNER
+from registry.records.proposals import late_filings
+from registry.records.register.hits import state_of
+from registry.records.register.present_names import renamed_business, renamed_partner
+from registry.records.sheets.data_categories import UNCONFIRMED
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
+
+_DAY = cast(Field, StartTransform.output_field)
+_NAMED = 40  # characters of 委託内容 that stand for a missing 件名
+
+
+def _council(record: Any) -> str:
+    number = record.consultation_number
+    parts = [wareki_dense(record.council_date), number and f"諮問第{number}号", record.is_migrated and "（移行）"]
+    if record.reported_on and not record.council_date:
+        parts.insert(0, f"{wareki_dense(record.reported_on)} 報告")
+    return " ".join(filter(None, parts))
+
+
+def _period(record: Any, began: PartialDate | None = None) -> str:
+    if record.continues_from:
+        return f"{wareki_dense(began or record.continues_from)}から"
+    goes_on = "（継続）" if getattr(record, "continuing_clause", "") else ""
+    return f"{wareki_dense(began or record.period_from)}〜{wareki_dense(record.period_to)}{goes_on}"
+
+
+def _shown_period(record: RecordVersion) -> str:
+    """「R9.2.15から」 alone would read as the day on which the contract began."""
+    if began := getattr(record, "period_began", None):
+        return _period(record, began)
+    if getattr(record, "is_renewal", False):
+        return _period(record) + "（更新）"
+    is_later_part = record.is_change and getattr(record, "continues_from", None)
+    return _period(record) + ("（変更後）" if is_later_part else "")
+
+
+def _exported_period(record: WithPeriod) -> str:
+    return _period(record, record.period_began)
+
+
+def _first_day(kind: RecordKind) -> Coalesce:
+    """Return the day on which the period began, which for a change may be before its own."""
+    began = NullIf("linked_on__start" if kind is LINKAGE else "period_began__start", Value(""))
+    of_change = Case(When(replaces__isnull=False, valid_from__isnull=False, then=began), output_field=_DAY)
+    return Coalesce(of_change, Cast("valid_from", CharField()), output_field=_DAY)
+
+
+def _route(record: Any) -> str:
+    return record.get_route_display() + (f" 類型{record.criterion_type}" if record.criterion_type else "")
+
+
+def _route_and_number(record: Any) -> str:
+    return record.get_route_display() + (f" 第{record.consultation_number}号" if record.consultation_number else "")
+
+
+def _business(label: str, link: Any = False) -> Column:
+    return Column(label, str, link=link, expression="activity_name")
+
+
+def _printed_department(label: str, field: str = "department_name") -> Column:
+    return Column(label, field, kind=Kind.CHOICE)
+
+
+_NUMBER = Column(
+    "業務登録番号", lambda record: record.activity and record.activity.number, "num", expression="activity__number"
+)
+# By its first day; both fields of the sheet are blank but one.
+_PERIOD = Column(
+    "期間", _shown_period, "num", export_value=_exported_period,
+    expression=Coalesce(
+        NullIf("period_began__start", Value("")), Concat("period_from__start", "continues_from__start"),
+        output_field=_DAY,
+    ),
+)  # fmt: skip
+_ROUTE = Column("手続区分", _route, expression="route", export_label="経路")
+COLUMNS = {
+    LINKAGE.code: [
+        _business("業務の名称", link_to(LINKAGE.view_page)),
+        _NUMBER,
+        _printed_department("所管課名"),
+        Column("相手方", "partner_name"),
+        Column("結合年月日", "linked_on", "num"),
+        Column("審議会", _council, "num", expression="council_date"),
+    ],
+    OUT_OF_PURPOSE.code: [
+        _business("利用する業務", link_to(OUT_OF_PURPOSE.view_page)),
+        _printed_department("利用する課"),
+        Column("提供する業務", "providing_activity_name"),
+        _printed_department("提供する課", "providing_department_name"),
+        _PERIOD,
+        _ROUTE,
+    ],
+    OUTSOURCING.code: [
+        Column(
+            "件名", lambda record: subject_of(record) or str(record), link=link_to(OUTSOURCING.view_page),
+            kind=Kind.TEXT,
+            expression=Coalesce(NullIf("subject", Value("")), Left("work", _NAMED), output_field=CharField()),
+        ),
+        _business("業務の名称"),
+        _NUMBER,
+        _printed_department("所管課名"),
+        Column("委託先", "partner_name"),
+        _PERIOD,
+        Column("手続区分", _route_and_number, "nowrap", expression="route", export_label="経路"),
+    ],
+    PROVISION.code: [
+        _business("提供する業務", link_to(PROVISION.view_page)),
+        _NUMBER,
+        _printed_department("提供する課"),
+        Column("提供先", "partner_name"),
+        _PERIOD,
+        _ROUTE,
+    ],
+}  # fmt: skip
+# By group, the fields that can be asked about; each kind offers those that it has.
+_ASKED = {
+    "内容": ("purpose", "work", "linkage_form", "ground_law", "foreign_country", "volume", "consultation_number"),
+    "個人情報": ("items", "provided_items", "received_items", "media", "protection"),
+    "契約": (
+        "contract_number", "contract_method", "contract_from", "contract_to", "contract_renewal", "clauses_signed_on",
+        "return_certificate_on", "arrangement",
+    ),
+}  # fmt: skip
+
+
+_ANSWERS = {True: "あり", False: "なし", None: UNCONFIRMED}
+
+
+def _answer(field: str, no: str) -> Case:
+    return Case(When(Q((field, no)), then=False), When(~Q((field, "")), then=True))
+
+
+def _extra(kind: RecordKind) -> list[Column]:
+    columns = [
+        extra_column("現在の所管課", full_name_of(OWNER), Kind.CHOICE),
+        extra_column("開始年度", _first_day(kind), Kind.YEAR),
+        extra_column("期間の末日", "linked_until" if kind is LINKAGE else "period_to", Kind.DATE),
+        extra_column("要配慮個人情報", _answer("sensitive_data", SensitiveData.NO), choices=_ANSWERS, group="個人情報"),
+        extra_column("特定個人情報", _answer("number_data", NumberData.NONE), choices=_ANSWERS, group="個人情報"),
+    ]
+    if kind.has_grounds:
+        columns.append(Column("根拠", _grounds, kind=Kind.TEXT, is_extra=True, group="内容"))
+    for group, names in _ASKED.items():
+        own = [name for name in names if hasattr(kind.model, name)]
+        columns += [extra_column(kind.label_of(name), name, group=group) for name in own]
+    return columns
+
+
+def _grounds(record: Any) -> str:
+    return "、".join(str(GROUND_CODES["grounds"].get(code, code)) for code in record.grounds)
+
+
+EXTRA = {code: _extra(kind) for code, kind in KINDS.items()}
+_ALL = ["activity__number", "activity_name", "department_name", "status", "valid_from", "valid_to", "ends_on"]
+_GROUNDS = ["criterion_type", "grounds", "applied_on"]
+_DATED = [*_ALL, "continues_from", "period_from", "period_to", "period_began", "change_kind", "route", "replaces"]
+FIELDS = {
+    LINKAGE.code: [
+        *_ALL,
+        "partner_name",
+        "linked_on",
+        "changed_on",
+        "replaces",
+        "council_date",
+        "consultation_number",
+        "reported_on",
+    ],
+    OUT_OF_PURPOSE.code: [*_DATED, "providing_activity_name", "providing_department_name", *_GROUNDS],
+    OUTSOURCING.code: [*_DATED, "subject", "work", "partner_name", "continuing_clause", "consultation_number"],
+    PROVISION.code: [*_DATED, "partner_name", "continuing_clause", *_GROUNDS],
+}
+
+
+def notes_column(notes: Callable[[Any], list[str]]) -> Column:
+    """注意事項, a line each. A column of its own, so that the other cells of a file keep their released values."""
+
+    def line(text: str) -> SafeString:
+        return chip(text, "warn") if text == late_filings.MARK else format_html('<span class="two">{}</span>', text)
+
+    def html(row: Any) -> SafeString:
+        return format_html_join(" ", "{}", ([line(text)] for text in notes(row)))
+
+    return Column("注意事項", lambda row: " ".join(notes(row)), html=html, kind=Kind.TEXT)
+
+
+def _notes(record: Any) -> list[str]:
+    names = {
+        "現在の業務名": renamed_business(record),
+        "現在の提供業務名": renamed_business(record, "providing_activity"),
+    }
+    if hasattr(record, "partner_now"):
+        names |= {"現在の相手方名": renamed_partner(record), "承継先": record.successor_name}
+    marks = [late_filings.MARK] if late_filings.is_late(record, record.filed_on) else []
+    return marks + [f"{label}：{name}" for label, name in names.items() if name]
+
+
+NOTES = notes_column(_notes)
+
+
+def state_on(day: date) -> Column:
+    """状態 on `day`, with the last day of a record that is over."""
+
+    def parts(record: Any) -> tuple[str, str, str]:
+        code, words = state_of(record, day)
+        return code, words, wareki_dense(record.last_day) if code == "ended" else ""
+
+    def html(record: Any) -> SafeString:
+        code, words, last_day = parts(record)
+        shown = state_chip(code, words)
+        return format_html('{} <span class="num">{}</span>', shown, last_day) if last_day else shown
+
+    return Column("状態", lambda record: " ".join(parts(record)[1:]).strip(), "nowrap", html=html, kind=Kind.TEXT)

@@ -1,0 +1,201 @@
+"""記録票のページ: one record with its sheet and its PDF."""
+
+from collections.abc import Sequence
+from copy import copy
+from datetime import date
+from functools import partial
+from typing import Any, cast
+
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.urls import reverse
+from django.utils import timezone
+
+from nerima_core.common.views import as_of
+from nerima_core.history import changes, conflicts
+from nerima_core.history.conflicts import Difference
+from nerima_core.history.errors import StaleEdit
+from nerima_core.history.stories import Story
+from nerima_core.organization import rules
+from nerima_core.printing import output, sheets
+from nerima_core.printing.answering import answer_pdf
+from nerima_core.web.editing import ActionView
+from registry.activities.coming import timeline_of
+from registry.activities.misfits import queries as misfits
+from registry.activities.plans.menu import Menu, Option, actions_of, change_menu
+from registry.records.contracts.forms.company_question import company_answer
+from registry.records.contracts.services import contracts
+from registry.records.contracts.services.supervision import is_supervised
+from registry.records.importing.services.completing import missing_labels
+from registry.records.misfits import ChangedFacts
+from registry.records.models import OutsourcingVersion, RecordVersion
+from registry.records.proposals import mentions
+from registry.records.proposals.late_filings import late_filing
+from registry.records.proposals.presenting import print_changes
+from registry.records.proposals.services.conditions import conditions_on
+from registry.records.proposals.views.base import RecordFormView, records_of
+from registry.records.register.entry_sheet import entry_sheet
+from registry.records.register.errata import errata
+from registry.records.register.impact import partner_slug
+from registry.records.register.present_names import name_changes
+from registry.records.register.schedule import scheduled_for
+from registry.records.register.services import amending, refreshes
+from registry.records.register.stories import visible_versions
+from registry.records.register.superseded import current_version
+from registry.records.register.views import reversals
+from registry.records.review.services.remarks import remarks
+from registry.records.sheets.forms.by_kind import FORMS
+from registry.records.sheets.kinds import RecordKind
+from registry.records.sheets.stale import in_words_of
+from registry.records.states import UNDECIDED
+
+
+def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse:
+    """記録票; `?changes=1` marks what a 変更 changes, and `?as_of=` shows the version of that day."""
+    today = timezone.localdate()
+    versions = visible_versions(request.user, kind, pk, today)
+    if pk not in versions:
+        raise Http404
+    asked = as_of(request)
+    has_day = bool(request.GET.get("as_of")) and not asked.error
+    record = next((version for version in versions.values() if has_day and version.in_force(asked.day)), versions[pk])
+    marks = request.GET.get("changes") == "1"
+    history = Story(versions.values())
+    entries = changes.entries([record]) if vars(record)["was_amended"] else []
+    actions = [*actions_of(timeline_of(record)), "correct_record", "complete_record", "supervision", "record_contract"]
+    allowed = rules.allowed(request.user, [*actions, "confirm_data_categories", *reversals.actions_of(record)], record)
+    if record.is_superseded:
+        allowed &= {*actions_of(timeline_of(record)), "supervision"}
+    undos = reversals.offered(record, allowed, entries, today)
+    found = misfits.marks(request.user, record, today)
+    changed = [one.misfit for one in found if isinstance(one.misfit.rule, ChangedFacts) and not one.misfit.dismissal]
+    has_begun = record.valid_from is not None and record.valid_from <= today
+    may_refresh = changed and not has_begun and rules.may_on(request.user, "refresh_record", record)
+    may_correct = record.valid_from is not None and "correct_record" in allowed
+    missing, to_complete = _blanks(record, cast(list[RecordVersion], history.versions))
+    if to_complete and to_complete != record and rules.may_on(request.user, "complete_record", to_complete):
+        allowed = allowed | {"complete_record"}
+    may_confirm = not record.is_end and "confirm_data_categories" in allowed
+    confirm_url = reverse("confirm_data_categories", args=[kind, record.pk]) if may_confirm else ""
+    context = {
+        "record": record,
+        "as_of": asked,
+        "has_day": has_day,
+        "is_in_force": record.in_force(asked.day),
+        "kind": kind,
+        "current": current_version(record),
+        "entry": entry_sheet(record, history.numbered, marks_change=marks, confirm_url=confirm_url),
+        "marks": marks,
+        "partner_slug": partner_slug(kind),
+        "scheduled": scheduled_for(record, cast(list[RecordVersion], history.versions), today),
+        "misfits": found,
+        "changed_facts": changed[0].fact if changed else [],
+        "has_begun": has_begun,
+        "is_over": has_begun and not record.in_force(today),
+        "refresh_url": reverse("refresh_record", args=[kind, record.pk]) if may_refresh else "",
+        "remarks": remarks(record),
+        "conditions": [(*one, rules.may_on(request.user, "view_proposal", one[0])) for one in conditions_on(record)],
+        "mentions": mentions.shown_on_record(request.user, record),
+        "errata": errata(entries, kind.box_labels),
+        "late": late_filing(record.proposal, [record]),
+        "name_changes": name_changes(record),
+        "reversals": undos,
+        "menu": _menu(request.user, record, history.versions, allowed, undos, today),
+        "corrections": [("正誤を登録", reverse("correct_record", args=[kind, record.pk]))] if may_correct else [],
+        "contract_fields": _contract_fields(record) if "record_contract" in allowed else {},
+        "confirm_url": confirm_url,
+        "may_complete": to_complete is not None and "complete_record" in allowed,
+        "missing": missing,
+        "to_complete": to_complete,
+        "may_supervise": record.valid_from is not None and is_supervised(record) and "supervision" in allowed,
+        "may_open_proposal": any(one.may_open_proposal for one in history.versions if one == record),
+    }
+    return render(request, "records/record.html", context)
+
+
+def _blanks(record: RecordVersion, versions: Sequence[RecordVersion]) -> tuple[list[str], RecordVersion | None]:
+    """Return what a migrated sheet or its renewal lacks, and the migrated sheet through which that is filled in."""
+    if record.is_migrated:
+        return missing_labels(record), record
+    migrated = next((version for version in versions if version.is_migrated), None)
+    if migrated is None or record.valid_from is None or record.is_superseded:
+        return [], None
+    missing = missing_labels(record)
+    return missing, migrated if set(missing) & set(missing_labels(migrated)) else None
+
+
+def _menu(user: Any, record: RecordVersion, versions: Any, allowed: set[str], undos: set[str], today: date) -> Menu:
+    """That of the whole record, on the page of each of its versions."""
+    its, last = timeline_of(record), max(versions, key=lambda one: (one.valid_from or date.min, one.pk))
+    is_busy = any(one.status in UNDECIDED and not one.has_effect for one in versions)
+    found = change_menu(user, versions, today, is_busy=is_busy or last.consent_ends_on is not None, allowed=allowed)
+    other_partners = {
+        its.url(version, action): version.partner_name
+        for version in versions
+        if getattr(version, "partner_name", "") != getattr(record, "partner_name", "")
+        for action in (its.revise, *its.endings)
+    }
+    for position, option in enumerate(found.options):
+        if partner := other_partners.get(option.url):
+            found.options[position] = option._replace(step=f"{option.step}（{partner}）")
+    if "undo_ending_answer" in undos:
+        found.options.append(
+            Option("終了せずに続ける", "「終了する」の回答の取消し", its.url(record, "undo_ending_answer"))
+        )
+    return found
+
+
+def _contract_fields(record: RecordVersion) -> dict[str, list[str]]:
+    """What is still to be entered of an outsourcing's contract, by stage."""
+    if not (isinstance(record, OutsourcingVersion) and contracts.has_contract(record)):
+        return {}
+    return {"signing": contracts.open_at_signing(record), "ending": contracts.open_fields(record, contracts.ENDING)}
+
+
+def print_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse:
+    """記録票の印刷: the official sheet as PDF; characters without a shape are asked about first.
+
+    `?changes=1` marks what a 変更 changes.
+    """
+    record = rules.find(records_of(kind), request.user, "print_record", pk=pk)
+    official = partial(output.print_one, sheets.get(kind.sheet_code), record, timezone.localdate())
+    return answer_pdf(
+        request,
+        partial(print_changes, record) if request.GET.get("changes") == "1" else official,
+        name=f"{kind.sheet_code}-{record.pk}",
+        record=record,
+        back=record.get_absolute_url(),
+    )
+
+
+class RefreshRecordView(ActionView):
+    service = refreshes.refresh_record
+    success_message = "最新の内容を反映しました。"
+
+    def get_object(self) -> RecordVersion:
+        record: RecordVersion = self.find(records_of(self.kwargs["kind"]))
+        return record
+
+    def get_next_url(self, result: RecordVersion) -> str | RecordVersion:
+        return reverse("resume_proposal", args=[result.proposal_id]) if "then" in self.request.GET else result
+
+
+class CorrectRecordView(RecordFormView):
+    service = amending.correct_record
+    submit_label = "正誤を登録"
+    template_name = "records/correct_record.html"
+    success_message = "正誤を登録しました。"
+
+    def get_form_class(self) -> Any:
+        return FORMS[self.kwargs["kind"].code]
+
+    def form_options(self) -> dict[str, Any]:
+        return {"instance": copy(self.object), "asks_reason": True}
+
+    def perform(self, form: Any) -> Any:
+        given = {name: form.cleaned_data[name] for name in ("reason", "evidence", "lock")}
+        return self.call_service(values=form.values(), same_company=company_answer(form), **given)
+
+    def compare(self, form: Any, conflict: StaleEdit) -> list[Difference]:
+        conflicts.refuse(form, conflict)
+        return conflicts.conflicts(form, conflict.current, form._meta.fields, in_words_of(conflict.current))

@@ -1,0 +1,41 @@
+"""Which field of a sheet a sentence about it belongs to."""
+
+import re
+from typing import Any
+
+from registry.records.sheets.kinds import kind_of
+
+# The services refuse in sentences. The first entry whose words occur, and whose field the sheet has, holds.
+_SUBJECTS = (
+    ("要配慮個人情報は", "sensitive_data"),
+    ("特定個人情報は「", "number_data"),
+    ("契約期間", "contract_to"),
+    ("再委託", "subcontracts"),
+    ("経由する外部委託", "over_outsourcing"),
+    ("根拠文書", "ground_documents"),
+    ("相手方が未定|相手方が複数|業務と相手方が同じ", "partner_name"),
+    ("外国", "foreign_country"),
+    ("形態の", "use_forms"),
+    ("種別の", "kinds"),
+    ("個人番号を含む|情報提供等記録", "number_data"),
+    ("根拠|類型", "grounds"),
+    ("適用日", "applied_on"),
+    ("させる|提供する課|提供課", "providing_department"),
+    ("期間の末日", "period_to"),
+    ("期間の末日", "linked_until"),
+    ("廃止", "activity_number"),
+)
+
+
+def field_of_problem(record: Any, sentence: str) -> str:
+    """The field that a contradiction or a remark speaks of; the others are about the period."""
+    editable = kind_of(record).editable
+    named = (name for words, name in _SUBJECTS if name in editable and re.search(words, sentence))
+    return next(named, "") or start_field(record)
+
+
+def start_field(record: Any) -> str:
+    """The field of its first day."""
+    if "linked_on" in kind_of(record).editable:
+        return "changed_on" if record.is_change else "linked_on"
+    return "continues_from" if record.continues_from and not record.period_from else "period_from"

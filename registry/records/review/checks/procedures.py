@@ -1,0 +1,91 @@
+"""F13: a sheet that the answers call for, by whichever way the proposal was begun."""
+
+from collections.abc import Iterator, Sequence
+
+from django.utils import timezone
+
+from nerima_core.organization import modules
+from registry.records.interview.script import questions_of
+from registry.records.models import RecordVersion
+from registry.records.review.checks.base import Finding, Rule, Spot
+from registry.records.review.checks.reading import Facet, Reading, folded, sentences, text_of, told
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING, PROVISION, RecordKind, kind_of
+from registry.records.sheets.kinds.base import same_partner
+from registry.records.states import Status
+
+CODE = "F13"
+_LINE = r"LGWAN|(?<!電話)回線"
+_CLOUD = r"クラウド|SaaS"
+_DENIED = r"ない|ません|せず|禁止|禁ず|不可"
+# By the kind of sheet: the field that a finding is shown at, and the words that answer for one written in the editor.
+_SAID_IN = {
+    OUTSOURCING.code: ("media", f"{_LINE}|{_CLOUD}"),
+    LINKAGE.code: ("linkage_form", _CLOUD),
+    PROVISION.code: ("use_forms", _LINE),
+}
+REASONS = {
+    LINKAGE.code: "外部と個人情報を回線で送受信するため",
+    OUTSOURCING.code: "クラウドサービスの事業者に個人情報を預けるため",
+}
+
+
+def chosen_for(record: RecordVersion) -> list[RecordKind]:
+    """The kinds of sheets that its choices make necessary."""
+    asked = (one for one in questions_of(record) if one.called_kinds)
+    chosen = (one.choices[code] for one in asked for code in one.answer(record) if code in one.choices)
+    return [KINDS[one.calls_for] for one in chosen if one.calls_for]
+
+
+def called_for(record: RecordVersion) -> Iterator[RecordKind]:
+    """The kinds of sheets that its answers, or else its texts, make necessary."""
+    yield from chosen_for(record)
+    for question in (one for one in questions_of(record) if one.called_kinds):
+        answer = question.answer(record)
+        if question.choices.keys().isdisjoint(answer) and _speaks_of_it(record, question.own_words(answer)):
+            yield from (KINDS[code] for code in question.called_kinds)
+
+
+def _speaks_of_it(record: RecordVersion, own: str) -> bool:
+    texts = [own, text_of(record, Facet.SCOPE, Facet.FORM, Facet.MEASURES), getattr(record, "use_forms_other", "")]
+    _, words = _SAID_IN[kind_of(record).code]
+    return any(told(words, one) and not told(_DENIED, one) for one in sentences(folded("\n".join(texts))))
+
+
+def _is_filed(kind: RecordKind, record: RecordVersion) -> bool:
+    """Whether another proposal has that sheet for the same business and partner."""
+    if kind is OUTSOURCING and getattr(record, "over_outsourcing_id", None):
+        return True
+    names = ("activity_id", "activity_name", "partner_id", "partner_name")
+    pair = same_partner(kind.model(proposal=record.proposal, **{name: getattr(record, name) for name in names}))
+    rows = kind.model.objects.filter(ends_on=None).exclude(status__in=[Status.WITHDRAWN, Status.REJECTED])
+    return pair is not None and rows.filter(pair).exclude(valid_to__lte=timezone.localdate()).exists()
+
+
+def is_missing(kind: RecordKind, record: RecordVersion, records: Sequence[RecordVersion]) -> bool:
+    """Whether a sheet that `record` calls for is neither among `records`, those of its proposal, nor in another."""
+    is_beside = any(kind_of(one) is kind and not one.is_end for one in records)
+    return not is_beside and modules.is_on(kind.code) and not _is_filed(kind, record)
+
+
+def _missing_sheets(reading: Reading) -> Finding | None:
+    missing = {
+        kind.code: record
+        for record in reading.records
+        for kind in called_for(record)
+        if is_missing(kind, record, reading.records)
+    }
+    if not missing:
+        return None
+    return Finding(
+        fill={"記録票": "".join(f"{REASONS[code]}、{KINDS[code].label}も必要です。" for code in missing)},
+        spots=tuple(Spot(one, field=_SAID_IN[kind_of(one).code][0]) for one in missing.values()),
+        missing_kinds=tuple(KINDS[code] for code in missing),
+    )
+
+
+RULES = (
+    Rule(
+        CODE, "必要な記録票", "{記録票}", (), _missing_sheets, frozenset(_SAID_IN),
+        about=(Facet.PARTNER, Facet.FORM), reads_register=True,
+    ),
+)  # fmt: skip

@@ -1,0 +1,54 @@
+"""What a comment can be about: the fields that the form of each part of a proposal has."""
+
+from collections.abc import Iterable
+
+from django.forms import BaseForm
+from django.utils import timezone
+
+from nerima_core.common.boxes import text_in
+from nerima_core.printing import sheets
+from registry.activities.cells.states import CommentState
+from registry.records.models import Paper, Proposal, ReviewComment
+from registry.records.papers.forms.papers import paper_form
+from registry.records.papers.sheets import PAPER
+from registry.records.proposals.forms.proposals import EditProposalForm
+from registry.records.register.forms.record_ends import EditEndForm
+from registry.records.review.forms.comments import offer_answers
+from registry.records.review.services.comments import Part, Place
+from registry.records.sheets.forms.by_kind import FORMS
+from registry.records.sheets.kinds import kind_of
+
+
+def places_of(part: Part) -> list[Place]:
+    """Its fields in the order of the editor; of a paper those that hold its texts."""
+    form = _editor_form(part)
+    fields = [field for field in form if not field.is_hidden]
+    if isinstance(part, Paper):
+        fields = [field for field in fields if field.name.startswith(("title", "text_"))]
+    return [Place(field.name, str(field.label), text_in(field).strip()) for field in fields]
+
+
+def _editor_form(part: Part) -> BaseForm:
+    if isinstance(part, Proposal):
+        return EditProposalForm(initial={"title": part.title, "filing_reason": part.filing_reason})
+    if isinstance(part, Paper):
+        return paper_form(part, sheets.layout_for(sheets.get(PAPER), part, today=timezone.localdate()), None)
+    if part.is_end:
+        return EditEndForm(initial={"ends_on": part.ends_on, "reason": part.end_reason})
+    return FORMS[kind_of(part).code](instance=part)
+
+
+def offer_comments(form: BaseForm, part: Part) -> None:
+    """What the reviews said of `part`, each with its tick, beside the fields of its editor's `form`."""
+    proposal = part if isinstance(part, Proposal) else part.proposal
+    if proposal.return_reason:  # else there are none to see to, and nothing is asked
+        told = proposal.comments.filter(state__in=[CommentState.OPEN, CommentState.DONE]).select_related("written_by")
+        offer_answers(form, [one for one in told if one.is_about(part)])
+
+
+def reason_lines(comments: Iterable[ReviewComment]) -> str:
+    """Return the comments as releases up to 0.8.0 copied them into the reason of a 差戻し."""
+    parts: dict[str, list[str]] = {}
+    for comment in comments:
+        parts.setdefault(comment.part_words, []).append(f"・{comment.place}：{comment.text}")
+    return "\n".join(line for words, lines in parts.items() for line in [words, *lines] if line)

@@ -1,0 +1,72 @@
+"""コメント: reviewers write on single fields, the end of the review tells them, the department answers with a tick."""
+
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import contextmanager
+from typing import NamedTuple
+
+from django.db import transaction
+
+from nerima_core.history.writing import Actor, Write
+from nerima_core.organization.locks import locked
+from nerima_core.organization.models import User
+from registry.activities.cells import services as cells
+from registry.activities.cells.states import CommentState
+from registry.records.models import Paper, Proposal, RecordVersion, ReviewComment
+from registry.records.models.about import column_of
+from registry.records.states import UNDER_REVIEW, Status
+
+Part = RecordVersion | Paper | Proposal
+
+
+class Place(NamedTuple):
+    """らん: a field of a part of a file as its editor has it, and what stands in it."""
+
+    name: str
+    label: str
+    text: str
+
+
+@transaction.atomic
+def comment_on_proposal(
+    proposal: Proposal, *, part: Part, places: Iterable[Place], texts: Mapping[str, str], actor: User
+) -> None:
+    """らんへのコメント: the reviewer's own on the fields of one part of the file, by their names; empty for none.
+
+    They take the place of what the same person said there in this review.
+    """
+    proposal = locked(proposal, actor, "comment_on_proposal")
+    own = proposal.comments.filter(written_by=actor, state=CommentState.UNDER_REVIEW)
+    standing = {comment.field: comment for comment in own if comment.is_about(part)}
+    about = {} if isinstance(part, Proposal) else column_of(part)
+    for place in places:
+        comment = standing.get(place.name) or ReviewComment(
+            proposal=proposal, field=place.name, written_by=actor, **about
+        )
+        about_place = {"place": place.label, "wording": place.text}
+        cells.write_comment(comment, text=texts[place.name], actor=actor, action="comment_on_proposal", **about_place)
+
+
+def end_review(proposal: Proposal, status: Status, *, actor: Actor, action: str, reason: str) -> None:
+    """確認の終わり: before a file under review becomes `status`, its comments are told.
+
+    Of a file that comes back they are to be seen to; of one that goes on they are kept.
+    """
+    if proposal.status in UNDER_REVIEW:
+        fresh = proposal.comments.filter(state=CommentState.UNDER_REVIEW)
+        cells.end_review(fresh, Write(actor, action, reason), is_returned=status == Status.DRAFT)
+
+
+@contextmanager
+def answering_comments(proposal: Proposal, *, answers: Mapping[int, bool], actor: Actor) -> Iterator[None]:
+    """対応済: what the block saves, and after it the ticks of the department at comments (by pk); both or neither."""
+    if not answers:
+        yield
+        return
+    with transaction.atomic():
+        yield
+        proposal = locked(proposal, actor, "answer_comments")
+        for comment in proposal.comments.filter(pk__in=answers, state__in=[CommentState.OPEN, CommentState.DONE]):
+            state = CommentState.DONE if answers[comment.pk] else CommentState.OPEN
+            if comment.state != state:
+                comment.state = state
+                comment.save_as(actor, action="answer_comments")

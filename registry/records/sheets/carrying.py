@@ -1,0 +1,86 @@
+"""What a new sheet takes over from a sheet of another kind in the same proposal."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from registry.records.models import LinkageVersion, OutsourcingVersion, RecordVersion
+from registry.records.sheets.data_categories import FIELDS as CATEGORIES
+from registry.records.sheets.handled_items import with_received, without_received
+from registry.records.sheets.kinds import kind_of
+from registry.records.sheets.kinds.base import is_empty
+
+# A field, and the fields of other kinds that say the same.
+_OF_THE_PLAN = {
+    "purpose": ("purpose",),
+    "period_from": ("period_from", "linked_on"),
+    "period_to": ("period_to", "linked_until"),
+    "continues_from": ("continues_from",),
+    "linked_on": ("period_from", "continues_from"),
+    "linked_until": ("period_to",),
+    "continuing_clause": ("continuing_clause",),
+    "ground_documents": ("ground_documents",),
+}
+_LAST_DAYS = ("period_to", "linked_until")
+_OF_THE_BUSINESS = {name: (name,) for name in ("activity_number", "activity_name")}
+_OF_THE_PARTNER = {
+    **{name: (name,) for name in ("partner_name", "partner_address", "onward_partners", "volume", "flow_steps")},
+    "items": ("items", "provided_items"),
+    "provided_items": ("items",),
+}
+
+
+def earlier_of_another_kind(record: RecordVersion, records: Sequence[RecordVersion]) -> RecordVersion | None:
+    earlier = [one for one in records if one.position < record.position and one.lock and not one.is_end]
+    return next((one for one in reversed(earlier) if type(one) is not type(record)), None)
+
+
+def carried_values(record: RecordVersion, source: RecordVersion) -> dict[str, Any]:
+    """Values for empty fields of `record`, in the order of its sheet. Nothing is taken of another partner."""
+    fields = dict(_OF_THE_PLAN)
+    for name, group in (("activity_name", _OF_THE_BUSINESS), ("partner_name", _OF_THE_PARTNER)):
+        if getattr(record, name, "") in ("", getattr(source, name, "")):
+            fields |= group
+    for name, other in (
+        ("period_from", "continues_from"),
+        ("period_to", "continues_from"),
+        ("continues_from", "period_from"),
+    ):
+        if getattr(record, other, None):  # a sheet has only one of the two lines of a period
+            del fields[name]
+    values = {}
+    for name in kind_of(record).editable:
+        if name in fields and is_empty(getattr(record, name)):
+            known = [getattr(source, other, None) for other in _sources(source, record, name)]
+            if value := next((one for one in known if not is_empty(one)), None):
+                values[name] = value
+    if "items" in values:
+        values["items"] = said_on(source, record, "items")
+    return values
+
+
+def said_on(source: RecordVersion, record: RecordVersion, name: str) -> object:
+    """What `source` says that answers the field `name` of `record`; None where it has no such field."""
+    if name == "items" and isinstance(source, LinkageVersion) and isinstance(record, OutsourcingVersion):
+        return with_received(source.provided_items, source)
+    if name == "provided_items" and isinstance(source, OutsourcingVersion) and isinstance(record, LinkageVersion):
+        return without_received(source.items, record)
+    known = [getattr(source, other) for other in _sources(source, record, name) if hasattr(source, other)]
+    return next((one for one in known if not is_empty(one)), next(iter(known), None))
+
+
+def gaps_for(record: RecordVersion, source: RecordVersion, names: Sequence[str]) -> list[str]:
+    """Return the empty fields of `record` that take what `source` says in one of `names`."""
+    carried = [*_OF_THE_PLAN]
+    if getattr(record, "partner_name", "") in ("", getattr(source, "partner_name", "")):
+        carried += [*_OF_THE_PARTNER, *CATEGORIES]
+    empty = [name for name in kind_of(record).editable if name in carried and is_empty(getattr(record, name))]
+    return [name for name in empty if not set(names).isdisjoint(_sources(source, record, name))]
+
+
+def _sources(source: RecordVersion, record: RecordVersion, name: str) -> tuple[str, ...]:
+    if type(source) is type(record):
+        return (name,)
+    # A linkage often outlasts a yearly contract, so the interview asks whether both end together.
+    if name in _LAST_DAYS and {type(source), type(record)} == {LinkageVersion, OutsourcingVersion}:
+        return ()
+    return (_OF_THE_PLAN | _OF_THE_PARTNER).get(name, (name,))

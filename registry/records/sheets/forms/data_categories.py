@@ -1,0 +1,44 @@
+"""The two questions on 要配慮個人情報 and 特定個人情報, in a sheet's form and on a page of their own."""
+
+from typing import Any
+
+from django import forms
+
+from nerima_core.web.forms import RowForm
+from registry.records.models.grounds import NumberData, SensitiveData
+from registry.records.sheets.data_categories import FIELDS, UNCONFIRMED, suggestions
+
+_CHOICES = {"sensitive_data": SensitiveData.choices, "number_data": NumberData.choices}
+_HELP = {
+    "sensitive_data": "病歴、障害、健康診断の結果、犯罪の経歴など（法第2条第3項）。",
+    "number_data": "マイナンバーを含む個人情報です。情報提供等記録は、マイナンバーによる情報連携の記録です。",
+}
+
+
+def ask_for_categories(form: Any) -> None:
+    """Offer 未確認 beside the answers, and explain the terms."""
+    for name in FIELDS:
+        field = form.fields[name]
+        field.choices = [("", UNCONFIRMED), *_CHOICES[name]]
+        field.help_text = _HELP[name] + field.help_text
+
+
+def show_suggestions(form: Any, record: Any) -> None:
+    """Under each question that is still open. It costs a query, so only a form that is drawn gets them."""
+    unanswered = [name for name in FIELDS if not getattr(record, name)]
+    suggested = suggestions(record) if unanswered else {}
+    for name in unanswered:
+        form[name].help_text += suggested.get(name, "")
+
+
+class DataCategoriesForm(RowForm):
+    """要配慮個人情報・特定個人情報の確認."""
+
+    sensitive_data = forms.ChoiceField(label="要配慮個人情報", required=False)
+    number_data = forms.ChoiceField(label="特定個人情報", required=False)
+    lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)
+
+    def __init__(self, *args: Any, record: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        ask_for_categories(self)
+        show_suggestions(self, record)

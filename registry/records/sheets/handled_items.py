@@ -1,0 +1,37 @@
+"""A contractor handles both what a linkage sends to it and what the linkage receives from it."""
+
+from registry.records.models import LinkageVersion
+from registry.records.review.checks.items import Item, missing, read_items, received_items, split_items
+
+
+def with_received(items: str, linkage: LinkageVersion) -> str:
+    """Return `items` with a further line for the received items that they lack."""
+    lacking = missing(_only_received(linkage), read_items(items).all)
+    if not items or not lacking:
+        return items
+    return f"{items}\n{_joined(lacking)}"
+
+
+def without_received(items: str, linkage: LinkageVersion) -> str:
+    """Return a contractor's `items` without those that the linkage receives but does not send."""
+    received = _only_received(linkage)
+    lines = []
+    for line in items.split("\n"):
+        listed = split_items(line)
+        sent = missing(listed, received)
+        if sent == listed:
+            lines.append(line)
+        elif sent:
+            lines.append(_joined(sent))
+    return "\n".join(lines).removesuffix("\r")
+
+
+def _only_received(linkage: LinkageVersion) -> list[Item]:
+    if not linkage.provided_items:
+        return []
+    received = received_items(linkage.provided_items, linkage.received_items)
+    return missing(received, read_items(linkage.provided_items).all)
+
+
+def _joined(items: list[Item]) -> str:
+    return "、".join(item.text for item in items)

@@ -1,0 +1,39 @@
+"""A survey's figures are the department's own answer, so a correction (正誤) of the record does not rewrite them."""
+
+from django.utils import timezone
+
+from nerima_core.common.municipality import localize
+from nerima_core.history.writing import Write
+from nerima_core.notices.services import tell
+from nerima_core.organization.charge_holders import holders, roles_for
+from nerima_core.organization.models import Role
+from registry.records.models import RecordVersion, SheetStatus, SurveyRow
+from registry.records.sheets.kinds import kind_of
+from registry.records.surveys.surveys import KINDS_ASKED, was_in_force
+
+
+def announce_correction(record: RecordVersion) -> None:
+    """Notify the office, including whoever corrected it, and the department of each submitted answer about it."""
+    kind, today = kind_of(record), timezone.localdate()
+    if kind not in KINDS_ASKED:
+        return
+    rows = SurveyRow.objects.filter(sheet__status=SheetStatus.SUBMITTED, in_scope=True, persons__isnull=False)
+    for row in rows.filter(**{kind.identity: getattr(record, kind.identity)}).order_by("-survey__fiscal_year"):
+        reopen = "調査の締切りを取り消して" if row.survey.closed_on else ""
+        words = (
+            f"{kind.label}「{row.activity_name[:40]}」の正誤は、{row.survey}の回答（延べ{row.persons:,}人）と運用状況には"
+            f"反映されません。回答も誤りであれば、{localize('情報公開課')}が{reopen}調査票を返却し、所管課が再提出します。"
+        )
+        for user in {*holders([Role.OFFICE], today), *holders(roles_for(row.sheet), today, row.sheet.department)}:
+            tell(user, words, row.sheet.get_absolute_url())
+
+
+def follow_period(record: RecordVersion, write: Write) -> None:
+    """Count a record only in the surveys of years in which it was in force, closed ones too. The answers stay."""
+    kind = kind_of(record)
+    if kind not in KINDS_ASKED:
+        return
+    for row in SurveyRow.objects.filter(**{kind.identity: getattr(record, kind.identity)}).select_related("survey"):
+        in_scope = was_in_force(record, row.survey.fiscal_year)
+        if in_scope != row.in_scope:
+            row.store_as(write.actor, action=write.action, reason=write.reason, in_scope=in_scope)

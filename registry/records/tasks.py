@@ -1,0 +1,11 @@
+"""The tasks of proposals and records. Each subject declares its own."""
+
+from registry.records.contracts import tasks as contracts
+from registry.records.importing import tasks as importing
+from registry.records.planning import tasks as planning
+from registry.records.proposals import tasks as proposals
+from registry.records.register import tasks as register
+from registry.records.surveys import tasks as surveys
+
+# Importing them registers them.
+__all__ = ["contracts", "importing", "planning", "proposals", "register", "surveys"]

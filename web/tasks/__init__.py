@@ -1,6 +1,0 @@
-"""What waits for somebody (要対応). Each app declares its task sources in its `tasks.py` (docs/development.md)."""
-
-from web.tasks.registry import open_rows, register
-from web.tasks.sources import Calendar, Drafts, Due, Priority, Task, TaskSource, department_names
-
-__all__ = ["Calendar", "Drafts", "Due", "Priority", "Task", "TaskSource", "department_names", "open_rows", "register"]

@@ -69,6 +69,7 @@ def completed(statement: Statement, typed: Mapping[str, Any]) -> tuple[Statement
     told = {key: text for key, text in typed_facts(statement, texts, damage).items() if not days.get(key)}
     for name, value in {**typed.get("values", {}), **columns_of(told, damage)}.items():
         setattr(incident, name, value)
+    row.incident = incident
     facts, *others = (facts_of(one, row.paper_day) for one in incidents_of(statement))
     lines = [*typed.get("events", ()), *(one for key in EVENTS for one in event_lines(told.get(key, ""), incident))]
     course = in_order([*facts.strands[Strand.COURSE], *(Entry(*line) for line in lines)])

@@ -37,6 +37,11 @@ class Deadline:
         return _SHORT[self.kind]
 
     @property
+    def is_guideline(self) -> bool:
+        """The law says 速やかに of a 速報. Its days are the Commission's 目安."""
+        return self.kind == StatementKind.PROMPT
+
+    @property
     def title(self) -> str:
         """「速報（番号法第29条の4第1項）」."""
         return f"{self.label}（{self.law.label}）"

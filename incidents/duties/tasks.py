@@ -101,7 +101,8 @@ class ReportsOwed(TaskSource):
         """Yield the deadlines also while it is not yet judged whether the reports are owed."""
         for deadline in row.deadlines:
             title = f"{deadline.label}{'' if row.duties.running else '（判定待ち）'}：{row.incident}"
-            yield from self.entry(row.incident, day=deadline.last, title=title, part=f"{deadline.law} {deadline.kind}")
+            fields = {"part": f"{deadline.law} {deadline.kind}", "is_guideline": deadline.is_guideline}
+            yield from self.entry(row.incident, day=deadline.last, title=title, **fields)
 
     def _owed(self, case: Incident, duties: Duties) -> Iterator[Owed]:
         step = _first_step(case, duties)
@@ -115,6 +116,7 @@ class ReportsOwed(TaskSource):
             if deadline.kind == StatementKind.PROMPT and needs_review(duties):  # new answers would void the paper
                 words |= {"verb": f"再判定して{words['verb']}", "button": "再判定"}
             task = self._task(case, f"{deadline.law} {deadline.kind}", details, day=deadline.last, **words)
+            task = replace(task, is_guideline=deadline.is_guideline)
             yield Owed(case, duties, self._by_paper(task, case, [deadline.kind], deadline.law), [deadline])
         if duties.lacks_guideline_report:
             words = report_task("漏えい等報告", Law.MY_NUMBER, duties)
@@ -142,6 +144,7 @@ class ReportsOwed(TaskSource):
             since = _changed_on(case)
         day = min((deadline.last for deadline in duties.awaited), default=None)
         task = self._task(case, "judgement", _unjudged_words(duties), day=day, since=since, **step)
+        task = replace(task, is_guideline=any(one.is_guideline and one.last == day for one in duties.awaited))
         if case.status == IncidentStatus.REPORTED:
             task = replace(task, key=self.key_of(case, TO_ACCEPT))
         if duties.running:

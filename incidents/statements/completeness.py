@@ -11,6 +11,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from incidents import occurrence
 from incidents.models import LEAK_REPORTS, Statement, StatementKind, StatementSection, Style
 from incidents.models.statements import CHANGES, NOT_STATED, OWN_WORDS, UNKNOWN_YET
+from incidents.statements import harm
 from incidents.statements.composition import DETAILS
 from nerima_core.printing import letterhead
 from nerima_core.printing.prose.filling import TO_FILL, has_blank, letters
@@ -77,7 +78,7 @@ def missing_parts(
             found.append(Obstacle.in_field(field, label, words))
         elif has_blank(row.text):
             found.append(Obstacle.in_field(field, label, f"「{TO_FILL}」が残っています"))
-    return found
+    return [*found, harm.UNANSWERED] if harm.lacks_harm(statement) else found
 
 
 def letterhead_gaps(statement: Statement, sections: Iterable[StatementSection]) -> dict[str, str]:

@@ -22,11 +22,13 @@ from incidents.models import (
     StatementSection,
     Strand,
 )
+from incidents.models.choices import Harm
 from incidents.models.statements import NOT_STATED, UNKNOWN_YET
 from incidents.publication.wording import public_actor
 from incidents.statements import citing
 from incidents.statements.contacts import printed_contact
 from incidents.statements.facts import Facts
+from incidents.statements.harm import has_harm
 from incidents.statements.particulars import known_days, occurred_words
 from incidents.timeline import printed_rows
 from nerima_core.common import municipality
@@ -174,7 +176,7 @@ def _no_head(incident: Incident, law: str, *, is_open: bool) -> str:
     rule = citing.in_full(next(head.article for head in HEADS if head.law == law)).rpartition("第")[0]
     if is_open:
         return f"報告対象事態（{rule}各号）への該当：未判定"
-    if incident.is_harmless:
+    if incident.leakage == Harm.NO and not has_harm(incident):
         return f"報告対象事態（{rule}各号）への該当：なし"
     return f"報告対象事態（{rule}各号）に該当しない漏えい等事案"
 
@@ -215,7 +217,8 @@ def _events(facts: Facts) -> str:
     lines, day = [], ""
     for entry in printed_rows.in_order(entry for strand in Strand.values for entry in facts.strands[strand]):
         day = entry.day.told() or day
-        lines.append("・" + "　".join(filter(None, [day, entry.time, entry.text.replace("\n", "")])))
+        lines.append("・" + "　".join(filter(None, [day, entry.time, *entry.text.splitlines()[:1]])))
+        lines += filter(None, entry.text.splitlines()[1:])
     return "\n".join(lines)
 
 

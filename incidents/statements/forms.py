@@ -22,6 +22,7 @@ from incidents.models import (
     StatementSection,
     Style,
 )
+from incidents.models.incidents import HARMS
 from incidents.models.statements import NOT_STATED, OWN_WORDS, UNKNOWN_YET
 from incidents.publication.publishing import PUBLISHING, names_in
 from incidents.publication.services.publishing import is_published
@@ -305,7 +306,8 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
             folded.insert(folded.index("fact_data_items") + 1, ANSWER)
         if self.statement.law and (incident.has_private_note or incident.public_summary):
             columns.append("summary")  # in view: only the Commission reads the department's own words
-        for name in ("recovery", "recovery_note", *columns):
+        harms = list(HARMS) if self.statement.law else []
+        for name in (*harms, "recovery", "recovery_note", *columns):
             column = Incident._meta.get_field(name)
             options: dict[str, Any] = {"widget": area(2), "validators": column.validators}
             if column.choices:

@@ -24,6 +24,11 @@ def days_of(events: Sequence[TimelineEvent]) -> list[PartialDate]:
     return days
 
 
+def is_same_day(day: PartialDate, other: PartialDate) -> bool:
+    """However each was typed."""
+    return (day.start, day.end) == (other.start, other.end)
+
+
 def in_order(days: Sequence[PartialDate]) -> bool:
     """Whether no day lies wholly before the one above it; a month does not lie before a day in it."""
     told = [day for day in days if day]

@@ -1,12 +1,18 @@
 """The pages on which a department sends new facts after its report, and the office confirms that it has read them."""
 
+from copy import deepcopy
+from typing import Any
+
 from django import forms
 
+from incidents.cases.forms.facts import STATE, IncidentForm
+from incidents.cases.services.findings import adopt_new_facts
 from incidents.cases.views.answering import IncidentFormView
 from incidents.duties.standing import duties_of
 from incidents.duties.steps import wait_for_facts
+from incidents.models import Incident, IncidentStatus
 from incidents.timeline import services
-from nerima_core.web.forms import CaseForm, StepForm, day_box, text_box
+from nerima_core.web.forms import CaseForm, LockedForm, day_box, text_box
 
 
 class NewFactsForm(CaseForm):
@@ -14,8 +20,8 @@ class NewFactsForm(CaseForm):
     text = text_box(
         "新たに判明した事実",
         5,
-        help_text="人数、項目、原因、発生日など、報告した内容から変わった点を入力します。"
-        "この文は経緯に追加され、個人情報保護委員会などへの報告にそのまま記載されます。氏名は入力しないでください。",
+        help_text="人数や原因が変わった、見つかった、漏えいはなかったなど、報告の後に分かったことを入力します。"
+        "この文は経緯に追加され、個人情報保護委員会への報告にそのまま記載されます。氏名は入力しないでください。",
     )
 
 
@@ -31,20 +37,36 @@ class SendNewFactsView(IncidentFormView):
         return "".join(f"{label}：{words}。" for label, words in wait.facts) if wait else ""
 
 
-class ReviewForm(StepForm):
+class ReviewForm(LockedForm):
+    """What became of the data is entered here, beside the news. A closed incident takes no edit."""
+
     seen = forms.IntegerField(widget=forms.HiddenInput)
+
+    def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if incident.status == IncidentStatus.OPEN:
+            self.fields |= {name: deepcopy(IncidentForm.base_fields[name]) for name in STATE}
+
+    def arguments(self) -> dict[str, Any]:
+        given = self.cleaned_data
+        values = {name: given[name] for name in STATE if name in self.data and name in self.changed_data}
+        return {"seen": given["seen"], "lock": given["lock"], "values": values}
 
 
 class ReviewNewFactsView(IncidentFormView):
     form_class = ReviewForm
-    service = services.review_new_facts
+    service = adopt_new_facts
     heading = "所管課からの追加の報告"
     submit_label = "内容を確認した"
     success_message = "追加の報告を確認済みにしました。"
     template_name = "incidents/review_new_facts.html"
 
     def get_initial(self) -> dict[str, object]:
-        return {"seen": services.last_report_key(self.object)}
+        stored = {name: getattr(self.object, name) for name in (*STATE, "lock")}
+        return stored | {"seen": services.last_report_key(self.object)}
+
+    def form_options(self) -> dict[str, object]:
+        return {"incident": self.object}
 
     def page_context(self, form: ReviewForm) -> dict[str, object]:
         return {"lines": self.object.events.in_use().filter(is_unread=True)}

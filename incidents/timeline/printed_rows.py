@@ -53,7 +53,7 @@ def by_column(entries: Sequence[Entry], after: PartialDate = BLANK, *, repeats_d
         when = (
             "" if not entry.day or (_same(entry.day, above) and rows and not repeats_day) else _short(entry.day, above)
         )
-        rows.append(Row(when, f"{entry.time}　{_one_line(entry.text)}" if entry.time else _one_line(entry.text)))
+        rows += _rows(when, f"{entry.time}　{entry.text}" if entry.time else entry.text)
         above = entry.day or above
     return rows
 
@@ -66,7 +66,7 @@ def by_day_lines(entries: Sequence[Entry], mark: str = "") -> list[Row]:
         day = f"{mark}{occurrence.told(entry.day)}" if is_new else ""
         if is_new and entry.time:
             rows.append(Row(day, "", is_day=True))
-        rows.append(Row(entry.time or day, _one_line(entry.text)))
+        rows += _rows(entry.time or day, entry.text)
         above = entry.day or above
     return rows
 
@@ -113,5 +113,7 @@ def _long(day: PartialDate) -> str:
     return _WEEKDAY.sub("", day.told())
 
 
-def _one_line(text: str) -> str:
-    return "".join(text.split("\n")).replace("\r", "")
+def _rows(when: str, text: str) -> list[Row]:
+    """Each further line of a text is a row without a day."""
+    first, *further = [line for line in text.splitlines() if line.strip()] or [""]
+    return [Row(when, first), *(Row("", line) for line in further)]

@@ -19,7 +19,7 @@ from django.utils import timezone
 from incidents.cases.services.rows import locked, locked_row
 from incidents.cases.stamps import check_stamp
 from incidents.models import Incident, IncidentStatus, Strand, TimelineEvent
-from incidents.timeline.chronicle import days_of, in_order, place_of
+from incidents.timeline.chronicle import days_of, in_order, is_same_day, place_of
 from incidents.timeline.chronicle_reading import Line
 from nerima_core.common.wareki import PartialDate
 from nerima_core.history.errors import StalePage
@@ -133,6 +133,19 @@ def _put_in_place(event: TimelineEvent, actor: Actor) -> None:
     if in_order(days_of(others)) and not in_order(days_of(rows)):
         place = place_of(Line(event.day, event.time, event.text), days_of(others))
         _number([*others[:place], *moved, *others[place:]], actor, "edit_event")
+
+
+def move_days(incident: Incident, moves: Sequence[tuple[PartialDate, PartialDate]], actor: Actor) -> None:
+    """Give the lines of each old day the new one, in the transaction that has locked the incident and corrects it."""
+    rows = list(incident.events.in_use())
+    was_in_order = in_order(days_of(rows))
+    moved = {row: new for row in rows for old, new in moves if is_same_day(row.day, old)}
+    for row, day in moved.items():
+        row.day = day
+    if was_in_order and not in_order(days_of(rows)):
+        starts = {row: day.start or date.min for row, day in zip(rows, days_of(rows), strict=True)}
+        rows.sort(key=starts.__getitem__)
+    _number(rows, actor, "edit_event", {row.pk for row in moved})
 
 
 @transaction.atomic

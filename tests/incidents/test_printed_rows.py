@@ -123,7 +123,7 @@ def test_a_line_without_a_day_moves_with_the_line_above_it():
     assert in_order([late, follows, early]) == [early, late, follows]
 
 
-def test_a_line_break_in_an_event_is_no_new_row():
-    (row,) = by_column([Entry(wareki.parse("令和3年12月3日"), "", "一行目\n二行目")])
-    assert row.text == "一行目二行目"
+def test_a_line_break_in_an_event_begins_a_row_without_a_day():
+    rows = by_column([Entry(wareki.parse("令和3年12月3日"), "", "一行目\r\n二行目")])
+    assert [(row.when, row.text) for row in rows] == [("令和3年12月3日", "一行目"), ("", "二行目")]
     assert wareki.parse("令和3年12月3日").precision == Precision.DAY

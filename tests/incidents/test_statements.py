@@ -30,6 +30,7 @@ from incidents.models import (
 )
 from incidents.statements import checks, services
 from incidents.statements.completeness import LEAK_ITEMS
+from incidents.statements.harm import lacks_harm
 from incidents.statements.recipients import notice_recipients
 from incidents.statements.services import Words
 from incidents.statements.staff_names import NamesStaff
@@ -130,8 +131,12 @@ def issued(statement, on=KNOWN, *, means="", facts_checked=False, is_sent=True, 
     return statement
 
 
-def complete(statement):
+def complete(statement, answers_harm=True):
     """Every item answered, nothing left to be filled in."""
+    statement.incident.refresh_from_db()
+    if answers_harm and lacks_harm(statement):
+        statement.incident.store_as(SYSTEM, action="edit_incident", leakage="yes")
+        services.redraft_section(statement, key="overview", actor=SYSTEM)
     words = {key: text.replace("（記入してください）", "03-0000-0000") for key, text in texts(statement).items()}
     return edited(statement, **{key: "なし" if not text or text == "調査中" else text for key, text in words.items()})
 

@@ -10,13 +10,14 @@ from django.utils import timezone
 
 from incidents.cases import figures, sharing
 from incidents.cases.forms.contractors import ask_company
+from incidents.cases.forms.counts import CountField
 from incidents.cases.forms.facts import OPEN_QUESTIONS, UNKNOWN, IncidentForm, day_box
 from incidents.cases.forms.first_contact import FirstContactForm
 from incidents.cases.forms.items import ANSWER, ItemsForm
+from incidents.cases.forms.moved_days import MovedDaysForm
 from incidents.cases.organs import added_from_other_organ, organ_of
 from incidents.cases.services.reporting import EDITABLE
-from incidents.models import ActorKind, Counted, Incident
-from incidents.models.choices import RECOVERED
+from incidents.models import ActorKind, Counted, Incident, Recovery
 from incidents.models.incidents import HARMS
 from incidents.publication.forms.summaries import SummaryForm
 from incidents.publication.publishing import PUBLISHING
@@ -49,8 +50,10 @@ _SHORT_HINTS = {
     "has_my_number": "個人番号（マイナンバー）",
     "risks_property": "カード番号の不正利用など",
     "is_wrongful": "盗難、不正アクセス、不正な持出し",
-    "cause": "通知と公表にも使います。氏名は入力しません。",
+    "cause": "氏名は入力しません。",
+    **dict.fromkeys(HARMS, ""),
 }
+_HARM_NOTES = {"leakage": "外部に出た", "loss": "失われた", "damage": "使えなくなった"}
 
 
 def _check_contract(contract: object, actor: str | None) -> None:
@@ -66,8 +69,8 @@ class ReportIncidentForm(FirstContactForm, IncidentForm, ConditionalForm):
         (
             "詳細（二次被害、暗号化、関係する業務など）",
             (
-                *HARMS, "secondary_damage", "secondary_damage_note", "identifiability", "is_encrypted",
-                "loss_record_kept", "cause_certainty", "partner", "activity", "personal_file",
+                "secondary_damage", "secondary_damage_note", "identifiability", "is_encrypted", "loss_record_kept",
+                "cause_certainty", "partner", "activity", "personal_file",
             ),
         ),
     )  # fmt: skip
@@ -84,9 +87,9 @@ class ReportIncidentForm(FirstContactForm, IncidentForm, ConditionalForm):
     token = token_field()
     field_order = (
         "department", "title", "kind", "actor", "department_knew_on", "outsourcing", "occurred_on", "noticed_on",
-        "summary", "persons", "persons_certainty", "data_items", *_RADIO_ROWS, "payment_means", "cause", "cause_code",
-        "channel", "recipient", "recovery", "persons_told", "recovery_note", "told_means", "told_on", "told_persons",
-        "told_by",
+        "summary", "persons", "persons_certainty", "data_items", *HARMS, *_RADIO_ROWS, "payment_means", "cause",
+        "cause_code", "channel", "recipient", "recovery", "persons_told", "recovery_note", "told_means", "told_on",
+        "told_persons", "told_by",
     )  # fmt: skip
 
     def __init__(self, *args: Any, actor: User, may_accept: bool = False, **kwargs: Any) -> None:
@@ -128,7 +131,7 @@ class ReportIncidentForm(FirstContactForm, IncidentForm, ConditionalForm):
             self.fields[name].widget.attrs["rows"] = 1
         # Their headings say that they are optional.
         unmarked = ("cause", "cause_code", "channel", "recipient", "recovery", "persons_told", *_RADIO_ROWS)
-        self.optional_notes = self.optional_notes | dict.fromkeys(unmarked, "")
+        self.optional_notes = self.optional_notes | dict.fromkeys(unmarked, "") | _HARM_NOTES
 
     def _reveal_follow_ups(self) -> None:
         for name in ("actor", "recovery"):
@@ -137,7 +140,9 @@ class ReportIncidentForm(FirstContactForm, IncidentForm, ConditionalForm):
         self.reveal("actor", "contract", _UNDER_CONTRACT)
         self.reveal("actor", "provision", [ActorKind.RECIPIENT])
         self.reveal("risks_property", "payment", ["yes"])
-        self.reveal("recovery", "recovery", list(RECOVERED))
+        self.reveal("recovery", "recovery", Recovery.values)
+        if self.data.get("recovery_note"):  # what was done can be told before it is known what came back
+            self.reveal("recovery", "recovery", [""])
         self.reveal("persons_told", "contact", [value for value, _ in self.fields["persons_told"].choices if value])
 
     @property
@@ -170,7 +175,7 @@ class ReportIncidentForm(FirstContactForm, IncidentForm, ConditionalForm):
         }
 
 
-class EditIncidentForm(SummaryForm, ItemsForm, IncidentForm):
+class EditIncidentForm(SummaryForm, MovedDaysForm, ItemsForm, IncidentForm):
     """事故の編集; the office names all departments, and when it knew and reported."""
 
     opens_all = True
@@ -187,6 +192,7 @@ class EditIncidentForm(SummaryForm, ItemsForm, IncidentForm):
     is_one_holder = forms.BooleanField(
         label="追加する課の実施機関の保有個人情報は、対象に含まれない", required=False, widget=forms.HiddenInput
     )
+    receivers = CountField("受け取った相手の数")
     finder = text_box("発見者", 2, required=False)
     media = text_box("媒体", 2, required=False)
     remarks = text_box("その他参考となる事項", 2, required=False, validators=[long_text])
@@ -221,6 +227,7 @@ class EditIncidentForm(SummaryForm, ItemsForm, IncidentForm):
         if not for_office:
             for name in _FOR_OFFICE:
                 del self.fields[name]
+        self.ask_moved_days(incident)
 
     @property
     def first_fields(self) -> list[BoundField]:
@@ -277,6 +284,7 @@ class EditIncidentForm(SummaryForm, ItemsForm, IncidentForm):
             "reason": given.get("reason", ""),
             "names_checked": given.get("names_checked", False),
             "item_change": given.get(ANSWER, ""),
+            "moved_days": self.moves,
             "summary_holds": self.summary_holds,
             "lock": given["lock"],
         }

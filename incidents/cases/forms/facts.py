@@ -34,7 +34,7 @@ from nerima_core.organization.module_fields import hide_links
 from nerima_core.web.forms import ECHO, text_box
 
 NOT_KNOWN = ("", "（未確認）")
-ACCOUNT_TEXTS = ("recovery_note", "finder", "media", "remarks")  # first asked while a paper is written
+STATE = (*HARMS, "recovery", "recovery_note", "secondary_damage", "secondary_damage_note")  # what became of the data
 UNKNOWN = "unknown"  # of a radio button, which would open chosen if its value were empty
 _KNOWN = {"": None, UNKNOWN: None, "yes": True, "no": False}
 # What may be true, false or not known yet, and how one says each.
@@ -93,8 +93,8 @@ class IncidentForm(CountForm):
     """事故: what a department knows in the first minutes, and behind it what is found out later."""
 
     SECTIONS = (
-        ("発生経路と回収", ("channel", *HARMS, "recipient", "recovery", "secondary_damage", "secondary_damage_note")),
-        ("書類に記載する事項", ACCOUNT_TEXTS),
+        ("情報の状態と回収", (*STATE, "channel", "recipient", "receivers")),
+        ("委員会への報告に記載する事項", ("finder", "media", "remarks")),
         (
             "個人情報",
             (
@@ -142,27 +142,21 @@ class IncidentForm(CountForm):
     recipient = choice("漏えい先", Recipient)
     recovery = choice("回収の状況", Recovery)
     recovery_note = text_box(
-        "回収・削除の経過",
-        2,
-        required=False,
-        help_text="本人への通知とプレスリリースにも記載します。氏名や「Ａ宅」などは入力しません。",
+        "回収・削除の経過", 2, required=False, help_text="例：ページを削除した。氏名は入力しないでください。"
     )
     secondary_damage = choice("二次被害", SecondaryDamage)
     secondary_damage_note = text_box("二次被害の内容", 2, required=False)
     data_items = text_box("個人情報の項目", 2, required=False, help_text="例：氏名、住所")
-    payment_means = choice("悪用のおそれがある支払手段", PaymentMeans, help_text="本人への注意喚起に記載します。")
+    payment_means = choice("悪用のおそれがある支払手段", PaymentMeans)
     identifiability = choice("本人の識別", Identifiability, help_text="漏れた情報から、誰のものかが分かるか")
     cause_code = forms.ModelChoiceField(
         label="原因の分類", queryset=CauseCode.objects.none(), required=False, empty_label=NOT_KNOWN[1]
     )
-    cause = text_box("原因", 3, required=False, help_text="通知と公表にも使います。氏名は入力しないでください。")
+    cause = text_box("原因", 3, required=False, help_text="氏名は入力しないでください。")
     cause_certainty = choice("原因の確度", CauseCertainty, help_text="原因がどこまで確かか")
     actor = forms.ChoiceField(label="発生元", choices=[("", "選択してください"), *ActorKind.choices])
     actor_note = forms.CharField(
-        label="発生元の補足",
-        required=False,
-        max_length=80,
-        help_text=localize_lazy("例：区内病院。事故を公表すると、この欄も公開されます。"),
+        label="発生元の補足", required=False, max_length=80, help_text=localize_lazy("例：区内病院")
     )
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:

@@ -22,12 +22,14 @@ from incidents.cases.sharing import Shared
 from incidents.cases.stamps import stamp
 from incidents.duties.services.tellings import edit_tellings
 from incidents.duties.standing import duties_of
-from incidents.models import Counted, Incident, IncidentStatus, SpreadStatus
+from incidents.models import Counted, Incident, IncidentStatus, Recipient, SpreadStatus
+from incidents.models.choices import Harm
 from incidents.publication.corrections import differences, keep_published, present_facts, review_summary, summary_facts
 from incidents.publication.publishing import PUBLISHING, policy_on
 from incidents.publication.services.postings import take_down_outdated
 from incidents.publication.services.publishing import is_published, require_public_words
 from incidents.statements.joint_releases import statements_about
+from incidents.timeline.services import move_days
 from nerima_core.common.wareki import BLANK, PartialDate, format_date
 from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.once import once, sent_before
@@ -42,7 +44,7 @@ EDITABLE = (
     "data_items", "has_special_care", "has_my_number", "is_encrypted", "identifiability", "loss_record_kept",
     "recovery", "secondary_damage", "secondary_damage_note", "activity", "personal_file", "outsourcing", "provision",
     "risks_property", "is_wrongful", "leakage", "loss", "damage", "recovery_note", "finder", "media", "remarks",
-    "contact", "contract_version", "telephone", "payment_means", "warns_of_fraud",
+    "contact", "contract_version", "telephone", "payment_means", "warns_of_fraud", "receivers",
 )  # fmt: skip
 
 
@@ -122,6 +124,7 @@ def edit_incident(
     names_checked: bool = False,
     fills_gaps: bool = False,
     item_change: str = "",
+    moved_days: Sequence[tuple[PartialDate, PartialDate]] = (),
     summary_holds: bool = True,
 ) -> Incident:
     """事故の編集: `values` of EDITABLE; `departments`: all 所管 in their order, `handled` (None of them: as they are).
@@ -129,7 +132,7 @@ def edit_incident(
     `on`: today. What everybody reads of a published case is changed with a `reason`; before that, too, it is looked
     through for names. The public page stays as it is. Raises StaleEdit, PublishedWords, NamesStaff, LooksLikeName,
     ValidationError (days in the wrong order or to come). An edit that only `fills_gaps` needs no reason.
-    `item_change` is the ItemChange that changed items need.
+    `item_change` is the ItemChange that changed items need. `moved_days` is as `move_days` takes it.
     `summary_holds` says whether the published summary is still true.
     """
     incident = locked(incident, actor, "edit_incident")
@@ -142,6 +145,8 @@ def edit_incident(
     count_item_change(incident, items_before, item_change)
     _fill_in(incident)
     _check(incident, on)
+    if moved_days:
+        move_days(incident, moved_days, actor)
     if departments is not None:
         name_departments(incident, departments, actor, "edit_incident", reason, own=incident.department)
     count(incident, figures, Counted.AFFECTED, actor, "edit_incident", reason)
@@ -266,6 +271,8 @@ def _fill_in(incident: Incident) -> None:
         setattr(incident, name, getattr(incident, name) or value)
     if incident.is_wrongful is None and incident.kind_id and incident.is_attack:
         incident.is_wrongful = True
+    if incident.recipient == Recipient.NOBODY and not incident.leakage:
+        incident.leakage = Harm.NO
     found_on = incident.first_known_on or (PartialDate.of(incident.filed_on) if incident.filed_on else BLANK)
     incident.occurred_on = occurrence.counted_from(incident.occurred_on, found_on)
 

@@ -65,7 +65,8 @@ class Alert:
         if self.deadline is None:
             return f"{what}：{self.task.verb}"
         day = format_date(self.deadline, "weekday")
-        when = f"の期限（{day}）を経過しました" if self.is_late else f"の期限は、{day}です"
+        name = "目安" if self.task.is_guideline else "期限"
+        when = f"の{name}（{day}）を経過しました" if self.is_late else f"の{name}は、{day}です"
         if until := self.source.countdown(self.deadline).until:  # the home counts to this day
             when += f"。閉庁日のため、{format_date(until, 'weekday')}までに対応してください"
         return f"{what}{when}。つぎの処理：{self.task.verb}"
@@ -101,7 +102,8 @@ def _deadlines(source: TaskSource, item: object, task: Task | None) -> Iterator[
         return
     dues = [due for due in source.dates(item) if not due.is_event]
     for due in dues:
-        yield due.day, replace(task or Task("", "", verb=source.verb), title=due.title, url=due.url)
+        line = task or Task("", "", verb=source.verb)
+        yield due.day, replace(line, title=due.title, url=due.url, is_guideline=due.is_guideline)
     if not dues and task and task.countdown and task.day:
         yield task.day, task
 

@@ -62,6 +62,7 @@ class Task:
     priority: Priority | None = None  # if not that of its source
     duty: str = ""  # the name of the legal duty that it is: once it is a row, no other task of its case hides it
     is_undated: bool = False  # the law says 速やかに and names no day, so it gets no target day
+    is_guideline: bool = False  # its day is a guideline (目安) for a legal duty, and not a day that the law names
     is_handed_over: bool = False  # a 照会 or its answer has reached the user: it is a row, whatever its day
     not_before: date | None = None  # its target day is no earlier: the deadline of what must be done first
     approvals: Collection[str] = ()  # the keys of the tasks to approve the papers by which it is done
@@ -89,6 +90,7 @@ class Due:
     is_event: bool = False
     part: str = ""  # tells several deadlines of one row apart, and stays when the row is edited
     is_legal: bool = False  # as its source is
+    is_guideline: bool = False  # as of a task
     outside_title: str = ""  # for a calendar file; `queries.dues` sets it
     identity: str = ""  # names its subject in a calendar file, where `url` changes with each version
     starts_at: time | None = None

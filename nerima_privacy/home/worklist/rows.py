@@ -44,6 +44,12 @@ class Row(NamedTuple):
         return self.source.is_legal and (self.task.countdown is not None or self.days <= 0)
 
     @property
+    def day_name(self) -> str:
+        if self.task.is_guideline:
+            return "目安"
+        return "法定の期限" if self.is_legal else "期限"
+
+    @property
     def is_returned(self) -> bool:
         return self.task.state[0] == "returned"
 

@@ -1,0 +1,149 @@
+"""The facts can say what became of the data, also that nothing left, and the Commission's papers print that."""
+
+from datetime import timedelta
+
+import pytest
+from django.urls import reverse
+
+from incidents.models import Incident, Measure, Statement, StatementKind
+from incidents.statements.checks import PartsMissing
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from tests.dispatches import desk as approval
+from tests.incidents.desk_user import DeskUser, officer_with_policy
+from tests.incidents.factories import IncidentKindFactory, answered, known, sent
+from tests.incidents.test_desk import TODAY, leak
+from tests.incidents.test_duties_on_the_home import in_view
+from tests.incidents.test_statements import complete, drafted, event, issued, texts
+from tests.incidents.test_steps import CLEAR
+from tests.organization.factories import DepartmentFactory, person
+from tests.wards import shared
+from tests.writes import refused
+
+pytestmark = pytest.mark.django_db
+
+PROMPT, FINAL = StatementKind.PROMPT, StatementKind.FINAL
+FOUND, EARLIER = TODAY - timedelta(days=4), TODAY - timedelta(days=6)
+_rows, officer = shared(officer_with_policy)
+
+
+def report(**typed):
+    clerk = DeskUser(person(Role.CLERK, DepartmentFactory()))
+    clerk.page = clerk.open(reverse("report_incident"))
+    folded = clerk.page.root.xpath("//details//*[@name]/@name")
+    assert {"leakage", "loss", "damage"}.isdisjoint(folded)
+    facts = {"title": "健康診断票の誤廃棄", "summary": "他の文書と共に廃棄した。", "actor": "ward"}
+    facts |= {"occurred_on": f"{EARLIER}～{FOUND}", "noticed_on": str(FOUND), "kind": IncidentKindFactory().pk}
+    clerk.page = clerk.open(reverse("report_incident"))
+    clerk.click("情報公開課に報告", **facts | typed)
+    return Incident.objects.latest("pk")
+
+
+def report_text(incident, kind=FINAL):
+    return "\n".join(texts(drafted(incident, kind, "act", TODAY)).values())
+
+
+def test_the_first_report_asks_in_plain_view_and_no_receiver_means_no_leak(officer):
+    incident = report(loss="yes", recipient="nobody")
+    assert (incident.leakage, incident.loss, incident.damage) == ("no", "yes", "")
+
+
+@pytest.mark.parametrize("recovery", ["not_applicable", "none", ""])
+def test_what_was_done_is_taken_with_any_state_of_recovery(officer, recovery):
+    assert report(recovery=recovery, recovery_note="ページを削除した。").recovery_note == "ページを削除した。"
+
+
+@pytest.mark.parametrize(
+    ("harms", "words"),
+    [
+        ({"loss": "yes", "leakage": "no"}, "事故の態様：個人情報の滅失（漏えいなし）"),
+        ({"leakage": "no"}, "事故の態様：漏えいなし"),
+        ({"leakage": "no", "loss": "no", "damage": "no"}, "事故の態様：漏えい等なし"),
+    ],
+)
+def test_both_reports_print_that_nothing_left_and_name_no_receiver(officer, harms, words):
+    incident = leak(recipient="unspecified", **harms)
+    for kind in (PROMPT, FINAL):
+        text = report_text(incident, kind)
+        assert words in text.splitlines()
+        assert "漏えい先" not in text
+
+
+def test_a_final_report_needs_the_answer_and_its_form_asks_for_it(officer):
+    approval.choose()
+    incident = leak(cause="確認不足")
+    sent(incident, PROMPT, TODAY, "act")
+    final = complete(drafted(incident, FINAL, "act", TODAY), answers_harm=False)
+    with refused(PartsMissing, match="漏えい・滅失・毀損"):
+        approval.submitted(final, approval.office())
+    desk = DeskUser(officer)
+    desk.page = desk.open(reverse("complete_statement", args=[incident.pk, final.pk]))
+    assert desk.page.root.xpath("//select[@name='fact_loss'][not(ancestor::details)]")
+    desk.click("保存", fact_loss="yes")
+    assert "事故の態様：個人情報の滅失" in texts(Statement.objects.get(pk=final.pk))["overview"]
+    approval.submitted(Statement.objects.get(pk=final.pk), approval.office())
+
+
+def test_an_attack_that_took_nothing_is_entered_where_the_news_is_read(officer):
+    values = CLEAR | {"is_wrongful": True, "leakage": "feared", "data_items": "氏名", "cause": "偽の警告に従った。"}
+    incident = answered(known(str(FOUND), figures="15000名分", **values), TODAY, rule43_3="yes", rule43_4="yes")
+    issued(complete(drafted(incident, PROMPT, "act", TODAY)), TODAY)
+    clerk = DeskUser(person(Role.CLERK, incident.department))
+    clerk.page = clerk.open(reverse("send_new_facts", args=[incident.pk]))
+    clerk.click("新しい事実を報告", found_on=str(TODAY), text="ログの解析で、持出しがないと分かった。")
+    desk = DeskUser(officer).visit(incident).click("内容を確認した", leakage="no", recovery="not_applicable")
+    assert desk.present_step != "追加の報告の確認"
+    incident.refresh_from_db()
+    said = texts(drafted(incident, FINAL, "act", TODAY))
+    assert "・事故の態様：漏えいなし（前回：漏えいのおそれ）" in said["changes"]
+    assert "おそれ" not in said["overview"]
+
+
+def test_typed_lines_stay_apart_in_a_report(officer):
+    incident = leak(leakage="yes")
+    Measure(incident=incident, text="宛名を2人で確認する\n封入後に件数を照合する").store_as(SYSTEM, action="load_demo")
+    event(incident, str(FOUND), "電話を受けた\n課長に報告した")
+    lines = report_text(incident).splitlines()
+    assert {"封入後に件数を照合する", "課長に報告した"} <= set(lines)
+
+
+def days_and_texts(incident):
+    return [(row.day.start, row.text) for row in incident.events.in_use()]
+
+
+def editing(officer, incident):
+    desk = DeskUser(officer)
+    desk.page = desk.open(reverse("edit_incident", args=[incident.pk]))
+    return desk
+
+
+@pytest.mark.parametrize("answer", ["move", "stay"])
+def test_a_corrected_day_offers_to_move_the_lines_that_stand_on_it(officer, answer):
+    between = FOUND - timedelta(days=1)
+    incident = leak(occurred_on=str(EARLIER), noticed_on=str(FOUND), department_knew_on="")
+    for day, text in ((between, "点検した。"), (FOUND, "電話を受けた。"), ("", "課長に報告した。")):
+        event(incident, str(day), text)
+    before = days_and_texts(incident)
+    desk = editing(officer, incident).click("保存", status=422, noticed_on=str(EARLIER))
+    assert "電話を受けた。" in desk.text
+    desk.click("保存", lines_of_noticed_on=answer)
+    moved = [(EARLIER, "電話を受けた。"), (None, "課長に報告した。"), (between, "点検した。")]
+    assert days_and_texts(incident) == (moved if answer == "move" else before)
+
+
+def test_lines_cannot_follow_two_days_and_an_unchanged_day_asks_nothing(officer):
+    incident = leak(noticed_on=str(FOUND))
+    event(incident, str(FOUND), "電話を受けた。")
+    editing(officer, incident).click("保存", title="件名だけの修正")
+    days = {"occurred_on": str(EARLIER), "noticed_on": str(EARLIER + timedelta(days=1))}
+    desk = editing(officer, incident).click("保存", status=422, lines_of_occurred_on="move", **days)
+    assert "移す先の日が1つに決まりません" in desk.text
+    desk.click("保存", noticed_on=str(EARLIER))
+    assert days_and_texts(incident) == [(EARLIER, "電話を受けた。")]
+
+
+def test_the_home_calls_only_the_final_reports_day_a_legal_deadline(officer):
+    incident = answered(known(str(TODAY - timedelta(days=26)), figures="150名分", **CLEAR), TODAY, rule43_4="yes")
+    rows = in_view(DeskUser(officer).client, incident)
+    assert ("目安" in rows["速報を提出する"], "期限" in rows["速報を提出する"]) == (True, False)
+    assert "法定の期限" in rows["確報を提出する"]

@@ -1,5 +1,6 @@
 """事故の表."""
 
+from incidents.models.accounts import AccountVersion
 from incidents.models.choices import (
     ActorKind,
     CauseCertainty,
@@ -35,6 +36,7 @@ from incidents.models.timeline import Measure, Strand, TimelineEvent
 
 __all__ = [
     "LEAK_REPORTS",
+    "AccountVersion",
     "ActorKind",
     "Audience",
     "CauseCertainty",

@@ -2,6 +2,7 @@
 
 from django.db import models
 
+from incidents.models.accounts import AccountVersion
 from incidents.models.incidents import Incident
 from incidents.models.statements import Statement
 from incidents.models.tellings import Telling
@@ -21,14 +22,17 @@ class FactRecord(TrackedModel):
     telling = models.OneToOneField(
         Telling, models.PROTECT, null=True, blank=True, related_name="fact_record", verbose_name="報告・通知先"
     )
+    # What outsiders were told. Null counts as the empty account.
+    account_version = models.ForeignKey(
+        AccountVersion, models.PROTECT, null=True, blank=True, editable=False, related_name="+", verbose_name="対外説明"
+    )
     # The fields of incidents.duties.past_facts.Exemption, but for its facts.
     exemption = models.JSONField("通知しない判断", null=True, blank=True, editable=False)
     # The fields of incidents.duties.coverage.Coverage, which the law's duties read.
     coverage = models.JSONField("通知・報告の範囲", editable=False)
     # By name, as incidents.audiences.accounts.account_of gives them.
     facts = models.JSONField("伝えた内容", editable=False)
-    # The cause about which the office is not asked (incidents.audiences.causes): the one that was told, or in a
-    # record of an earlier release the one at the upgrade, which fills it in.
+    # Only earlier releases wrote it.
     settled_cause = models.JSONField("再通知の確認が不要な原因", null=True, blank=True, editable=False)
     is_converted = models.BooleanField("以前の版の履歴から作成", default=False, editable=False)
 

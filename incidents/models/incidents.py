@@ -96,7 +96,23 @@ _LOOKS = {
 }
 
 
-class Incident(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
+class FormerWording(models.Model):
+    """What outsiders read before there were accounts. The trail holds these columns; only the upgrade reads them."""
+
+    predates_accounts = models.BooleanField("対外説明の導入前の事故", default=False, editable=False)
+    published_facts = models.JSONField("公表中の内容", null=True, blank=True, editable=False)
+    public_title = models.CharField("対外的な件名", max_length=150, blank=True)
+    public_summary = models.TextField("公表する内容", blank=True, validators=[long_text])
+    contact = models.TextField("問合せ先", blank=True, validators=[reason_text])
+    telephone = models.CharField("問合せ先の電話番号", max_length=100, blank=True)
+    warns_of_fraud = models.BooleanField("不審な電話等への注意喚起", null=True, blank=True)
+    asks_deletion = models.BooleanField("受信したメールの削除のお願い", default=False, editable=False)
+
+    class Meta:
+        abstract = True
+
+
+class Incident(CountedSaves, DepartmentScoped, TrackedModel, FormerWording, HasPage):
     """事故: what happened, when who knew of it, who was at work, why, and what it concerns.
 
     The dates are kept apart: a yearly table goes by the first, the law's clocks by when the ward knew.
@@ -133,8 +149,6 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     published_on = PartialDateField("公表日", blank=True)
     # When something that everybody reads of the case was last put right.
     corrected_on = models.DateField("公表した内容を訂正した日", null=True, blank=True, editable=False)
-    # What the public still reads while the facts differ (incidents.publication.corrections); null: they do not.
-    published_facts = models.JSONField("公表中の内容", null=True, blank=True, editable=False)
     # Closed undecided under a policy of publication. An imported or old case owes none.
     owes_publication = models.BooleanField("公表方法が未決定のまま終了", default=False, editable=False)
     # Closed while an audience had not heard of a change (incidents.audiences).
@@ -233,14 +247,7 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     # A publication that is held back is stored as withheld, so nothing shows it. The reason outlasts the hold.
     held_until = models.DateField("公表の保留を見直す日", null=True, blank=True)
     hold_reason = models.TextField("公表を保留した理由", blank=True, validators=[reason_text])
-    # What the persons and the public read in place of `title` and `summary` (incidents.publication.wording).
-    public_title = models.CharField("対外的な件名", max_length=150, blank=True)
-    public_summary = models.TextField("公表する内容", blank=True, validators=[long_text])
-    contact = models.TextField("問合せ先", blank=True, validators=[reason_text])
-    telephone = models.CharField("問合せ先の電話番号", max_length=100, blank=True)
-    warns_of_fraud = models.BooleanField("不審な電話等への注意喚起", null=True, blank=True)  # null: not chosen
-    asks_deletion = models.BooleanField("受信したメールの削除のお願い", default=False, editable=False)
-    # False: `summary` came from a published table, or from a release that published it.
+    # False: it came from a table, whose words its account opens with.
     has_private_note = models.BooleanField("報告の内容は内部用", default=False, editable=False)
     cancel_reason = models.TextField("取消の理由", blank=True, validators=[reason_text])
     lock = models.PositiveIntegerField("保存回数", default=0)
@@ -341,11 +348,12 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
 
     @property
     def harm_words(self) -> str:
-        """「漏えいのおそれ、毀損」."""
+        """「漏えいのおそれ、毀損」. 「なし」 is a value too, so it is empty only while nothing is known."""
         endings = {Harm.YES: "", Harm.FEARED: "のおそれ"}
-        return "、".join(
-            label + endings[harm] for name, label in HARMS.items() if (harm := getattr(self, name)) in endings
-        )
+        harms = [label + endings[harm] for name, label in HARMS.items() if (harm := getattr(self, name)) in endings]
+        if harms or self.leakage != Harm.NO:
+            return "、".join(harms)
+        return "漏えい等なし" if self.is_harmless else "漏えいなし"
 
     @property
     def occurred_words(self) -> str:

@@ -8,6 +8,7 @@ from django.db import models
 from django.db.models import Q
 from django.urls import reverse
 
+from incidents.models.accounts import AccountVersion
 from incidents.models.choices import IncidentStatus
 from incidents.models.departments import IncidentDepartment
 from incidents.models.incidents import Incident
@@ -27,7 +28,7 @@ from nerima_core.printing.letterhead import SEALS
 from registry.disposal.models import DisposalItem, ItemStatus
 
 DISPOSAL_KIND = "incident"  # what a 廃棄予定一覧 calls them
-WORDING_EDITION = 3  # a release that rewords the drafts adds one
+WORDING_EDITION = 4  # a release that rewords the drafts adds one
 NOT_STATED = "（記載なし）"
 UNKNOWN_YET = "調査中"
 _OPEN_ITEM = "未判明"
@@ -83,6 +84,10 @@ class Statement(Dispatched, CountedSaves, SealableRow, FrozenOnceIssued):
 
     incident = models.ForeignKey(Incident, models.PROTECT, related_name="statements", verbose_name="事故")
     kind = models.CharField("種類", max_length=20, choices=StatementKind)
+    # What a paper for outsiders is made from. One of an earlier release has none.
+    account_version = models.ForeignKey(
+        AccountVersion, models.PROTECT, null=True, blank=True, editable=False, related_name="+", verbose_name="対外説明"
+    )
     # Of a leak report: to which law's; both may be owed.
     law = models.CharField("法律", max_length=8, choices=Law, blank=True)
     is_voluntary = models.BooleanField("任意の報告", default=False, editable=False)
@@ -180,6 +185,9 @@ class JointIncident(TrackedModel):
 
     statement = models.ForeignKey(Statement, models.PROTECT, related_name="joint", verbose_name="書類")
     incident = models.ForeignKey(Incident, models.PROTECT, related_name="joint_releases", verbose_name="事故")
+    account_version = models.ForeignKey(
+        AccountVersion, models.PROTECT, null=True, blank=True, editable=False, related_name="+", verbose_name="対外説明"
+    )
 
     class Meta:
         verbose_name = "併せて発表する事故"

@@ -39,7 +39,7 @@ class TimelineEventQuerySet(InUseQuerySet):
 class TimelineEvent(TrackedModel):
     """経緯の一行: a day or month, a time as told, and what happened; the order is the one in which it was entered."""
 
-    SHOWN_AT_CREATION = ("day", "time", "text", "public_text")
+    SHOWN_AT_CREATION = ("day", "time", "text")
 
     incident = models.ForeignKey(Incident, models.PROTECT, related_name="events", verbose_name="事故")
     strand = models.CharField("区分", max_length=8, choices=Strand, default=Strand.COURSE)
@@ -47,7 +47,7 @@ class TimelineEvent(TrackedModel):
     # As told: 「午後4時40分～午後6時」, 「午後７時30分頃から翌日」; it orders nothing.
     time = models.CharField("時刻", max_length=40, blank=True)
     text = models.TextField("内容", validators=[reason_text])
-    # What outsiders read in place of `text`; empty in a line that `is_worded`: it is left out.
+    # These two are of the time before accounts. Only the upgrade reads them.
     public_text = models.TextField("対外的な文", blank=True, validators=[reason_text])
     is_worded = models.BooleanField("対外的な文を確認済み", default=False, editable=False)
     # A department wrote it after the office had taken the incident over.

@@ -6,7 +6,7 @@ Looked for are the persons known to the system: the whole name in any spelling, 
 
 import re
 import unicodedata
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
 from nerima_core.common.text import search_key
@@ -22,14 +22,19 @@ _POSTS = (
 )  # fmt: skip
 _NO_POST = "名"  # 氏名
 _KANJI = "一-龠々"
+_WORD = re.compile(f"[{_KANJI}ァ-ヶー]+")
 
 
 @dataclass(frozen=True)
 class NameFound:
-    """氏名: where it stands, and as it is written."""
+    """氏名: where it stands, and as it is written.
+
+    `word`: the longer word of which it is a part (南田中学童クラブ), so that the office may confirm it as no name.
+    """
 
     place: str
     name: str
+    word: str = ""
 
 
 class NamesStaff(DomainError):
@@ -42,22 +47,28 @@ class NamesStaff(DomainError):
         )
 
 
-def require_no_staff_names(places: Iterable[tuple[str, str]]) -> None:
-    """Raise NamesStaff where a name stands in `places` [(where, text)]."""
-    if found := staff_names(places):
+def require_no_staff_names(places: Iterable[tuple[str, str]], cleared: Collection[str] = ()) -> None:
+    """Raise NamesStaff where a name stands in `places` [(where, text)], unless within one of the `cleared` words."""
+    if found := [name for name in staff_names(places) if not (name.word and name.word in cleared)]:
         raise NamesStaff(found)
+
+
+def longer_words(places: Iterable[tuple[str, str]], cleared: Collection[str] = ()) -> list[str]:
+    """Return the words that hold a name, and that the office has yet to confirm as none."""
+    words = [name.word for name in staff_names(places) if name.word and name.word not in cleared]
+    return list(dict.fromkeys(words))
 
 
 def staff_names(places: Iterable[tuple[str, str]], known: Sequence[str] | None = None) -> list[NameFound]:
     """Names of persons known to the system in `places` [(where, text)]; `known`: of `persons`, if at hand."""
-    texts = [(place, words) for place, text in places if (words := _words(text))]
+    texts = [(place, text, words) for place, text in places if (words := _words(text))]
     names = (persons() if known is None else known) if texts else []
     whole = [(_squeezed(name), name) for name in names]
     families = {name.split()[0] for name in names if len(name.split()) > 1}
     addressed = [(_addressed(_squeezed(family)), family) for family in sorted(families)]
     posts = {_squeezed(post): post for post in _POSTS}
     found = []
-    for place, words in texts:
+    for place, text, words in texts:
         squeezed = words.replace(" ", "")
         named = [name for key, name in whole if key in squeezed]
         called = [
@@ -65,8 +76,23 @@ def staff_names(places: Iterable[tuple[str, str]], known: Sequence[str] | None =
             for pattern, family in addressed
             if (match := pattern.search(words)) and not any(name.startswith(family) for name in named)
         ]
-        found += [NameFound(place, name) for name in [*named, *called]]
+        found += [NameFound(place, name, word) for name in named for word in dict.fromkeys(_words_around(name, text))]
+        found += [NameFound(place, name) for name in called]
     return found
+
+
+def _words_around(name: str, text: str) -> Iterator[str]:
+    """Yield each longer word in which the name stands, and "" for the name by itself or before a post."""
+    key = _squeezed(name)
+    count = 0
+    for word in _WORD.findall(text):
+        if key in _squeezed(word):
+            count += _squeezed(word).count(key)
+            before, _, after = _squeezed(word).partition(key)
+            is_addressed = any(before.endswith(post) or after.startswith(post) for post in map(_squeezed, _POSTS))
+            yield word if (before or after) and not is_addressed else ""
+    if count < _squeezed(text).count(key):  # it is written with a blank or a mark in it
+        yield ""
 
 
 def _addressed(family: str) -> re.Pattern[str]:

@@ -143,6 +143,7 @@ PAST = {
         "dismissed_knowing_on office_knew_on published_on reportable_on reported_on"
     ),
     "incidents.Measure": "done_on",
+    "incidents.AccountVersion": "confirmed_on",
     "incidents.ReleasePosting": "posted_on",
     "incidents.Spread": "closed_on opened_on",
     "incidents.SpreadAnswer": "answered_on reminded_on",

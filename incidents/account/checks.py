@@ -1,0 +1,107 @@
+"""What in an account only a person can judge: a word that may be a name, a former count, a reworded item."""
+
+import re
+import unicodedata
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from incidents.account.facts import FIGURES, ITEMS, MY_NUMBER, Source
+from incidents.account.standing import Standing
+from incidents.account.versions import LABELS, PARTS, Account
+from incidents.cases.figures import UNITS
+from incidents.duties.coverage import names_my_number
+from incidents.models import Counted
+from incidents.models.quantities import total_persons
+from incidents.publication.publishing import names_in
+from incidents.statements.staff_names import longer_words
+
+_FIGURE = re.compile(rf"([0-9][0-9,]{{0,12}}) ?(?:{'|'.join(UNITS)})")
+_BETWEEN_ITEMS = re.compile(r"[、,・/;。()\s]+|(?:およ|及)び|(?:なら|並)びに")
+# As departments, offices and bodies are called; a 所管 that ends otherwise may be a person.
+_BODY = re.compile(r"(?:部|課|室|係|担当|局|所|館|園|校|会|組合|本部|公社|財団|センター|プラザ|ホーム)\d*$")
+
+
+class Doubt(NamedTuple):
+    """The office either changes the text or ticks `sentence`. The `key` of a possible name is that word."""
+
+    key: str
+    sentence: str
+    is_name: bool = False
+
+
+def texts_of(account: Account) -> list[tuple[str, str]]:
+    """Return where each typed text stands, and the text."""
+    texts = [(f"「{LABELS[name]}」", getattr(account, name)) for name in PARTS]
+    return [*texts, ("「件数・人数」", "\n".join(account.figure_rows)), ("「所管」", "\n".join(account.departments))]
+
+
+def doubts_about(account: Account, source: Source, standing: Standing) -> list[Doubt]:
+    cleared = standing.last.no_names if standing.last else []
+    texts = texts_of(account)
+    words = [*longer_words(texts), *(name for _place, text in texts for name in names_in(text))]
+    words += [name for name in account.departments if not (_BODY.search(name) or names_in(name))]
+    doubts = [
+        Doubt(word, f"「{word}」は、氏名や、伏せるべき学校名ではない", is_name=True)
+        for word in dict.fromkeys(words)
+        if word not in cleared
+    ]
+    doubts += _former_counts(account, source, standing)
+    if _is_reworded(account, standing):
+        doubts += [
+            Doubt(f"item:{item}", f"追加された項目「{item}」は、言い換えて記載した")
+            for item in _unnamed(account, standing)
+        ]
+    if source.incident.has_my_number is False and _lost_my_number(account, standing):
+        doubts.append(Doubt("my-number", "個人番号は対象に含まれないが、文中の「個人番号」の記載は正しい"))
+    return doubts
+
+
+def omitted_items(account: Account, standing: Standing) -> list[str]:
+    """Return the added items that 対象の情報 does not name, unless it was rewritten and so may name them otherwise."""
+    return [] if _is_reworded(account, standing) else _unnamed(account, standing)
+
+
+def _is_reworded(account: Account, standing: Standing) -> bool:
+    return standing.last is not None and standing.last.data_items.split() != account.data_items.split()
+
+
+def _unnamed(account: Account, standing: Standing) -> list[str]:
+    """An account without items is for no letter and names none."""
+    if not (standing.version and account.data_items):
+        return []
+    said = unicodedata.normalize("NFKC", account.data_items)
+    added: list[str] = []
+    for change in standing.changes:
+        if change.label == ITEMS:
+            added += [item for item in _items_in(change.after) if item not in _items_in(change.before)]
+        elif change.label == MY_NUMBER and change.after:
+            added.append("個人番号")
+    unsaid = [item for item in dict.fromkeys(added) if item not in said]
+    return [item for item in unsaid if not (names_my_number(item) and names_my_number(said))]
+
+
+def _items_in(text: str) -> list[str]:
+    items = _BETWEEN_ITEMS.split(unicodedata.normalize("NFKC", text))
+    return list(filter(None, (re.sub("(?:等|など)$", "", item) for item in items)))
+
+
+def _lost_my_number(account: Account, standing: Standing) -> bool:
+    is_ruled_out = any(change.label == MY_NUMBER for change in standing.changes)
+    return is_ruled_out and any(names_my_number(text) for _place, text in texts_of(account))
+
+
+def _former_counts(account: Account, source: Source, standing: Standing) -> Iterator[Doubt]:
+    """A count that the last version kept on purpose is not asked about again until the figures change."""
+    if standing.version and all(change.label != FIGURES for change in standing.changes):
+        return
+    former = set(source.incident.quantities.filter(counted=Counted.AFFECTED).values_list("value", flat=True))
+    former |= {number for row in standing.rows for number in _figures_in(row.facts.get(FIGURES, ""))}
+    total = total_persons(source.counts)
+    former -= {total and total.value, *(row.value for row in source.counts)}
+    for name in PARTS:
+        for number in sorted(_figures_in(getattr(account, name)) & former):
+            yield Doubt(f"count:{name}:{number}", f"「{LABELS[name]}」の{number:,}は変更前の数だが、この記載で正しい")
+
+
+def _figures_in(text: str) -> set[int]:
+    return {int(digits.replace(",", "")) for digits in _FIGURE.findall(unicodedata.normalize("NFKC", text))}

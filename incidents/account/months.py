@@ -1,0 +1,39 @@
+"""The month of an incident as the public page and the yearly table word it. Neither gives the day."""
+
+from dataclasses import replace
+
+from incidents import occurrence
+from nerima_core.common.wareki import PartialDate, Precision, era_of
+
+_UNDERSTOOD = "令和"  # the era that the table leaves out
+
+
+def page_month(day: PartialDate) -> str:
+    """Return 「令和6年5月」, or the year where no month is known."""
+    if occurrence.is_unknown(day):
+        return occurrence.display(day)
+    if ends := occurrence.ends_of(day):
+        return "～".join(dict.fromkeys(map(page_month, ends)))
+    if day.start is None or day.end is None or (day.start.year, day.start.month) != (day.end.year, day.end.month):
+        return day.told()
+    return occurrence.month_words(day.start) + ("" if day.basis == Precision.DAY else day.qualifier)
+
+
+def table_month(day: PartialDate) -> str:
+    """Return 「3年5月」 (令和 is understood) or 「平成31年4月」; the year or what else is known where no month is.
+
+    A range over several months has both: 「3年5月～3年6月」.
+    """
+    if occurrence.is_unknown(day):
+        return occurrence.UNKNOWN
+    if day.start is None:
+        return ""
+    if ends := occurrence.ends_of(day):
+        first, last = (table_month(replace(end, text="")) for end in ends)
+        # An end without its era would be read as of the era of the start.
+        era = _UNDERSTOOD if era_of(day.start).name != _UNDERSTOOD and last[0] in "元123456789" else ""
+        return first if first == last else f"{first}～{era}{last}"
+    is_one_month = day.end and (day.start.year, day.start.month) == (day.end.year, day.end.month)
+    if day.end is None or not is_one_month or era_of(day.end) != era_of(day.start):
+        return day.display().removeprefix(_UNDERSTOOD)
+    return occurrence.month_words(day.start).removeprefix(_UNDERSTOOD)

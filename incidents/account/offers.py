@@ -1,0 +1,206 @@
+"""The texts that stand beside the boxes of an account. None is printed unless the office copies it into its box."""
+
+from datetime import date
+
+from incidents.account.facts import Source, cause_words, typed_labels
+from incidents.account.versions import PARTS
+from incidents.duties import found_heads
+from incidents.duties.coverage import names_my_number
+from incidents.models import (
+    AccountVersion,
+    ActorKind,
+    Audience,
+    Channel,
+    Incident,
+    Means,
+    Reach,
+    Recipient,
+    Recovery,
+    Statement,
+    Telling,
+)
+from incidents.models.choices import Harm, PaymentMeans
+from incidents.models.incidents import HARMS
+from incidents.statements.contacts import contact_on, contact_unit
+from incidents.statements.form_items import other_organ
+from incidents.timeline import printed_rows
+from incidents.timeline.printed_rows import Entry
+from nerima_core.common import municipality
+from nerima_core.common.municipality import localize
+from nerima_core.organization.models.departments import successors_on
+
+# Each ends in a stem that takes both 「ました。」 and 「たおそれがあります。」.
+_BY_CHANNEL: dict[str, str] = {
+    Channel.POST: "書類を、誤って{whom}に郵送し",
+    Channel.MAIL: "データを、誤って{whom}に電子メールで送信し",
+    Channel.COUNTER: "書類を、誤って{whom}に渡し",
+    Channel.INTERNAL_POST: "書類を、誤って{whom}に送付し",
+    Channel.PHONE: "内容を、誤って{whom}に伝え",
+    Channel.WEB: "データが、ウェブサイトで閲覧できる状態になってい",
+}
+_BY_KIND = {
+    "紛失": "{what}を紛失しました。",
+    "廃棄": "{what}を、誤って廃棄しました。",
+    "盗難": "{what}が盗難に遭いました。",
+}
+_ATTACKS: dict[str, str] = {
+    Channel.INTRUSION: "データを保存した機器が、不正アクセスを受けました。",
+    Channel.RANSOMWARE: "データを保存した機器が、ランサムウェア（データを暗号化する不正なプログラム）に感染しました。",
+}
+_OPEN_ADDRESSES = (Channel.MAIL_CC, Channel.MAIL_TO)
+_RECIPIENTS: dict[str, str] = {Recipient.OTHER_DEPARTMENT: "担当ではない部署", Recipient.UNSPECIFIED: "不特定の方"}
+_RECOVERY: dict[str, str] = {
+    Recovery.ALL: "対象の個人情報は、全て回収しました。",
+    Recovery.DELETED: "対象の個人情報は、全て削除されたことを確認しました。",
+    Recovery.PART: "対象の個人情報は、一部を回収しました。",
+    Recovery.PART_DELETED: "対象の個人情報は、一部が削除されたことを確認しました。",
+    Recovery.NONE: "対象の個人情報は、回収できていません。",
+}
+_BY_MEANS: dict[str, str] = {
+    Means.LETTER: "{}に文書で",
+    Means.VISIT: "{}を訪問して",
+    Means.PHONE: "{}に電話で",
+    Means.MAIL: "{}に電子メールで",
+}
+
+
+def offers_for(source: Source, day: date) -> dict[str, str]:
+    """Return a text for each part; "" where the facts give none."""
+    incident = source.incident
+    return {
+        "title": _title(incident),
+        "summary": built_summary(incident),
+        "data_items": _items(incident),
+        "state": _state(incident),
+        "cause": cause_words(incident),
+        "measures": "\n".join(measure.text for measure in source.measures),
+        "course": _course(source, day),
+        "damage_note": incident.secondary_damage_note,
+        "actor_note": incident.actor_note,
+        "advice": _advice(incident),
+        "contact": _contact(incident, day),
+    }
+
+
+def opening_texts(source: Source, last: AccountVersion | None) -> tuple[dict[str, str], dict[str, str]]:
+    """Return the parts and the labels of counts with which a form opens.
+
+    An incident from a table comes with that table's words, for the office to read before it confirms them.
+    """
+    incident = source.incident
+    if last is not None:
+        return {name: getattr(last, name) for name in PARTS}, dict(last.count_labels)
+    parts = dict.fromkeys(PARTS, "")
+    if incident.has_private_note:
+        return parts, {}
+    parts |= {"summary": incident.summary, "cause": incident.cause, "actor_note": incident.actor_note}
+    return parts, {word: word for word in typed_labels(source.counts)}
+
+
+def built_summary(incident: Incident) -> str:
+    """Return what the choices of the report say has happened. Papers and tables print the day and the count."""
+    what = _what_happened(incident)
+    if not what:
+        return ""
+    where = "事務" if incident.actor == ActorKind.WARD else incident.get_actor_display()
+    return f"{_unit(incident) or localize('区')}の{where}において、{what}"
+
+
+def _what_happened(incident: Incident) -> str:
+    if incident.channel in _OPEN_ADDRESSES:
+        return "電子メールを、受信した方が互いのメールアドレスを見られる状態で送信しました。"
+    holding = "個人番号（マイナンバー）を含む" if incident.has_my_number else "個人情報を含む"
+    if incident.channel in _ATTACKS:
+        return holding + _ATTACKS[incident.channel]
+    for word, sentence in _BY_KIND.items():
+        if word in incident.kind.name:
+            return holding + sentence.format(what="機器" if incident.channel == Channel.MEDIUM else "書類")
+    if incident.channel not in _BY_CHANNEL:
+        return ""
+    deed = _BY_CHANNEL[incident.channel].format(whom=_RECIPIENTS.get(incident.recipient, "別の方"))
+    is_unsure = incident.leakage == Harm.FEARED and incident.channel != Channel.WEB
+    return holding + deed + ("たおそれがあります。" if is_unsure else "ました。")
+
+
+def _unit(incident: Incident) -> str:
+    """Return the reporting department; "" for a school, whose name would tell whose pupils they are."""
+    return contact_unit([incident.department.name]) if incident.department else ""
+
+
+def _title(incident: Incident) -> str:
+    title = f"個人情報に係る事故（{incident.kind.name}）"
+    return f"{_unit(incident)}における{title}" if _unit(incident) else title
+
+
+def _items(incident: Incident) -> str:
+    if incident.has_my_number and not names_my_number(incident.data_items):
+        return "、".join(filter(None, [incident.data_items, "個人番号（マイナンバー）"]))
+    return incident.data_items
+
+
+def _state(incident: Incident) -> str:
+    lines = []
+    for harm, ending in ((Harm.YES, "しました。"), (Harm.FEARED, "したおそれがあります。")):
+        if labels := [label for name, label in HARMS.items() if getattr(incident, name) == harm]:
+            lines.append(f"個人情報が{'、'.join(labels)}{ending}")
+    if incident.leakage == Harm.NO:
+        lines.append("個人情報の外部への漏えいはありません。")
+    if incident.receivers:
+        lines.append(f"対象の個人情報を受け取った方は、{incident.receivers:,}名です。")
+    lines += [_RECOVERY.get(incident.recovery, ""), incident.recovery_note]
+    return "\n".join(filter(None, lines))
+
+
+def _course(source: Source, day: date) -> str:
+    entries = printed_rows.in_order(Entry(row.day, row.time, row.text) for row in source.events)
+    contacts = source.incident.tellings.as_of(day).exclude(audience=Audience.PRESS).exclude(reach=Reach.UNDELIVERED)
+    entries += [Entry(row.told_on, "", _contact_line(row)) for row in contacts]
+    return printed_rows.written(printed_rows.by_column(printed_rows.in_order(entries), repeats_day=True))
+
+
+def _contact_line(telling: Telling) -> str:
+    names: dict[str, str] = {Audience.PERSONS: "対象の方", Audience.OTHER: "関係者"}
+    whom = (
+        "個人情報保護委員会" if telling.is_commission else names.get(telling.audience, telling.get_audience_display())
+    )
+    if telling.persons:
+        whom += f"（{telling.persons:,}名）"
+    maker = f"{telling.get_made_by_display()}が、" if telling.made_by not in ("", ActorKind.WARD) else ""
+    deed = "報告しました。" if telling.is_commission else "連絡しました。"
+    return maker + _BY_MEANS.get(telling.means, "{}に").format(whom) + deed
+
+
+def _advice(incident: Incident) -> str:
+    """Data that was only lost or damaged cannot be misused, so nobody is warned of that."""
+    if incident.leakage == Harm.NO or incident.recipient == Recipient.NOBODY:
+        return ""
+    if incident.harm_words and not incident.leakage:
+        return ""
+    lines = []
+    if incident.channel in _OPEN_ADDRESSES:
+        lines.append(
+            "該当のメールには、他の方のメールアドレスが表示されています。"
+            "お手数ですが、転送や返信はせずに、削除してくださいますようお願いします。"
+        )
+    if incident.risks_property or any("rule43-2" in (head.code, head.counterpart) for head in found_heads(incident)):
+        is_named = incident.payment_means not in ("", PaymentMeans.OTHER)
+        means = f"{incident.get_payment_means_display()}に、" if is_named else ""
+        lines.append(f"{means}身に覚えのない取引がないかをご確認ください。")
+    if incident.has_my_number:
+        lines.append("個人番号が不正に使われるおそれがあるときは、番号の変更を請求できますので、ご相談ください。")
+    if incident.is_attack:
+        lines.append("心当たりのないメールの添付ファイルやリンクは、開かないでください。")
+    lines.append(localize("区の職員などを名乗る不審な電話、郵便物、メールにご注意ください。"))
+    return "\n".join(lines)
+
+
+def _contact(incident: Incident, day: date) -> str:
+    """Return the one that the office last used for this department, else its name without a telephone number."""
+    department = incident.department
+    used = AccountVersion.objects.filter(incident__department=department).exclude(contact="")
+    if department and (last := used.values_list("contact", flat=True).last()):
+        return str(contact_on(last, day))
+    ours = municipality.current()
+    units = (successors_on(department, day) or [department]) if department else []
+    unit = contact_unit([row.full_name for row in units]) or ours.office
+    return f"{other_organ(Statement(incident=incident)) or ours.name}　{unit}\n{ours.address}".strip()

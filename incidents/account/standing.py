@@ -1,0 +1,113 @@
+"""How an incident's account stands: its versions, and the facts that have changed since the last one (要見直し)."""
+
+import hashlib
+import json
+from collections import defaultdict
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from django.urls import reverse
+
+from incidents.account.facts import MEASURES, Source, facts_in, sources_of
+from incidents.account.readings import only_adds
+from incidents.account.versions import Account
+from incidents.models import AccountVersion, Incident
+from nerima_core.common.repeated_reads import read_once
+from nerima_core.history.errors import DomainError
+from nerima_core.history.facts import ChangedFact
+
+
+class AccountNotReady(DomainError):
+    """Nothing new goes to outsiders. `url` is the page that mends it."""
+
+    def __init__(self, incident: Incident, why: str, kind: str = "") -> None:
+        self.url = account_url(incident, kind)
+        super().__init__(f"事故{incident.receipt_number}の{why}先に「対外説明」で、この内容で確定してください。")
+
+
+@dataclass(frozen=True)
+class Standing:
+    """`rows` are the versions, the oldest first, after the draft if there is one."""
+
+    rows: Sequence[AccountVersion] = ()
+    changes: Sequence[ChangedFact] = ()
+
+    @property
+    def last(self) -> AccountVersion | None:
+        return self.rows[-1] if self.rows else None
+
+    @property
+    def version(self) -> AccountVersion | None:
+        """The last confirmed one."""
+        return self.last if self.last and self.last.number else None
+
+    @property
+    def account(self) -> Account | None:
+        return Account.of(self.version) if self.version else None
+
+    @property
+    def page(self) -> AccountVersion | None:
+        return next((row for row in self.rows if row.is_on_page), None)
+
+    @property
+    def needs_review(self) -> bool:
+        return bool(self.changes)
+
+    @property
+    def may_be_untrue(self) -> bool:
+        """A further measure, which the 確報 or the closing often brings, makes nothing untrue that has gone out."""
+        return any(change.label != MEASURES or not only_adds(change) for change in self.changes)
+
+    def held(self, key: int | None) -> Account:
+        """Return the version with that key, or the empty account."""
+        return next((Account.of(row) for row in self.rows if row.pk == key), Account())
+
+    def obstacle(self, kind: str = "") -> str:
+        """Return why a paper of this kind, or a publication, cannot go out; "" if it can."""
+        if self.account is None:
+            return "対外説明が、確定していません。"
+        if self.changes:
+            return f"対外説明は、要見直しです（変わった事実：{'、'.join(change.label for change in self.changes)}）。"
+        if lacking := self.account.lacking(kind):
+            return f"対外説明に、{'、'.join(lacking)}がありません。"
+        return ""
+
+    def is_ready(self, kind: str = "") -> bool:
+        return not self.obstacle(kind)
+
+
+def standings_of(incidents: Sequence[Incident]) -> dict[int, Standing]:
+    """Return them by key, in five queries for any number. It takes one where none has an account."""
+    rows: dict[int, list[AccountVersion]] = defaultdict(list)
+    for row in AccountVersion.objects.filter(incident__in=[incident.pk for incident in incidents]):
+        rows[row.incident_id].append(row)
+    standings = dict.fromkeys((incident.pk for incident in incidents), Standing())
+    for key, source in sources_of([incident for incident in incidents if incident.pk in rows]).items():
+        then = rows[key][-1].facts
+        now = facts_in(source)
+        changed = [label for label in now if label in then and then[label].split() != now[label].split()]
+        standings[key] = Standing(rows[key], [ChangedFact(label, then[label], now[label]) for label in changed])
+    return standings
+
+
+@read_once
+def standing_of(incident: Incident) -> Standing:
+    return standings_of([incident])[incident.pk]
+
+
+def require_account(incident: Incident, kind: str = "") -> AccountVersion:
+    """Return the version from which something new may go out. Raises AccountNotReady."""
+    standing = standing_of(incident)
+    if standing.version is None or not standing.is_ready(kind):
+        raise AccountNotReady(incident, standing.obstacle(kind), kind)
+    return standing.version
+
+
+def account_url(incident: Incident, kind: str = "") -> str:
+    return reverse("confirm_account", args=[incident.pk], query={"for": kind} if kind else None)
+
+
+def stamp_of(source: Source, standing: Standing) -> str:
+    """Return what tells whether a page showed the present facts and the last version."""
+    shown = [facts_in(source), standing.last.pk if standing.last else None]
+    return hashlib.sha256(json.dumps(shown).encode()).hexdigest()[:20]

@@ -12,7 +12,6 @@ from django.db.models import QuerySet
 from tablib import Dataset
 
 from incidents import occurrence
-from incidents.cases.figures import words as figure_words
 from incidents.duties.asking import overtaken
 from incidents.importing import aftermath
 from incidents.importing.arranging import list_departments, one_row_each
@@ -35,9 +34,7 @@ from incidents.importing.table_cells import (
 )
 from incidents.importing.taking_over import TableCase, closed_case, correct, take_over, title_of
 from incidents.models import CauseCode, Incident, IncidentKind, IncidentStatus, Quantity
-from incidents.publication.publishing import PUBLISHING, names_told, public_texts
 from incidents.publication.told import EXAMPLE, Told
-from incidents.statements.staff_names import NameFound, NamesStaff, persons, staff_names
 from nerima_core.common import fiscal_year
 from nerima_core.common.plausibility.kinds import Kind
 from nerima_core.common.text import name_key
@@ -56,7 +53,6 @@ from nerima_core.history.writing import Actor
 from nerima_core.organization.models import Department
 
 CAUSE_CODE = "原因の分類"
-NAMED = "公表した事故です。名前と思われる語（{names}）があるため、事故の画面で修正してください。"
 NOT_YET = "{day}は、未来の日付です。令和でなければ、元号を入力してください。"
 NOT_IN_USE = "「{kind}」は、{day}には使われていない種別です。種別の適用期間を確認してください。"
 NEAR_CASE = (
@@ -192,7 +188,6 @@ class IncidentResource(RegisterResource):
         ids = {line: id_text(row) for line, row in zip(self.lines, rows, strict=True)}
         self.cases = CaseBook(self.rows, ids, self.directory, locking=self.locking)
         self.taken: dict[Any, int] = {}
-        self.staff: list[str] | None = None
         self.year = self._printed_year()
         listed = [name for name in aftermath.LISTS if self.fields[name].label in rows[0]]
         self.points = {name: aftermath.stored_points(name) for name in listed}
@@ -323,24 +318,7 @@ class IncidentResource(RegisterResource):
             return {}
         if left := overtaken(case, [Quantity(**figure._asdict()) for figure in draft.target("told").figures]):
             return {"told": [LEAVES_ANSWER.format(words="".join(question.contradiction for question in left))]}
-        return self._public_faults(case, draft)
-
-    def _public_faults(self, case: Incident, draft: Draft) -> Faults:
-        """Names in what everybody would read of a published case."""
-        if case.publication not in PUBLISHING:
-            return {}
-        counted = [figure_words(one) for one in draft.target("told").figures]
-        texts = public_texts(case, counted, [one.name for one in draft.target("departments")])
-        if names := self._names_in(texts):
-            return {"": [str(NamesStaff(names))]}
-        words = "、".join(names_told(texts))
-        return {"": [NAMED.format(names=words)]} if words else {}
-
-    def _names_in(self, texts: Sequence[tuple[str, str]]) -> list[NameFound]:
-        """職員の氏名 in what everybody would read of a published case."""
-        if self.staff is None:
-            self.staff = persons()
-        return staff_names(texts, self.staff)
+        return {}
 
     def kind_of(self, draft: Draft) -> str:
         """What writing the row would be."""

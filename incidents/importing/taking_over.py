@@ -10,8 +10,6 @@ from incidents.cases.services.items import ItemChange, count_item_change
 from incidents.cases.services.rows import count, name_departments
 from incidents.cases.sharing import Shared
 from incidents.models import CauseCertainty, Counted, Incident, IncidentDepartment, IncidentStatus, Quantity
-from incidents.publication.corrections import keep_published, present_facts
-from incidents.publication.services.publishing import is_published
 from nerima_core.exchange.lives import ACTION
 from nerima_core.history.bulk import create_all_as
 from nerima_core.history.writing import Actor
@@ -80,13 +78,10 @@ def correct(
     """
     incident.check_lock(incident.lock)
     stored = Incident.objects.get(pk=incident.pk)
-    before = present_facts(stored) if is_published(incident) else None
     # A file cannot say what its change did, so the duties are judged again.
     count_item_change(incident, stored.data_items, ItemChange.ADDED)
     shares = name_departments(incident, shared, actor, ACTION, reason)
     if not Incident.history.filter(id=incident.pk, action="report_incident").exists():
         incident.department = shares[0].department
     count(incident, figures, Counted.AFFECTED, actor, ACTION, reason)
-    if before:
-        keep_published(incident, before)
     incident.store_as(actor, action=ACTION, reason=reason)

@@ -52,7 +52,7 @@ def reported(department: Department | None = None, figures: str = "2名分", **v
 def edited(incident: Incident, figures: str = "", actor: Actor = SYSTEM, **given: Any) -> Incident:
     """The case after an edit of today: `given` instead of what stands, `departments` as typed, and these figures."""
     shared = sharing.parse(given.pop("departments")) if "departments" in given else None
-    options = ("reason", "names_checked", "item_change", "summary_holds")
+    options = ("reason", "item_change")
     said = {"item_change": ItemChange.ADDED} | {name: given.pop(name) for name in options if name in given}
     values = {name: getattr(incident, name) for name in EDITABLE} | given
     today = timezone.localdate()

@@ -27,7 +27,6 @@ from tests.incidents.factories import reported
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, person
 from tests.wards import shared
-from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 TODAY = date(2021, 12, 20)
@@ -123,27 +122,6 @@ def test_a_contact_says_who_made_it_where_a_contractor_is_involved(incident, off
     edit = reverse("edit_telling", args=[outsourced.pk, outsourced.tellings.get().pk])
     assert office.post(edit, boxes(office, edit) | {"made_by": "contractor"}).status_code == 303
     assert outsourced.tellings.last().made_by == "contractor"
-
-
-def test_a_line_for_outsiders_is_offered_again_once_what_it_could_say_has_changed(incident):
-    persons, state = a_telling(incident), a_telling(incident, audience="state")
-    for row in (persons, state):
-        row.store_as(SYSTEM, action="word_incident", public_text="連絡しました。", is_worded=True, is_commission=None)
-    for row, change, stays in (
-        (persons, {"audience": "police"}, False),
-        (persons, {"told_on": parse("R3.12.4")}, False),
-        (persons, {"means": "phone"}, False),
-        (persons, {"persons": 35}, False),
-        (persons, {"reach": ""}, False),
-        (persons, {"made_by": "contractor"}, False),
-        (persons, {"note": "謝罪のみ"}, False),
-        (state, {"is_commission": True}, False),
-        (state, {"report_kind": "prompt"}, False),
-        (persons, values(name="保護者", by_whom="副校長", asked="", is_commission=False), True),
-    ):
-        with rolled_back(change):
-            edited = edit_telling(row, values=change, on=TODAY, lock=stamp(row), actor=SYSTEM)
-            assert (bool(edited.public_text), edited.is_worded) == (stays, stays)
 
 
 def test_a_telling_is_taken_out_with_a_reason_and_its_letter_is_kept(incident, office):

@@ -13,7 +13,7 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
 from incidents.cases.services.reporting import cancel_incident
-from incidents.models import Incident, IncidentStatus, Publication, Quantity
+from incidents.models import Incident, IncidentStatus, Quantity
 from incidents.models.quantities import totals
 from nerima_core.common.tables.writing import csv_bytes
 from nerima_core.history.writing import SYSTEM
@@ -21,7 +21,7 @@ from nerima_core.organization.models import Role
 from tests.incidents.factories import reported
 from tests.incidents.pages import signed_in
 from tests.incidents.tables import HEADER, KINDS, RESTORED, TABLE, figures, ward_kinds
-from tests.organization.factories import DepartmentFactory, person
+from tests.organization.factories import DepartmentFactory
 from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
@@ -213,20 +213,6 @@ def test_the_statements_do_not_grow_with_the_rows(run):
             assert run(table, "--dry-run")[1] == 0
         counts.append(len(found))
     assert counts[0] == counts[1]
-
-
-def test_a_row_that_names_staff_does_not_correct_a_published_case(run):
-    person(Role.CLERK, name="練馬 花子")
-    row = ("1", "誤送付", *FIRST[2:])
-    run([row])
-    case = Incident.objects.get()
-    case.publication, case.published_on = Publication.BATCH, "R3.12.1"
-    case.save_as(SYSTEM, action="load_demo")
-    answer, code = run([(*row[:3], "練馬花子の確認不足", row[4])])
-    assert (code, answer["wrong"], Incident.objects.get().cause) == (1, 1, "確認不足")
-    assert "練馬 花子" in answer["errors"][0]["message"]
-    answer, code = run([(*row[:3], "職員の確認不足", row[4])])
-    assert (code, answer["changed"]) == (0, 1)
 
 
 def test_a_count_beside_the_items_and_a_day_of_the_same_year(run):

@@ -11,7 +11,7 @@ from django.utils import timezone
 from hypothesis import given
 from hypothesis import strategies as st
 
-from incidents.cases.services.reporting import PublishedWords, accept_incident, cancel_incident
+from incidents.cases.services.reporting import accept_incident, cancel_incident
 from incidents.cases.step_parts import tab_url
 from incidents.models import DutyAnswer, Incident, Publication, PublicationPolicy, StatementKind
 from incidents.publication import publishing
@@ -296,23 +296,11 @@ def test_a_name_of_staff_is_neither_decided_on_nor_published_nor_written_in_late
     with pytest.raises(NamesStaff, match="練馬 花子"):
         decided(opened(**facts), **({} if facts else named))
     waiting = decided(incident)
-    if facts:
-        with pytest.raises(NamesStaff):
-            edited(waiting, "2名分", **facts)
     setattr(waiting, where, "練馬花子が送付")
     waiting.save_as(SYSTEM, action="load_demo")  # as an older row may hold it
     with pytest.raises(NamesStaff):
         services.publish_batch(FIRST_HALF, incidents=[waiting.pk], published_on=ON, on=ON, actor=SYSTEM)
     assert Incident.objects.get(pk=waiting.pk).published_on.is_blank
-
-
-def test_what_looks_like_a_name_in_a_later_edit_of_a_case_to_be_published_is_asked_about(incident):
-    incident = decided(incident)
-    office, url = signed_in(Role.OFFICE), reverse("edit_incident", args=[incident.pk])
-    assert 'name="names_checked"' not in office.get(url).text
-    refused = office.post(url, boxes(office, url) | {"cause": "鈴木氏の指示による"})
-    assert ("（鈴木氏）" in refused.text, 'name="names_checked"' in refused.text) == (True, True)
-    assert edited(incident, "2名分", cause="鈴木氏の指示による", names_checked=True).cause == "鈴木氏の指示による"
 
 
 def test_a_name_reported_with_the_figures_is_not_published_unseen(office):
@@ -391,26 +379,6 @@ def test_the_administrator_ticks_the_heads_by_their_words(client, policy):
 class TestAPublishedCase:
     _published, public = shared(everybody_reads, scope="class")
 
-    @pytest.mark.parametrize(
-        "changed",
-        [
-            {"summary": "別の通知を同封し、送付"}, {"cause": "宛名の確認もれ"}, {"occurred_on": "令和6年4月"},
-            {"actor_note": "区内病院"}, {"figures": "3名分"}, {"departments": "別の課"},
-        ],
-    )  # fmt: skip
-    def test_what_everybody_reads_is_changed_with_a_reason_alone(self, changed, public):
-        with pytest.raises(PublishedWords, match="訂正の理由"):
-            edited(public, **{"figures": "2名分"} | changed)
-        public = Incident.objects.get(pk=public.pk)
-        assert (public.summary, public.cause) == ("別人の通知を同封し、送付", "確認が不十分であったため")
-        assert [str(row) for row in public.quantities.filter(is_removed=False)] == ["2名分"]
-        public = edited(public, **{"figures": "2名分", "reason": "調査の結果"} | changed)
-        assert public.history.latest("history_id").history_change_reason == "調査の結果"
-
-    def test_what_nobody_else_reads_of_a_published_case_needs_no_reason(self, public):
-        incident = edited(public, "2名分", title="同封の誤り", data_items="氏名", recovery="all")
-        assert incident.title == "同封の誤り"
-
     def test_an_edit_can_neither_publish_a_case_nor_take_a_published_one_away(self, office, incident, public):
         for one in (incident, public):
             before = one.published_on
@@ -421,16 +389,6 @@ class TestAPublishedCase:
                 assert office.post(url, given | {"published_on": day, "lock": lock}).status_code == 303
                 assert Incident.objects.get(pk=one.pk).published_on == before
             assert edited(Incident.objects.get(pk=one.pk), "2名分", published_on="R6.6.1").published_on == before
-
-    def test_the_page_asks_for_the_reason_and_keeps_what_was_typed(self, office, incident, public):
-        url = reverse("edit_incident", args=[public.pk])
-        given = boxes(office, url) | {"cause": "宛名の確認もれ"}
-        refused = office.post(url, given)
-        words = refused.content.decode()
-        assert refused.status_code == 422
-        assert ("公表している内容（原因）" in words, "宛名の確認もれ" in words) == (True, True)
-        assert office.post(url, given | {"reason": "調査の結果"}).status_code == 303
-        assert "訂正の理由" not in office.get(reverse("edit_incident", args=[incident.pk])).content.decode()
 
     def test_the_day_of_publication_is_put_right_with_a_reason(self, office, public):
         url = reverse("decide_publication", args=[public.pk])

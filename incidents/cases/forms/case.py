@@ -5,7 +5,6 @@ from dataclasses import replace
 from typing import Any
 
 from django import forms
-from django.forms.boundfield import BoundField
 from django.utils import timezone
 
 from incidents.cases import figures, sharing
@@ -19,9 +18,6 @@ from incidents.cases.organs import added_from_other_organ, organ_of
 from incidents.cases.services.reporting import EDITABLE
 from incidents.models import ActorKind, Counted, Incident, Recovery
 from incidents.models.incidents import HARMS
-from incidents.publication.forms.summaries import SummaryForm
-from incidents.publication.publishing import PUBLISHING
-from incidents.publication.services.publishing import is_published
 from nerima_core.common.municipality import localize_lazy
 from nerima_core.common.validators import long_text
 from nerima_core.common.wareki import PartialDate, Precision
@@ -175,11 +171,10 @@ class ReportIncidentForm(FirstContactForm, IncidentForm, ConditionalForm):
         }
 
 
-class EditIncidentForm(SummaryForm, MovedDaysForm, ItemsForm, IncidentForm):
+class EditIncidentForm(MovedDaysForm, ItemsForm, IncidentForm):
     """事故の編集; the office names all departments, and when it knew and reported."""
 
     opens_all = True
-    optional_notes = {"reason": "公表している内容を変更する場合は必須です"}
 
     office_knew_on = day_box(localize_lazy("情報公開課が知った日"))
     reported_on = day_box(localize_lazy("区の外へ報告した日"), help_text="議会の委員会、個人情報保護委員会など")
@@ -196,14 +191,6 @@ class EditIncidentForm(SummaryForm, MovedDaysForm, ItemsForm, IncidentForm):
     finder = text_box("発見者", 2, required=False)
     media = text_box("媒体", 2, required=False)
     remarks = text_box("その他参考となる事項", 2, required=False, validators=[long_text])
-    names_checked = forms.BooleanField(label="学校名・個人名と思われる語は、名前ではないことを確認した", required=False)
-    reason = text_box(
-        "訂正の理由",
-        2,
-        required=False,
-        help_text="公表した事故の、公表している内容（種別、発生日、発生元、内容、原因、件数・人数、所管）を変更する場合に入力します。"
-        "公表ページは、訂正を公表するまで変わりません。",
-    )
     lock = forms.IntegerField(widget=forms.HiddenInput)
     field_order = (
         "title", "kind", "actor", "departments", "is_one_holder", "occurred_on", "noticed_on", "department_knew_on",
@@ -217,24 +204,12 @@ class EditIncidentForm(SummaryForm, MovedDaysForm, ItemsForm, IncidentForm):
         self.ask_counts(incident.quantities.filter(is_removed=False))
         self.order_fields(self.field_order)
         self.ask_item_change(incident, "data_items")
-        self.ask_about_summary(incident)
         self.fields["outsourcing"].offer(OutsourcingVersion.owned_by([incident.department_id]))
         ask_company(self, incident)
-        if incident.publication not in PUBLISHING:
-            del self.fields["names_checked"]
-        if not is_published(incident):
-            del self.fields["reason"]
         if not for_office:
             for name in _FOR_OFFICE:
                 del self.fields[name]
         self.ask_moved_days(incident)
-
-    @property
-    def first_fields(self) -> list[BoundField]:
-        """The confirmation about names is shown only once a word has been flagged."""
-        return [
-            field for field in super().first_fields if field.name != "names_checked" or field.errors or field.value()
-        ]
 
     @classmethod
     def of(cls, incident: Incident) -> dict[str, Any]:
@@ -281,11 +256,8 @@ class EditIncidentForm(SummaryForm, MovedDaysForm, ItemsForm, IncidentForm):
             "figures": given["quantities"],
             "handled": given["handled"],
             "departments": given.get("departments"),
-            "reason": given.get("reason", ""),
-            "names_checked": given.get("names_checked", False),
             "item_change": given.get(ANSWER, ""),
             "moved_days": self.moves,
-            "summary_holds": self.summary_holds,
             "lock": given["lock"],
         }
 
@@ -297,7 +269,7 @@ class LackingFactsForm(EditIncidentForm):
 
     def __init__(self, *args: Any, asked: Collection[str], incident: Incident, **kwargs: Any) -> None:
         super().__init__(*args, incident=incident, **kwargs)
-        kept = {*asked, "lock", "names_checked", "reason"}
+        kept = {*asked, "lock"}
         if "quantities" in asked:
             kept.update(self.count_names)
             self.needed = self.needed | {"persons"}

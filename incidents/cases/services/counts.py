@@ -31,7 +31,6 @@ def count_and_settle_duties(
         figures=figures,
         handled=handled,
         departments=None,
-        fills_gaps=True,
         lock=lock,
         on=on,
         actor=actor,

@@ -56,7 +56,6 @@ def _add_departments(remaining: Incident, duplicate: Incident, on: date, actor: 
         figures=[figures.of(count) for count in counts],
         departments=[*present.values(), *added],
         reason="二重の報告をまとめたため",
-        names_checked=True,  # the public text is not touched
         lock=remaining.lock,
         on=on,
         actor=actor,

@@ -24,10 +24,8 @@ from incidents.duties.services.tellings import edit_tellings
 from incidents.duties.standing import duties_of
 from incidents.models import Counted, Incident, IncidentStatus, Recipient, SpreadStatus
 from incidents.models.choices import Harm
-from incidents.publication.corrections import differences, keep_published, present_facts, review_summary, summary_facts
-from incidents.publication.publishing import PUBLISHING, policy_on
+from incidents.publication.publishing import policy_on
 from incidents.publication.services.postings import take_down_outdated
-from incidents.publication.services.publishing import is_published, require_public_words
 from incidents.statements.joint_releases import statements_about
 from incidents.timeline.services import move_days
 from nerima_core.common.wareki import BLANK, PartialDate, format_date
@@ -44,7 +42,7 @@ EDITABLE = (
     "data_items", "has_special_care", "has_my_number", "is_encrypted", "identifiability", "loss_record_kept",
     "recovery", "secondary_damage", "secondary_damage_note", "activity", "personal_file", "outsourcing", "provision",
     "risks_property", "is_wrongful", "leakage", "loss", "damage", "recovery_note", "finder", "media", "remarks",
-    "contact", "contract_version", "telephone", "payment_means", "warns_of_fraud", "receivers",
+    "contract_version", "payment_means", "receivers",
 )  # fmt: skip
 
 
@@ -59,15 +57,6 @@ class StillAsked(DomainError):
     """回答待ちの横展開: others are still asked about the case."""
 
     default_message = "横展開の照会が回答待ちです。先に照会を締め切ってから、事故を取り消してください。"
-
-
-class PublishedWords(DomainError):
-    """公表した内容の訂正: what everybody has read is changed with a reason."""
-
-    def __init__(self, changed: Sequence[str]) -> None:
-        super().__init__(
-            f"公表した事故です。公表している内容（{'、'.join(changed)}）を変更するには、訂正の理由を入力してください。"
-        )
 
 
 @once()
@@ -125,22 +114,17 @@ def edit_incident(
     fills_gaps: bool = False,
     item_change: str = "",
     moved_days: Sequence[tuple[PartialDate, PartialDate]] = (),
-    summary_holds: bool = True,
 ) -> Incident:
     """事故の編集: `values` of EDITABLE; `departments`: all 所管 in their order, `handled` (None of them: as they are).
 
-    `on`: today. What everybody reads of a published case is changed with a `reason`; before that, too, it is looked
-    through for names. The public page stays as it is. Raises StaleEdit, PublishedWords, NamesStaff, LooksLikeName,
-    ValidationError (days in the wrong order or to come). An edit that only `fills_gaps` needs no reason.
-    `item_change` is the ItemChange that changed items need. `moved_days` is as `move_days` takes it.
-    `summary_holds` says whether the published summary is still true.
+    `on`: today. `item_change` is the ItemChange that changed items need, and `moved_days` is as `move_days` takes it.
+    Outsiders read only the account, so nothing changes for them. Raises StaleEdit, ValidationError (days in the wrong
+    order or to come).
     """
     incident = locked(incident, actor, "edit_incident")
     incident.check_lock(lock)
     was_attack = incident.is_attack
     items_before = incident.data_items
-    before = present_facts(incident) if incident.publication in PUBLISHING else {}
-    stated = summary_facts(incident)
     _set_values(incident, values)
     count_item_change(incident, items_before, item_change)
     _fill_in(incident)
@@ -152,15 +136,6 @@ def edit_incident(
     count(incident, figures, Counted.AFFECTED, actor, "edit_incident", reason)
     if handled is not None:
         count(incident, handled, Counted.HANDLED, actor, "edit_incident", reason)
-    changed = [one.label for one in differences(before, present_facts(incident))] if before else []
-    if changed:
-        require_public_words(incident, names_checked=names_checked)
-    if changed and is_published(incident):
-        if not (reason.strip() or fills_gaps):
-            raise PublishedWords(changed)
-        keep_published(incident, before)
-    if before and is_published(incident):
-        review_summary(incident, before, stated, summary_holds)
     if incident.is_attack and not was_attack:
         alert_it(incident, on, [actor])
     return incident.save_as(actor, action="edit_incident", reason=reason)
@@ -250,8 +225,6 @@ def _set_values(incident: Incident, values: Mapping[str, Any]) -> None:
         # What the former contract filled in goes with it.
         former = _of_contract(incident)
         values = {name: None if former.get(name) == value else value for name, value in values.items()}
-    if values.get("contact", incident.contact) != incident.contact and "telephone" not in values:
-        incident.telephone = ""  # a contact that is typed whole has its number in it
     for name in EDITABLE:
         if name in values:
             setattr(incident, name, values[name])

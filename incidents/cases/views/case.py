@@ -29,7 +29,6 @@ from incidents.duties.views.tellings import tellings_panel
 from incidents.models import Counted, Incident, IncidentStatus, ReleasePosting, Statement, StatementKind
 from incidents.models.quantities import count_words, total_persons
 from incidents.publication.publishing import policy_on
-from incidents.publication.services.publishing import LooksLikeName
 from incidents.publication.views.publication import publication_panel
 from incidents.spreading.views.spreading import spreads_panel
 from incidents.statements.joint_releases import readable
@@ -167,7 +166,6 @@ class EditIncidentView(IncidentFormView):
     service = services.edit_incident
     heading = "事故の編集"
     template_name = "incidents/edit_incident.html"
-    error_fields = {LooksLikeName: "names_checked"}
 
     @cached_property
     def asked(self) -> list[str]:

@@ -24,7 +24,6 @@ from nerima_core.organization import rules
 
 TELLING_FIELDS = ("audience", "name", "told_on", "by_whom", "means", "persons", "asked", "note")
 COMMISSION_FIELDS = ("is_commission", "report_kind")
-_SAID_OUTSIDE = ("audience", "told_on", "means", "persons", "reach", "made_by", "report_kind", "note")
 
 
 @transaction.atomic
@@ -60,23 +59,16 @@ def edit_tellings(
 
 @transaction.atomic
 def edit_telling(row: Telling, *, values: Mapping[str, Any], on: date, lock: int, actor: Actor) -> Telling:
-    """報告・通知先の編集: all but the letter. Raises StaleEdit, RowGone, ValidationError.
-
-    A line for outsiders that may no longer be true is dropped, and the office is offered the row again.
-    """
+    """報告・通知先の編集: all but the letter. Raises StaleEdit, RowGone, ValidationError."""
     row = locked_row(row, actor, "edit_telling")
     check_stamp(row, lock)
     if values.get("reach") == Reach.UNDELIVERED != row.reach:
         raise ValidationError({"reach": "不達は、通知した行を残したまま、新しい行として追加してください。"})
     reach, persons = row.reach, row.persons or 0
     reached = (row.audience, row.reach, row.persons)
-    said = _said_outside(row)
     for name, value in values.items():
         setattr(row, name, value)
     _check(row, on)
-    if _said_outside(row) != said:
-        row.public_text = ""
-        row.is_worded = False
     if row.reach != reach or (row.persons or 0) > persons:
         is_counted = reach in (Reach.OWED, Reach.ADDED, Reach.RETURNED) or reach == Reach.UNDELIVERED == row.reach
         _require_room(row, on, persons if is_counted and row.reach != Reach.TOLD else 0)
@@ -106,11 +98,6 @@ def _letter_of(row: Telling) -> Statement | None:
         return None
     dispatches = Dispatch.objects.filter(kind=Statement.PAPER_KIND, case=row.incident_id, options__telling=row.pk)
     return Statement.objects.filter(pk__in=dispatches.values("row")).first()
-
-
-def _said_outside(row: Telling) -> list[object]:
-    """Return what a line for outsiders could say. `_check` turns an unasked `is_commission` into False."""
-    return [bool(row.is_commission), *(getattr(row, name) for name in _SAID_OUTSIDE)]
 
 
 def _require_room(row: Telling, on: date, own: int = 0) -> None:

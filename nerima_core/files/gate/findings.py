@@ -58,6 +58,7 @@ def picture_pages(findings: Iterable[Concealed]) -> list[int]:
 UNEXAMINED = Concealed(Concealment.UNEXAMINED, "構成が複雑であるか一部を読み取れないため、検査できません")
 DOUBTFUL_LAYER = Concealed(Concealment.UNJUDGED, "閲覧ソフトによって表示が変わるレイヤーがあり、判定できません")
 SPELLING_FONT = "フォントに、非表示の文字の並びが残っています"
+LEFT_IN_FONT = Concealed(Concealment.UNDRAWN, "フォントに、どのページにもない文字（削除した文字など）が残っています")
 UNTRIMMED_FONT = "使用していない文字をフォントから除けないため、写しでは画像になります"
 # A person can check a workbook in Excel itself, so this one may pass.
 UNREAD_WORKBOOK = Concealed(Concealment.UNJUDGED, "構成が複雑であるか一部を読み取れないため、判定できません")

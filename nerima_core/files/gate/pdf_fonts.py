@@ -3,20 +3,22 @@
 Many programs number a font's glyphs in the order of their first use, so the font spells the text of every page.
 """
 
+import re
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from difflib import SequenceMatcher
 from io import BytesIO
 
 import pikepdf
 
-from nerima_core.files.gate.findings import SPELLING_FONT, UNTRIMMED_FONT, Concealed, Concealment, on_page
+from nerima_core.files.gate.findings import LEFT_IN_FONT, SPELLING_FONT, UNTRIMMED_FONT, Concealed, Concealment, on_page
 from nerima_core.files.gate.pdf_subsets import subset
 from nerima_core.files.redaction import objects
 from nerima_core.files.redaction.glyphs import UNKNOWN, Font, font_key
 from nerima_core.files.redaction.interpreter import Painting
 
 _REACH = 3  # letters that a font skips because it has them already
+_SUBSET_NAME = re.compile(r"/[A-Z]{6}\+")
 
 
 def trim_fonts(copy: pikepdf.Pdf) -> None:
@@ -45,6 +47,17 @@ def untrimmable_pages(shown: bytes, pictures: Sequence[int]) -> list[Concealed]:
             if not subset(pdf, font.spec, font.letters(pages_by_code)):
                 numbers.update(*pages_by_code.values())
     return [on_page(Concealment.IN_PAGE, UNTRIMMED_FONT, number) for number in sorted(numbers)]
+
+
+def left_over_letters(fonts: Iterable[Font]) -> list[Concealed]:
+    """Find a subset that has letters which no page draws, once all pages have been painted with `fonts`.
+
+    A subset is made of the letters of its document, so these are what an editor left of deleted words.
+    """
+    subsets = [font for font in fonts if _SUBSET_NAME.match(str(font.spec.get("/BaseFont", "")))]
+    undrawn = (font.letters(font.known_codes - font.drawn) for font in subsets)
+    has_some = any(letter.isalnum() for letters in undrawn for letter in letters.values())
+    return [LEFT_IN_FONT] if has_some else []
 
 
 def _is_font(item: pikepdf.Object) -> bool:

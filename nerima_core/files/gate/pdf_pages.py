@@ -79,6 +79,8 @@ def find(content: bytes, shown: ShownPages, folder: Path) -> list[Concealed]:
             found.append(on_page(Concealment.IN_PAGE, "半透明の塗りつぶしから、下の内容が透けています", number))
         left_over = list(pdf_leftovers.find(original, content))  # first, because reading the fonts adds objects
         found.extend(pdf_fonts.find(original, drawn, texts, picture_pages(found), shown.with_hidden_layer))
+        if not found and not left_over:  # any other finding has a copy with trimmed fonts already
+            found = pdf_fonts.left_over_letters(fonts.values())
     found.sort(key=lambda finding: finding.page or len(texts) + 1)
     found.extend(left_over)
     return list(dict.fromkeys(found))

@@ -12,7 +12,7 @@ from fontTools.pens.ttGlyphPen import TTGlyphPen
 from fontTools.ttLib import TTFont
 from pikepdf import Dictionary, Name
 
-from nerima_core.files.gate.findings import picture_pages
+from nerima_core.files.gate.findings import LEFT_IN_FONT, picture_pages
 from tests.files.gate.test_pdfs import examined
 from tests.files.gate.uploads import outside, pictures
 from tests.printing.papers import text_of
@@ -63,6 +63,16 @@ def test_a_shared_font_keeps_only_what_the_copy_draws(source):
     assert held_by_fonts(copy) == (set(SECOND_PAGE), len(set(SECOND_PAGE)))
     assert text_of(copy).split() == [SECOND_PAGE]
     assert pictures(copy)[-1].tobytes() == pictures(SOURCE)[1].tobytes()
+
+
+def test_the_letters_of_deleted_words_do_not_go_out_in_a_font():
+    with pikepdf.open(BytesIO(SOURCE)) as opened, pikepdf.new() as extract:
+        extract.pages.append(opened.pages[1])
+        extract.save(output := BytesIO())
+    assert held_by_fonts(output.getvalue())[0] > set(SECOND_PAGE)
+    result = examined(output.getvalue())
+    assert (result.findings, picture_pages(result.findings)) == ([LEFT_IN_FONT], [])
+    assert held_by_fonts(result.copy) == (set(SECOND_PAGE), len(set(SECOND_PAGE)))
 
 
 def test_a_font_that_another_page_only_names_is_emptied():

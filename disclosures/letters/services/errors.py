@@ -1,6 +1,6 @@
 """Why a letter is not drafted, issued or sent."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import date
 
 from disclosures.letters.gaps import why_barred
@@ -9,6 +9,7 @@ from disclosures.models import DisclosureRequest
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 from nerima_core.history.facts import FactsChanged
+from nerima_core.web.obstacles import Obstacle
 
 
 class NothingToTell(DomainError):
@@ -20,8 +21,9 @@ class NothingToTell(DomainError):
 class Incomplete(DomainError):
     """書かれていない項目: what the letter must say, or words to be filled in."""
 
-    def __init__(self, headings: list[str]) -> None:
-        super().__init__(f"つぎの項目に未記入または誤りがあるため、発出できません：{'、'.join(headings)}")
+    def __init__(self, gaps: Iterable[Obstacle]) -> None:
+        problems = dict.fromkeys(f"{gap.label}（{gap.words.removesuffix('。')}）" for gap in gaps)
+        super().__init__(f"つぎの項目に未記入または誤りがあるため、発出できません：{'、'.join(problems)}")
 
 
 class Outdated(FactsChanged):

@@ -138,7 +138,7 @@ def _require_fit(row: Letter, on: date) -> None:
     if why := why_outdated(row, words):
         raise Outdated(why)
     if missing := gaps_of(row, words):
-        raise Incomplete(list(dict.fromkeys(gap.label for gap in missing)))
+        raise Incomplete(missing)
 
 
 def _checked(letter: Letter, harmless: str, actor: Actor) -> str:

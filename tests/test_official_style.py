@@ -104,7 +104,12 @@ BUTTON = re.compile(
 CHILDS_BUTTON = re.compile("(直す|書く|足す|写す|消す|出す|見る|作る)$")
 RELEASED = re.compile(r"(#|//) .*\breleased\b")
 # Other people's words (papers.json: headings of the real papers), and names that are keys of exports or of the bench.
-SOURCES = ("fixtures/demo/", "fixtures/layouts/papers.json", "fixtures/released-table-names.json", "bench/")
+SOURCES = (
+    "fixtures/demo/",
+    "fixtures/layouts/papers.json",
+    "fixtures/released-table-names.json",
+    "nerima_privacy/bench/",
+)
 ACT_BEGINS = "2023-04-01"
 
 

@@ -47,7 +47,7 @@ def _tracked_model():
 @pytest.fixture(scope="session")
 def paper_tables(django_db_setup, django_db_blocker):
     """Real tables in the engine under test; their models stay out of the project's registry of models."""
-    with isolate_apps("common"), django_db_blocker.unblock():
+    with isolate_apps("nerima_core.common"), django_db_blocker.unblock():
         paper, tracked = _paper_model(), _tracked_model()
         tables = [paper, tracked, tracked.history.model]
         with connection.schema_editor() as editor:

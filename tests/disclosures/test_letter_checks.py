@@ -116,7 +116,7 @@ def test_the_blanks_of_the_execution_take_usual_spellings_and_refuse_impossible_
     blank = {"text": "準備に要する日数　3日、送付に要する費用　（記入してください）円"}
     sections = [one | blank if one["key"] == "execution" else one for one in words["sections"]]
     assert gaps_of(letter, words | {"sections": sections})[0].label.endswith("（送付に要する費用）")
-    with pytest.raises(services.Incomplete, match="実施できる日時（.+にしてください）"):
+    with pytest.raises(services.Incomplete, match=r"実施できる日時（.+にしてください）"):
         issued(edited(letter, paper_day=date(2024, 7, 2)))
 
 

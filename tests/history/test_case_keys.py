@@ -25,7 +25,7 @@ NAME = "練馬 太郎"
 @pytest.fixture
 def requests_table(transactional_db):
     """A tracked table that keeps a resident's name under the key of its case, made for this test only."""
-    with isolate_apps("history") as isolated:
+    with isolate_apps("nerima_core.history") as isolated:
         isolated.register_model("history", CaseKey)
 
         class ResidentRequest(TrackedModel):

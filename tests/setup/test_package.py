@@ -8,14 +8,13 @@ import tomllib
 import urllib.request
 import zipfile
 from contextlib import closing
-from pathlib import Path
 
 import pytest
-from django.apps import apps
 from django.conf import settings
 from hatchling.builders.wheel import WheelBuilder
 
 from tests import migrated
+from tests.layers import contracts
 from tests.printing.papers import text_of
 from tests.setup.ports import free_port
 
@@ -61,14 +60,19 @@ def files(folder, pattern="*"):
 
 
 def test_project_apps_are_those_of_the_repository():
-    own = [config.name for config in apps.get_app_configs() if Path(config.path).parent == settings.BASE_DIR]
-    assert own == settings.PROJECT_APPS
+    folders = [path.parent for pattern in ("*/apps.py", "*/*/apps.py") for path in settings.BASE_DIR.glob(pattern)]
+    assert {".".join(folder.relative_to(settings.BASE_DIR).parts) for folder in folders} == set(settings.PROJECT_APPS)
+
+
+def test_the_repository_and_the_wheel_have_the_seven_packages_of_the_layers(site_packages):
+    packages = {name for layer in contracts()[""] for name in layer}
+    assert len(packages) == 7
+    assert {path.parent.name for path in settings.BASE_DIR.glob("*/__init__.py")} == {*packages, "tests"}
+    assert {path.name for path in site_packages.iterdir() if path.suffix != ".dist-info"} == packages
 
 
 def test_it_holds_every_app_with_templates_static_files_fixtures_and_the_manual(site_packages):
-    packages = {*settings.PROJECT_APPS, "nerima_privacy"}
-    assert {path.name for path in site_packages.iterdir() if path.suffix != ".dist-info"} == packages
-    for app in settings.PROJECT_APPS:
+    for app in (name.replace(".", "/") for name in settings.PROJECT_APPS):
         assert files(site_packages / app) == files(settings.BASE_DIR / app)
     data = site_packages / "nerima_privacy/data"
     for folder in ("templates", "fixtures", "static/css", "static/js", "static/manual"):
@@ -110,7 +114,7 @@ def test_a_command_before_the_first_start_names_the_data_folder_and_the_way_out(
 
 
 def test_a_new_ward_without_a_terminal_says_so_and_nothing_is_imported_from_the_current_folder(command, tmp_path):
-    for name in ("web", "axes"):
+    for name in ("nerima_core", "axes"):
         (tmp_path / f"{name}.py").write_text("raise SystemError")
     (tmp_path / "data").mkdir()
     migrated.begin(tmp_path / "data/ward.sqlite3")
@@ -121,8 +125,8 @@ def test_a_new_ward_without_a_terminal_says_so_and_nothing_is_imported_from_the_
 
 
 def test_an_interpreter_that_a_command_starts_ignores_the_current_folder_too(command, tmp_path):
-    (tmp_path / "web.py").write_text("raise SystemError")
-    child = "import subprocess, sys; sys.exit(subprocess.call([sys.executable, '-c', 'import web']))"
+    (tmp_path / "nerima_core.py").write_text("raise SystemError")
+    child = "import subprocess, sys; sys.exit(subprocess.call([sys.executable, '-c', 'import nerima_core']))"
     assert result(command("manage", "shell", "-v0", "-c", child)) == (0, "")
 
 

@@ -1,6 +1,7 @@
 """離席: a session ends when nobody was there for an hour, and what was typed is there after signing in again."""
 
 import pytest
+from django.contrib.auth import BACKEND_SESSION_KEY
 from django.urls import reverse
 
 from nerima_core.organization.models import Role
@@ -57,6 +58,19 @@ def test_what_was_sent_too_late_is_there_after_signing_in_again(away, sign_in, c
     assert kept.context["kept"].fields == [("name", TYPED["name"]), ("kind", "a"), ("kind", "b"), *tokens.items()]
     assert f'action="{page}"' in kept.text
     assert "練馬&lt;株式会社&gt;" in kept.text
+
+
+def test_a_form_is_kept_when_an_upgrade_has_moved_the_backend_of_its_session(clerk, sign_in, client):
+    page = reverse("create_partner")
+    client.force_login(clerk)
+    tokens = client.tokens_for(page)
+    client.get(reverse("date_echo"))
+    session = client.session
+    session[BACKEND_SESSION_KEY] = "notices.auth.NoticeBackend"
+    session.save()
+    assert client.post(page, TYPED | tokens).headers["Location"].startswith(reverse("login"))
+    assert sign_in(clerk, next=page).headers["Location"] == reverse("continue_form")
+    assert "練馬&lt;株式会社&gt;" in client.get(reverse("continue_form")).text
 
 
 def test_it_stands_encrypted_and_can_be_thrown_away(away, sign_in, client):

@@ -43,7 +43,7 @@ class Case:
 
 
 def name_of(source):
-    return f"{type(source).__module__.partition('.')[0]}.{type(source).__name__}"
+    return f"{source.app_label}.{type(source).__name__}"
 
 
 def faults_of(cases, w, depth=0, check=None):

@@ -73,25 +73,27 @@ def works_alone(user: User) -> bool:
     return Role.OFFICE in user.roles_today and municipality.last_read().has_one_officer
 
 
-def given_by(actor: User, action: str, subject: TrackedModel) -> PaperApproval:
-    """What came with the request. Raises PaperApprovalMissing."""
-    given, today = actor.paper_approval, timezone.localdate()
-    if not isinstance(given, PaperApproval):
+def require_approval(on_paper: PaperApproval | None, action: str, subject: TrackedModel) -> PaperApproval:
+    """Return the approval as it is recorded today. Raises PaperApprovalMissing, also for a day that is in doubt."""
+    if on_paper is None:
         raise PaperApprovalMissing(action)
-    if fault := day_fault(given.day, subject, on=today, is_confirmed=given.is_day_confirmed):
+    today = timezone.localdate()
+    if fault := day_fault(on_paper.day, subject, on=today, is_confirmed=on_paper.is_day_confirmed):
         raise PaperApprovalMissing(action, str(fault.message))
-    return replace(given, typed_on=today)
+    return replace(on_paper, typed_on=today)
 
 
-def required_of(actor: Actor, action: str, subject: TrackedModel) -> PaperApproval | None:
+def required_of(
+    actor: Actor, action: str, subject: TrackedModel, on_paper: PaperApproval | None
+) -> PaperApproval | None:
     """For a service that approves, after `rules.require`; None for a real head. Raises PaperApprovalMissing."""
     if not isinstance(actor, User):
         return None
     if not all(charge.is_proxy for charge in actor.charges_used.get(action) or actor.assignments_for(action)):
         return None
-    return given_by(actor, action, subject)
+    return require_approval(on_paper, action, subject)
 
 
-def note_of(actor: Actor, action: str, subject: TrackedModel) -> str:
-    """That, as the reason in the trail."""
-    return str(required_of(actor, action, subject) or "")
+def note_of(actor: Actor, action: str, subject: TrackedModel, on_paper: PaperApproval | None) -> str:
+    """Return `required_of` as the reason in the trail."""
+    return str(required_of(actor, action, subject, on_paper) or "")

@@ -1,12 +1,9 @@
 """この画面の様式: the layouts that a request has read, whichever view did so."""
 
+from contextlib import AbstractContextManager
 from contextvars import ContextVar
 
-from django.http import HttpRequest, HttpResponse
-from django.shortcuts import render
-
 from nerima_core.common.contexts import set_to
-from nerima_core.common.middleware import Middleware
 from nerima_core.printing.catalog import Layout
 from nerima_core.printing.errors import BrokenLayout
 from nerima_core.printing.faults import WORDING_ERRORS, faults_of, in_words
@@ -28,17 +25,15 @@ def refusal_of(layout: Layout) -> BrokenLayout | None:
     return BrokenLayout(name_of(layout["code"], layout["title"]), problems[0]) if problems else None
 
 
-class LayoutsInUseMiddleware(Middleware):
-    """Keeps the notes of a request, and answers 409 where a view fails on a stored wording that is wrong."""
+def watch_layouts() -> AbstractContextManager[None]:
+    """Note the layouts that are read inside."""
+    return set_to(_read, [])
 
-    def __call__(self, request: HttpRequest) -> HttpResponse:
-        with set_to(_read, []):
-            return self.get_response(request)
 
-    def process_exception(self, request: HttpRequest, exception: Exception) -> HttpResponse | None:
-        """The page that names the part; None leaves any other fault to Django."""
-        if isinstance(exception, WORDING_ERRORS):
-            for layout in _read.get() or ():
-                if refusal := refusal_of(layout.as_mapping()):
-                    return render(request, "409.html", {"message": str(refusal)}, status=409)
-        return None
+def broken_layout_behind(exception: Exception) -> BrokenLayout | None:
+    """Return the refusal of the layout whose stored wording explains `exception`, if one was read."""
+    if isinstance(exception, WORDING_ERRORS):
+        for layout in _read.get() or ():
+            if refusal := refusal_of(layout.as_mapping()):
+                return refusal
+    return None

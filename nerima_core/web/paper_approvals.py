@@ -1,21 +1,21 @@
 """The page that asks the only officer for a 決裁 on paper, and then repeats the request with all that was typed."""
 
-from typing import Any
+from typing import cast
 
 from django import forms
-from django.http import HttpResponse
+from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.utils import timezone
-from django.utils.deprecation import MiddlewareMixin
 
 from nerima_core.common.formfields import WholeDateField
 from nerima_core.common.forms import WardForm
 from nerima_core.common.municipality import localize
 from nerima_core.history import page_tokens
-from nerima_core.organization.http import SignedInRequest
+from nerima_core.organization.models import User
 from nerima_core.organization.paper_approvals import UNCONFIRMED, PaperApproval, PaperApprovalMissing
 from nerima_core.organization.permissions import RULES
 from nerima_core.printing.prose.filling import letters
+from nerima_core.web.editing import ServiceStep
 from nerima_core.web.forms import ECHO
 
 
@@ -35,9 +35,9 @@ class PaperApprovalForm(WardForm):
     is_day_confirmed = confirmation_field()
     paper_approver = forms.CharField(label="決裁者", max_length=100, help_text="職名を入力します。")
 
-    def __init__(self, request: SignedInRequest) -> None:
+    def __init__(self, request: HttpRequest) -> None:
         super().__init__(request.POST if "paper_approver" in request.POST else None)
-        self.user = request.user
+        self.user = cast(User, request.user)
         show_confirmation(self, "paper_approved_on")
 
     def ask(self, question: str) -> None:
@@ -53,22 +53,28 @@ class PaperApprovalForm(WardForm):
             self.add_error("paper_approver", "決裁者には、自分以外の、決裁した人の職名を入力してください。")
 
 
-class PaperApprovalMiddleware(MiddlewareMixin):
-    def process_view(self, request: SignedInRequest, *view: Any) -> None:
-        """Hand what was answered to the service, with its actor."""
-        is_answer = request.method == "POST" and "paper_approver" in request.POST and request.user.is_authenticated
-        if is_answer and (form := PaperApprovalForm(request)).is_valid():
-            day, is_confirmed, approver = form.cleaned_data.values()
-            request.user.paper_approval = PaperApproval(day, approver, is_confirmed)
+def sent_approval(request: HttpRequest) -> PaperApproval | None:
+    """Return the approval that the request names; None where it names none, or one that its form refuses."""
+    form = PaperApprovalForm(request)
+    if not form.is_valid():
+        return None
+    given = form.cleaned_data
+    return PaperApproval(given["paper_approved_on"], given["paper_approver"], given["is_day_confirmed"])
 
-    def process_exception(self, request: SignedInRequest, exception: Exception) -> HttpResponse | None:
-        """The service's transaction has been rolled back."""
-        if not isinstance(exception, PaperApprovalMissing):
-            return None
-        form = PaperApprovalForm(request)
-        if exception.problem and form.is_bound:
-            form.ask(exception.problem)
-        own = {"csrfmiddlewaretoken", page_tokens.FIELD, *form.fields}
-        fields = [(name, one) for name, values in request.POST.lists() for one in values if name not in own]
-        context = {"form": form, "fields": fields, "step": localize(RULES[exception.action].label)}
-        return render(request, "web/paper_approval.html", context, status=422)
+
+class PaperApprovalMixin(ServiceStep):
+    """Gives the step's service the argument `on_paper`."""
+
+    def call_service(self, **arguments: object) -> object:
+        return super().call_service(on_paper=sent_approval(self.request), **arguments)
+
+
+def ask_for_approval(request: HttpRequest, missing: PaperApprovalMissing) -> HttpResponse:
+    """Render the page that asks for it. The service's transaction has been rolled back."""
+    form = PaperApprovalForm(request)
+    if missing.problem and form.is_bound:
+        form.ask(missing.problem)
+    own = {"csrfmiddlewaretoken", page_tokens.FIELD, *form.fields}
+    fields = [(name, one) for name, values in request.POST.lists() for one in values if name not in own]
+    context = {"form": form, "fields": fields, "step": localize(RULES[missing.action].label)}
+    return render(request, "web/paper_approval.html", context, status=422)

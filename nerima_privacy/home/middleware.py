@@ -1,35 +1,12 @@
-"""途中の処理: a domain error without an answer becomes a page with its message; what is typed comes in clean."""
+"""What is typed comes in clean."""
 
-import logging
 from typing import Any
 
 from django.core.exceptions import BadRequest
-from django.http import HttpRequest, HttpResponse, QueryDict
-from django.shortcuts import render
+from django.http import HttpRequest, QueryDict
 
 from nerima_core.common.middleware import Middleware
 from nerima_core.common.text import as_seen, without_marks, without_radicals
-from nerima_core.history.errors import DomainError
-from nerima_core.organization.rules import NotPermitted
-from nerima_core.web.late_steps import answer_late
-from nerima_privacy.home.errors import unavailable
-
-logger = logging.getLogger("home.middleware")
-
-
-class DomainErrorMiddleware(Middleware):
-    """409 with the error's own Japanese message, 503 while nothing can be written; a lack of permission stays 403."""
-
-    def process_exception(self, request: HttpRequest, exception: Exception) -> HttpResponse | None:
-        """The page for a domain error, or for a database that takes no writes now; None leaves the rest to Django."""
-        if answer := unavailable(request, exception):
-            logger.warning("could not write to the database")
-            return answer
-        if isinstance(exception, NotPermitted):
-            return answer_late(request, exception)
-        if not isinstance(exception, DomainError):
-            return None
-        return render(request, "409.html", {"message": str(exception)}, status=409)
 
 
 class TypedTextMiddleware(Middleware):

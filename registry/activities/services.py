@@ -18,6 +18,7 @@ from nerima_core.history.writing import Actor, Write
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
 from nerima_core.organization.models import Department
+from nerima_core.organization.paper_approvals import PaperApproval
 from nerima_core.organization.services import one_at_a_time
 from registry.activities import collecting, departments, moving
 from registry.activities.coming import lasting, timeline_of
@@ -128,6 +129,7 @@ def register_activity(
     number: str = "",
     heir: Department | None = None,
     route: str = "",
+    on_paper: PaperApproval | None = None,
 ) -> ActivityVersion:
     """業務の登録: put a submitted version into force from `on`, and end the one that it replaces.
 
@@ -144,14 +146,14 @@ def register_activity(
         last = filings.register_of(version).last_before_end(version, on, write)
         if records := filings.ending_with(version, on):
             timeline_of(records[0]).end_with(version, records, on, route, actor)
-        steps.close_request(version, write)
+        steps.close_request(version, write, on_paper)
         abolish_activity(last, on=on, reason=version.end_reason, actor=actor)
-        filings.register_companions(version, on=on, actor=actor, reason=reason)
+        filings.register_companions(version, on=on, actor=actor, reason=reason, on_paper=on_paper)
         return version
     version.number_as_printed = version.number_as_printed or number
     write = Write(actor, "register_activity", reason)
     give_number(version, write)
-    filings.register_of(version).enter(version, write, on=on, registered_on=registered_on)
+    filings.register_of(version).enter(version, write, on=on, registered_on=registered_on, on_paper=on_paper)
     if version.is_first and (version.department.valid_to or version.replaced_by.exists()):
         departments.realign(version.activity_id, date.min, write, heir)
         if departments.outlasts_department(version.activity_id, on):
@@ -161,7 +163,9 @@ def register_activity(
             )
         version.refresh_from_db()
     activity_registered.send(ActivityVersion, version=version, actor=actor)
-    filings.register_companions(version, on=on, actor=actor, reason=reason, registered_on=registered_on)
+    filings.register_companions(
+        version, on=on, actor=actor, reason=reason, registered_on=registered_on, on_paper=on_paper
+    )
     return version
 
 

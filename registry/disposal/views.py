@@ -23,6 +23,7 @@ from nerima_core.web.editing import ActionView, ServiceFormView
 from nerima_core.web.filters import LinkFilter, ParameterFilter, SelectFilter
 from nerima_core.web.forms import MoveDueForm, ReasonForm
 from nerima_core.web.lists import ListView
+from nerima_core.web.paper_approvals import PaperApprovalMixin, sent_approval
 from nerima_core.web.sheets import sheet_html, sheet_pdf
 from registry.disposal import kinds
 from registry.disposal.forms import DecideForm, DrawUpForm, ExtendForm
@@ -257,7 +258,7 @@ class ConfirmDisposalView(ItemFormView):
         return {"part": part, "seen": deciding.seal_of(part)}
 
 
-class DecideDisposalView(ServiceFormView):
+class DecideDisposalView(PaperApprovalMixin, ServiceFormView):
     form_class = DecideForm
     service = deciding.decide_disposal
     heading = "廃棄の決定"
@@ -279,7 +280,8 @@ class DecideDisposalView(ServiceFormView):
     def perform(self, form: DecideForm) -> Disposal | Job:
         seen = self.request.POST.get("seen", "")
         if self.object.items.due().count() > AT_ONCE:
-            return jobs.start_disposal(self.object, seen=seen, on=self.today, actor=self.user)
+            on_paper = sent_approval(self.request)
+            return jobs.start_disposal(self.object, seen=seen, on=self.today, actor=self.user, on_paper=on_paper)
         return self.call_service(seen=seen)
 
     def page_context(self, form: Any) -> dict[str, Any]:

@@ -24,6 +24,7 @@ from nerima_core.organization.models import Role, User
 from nerima_core.organization.paper_approvals import PaperApproval, PaperApprovalMissing
 from nerima_core.organization.rules import NotPermitted
 from nerima_core.organization.services import name_ward
+from registry.disposal import views
 from registry.disposal.models import Disposal, DisposalItem, ItemStatus, KindRetention
 from registry.disposal.services.deciding import DepartmentsAwaited, InUseAgain, ListChanged, decide_disposal, seal_of
 from registry.disposal.services.drawing_up import draw_up_disposal, refresh_disposal
@@ -41,7 +42,7 @@ from tests.disposal.lists import confirmed_list
 from tests.files.conftest import pdf
 from tests.home.dashboards import days_left, tasks
 from tests.organization.factories import DepartmentFactory, person
-from tests.organization.one_officer import choose_one_officer
+from tests.organization.one_officer import assert_approved_on_paper, choose_one_officer
 from tests.printing.papers import fold, text_of
 from tests.records.factories import carry_on, change_of, draft, section, the_record, token
 from tests.records.paper_factories import TEXTS, paper_draft
@@ -88,8 +89,8 @@ def filed(retention, *contents, until="令和8年3月31日", name="税務課", *
     return number_proposal(proposal, document_number="", retention=retention, lock=proposal.lock, actor=SYSTEM)
 
 
-def decide(disposal, actor):
-    return decide_disposal(disposal, seen=seal_of(disposal.items.due()), on=ON, actor=actor)
+def decide(disposal, actor, on_paper=None):
+    return decide_disposal(disposal, seen=seal_of(disposal.items.due()), on=ON, actor=actor, on_paper=on_paper)
 
 
 def states(disposal):
@@ -207,8 +208,8 @@ class TestWithAFileThatRanOut:
         disposal = confirmed_list(ON, officer)
         with refused(PaperApprovalMissing):
             decide(disposal, officer)
-        officer.paper_approval = PaperApproval(ON, "総務課長")
-        assert sheet_values(decide(disposal, officer))["by"].startswith("令和13年5月1日 総務課長決裁")
+        approval = PaperApproval(ON, "総務課長")
+        assert sheet_values(decide(disposal, officer, approval))["by"].startswith("令和13年5月1日 総務課長決裁")
 
     @pytest.mark.quick
     def test_nothing_is_destroyed_while_one_document_is_in_use_again(self, ward):
@@ -425,3 +426,15 @@ def test_a_department_extends_on_the_page_and_only_the_offices_head_decides(clie
     assert (changed.status_code, "一覧が更新されました" in changed.text) == (422, True)
     assert client.post(decision, {"seen": changed.context["seen"], "is_understood": "on"}).status_code == 303
     assert "1件の保存を終了しました。廃棄したものはありません。" in client.get(page).text
+
+
+@pytest.mark.parametrize("at_once", [0, 1], ids=["as a job", "in the request"])
+def test_the_page_asks_the_only_officer_for_the_decision_on_paper(client, clerk, monkeypatch, at_once):
+    monkeypatch.setattr(views, "AT_ONCE", at_once)
+    filed(add_retention(name="1年", years=1, actor=SYSTEM), until="令和6年3月31日")
+    disposal = confirmed_list(timezone.localdate(), clerk)
+    choose_one_officer()
+    client.force_login(clerk)
+    url = reverse("decide_disposal", args=[disposal.pk])
+    typed = {"seen": client.get(url).context["seen"], "is_understood": "on"}
+    assert_approved_on_paper(client, url, typed, disposal)

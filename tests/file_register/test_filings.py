@@ -147,9 +147,9 @@ def test_the_only_officer_completes_it_in_one_call_with_a_decision_on_paper(w):
     choose_one_officer()
     officer, today = User.objects.get(pk=w.office.pk), timezone.localdate()
     with refused(PaperApprovalMissing):
-        filings.complete(w.file, on=today, actor=officer)
-    officer.paper_approval = PaperApproval(today, "総務課長")
-    filings.complete(w.file, on=today, actor=officer, number="0001-01", publish=True)
+        filings.complete(w.file, on=today, actor=officer, on_paper=None)
+    approval = PaperApproval(today, "総務課長")
+    filings.complete(w.file, on=today, actor=officer, on_paper=approval, number="0001-01", publish=True)
     assert all(SKIPPED in one.history.latest().history_change_reason for one in (w.activity, w.file))
     assert w.file.file.public_entries.count() == 1
 

@@ -19,12 +19,12 @@ from registry.file_register.services import register_personal_file, submit_perso
 from registry.records.proposals.services.conditions import fulfil_conditions
 from registry.records.proposals.services.errors import ImplausibleDate
 from registry.records.proposals.services.settling import accept_proposal, decide_proposal
-from registry.records.proposals.services.steps import submit_proposal
+from registry.records.proposals.services.steps import request_approval, submit_proposal
 from registry.records.states import Route
 from tests.dispatches.desk import choose
 from tests.file_register.factories import file_draft
 from tests.organization.factories import person
-from tests.organization.one_officer import choose_one_officer
+from tests.organization.one_officer import assert_approved_on_paper, choose_one_officer
 from tests.records.factories import section
 from tests.records.test_submit_proposal import written_by
 from tests.registry.factories import activity_draft
@@ -74,6 +74,14 @@ def test_a_proposal_is_submitted_with_a_decision_on_paper_and_what_was_typed(cli
     assert entry.history_change_reason.endswith(f"総務課長決裁（{SKIPPED}）")
 
 
+def test_a_proposal_that_waits_for_a_head_is_approved_with_a_decision_on_paper(client, officer):
+    seed_layouts(SYSTEM)
+    clerk = person(Role.CLERK, department := section("住民課"))
+    proposal = request_approval(written_by(clerk, department), actor=clerk)
+    url = reverse("approve_proposal", args=[proposal.pk])
+    assert_approved_on_paper(client, url, {"late_reason": "見本の理由"}, proposal)
+
+
 def test_a_real_head_is_not_asked(officer):
     head = person(Role.HEAD, department := section("住民課"))
     assert (
@@ -106,9 +114,8 @@ def test_their_own_filing_is_registered_only_with_a_decision_on_paper(client, of
     assert "決裁の記録" in client.post(register, typed).text
     service = {"activity": register_activity, "personal_file": register_personal_file}[name]
     for given in (None, PaperApproval(date(1990, 4, 1), "総務課長")):
-        officer.paper_approval = given
         with refused(PaperApprovalMissing):
-            service(version, on=timezone.localdate(), actor=officer)
+            service(version, on=timezone.localdate(), actor=officer, on_paper=given)
     assert client.post(register, typed | on_paper()).status_code == 303
     entry = version.history.latest()
     assert (entry.status, entry.history_change_reason.endswith(f"総務課長決裁（{SKIPPED}）")) == ("registered", True)
@@ -136,8 +143,10 @@ def test_a_day_before_the_typing_is_taken_and_marked_and_one_long_past_is_asked_
 def test_the_council_may_have_met_between_the_approval_on_paper_and_its_typing(officer):
     seed_layouts(SYSTEM)
     day = date(2022, 1, 15)  # under the ordinance, by which the council was consulted
-    officer.paper_approval = PaperApproval(day, "総務課長", is_day_confirmed=True)
-    proposal = submit_proposal(written_by(officer, section("住民課")), actor=officer, on=day + timedelta(9))
+    approval = PaperApproval(day, "総務課長", is_day_confirmed=True)
+    proposal = submit_proposal(
+        written_by(officer, section("住民課")), actor=officer, on=day + timedelta(9), on_paper=approval
+    )
     accept_proposal(proposal, actor=officer, routes=dict.fromkeys(proposal.records(), Route.CONSULTATION))
     given = {"consultation_number": "1", "conditions": "再委託しないこと。", "actor": officer}
     with refused(ImplausibleDate):

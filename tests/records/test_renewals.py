@@ -14,7 +14,6 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role, User
-from nerima_core.organization.paper_approvals import PaperApproval, PaperApprovalMissing
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from nerima_core.organization.rules import NotPermitted
 from registry.activities.transfers.services import transfer_activity
@@ -31,7 +30,7 @@ from registry.records.register.services.revisions import is_untouched
 from registry.records.sheets.services.data_categories import confirm_data_categories
 from tests.home.dashboards import groups
 from tests.organization.factories import person
-from tests.organization.one_officer import choose_one_officer
+from tests.organization.one_officer import assert_approved_on_paper, choose_one_officer
 from tests.records.contracts import LAST, NEXT, TODAY, approve_as_shown, contract, marked, requested
 from tests.records.factories import section, token
 from tests.registry.factories import registered_activity
@@ -75,8 +74,8 @@ def tasks(user):
     return {group.code: group.rows for group in groups(user) if group.code.startswith(("renewals", "ending"))}
 
 
-def table_of(client):
-    (form,) = html.fromstring(client.get(TABLE).text).xpath("//form[@id='renewal-form']")
+def table_of(client, url=TABLE):
+    (form,) = html.fromstring(client.get(url).text).xpath("//form[@id='renewal-form']")
     return dict(form.form_values()) | {"then": "next", "renews_rest": "on"}
 
 
@@ -150,14 +149,16 @@ def test_the_unchanged_take_effect_together_and_an_undo_restores_the_register(wa
     assert successor(ward.endless).valid_from == NEXT
 
 
-def test_the_only_officer_renews_with_a_decision_on_paper(ward):
+def test_the_only_officer_renews_with_a_decision_on_paper(ward, client):
     choose_one_officer()
-    officer = person(Role.OFFICE)
-    batch = marked(ward.own, officer)
-    with refused(PaperApprovalMissing):
-        renewals.submit_renewal(batch, actor=officer)
-    officer.paper_approval = PaperApproval(TODAY, "収納課長")
-    assert "収納課長決裁" in renewals.submit_renewal(batch, actor=officer).history.latest().history_change_reason
+    client.force_login(ward.office)
+    with rolled_back("from the table"):
+        batch = marked(ward.own, person(Role.OFFICE))
+        table = f"{TABLE}?department={ward.own.pk}"
+        assert_approved_on_paper(client, table, table_of(client, table), batch)
+    batch = requested(ward.own, ward.clerk)
+    shown = {"version": client.get(batch.get_absolute_url()).context["version"]}
+    assert_approved_on_paper(client, reverse("approve_renewal", args=[batch.pk]), shown, batch)
 
 
 def test_one_renewed_contract_is_undone_by_itself_and_can_end_early(ward, client):

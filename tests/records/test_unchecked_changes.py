@@ -72,10 +72,10 @@ def test_a_head_s_own_filing_is_listed_and_does_not_read_as_approved(client):
 def test_the_only_officer_s_paper_approval_is_listed_once_for_each_subject(client):
     choose_one_officer()
     officer = person(Role.OFFICE, department := made.section("総務課"))
-    officer.paper_approval = PaperApproval(timezone.localdate(), "総務課長")
-    proposal = steps.submit_proposal(written_by(officer, department), actor=officer)
+    approval = PaperApproval(timezone.localdate(), "総務課長")
+    proposal = steps.submit_proposal(written_by(officer, department), actor=officer, on_paper=approval)
     version = submit_activity(activity_draft(department), actor=officer)
-    register_activity(version, on=timezone.localdate(), actor=officer)
+    register_activity(version, on=timezone.localdate(), actor=officer, on_paper=approval)
     assert listed() == [("紙の決裁", "activityversion", version.pk), ("紙の決裁", "proposal", proposal.pk)]
     client.force_login(officer)
     assert SKIPPED in step_notes(client, proposal)["提出"]
@@ -142,8 +142,8 @@ def test_a_paper_that_nobody_approved_in_the_application_is_listed_once(mode, ki
 def test_an_approval_that_was_typed_on_a_later_day_is_listed_apart():
     choose_one_officer()
     officer, today = person(Role.OFFICE, department := made.section("総務課")), timezone.localdate()
-    officer.paper_approval = PaperApproval(today - timedelta(3), "総務課長")
-    proposal = steps.submit_proposal(written_by(officer, department), actor=officer)
+    approval = PaperApproval(today - timedelta(3), "総務課長")
+    proposal = steps.submit_proposal(written_by(officer, department), actor=officer, on_paper=approval)
     choose(Mode.RECORDED)
     given = Particulars(approved_on=today - timedelta(3), approver="総務部長")
     convene_meeting(

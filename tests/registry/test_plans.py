@@ -38,7 +38,7 @@ from tests.councils.factories import internal_meeting
 from tests.file_register import factories as files
 from tests.home.dashboards import tasks
 from tests.organization.factories import DepartmentFactory, person
-from tests.organization.one_officer import choose_one_officer
+from tests.organization.one_officer import assert_approved_on_paper, choose_one_officer
 from tests.records import factories as made
 from tests.registry.answers import request_plan_change
 from tests.registry.factories import registered_activity, submitted_activity, submitted_change_of
@@ -499,6 +499,15 @@ def test_the_only_officer_names_the_approval_on_paper_and_accepts_at_once(ward):
     assert ("決裁日" in text(page), on(FEBRUARY, coming)) == (True, coming)
     officer.fill_and_press(page, page.primary()[-1])
     assert (on(FEBRUARY, coming), on(APRIL, coming)) == (None, coming)
+
+
+def test_the_only_officer_approves_what_waits_for_a_head_with_a_decision_on_paper(ward, client):
+    record = in_force(ward, OUTSOURCING)
+    change(ward, record, MARCH, purpose="三月の目的")
+    asked = plans.submit_plan_change(plan_of(record, MARCH), on=APRIL, chosen=[], reason=WHY, actor=ward.clerk)
+    choose_one_officer()
+    client.force_login(ward.office)
+    assert_approved_on_paper(client, reverse("approve_plan_change", args=[asked.pk]), {}, asked)
 
 
 @pytest.mark.parametrize(("code", "ends"), [("activity", "廃止"), ("file", "廃止"), ("outsourcing", "終了")])

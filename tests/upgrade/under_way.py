@@ -193,12 +193,12 @@ def approved_by_one_officer():
     """The setting goes back, because under it no paper waits for a head."""
     choose_one_officer()
     officer = user("kokai-tanto")
-    officer.paper_approval = PaperApproval(TODAY, "収納課長")
+    approval = PaperApproval(TODAY, "収納課長")
     proposal = create_proposal(title="電算結合（見本）", department=department(), token=uuid.uuid4(), actor=officer)
     (record,) = add_records(proposal, kind=LINKAGE, activities=[], token=uuid.uuid4(), actor=officer)
     own = {"linked_on": SOON, "partner_name": "見本銀行", "partner_address": "練馬区見本町一丁目1番1号"}
     edit_record(record, values=LINKAGE_VALUES | own, lock=record.lock, actor=officer)
-    submit_proposal(proposal, actor=officer)
+    submit_proposal(proposal, actor=officer, on_paper=approval)
     choose_one_officer(has_one_officer=False)
     return proposal
 

@@ -102,8 +102,6 @@ class User(AbstractBaseUser, TrackedWrites):
     objects = UserManager()
     history = trail(excluded_fields=sorted(UNTRACKED_FIELDS))
 
-    paper_approval: object = None  # that which this request names (`organization.paper_approvals`)
-
     USERNAME_FIELD = "username"
     EMAIL_FIELD = "email"
     REQUIRED_FIELDS = ["name"]

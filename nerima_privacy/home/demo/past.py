@@ -55,10 +55,12 @@ def _change(scenario: Scenario, item: Mapping[str, Any]) -> Story:
     (draft,) = proposal.records()
     answers = categories(ActivityVersion.objects.as_of(day).get(activity=record.activity_id))
     drafting.edit_record(draft, values={**item["values"], **answers}, lock=draft.lock, actor=actor)
-    approved_on = day - timedelta(days=item.get("days_on_paper", 0))
-    actor.paper_approval = PaperApproval(approved_on, f"{MARK}総務部長")
-    hand_on = steps.request_approval if role == Role.CLERK else steps.submit_proposal
-    hand_on(proposal, actor=actor, late_reason=item.get("late_reason", ""))
+    late_reason = item.get("late_reason", "")
+    if role == Role.CLERK:
+        steps.request_approval(proposal, actor=actor, late_reason=late_reason)
+    else:
+        on_paper = PaperApproval(day - timedelta(days=item.get("days_on_paper", 0)), f"{MARK}総務部長")
+        steps.submit_proposal(proposal, actor=actor, late_reason=late_reason, on_paper=on_paper)
     _choose_one_officer(False)
     if role == Role.CLERK:
         head = yield Turn(Role.HEAD, day, department, hour=14)

@@ -17,6 +17,7 @@ from nerima_core.notices.services import tell
 from nerima_core.organization import paper_approvals
 from nerima_core.organization.charge_holders import holders
 from nerima_core.organization.models import Role
+from nerima_core.organization.paper_approvals import PaperApproval
 from oversight.audits.models import FindingStatus
 from oversight.safeguards.models import CheckReply, CheckStatus, Duty, SelfCheck, SelfCheckAnswer, SelfCheckItem
 from oversight.safeguards.services.rows import locked, require_open, require_past, write
@@ -85,10 +86,10 @@ def submit_self_check(sheet: SelfCheck, *, actor: Actor, on: date) -> SelfCheck:
 
 
 @transaction.atomic
-def approve_self_check(sheet: SelfCheck, *, actor: Actor, on: date) -> SelfCheck:
+def approve_self_check(sheet: SelfCheck, *, actor: Actor, on: date, on_paper: PaperApproval | None = None) -> SelfCheck:
     """The head's approval submits it, and each 否 waits for its measure from now on."""
     sheet = _locked(sheet, actor, "approve_self_check")
-    paper = paper_approvals.required_of(actor, "approve_self_check", sheet)
+    paper = paper_approvals.required_of(actor, "approve_self_check", sheet, on_paper)
     for row in sheet.answers.filter(reply=CheckReply.UNMET, status=""):
         write(row, {"status": FindingStatus.OPEN}, actor, "approve_self_check")
     for row in sheet.answers.exclude(reply=CheckReply.UNMET).exclude(status=""):  # a 否 before the sheet was returned

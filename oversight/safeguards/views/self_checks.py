@@ -17,6 +17,7 @@ from nerima_core.web.editing import ActionView
 from nerima_core.web.figures import SECTION
 from nerima_core.web.filters import ChipFilter
 from nerima_core.web.forms import ReasonForm
+from nerima_core.web.paper_approvals import PaperApprovalMixin
 from oversight.audits.forms.findings import MoveFindingDueForm
 from oversight.audits.models import FindingStatus
 from oversight.safeguards.board import evidence
@@ -125,7 +126,7 @@ class SubmitView(ActionView):
     success_message = "課長に承認を依頼しました。"
 
 
-class ApproveView(ActionView):
+class ApproveView(PaperApprovalMixin, ActionView):
     queryset = _SHEETS
     service = services.approve_self_check
     success_message = "承認し、提出しました。"

@@ -20,7 +20,7 @@ from nerima_core.organization.charge_holders import holders
 from nerima_core.organization.locks import lock_rows, locked
 from nerima_core.organization.models import Role
 from nerima_core.organization.models.departments import heir_for
-from nerima_core.organization.paper_approvals import note_of
+from nerima_core.organization.paper_approvals import PaperApproval, note_of
 from registry.activities.coming import (
     LATE_ACTIONS,
     LATE_CALL_OFF,
@@ -151,21 +151,21 @@ def submit_plan_change(
 
 
 @transaction.atomic
-def approve_plan_change(change: PlanChange, *, actor: Actor) -> PlanChange:
+def approve_plan_change(change: PlanChange, *, actor: Actor, on_paper: PaperApproval | None = None) -> PlanChange:
     """課長承認: on to the office. Raises PlanGone, PaperApprovalMissing."""
     change = locked(change, actor, action := "approve_plan_change")
     require_unchanged(change)
-    return store(change, Write(actor, action, note_of(actor, action, change)), status=Status.SUBMITTED)
+    return store(change, Write(actor, action, note_of(actor, action, change, on_paper)), status=Status.SUBMITTED)
 
 
 @transaction.atomic
-def accept_plan_change(change: PlanChange, *, actor: Actor) -> PlanChange:
+def accept_plan_change(change: PlanChange, *, actor: Actor, on_paper: PaperApproval | None = None) -> PlanChange:
     """受理: all its members or none. Raises PlanGone, DomainError, ValidationError, PaperApprovalMissing."""
     _lock_entries(map(version_for, change.members))
     change = locked(change, actor, action := "accept_plan_change")
     require_unchanged(change)
     # It is stored first, because a transfer that its writes complete would otherwise let it lapse.
-    store(change, with_paper_approval(change, Write(actor, action, "")), status=Status.REGISTERED)
+    store(change, with_paper_approval(change, Write(actor, action, ""), on_paper), status=Status.REGISTERED)
     _apply(change, change.day, change.on, Write(actor, _action(change), change.reason))
     return change
 

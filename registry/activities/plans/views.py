@@ -20,6 +20,7 @@ from nerima_core.organization.http import SignedInRequest
 from nerima_core.web.editing import ServiceFormView
 from nerima_core.web.forms import ECHO, StepForm, text_box
 from nerima_core.web.menu import in_menu
+from nerima_core.web.paper_approvals import PaperApprovalMixin
 from registry.activities.coming import LATE_ACTIONS, STRIKE_DUPLICATE, TIMELINES, Plan
 from registry.activities.models import HANDED_ON, PlanChange
 from registry.activities.plans import members, services
@@ -219,12 +220,12 @@ class StepView(ServiceFormView):
         return _context(self.object)
 
 
-class ApproveView(StepView):
+class ApproveView(PaperApprovalMixin, StepView):
     service, heading, submit_label = services.approve_plan_change, "予定の変更の承認", "承認"
     explanation, success_message = "承認すると、情報公開課に提出されます。", "承認し、提出しました。"
 
 
-class AcceptView(StepView):
+class AcceptView(PaperApprovalMixin, StepView):
     service, heading, submit_label = services.accept_plan_change, "予定の変更の受理", "受理"
     explanation, success_message = "受理すると、上記の予定がすべて変わります。", "受理し、予定を変更しました。"
 

@@ -4,6 +4,7 @@ Every function takes any part of a filing, and a step returns that part as it is
 """
 
 from datetime import date
+from functools import partial
 from typing import Any, TypeVar
 
 from django.db import transaction
@@ -13,7 +14,7 @@ from nerima_core.history.writing import Actor, Write
 from nerima_core.organization import rules
 from nerima_core.organization.locks import lock_parents
 from nerima_core.organization.models import User
-from nerima_core.organization.paper_approvals import note_of, works_alone
+from nerima_core.organization.paper_approvals import PaperApproval, note_of, works_alone
 from registry.activities.cells.services import end_review
 from registry.activities.coming import TIMELINES
 from registry.activities.custom_fields import values as custom_values
@@ -102,10 +103,10 @@ def hand_on(version: Version, *, actor: Actor) -> Version:
 
 
 @transaction.atomic
-def approve(version: Version, *, actor: Actor) -> Version:
+def approve(version: Version, *, actor: Actor, on_paper: PaperApproval | None = None) -> Version:
     """課長承認: on to the office. Raises NotPermitted, PaperApprovalMissing."""
     version, parts = _locked(version, actor, "approve")
-    note = note_of(actor, action(version, "approve"), version)
+    note = note_of(actor, action(version, "approve"), version, on_paper)
     for part in _open_to(actor, "approve", parts, version):
         write = Write(actor, action(part, "approve"), note)
         store(part, write, status=Status.SUBMITTED)
@@ -173,13 +174,13 @@ def register_companions(lead: FiledVersion, *, on: date, **arguments: Any) -> No
 
 
 @transaction.atomic
-def complete(version: Version, *, on: date, actor: Actor, **options: Any) -> Version:
+def complete(version: Version, *, on: date, actor: Actor, on_paper: PaperApproval | None, **options: Any) -> Version:
     """The only officer's one step, from any state to the publication. Raises PaperApprovalMissing, and as each step."""
-    for status, step in ((Status.DRAFT, hand_on), (Status.AWAITING_HEAD, approve)):
+    for status, step in ((Status.DRAFT, hand_on), (Status.AWAITING_HEAD, partial(approve, on_paper=on_paper))):
         version.refresh_from_db()
         if waiting := [part for part in parts_of(version) if part.status == status]:
             step(waiting[0], actor=actor)
-    return register(version, on=on, actor=actor, **options)
+    return register(version, on=on, actor=actor, on_paper=on_paper, **options)
 
 
 def _locked(version: Version, actor: Actor, step: str) -> tuple[Version, list[Any]]:

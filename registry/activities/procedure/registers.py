@@ -17,6 +17,7 @@ from nerima_core.organization import rules
 from nerima_core.organization.charge_holders import holders
 from nerima_core.organization.locks import lock_parents, lock_rows
 from nerima_core.organization.models import Department, Role
+from nerima_core.organization.paper_approvals import PaperApproval
 from registry.activities.coming import CARRY, Content, Plan, Timeline, lasting, version_on
 from registry.activities.custom_fields import values as custom_values
 from registry.activities.duplicates import is_nearly_same
@@ -134,9 +135,12 @@ class Register(Timeline):
                 raise ValidationError({"starts_on": f"「{draft.replaces.name}」：{fault}"})
             draft.starts_on = on
 
-    def enter(self, version: Any, write: Write, *, on: date, registered_on: date | None) -> Any:
+    def enter(
+        self, version: Any, write: Write, *, on: date, registered_on: date | None, on_paper: PaperApproval | None
+    ) -> Any:
         """登録: in force from `on` until what is registered for a later day. Raises PaperApprovalMissing."""
-        write, version.registered_on = with_paper_approval(version, write), registered_on or on
+        write = with_paper_approval(version, write, on_paper)
+        version.registered_on = registered_on or on
         if version.replaces is None:
             return store(version, write, status=Status.REGISTERED, valid_from=on)
         self.lock(version)

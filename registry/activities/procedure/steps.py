@@ -13,7 +13,7 @@ from nerima_core.history.models import TrackedModel
 from nerima_core.history.versions import too_early
 from nerima_core.history.writing import Actor, Write
 from nerima_core.organization.models import User
-from nerima_core.organization.paper_approvals import given_by, works_alone
+from nerima_core.organization.paper_approvals import PaperApproval, require_approval, works_alone
 from registry.activities.models import ActivityStatus
 from registry.activities.signals import row_rewriting
 
@@ -82,17 +82,18 @@ def ask_for_end(draft: Any, on: date | None, write: Write, *, since: date | None
     draft.ends_on, draft.end_reason = on, write.reason.strip()
 
 
-def close_request(request: Row, write: Write) -> Row:
+def close_request(request: Row, write: Write, on_paper: PaperApproval | None) -> Row:
     """A request for 廃止 is granted: it makes way for the abolition. Raises PaperApprovalMissing."""
-    return store(request, with_paper_approval(request, write), status=Status.WITHDRAWN)
+    return store(request, with_paper_approval(request, write, on_paper), status=Status.WITHDRAWN)
 
 
-def with_paper_approval(version: TrackedModel, write: Write) -> Write:
+def with_paper_approval(version: TrackedModel, write: Write, on_paper: PaperApproval | None) -> Write:
     """Nobody checks what the only officer has submitted, so they name its 決裁 on paper."""
     if isinstance(actor := write.actor, User) and works_alone(actor):
         submitters = version.history.filter(action__startswith="submit_").values_list("history_user_id", flat=True)
         if submitters.first() == actor.pk:
-            return replace(write, reason=f"{write.reason} {given_by(actor, write.action, version)}".strip())
+            approval = require_approval(on_paper, write.action, version)
+            return replace(write, reason=f"{write.reason} {approval}".strip())
     return write
 
 

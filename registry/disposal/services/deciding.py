@@ -14,6 +14,7 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from nerima_core.organization import paper_approvals, rules
 from nerima_core.organization.models import Department
+from nerima_core.organization.paper_approvals import PaperApproval
 from registry.disposal import kinds
 from registry.disposal.models import Disposal, DisposalItem, DisposalStatus
 from registry.disposal.running_out import Key, RunOut, run_out
@@ -89,15 +90,17 @@ def seal_of(items: Iterable[DisposalItem]) -> str:
     return sha256(",".join(str(pk) for pk in sorted(item.pk for item in items)).encode()).hexdigest()
 
 
-def decide_disposal(disposal: Disposal, *, seen: str, on: date, actor: Actor) -> Disposal:
+def decide_disposal(
+    disposal: Disposal, *, seen: str, on: date, actor: Actor, on_paper: PaperApproval | None = None
+) -> Disposal:
     """廃棄の決定: destroy what is due on the list, and nothing when one of it cannot be destroyed.
 
     `seen`: the `seal_of` what was confirmed. Raises NotPermitted (also when it was decided before), NothingDue,
-    ListChanged, DepartmentsAwaited, InUseAgain.
+    ListChanged, DepartmentsAwaited, InUseAgain, PaperApprovalMissing.
     """
     prepare(disposal)
     with write_lock.named_transaction(NAME):
-        disposal = record_decision(disposal, run_out(disposal), seen=seen, on=on, actor=actor)
+        disposal = record_decision(disposal, run_out(disposal), seen=seen, on=on, actor=actor, on_paper=on_paper)
         for item in disposal.items.due():
             destroy(item, on=on, actor=actor)
         return record_end(disposal, on=on, actor=actor)
@@ -110,7 +113,13 @@ def prepare(disposal: Disposal) -> None:
 
 
 def record_decision(
-    disposal: Disposal, expired: Mapping[Key, RunOut], *, seen: str, on: date, actor: Actor
+    disposal: Disposal,
+    expired: Mapping[Key, RunOut],
+    *,
+    seen: str,
+    on: date,
+    actor: Actor,
+    on_paper: PaperApproval | None,
 ) -> Disposal:
     """Check the list against `expired`, its `run_out`, and close it to changes. Raises as `decide_disposal`."""
     disposal = locked(disposal, actor, ACTION)
@@ -123,7 +132,7 @@ def record_decision(
     still = {key for key, found in expired.items() if found.years is not None}
     if again := [item for item in items if (item.kind, item.document) not in still]:
         raise InUseAgain(again)
-    note = paper_approvals.note_of(actor, ACTION, disposal)
+    note = paper_approvals.note_of(actor, ACTION, disposal, on_paper)
     return disposal.store_as(actor, action=ACTION, reason=note, status=DisposalStatus.RUNNING)
 
 

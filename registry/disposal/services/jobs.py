@@ -15,6 +15,7 @@ from nerima_core.notices.progress import Progress
 from nerima_core.notices.services import tell
 from nerima_core.organization.locks import lock_rows
 from nerima_core.organization.models import User
+from nerima_core.organization.paper_approvals import PaperApproval
 from registry.disposal import kinds
 from registry.disposal.models import Disposal, DisposalItem, DisposalStatus, ItemStatus
 from registry.disposal.running_out import is_run_out, run_out
@@ -25,11 +26,13 @@ KIND = "disposal"
 SPARED = "決定の後に廃棄の対象でなくなったため、廃棄していません"
 
 
-def start_disposal(disposal: Disposal, *, seen: str, on: date, actor: User) -> Job:
+def start_disposal(
+    disposal: Disposal, *, seen: str, on: date, actor: User, on_paper: PaperApproval | None = None
+) -> Job:
     """Record the decision and leave the destruction to the worker. Raises as `decide_disposal`."""
     expired = run_out(disposal)  # before the lock is taken; the job checks each document again
     with transaction.atomic():
-        disposal = deciding.record_decision(disposal, expired, seen=seen, on=on, actor=actor)
+        disposal = deciding.record_decision(disposal, expired, seen=seen, on=on, actor=actor, on_paper=on_paper)
         title = f"{disposal.year_label}の文書の廃棄"
         return jobs.start(KIND, title=title, owner=actor, arguments={"disposal": disposal.pk})
 

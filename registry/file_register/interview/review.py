@@ -15,7 +15,7 @@ from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
 from nerima_core.organization.paper_approvals import PaperApprovalMissing, works_alone
 from nerima_core.web.forms import StepForm
-from nerima_core.web.paper_approvals import PaperApprovalForm
+from nerima_core.web.paper_approvals import PaperApprovalForm, PaperApprovalMixin, sent_approval
 from registry.activities.cells.filing import Filing
 from registry.activities.cells.lines import PlacedComment, SheetLine
 from registry.activities.cells.states import SEE_COMMENTS
@@ -152,7 +152,8 @@ class HandOnView(FilingView):
         if self.filing.open:
             raise DomainError("未対応のコメントがあります。修正するか、修正しない理由を回答してください。")
         if self.is_alone:  # on a copy: after a refusal the page shows the draft
-            return filings.complete(copy(self.object), actor=self.user, **form.cleaned_data)
+            on_paper = sent_approval(self.request)
+            return filings.complete(copy(self.object), actor=self.user, on_paper=on_paper, **form.cleaned_data)
         return self.call_service()
 
     def get_success_message(self, result: Version) -> str:
@@ -214,7 +215,7 @@ class ApproveView(HandOnView, FilingReviewView):
         return super().get_button() if self.is_alone else ("承認", "承認すると、情報公開課に提出されます。")
 
 
-class RegisterView(FilingReviewView):
+class RegisterView(PaperApprovalMixin, FilingReviewView):
     step = "register"
     service = filings.register
     form_class = FilingRegistrationForm

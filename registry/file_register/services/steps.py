@@ -16,6 +16,7 @@ from nerima_core.history.writing import SYSTEM, Actor, Write
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
 from nerima_core.organization.models.departments import heir_for
+from nerima_core.organization.paper_approvals import PaperApproval
 from registry.activities.coming import lasting
 from registry.activities.models import UNDECIDED, Activity, ActivityVersion
 from registry.activities.procedure import filings, steps
@@ -63,7 +64,13 @@ def withdraw_personal_file(version: PersonalFileVersion, *, reason: str, actor: 
 
 @transaction.atomic
 def register_personal_file(
-    version: PersonalFileVersion, *, on: date, actor: Actor, reason: str = "", registered_on: date | None = None
+    version: PersonalFileVersion,
+    *,
+    on: date,
+    actor: Actor,
+    reason: str = "",
+    registered_on: date | None = None,
+    on_paper: PaperApproval | None = None,
 ) -> PersonalFileVersion:
     """個人情報ファイルの登録: put a submitted version into force from `on`, and end the one that it replaces.
 
@@ -78,7 +85,7 @@ def register_personal_file(
         raise ValidationError({"on": f"「{version.name}」：{fault}"})
     if version.ends_on:
         last = its.last_before_end(version, on, write)
-        steps.close_request(version, write)
+        steps.close_request(version, write, on_paper)
         business = version.filed_with.replaces if version.filed_with else None  # whose notice stands for both
         is_joint = business is not None and (business.abolished_on, business.department) == (on, version.department)
         abolish_personal_file(last, on=on, reason=version.end_reason, actor=actor, notify=not is_joint)
@@ -86,7 +93,7 @@ def register_personal_file(
     refuse_before_activity(version, on)
     if coming := version.coming_count:
         count_today(version.file, coming, actor)
-    return follow_split(its.enter(version, write, on=on, registered_on=registered_on), write)
+    return follow_split(its.enter(version, write, on=on, registered_on=registered_on, on_paper=on_paper), write)
 
 
 def refuse_before_activity(version: PersonalFileVersion, on: date) -> None:

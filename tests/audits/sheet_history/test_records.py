@@ -338,9 +338,9 @@ def test_the_approver_of_a_paper_approval_is_not_the_officer_who_typed_it(ward):
     steps.request_approval(record.proposal, actor=ward.clerk)
     choose_one_officer()
     officer = person(Role.OFFICE)
-    officer.paper_approval = PaperApproval(contracts.TODAY, "紙の課長")
-    steps.approve_proposal(record.proposal, actor=officer)
-    renewals.submit_renewal(contracts.marked(ward.department, officer), actor=officer)
+    approval = PaperApproval(contracts.TODAY, "紙の課長")
+    steps.approve_proposal(record.proposal, actor=officer, on_paper=approval)
+    renewals.submit_renewal(contracts.marked(ward.department, officer), actor=officer, on_paper=approval)
     for version, cell in [(record, "purpose"), (running.replaced_by.get(), "contract")]:
         assert "紙の課長決裁" in history_of(version, ward.auditor).cell(cell).panel[0].partition(" 承認 ")[2]
 

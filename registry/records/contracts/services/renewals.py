@@ -20,6 +20,7 @@ from nerima_core.organization.charge_holders import holders
 from nerima_core.organization.locks import lock_rows, locked
 from nerima_core.organization.models import Department, Role, User
 from nerima_core.organization.models.departments import heir_for
+from nerima_core.organization.paper_approvals import PaperApproval
 from nerima_core.organization.services import one_at_a_time
 from registry.activities.models import Activity
 from registry.records.contracts import yearly_contracts
@@ -112,23 +113,27 @@ def request_renewal(batch: RenewalBatch, *, actor: User) -> RenewalBatch:
 
 
 @transaction.atomic
-def submit_renewal(batch: RenewalBatch, *, actor: User) -> RenewalBatch:
+def submit_renewal(batch: RenewalBatch, *, actor: User, on_paper: PaperApproval | None = None) -> RenewalBatch:
     """A head approves a draft without being asked; the trail says so. Raises as `request_renewal`."""
     batch = locked(batch, actor, "submit_renewal")
     _require_complete(batch)
-    return _approve(batch, None, "submit_renewal", actor)
+    return _approve(batch, None, "submit_renewal", actor, on_paper)
 
 
 @write_lock.named_transaction("年度更新の承認")
-def approve_renewal(batch: RenewalBatch, *, version: str, actor: User) -> RenewalBatch:
+def approve_renewal(
+    batch: RenewalBatch, *, version: str, actor: User, on_paper: PaperApproval | None = None
+) -> RenewalBatch:
     """課長の承認. A contract that was changed, ended or transferred since the request is left out.
 
     `version`: `yearly_contracts.version_of` on the head's page. Raises RenewalRefused.
     """
-    return _approve(locked(batch, actor, "approve_renewal"), version, "approve_renewal", actor)
+    return _approve(locked(batch, actor, "approve_renewal"), version, "approve_renewal", actor, on_paper)
 
 
-def _approve(batch: RenewalBatch, version: str | None, action: str, actor: User) -> RenewalBatch:
+def _approve(
+    batch: RenewalBatch, version: str | None, action: str, actor: User, on_paper: PaperApproval | None
+) -> RenewalBatch:
     today, department = timezone.localdate(), _department(batch, actor)
     # Whoever begins a change or an end locks the record too, so what is read next stays true.
     records = OutsourcingVersion.objects.filter(pk__in=batch.lines.values("record")).order_by("pk")
@@ -143,7 +148,7 @@ def _approve(batch: RenewalBatch, version: str | None, action: str, actor: User)
     standing = [line for line in lines if not line.exclusion]
     if not standing:
         raise RenewalRefused("承認できる契約がありません。差戻しまたは取下げを行ってください。")
-    note = paper_approvals.note_of(actor, action, batch)
+    note = paper_approvals.note_of(actor, action, batch, on_paper)
     batch.status, batch.approved_by, batch.approved_on, batch.return_reason = BatchStatus.APPROVED, actor, today, ""
     renewal_effects.Effects(batch, department, actor, action).apply(standing)
     bulk.save_all_as(lines, actor, action=action)

@@ -18,6 +18,7 @@ from nerima_core.organization.models import Department
 from nerima_core.organization.models.departments import heir_for, successors_on
 from nerima_core.web.editing import ActionView, ServiceFormView
 from nerima_core.web.forms import ReasonForm
+from nerima_core.web.paper_approvals import PaperApprovalMixin, sent_approval
 from registry.activities.procedure.remainders import Scope
 from registry.activities.procedure.views import RemaindersMixin
 from registry.records.contracts import yearly_contracts
@@ -91,7 +92,9 @@ class RenewContractsView(ServiceFormView):
         batch: RenewalBatch = super().perform(form)
         if self.request.POST.get("then") != "next":
             return batch
-        return (renewals.submit_renewal if self.is_head else renewals.request_renewal)(batch, actor=self.user)
+        if self.is_head:
+            return renewals.submit_renewal(batch, actor=self.user, on_paper=sent_approval(self.request))
+        return renewals.request_renewal(batch, actor=self.user)
 
     def get_success_message(self, result: RenewalBatch) -> str:
         said = {BatchStatus.DRAFT: "保存しました。", BatchStatus.AWAITING_HEAD: "課長に承認を依頼しました。"}
@@ -136,7 +139,7 @@ def view_renewalbatch(request: HttpRequest, pk: int) -> HttpResponse:
     return render(request, "records/renewal.html", context)
 
 
-class ApproveRenewalView(ActionView):
+class ApproveRenewalView(PaperApprovalMixin, ActionView):
     queryset = BATCHES
     service = renewals.approve_renewal
     success_message = "年度更新を承認しました。"

@@ -10,6 +10,7 @@ from nerima_core.history.writing import Actor
 from nerima_core.organization import paper_approvals
 from nerima_core.organization.locks import locked
 from nerima_core.organization.models import Role
+from nerima_core.organization.paper_approvals import PaperApproval
 from registry.records.models import Confirmation, OutOfPurposeUseVersion, Party, Proposal, RecordVersion
 from registry.records.proposals.services.authorship import is_own_work
 from registry.records.proposals.services.errors import AlreadySettled, NotRevisable, WrittenByAnother
@@ -62,20 +63,34 @@ def request_approval(proposal: Proposal, *, actor: Actor, late_reason: str = "")
 
 
 @transaction.atomic
-def approve_proposal(proposal: Proposal, *, actor: Actor, on: date | None = None, late_reason: str = "") -> Proposal:
+def approve_proposal(
+    proposal: Proposal,
+    *,
+    actor: Actor,
+    on: date | None = None,
+    late_reason: str = "",
+    on_paper: PaperApproval | None = None,
+) -> Proposal:
     """課長承認: the head lets the file go to the office; `on` is the day that the sheets count as submitted."""
     proposal = locked(proposal, actor, "approve_proposal")
-    return _submit(proposal, actor=actor, action="approve_proposal", on=on, late_reason=late_reason)
+    return _submit(proposal, actor=actor, action="approve_proposal", on=on, late_reason=late_reason, on_paper=on_paper)
 
 
 @transaction.atomic
-def submit_proposal(proposal: Proposal, *, actor: Actor, on: date | None = None, late_reason: str = "") -> Proposal:
+def submit_proposal(
+    proposal: Proposal,
+    *,
+    actor: Actor,
+    on: date | None = None,
+    late_reason: str = "",
+    on_paper: PaperApproval | None = None,
+) -> Proposal:
     """自ら起案した案件の提出: what a head wrote, or took over; the trail says so. Raises WrittenByAnother."""
     proposal = locked(proposal, actor, "submit_proposal")
     if not is_own_work(proposal, actor):
         raise WrittenByAnother
     proposal.return_reason = ""
-    return _submit(proposal, actor=actor, action="submit_proposal", on=on, late_reason=late_reason)
+    return _submit(proposal, actor=actor, action="submit_proposal", on=on, late_reason=late_reason, on_paper=on_paper)
 
 
 def handed_in_on(proposal: Proposal) -> date:
@@ -91,13 +106,16 @@ def _tell_providers(proposal: Proposal, records: Iterable[RecordVersion], words:
     notify(set(asked) - {proposal.department, None}, words, "", actor=actor)
 
 
-def _submit(proposal: Proposal, *, actor: Actor, action: str, on: date | None, late_reason: str) -> Proposal:
+def _submit(
+    proposal: Proposal, *, actor: Actor, action: str, on: date | None, late_reason: str, on_paper: PaperApproval | None
+) -> Proposal:
     proposal.late_reason = late_reason.strip() or proposal.late_reason
     day = on or timezone.localdate()
     proposal.form_date = day  # the rules that hold are those of the day of submission
     records = proposal.records()
     require_complete(records)
-    providers, note = set(), paper_approvals.note_of(actor, action, proposal)
+    note = paper_approvals.note_of(actor, action, proposal, on_paper)
+    providers = set()
     for record in records:
         record.route = suggested_route(record, day)
         is_asked = isinstance(record, OutOfPurposeUseVersion) and not record.is_end

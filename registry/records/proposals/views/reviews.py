@@ -13,6 +13,7 @@ from nerima_core.history.facts import FactsChanged
 from nerima_core.organization.paper_approvals import works_alone
 from nerima_core.web.forms import StepForm
 from nerima_core.web.obstacles import Obstacle
+from nerima_core.web.paper_approvals import PaperApprovalMixin
 from nerima_core.web.steps import Link
 from registry.activities.cells.filing import Filing
 from registry.activities.cells.forms import ReviewForm
@@ -164,7 +165,7 @@ class RequestApprovalView(HandOnView):
     success_message = "課長に承認を依頼しました。"
 
 
-class SubmitProposalView(HandOnView):
+class SubmitProposalView(PaperApprovalMixin, HandOnView):
     service = steps.submit_proposal
     submit_label = "提出"
     explanation = "自ら起案した案件を、承認依頼をせずに提出します。その旨が変更履歴に残ります。"
@@ -193,7 +194,7 @@ class ProposalReviewView(FilingView, ReviewView):
         comment_on_proposal(self.proposal, part=part, places=[place], texts={name: text}, actor=self.user)
 
 
-class ApproveProposalView(ProposalReviewView):
+class ApproveProposalView(PaperApprovalMixin, ProposalReviewView):
     step_route = "approve_proposal"
     service = steps.approve_proposal
     submit_label = "承認"

@@ -1,0 +1,42 @@
+"""The response to a refusal that a view has let through."""
+
+import logging
+
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+
+from nerima_core.common.middleware import Middleware
+from nerima_core.history.errors import DomainError
+from nerima_core.organization.paper_approvals import PaperApprovalMissing
+from nerima_core.organization.rules import NotPermitted
+from nerima_core.printing import in_use
+from nerima_core.web.late_steps import answer_late
+from nerima_core.web.paper_approvals import ask_for_approval
+from nerima_privacy.home.errors import unavailable
+
+logger = logging.getLogger("home.middleware")  # the released name: log collectors filter by it
+
+
+class DomainErrorMiddleware(Middleware):
+    """409 with the refusal's Japanese message, 422 for a missing 決裁 on paper, and 503 while nothing can be written.
+
+    A view that fails on a stored layout's wording gets a 409 that names the part. A lack of permission stays 403.
+    """
+
+    def __call__(self, request: HttpRequest) -> HttpResponse:
+        with in_use.watch_layouts():
+            return self.get_response(request)
+
+    def process_exception(self, request: HttpRequest, exception: Exception) -> HttpResponse | None:
+        """None leaves any other fault to Django."""
+        if response := unavailable(request, exception):
+            logger.warning("could not write to the database")
+            return response
+        if isinstance(exception, PaperApprovalMissing):
+            return ask_for_approval(request, exception)
+        if isinstance(exception, NotPermitted):
+            return answer_late(request, exception)
+        refusal = in_use.broken_layout_behind(exception) or exception
+        if isinstance(refusal, DomainError):
+            return render(request, "409.html", {"message": str(refusal)}, status=409)
+        return None

@@ -28,7 +28,7 @@ _SIDES = {
     Side.FUTURE: re.compile(r"\A(?!通知した).*回答期限|新しい期限|\A(?:資料の)?提出期限|締切日|予定日|希望する日"),
     Side.DUE: re.compile("期限"),
 }
-# What `common.middleware` says after a form was saved.
+# What `AfterStepMiddleware` says after a form was saved.
 completed_dates: ContextVar[list[str]] = ContextVar("completed_dates")
 
 

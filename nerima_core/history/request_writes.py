@@ -1,8 +1,9 @@
-"""Whether a request has changed a row for good. A refusal may redirect as a success does, and roll its writes back."""
+"""What a request has written. A refusal may redirect as a success does, and roll its writes back."""
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
+from dataclasses import dataclass, field
 
 from django.dispatch import receiver
 
@@ -13,16 +14,20 @@ from nerima_core.history.signals import rows_written
 from nerima_core.history.writing import current_request_id, current_write
 
 
+@dataclass
 class RequestWrites:
-    """The last row that a request wrote, other than to log an access."""
+    """The rows that a request has written, in order, and the actions for which it did. A logged access is none."""
 
-    row: TrackedModel | None = None
-    request_id = ""
+    rows: list[TrackedModel] = field(default_factory=list)
+    actions: set[str] = field(default_factory=set)
+    request_id: str = ""
 
     def were_kept(self) -> bool:
-        if self.row is None:
+        """Whether the trail holds the last of them."""
+        if not self.rows:
             return False
-        trail = type(self.row).history.filter(**{self.row._meta.pk.attname: self.row.pk})
+        row = self.rows[-1]
+        trail = type(row).history.filter(**{row._meta.pk.attname: row.pk})
         return bool(trail.filter(request_id=self.request_id).exists())
 
 
@@ -40,7 +45,11 @@ def watch_writes() -> Iterator[RequestWrites]:
 def _note(rows: Sequence[TrackedModel], **signal: object) -> None:
     writes = _WRITES.get()
     write = current_write()
-    if writes is None or (write and actions.effect(write.action) is actions.Effect.LOOK):
+    if writes is None or not current_request_id():  # what falls due is written without an id, as by the worker
         return
-    writes.row = rows[-1]
+    if write and actions.effect(write.action) is actions.Effect.LOOK:
+        return
+    writes.rows += rows
     writes.request_id = current_request_id()
+    if write:
+        writes.actions.add(write.action)

@@ -5,7 +5,7 @@ hour old. A cookie needs no query, and holds on every host.
 """
 
 import time
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 from typing import NamedTuple
 from urllib.parse import urlsplit
 from zlib import crc32
@@ -15,7 +15,7 @@ from django.core import signing
 from django.http import HttpRequest, HttpResponse
 from django.utils import timezone
 
-from nerima_core.history.request_writes import watch_writes
+from nerima_core.history.request_writes import RequestWrites
 from nerima_core.organization.permissions import RULES
 from nerima_core.organization.permissions.grants import EDITS
 
@@ -53,22 +53,15 @@ def known(request: HttpRequest) -> int | None:
     return count.total if count else None
 
 
-class MenuCountsMiddleware:
-    """Stores a remembered count, and takes a task off it with each step that the audit trail confirms."""
-
-    def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
-        self.get_response = get_response
-
-    def __call__(self, request: HttpRequest) -> HttpResponse:
-        with watch_writes() as writes:
-            response = self.get_response(request)
-        count = getattr(request, _ATTRIBUTE, None)
-        if is_step(request, response) and (lowered := _after_step(request, response)) and writes.were_kept():
-            count = lowered
-        if count:
-            value, is_secure = signing.dumps(count, salt=_salt(request)), settings.SESSION_COOKIE_SECURE
-            response.set_cookie(settings.COUNTS_COOKIE_NAME, value, secure=is_secure, httponly=True, samesite="Lax")
-        return response
+def store(request: HttpRequest, response: HttpResponse, writes: RequestWrites) -> None:
+    """Store a remembered count, or take a task off the stored one for a step that the audit trail confirms."""
+    count = getattr(request, _ATTRIBUTE, None)
+    if is_step(request, response) and (lowered := _after_step(request, response)) and writes.were_kept():
+        count = lowered
+    if count:
+        value = signing.dumps(count, salt=_salt(request))
+        is_secure = settings.SESSION_COOKIE_SECURE
+        response.set_cookie(settings.COUNTS_COOKIE_NAME, value, secure=is_secure, httponly=True, samesite="Lax")
 
 
 def is_step(request: HttpRequest, response: HttpResponse) -> bool:

@@ -11,12 +11,11 @@ class PublicConfig(AppConfig):
     def ready(self) -> None:
         from incidents.models import IncidentKind
         from nerima_core.common import counter, publication
-        from nerima_core.history.signals import rows_written
         from nerima_privacy.public import incidents, registers, setting
         from nerima_privacy.public.demo import load_policies
         from nerima_privacy.public.documents import register_documents
         from nerima_privacy.public.services import keep_published_kind
-        from nerima_privacy.public.site import changes, middleware, services
+        from nerima_privacy.public.site import changes, services
         from nerima_privacy.reports import facts
         from registry.activities.custom_fields.services import PUBLISHED_VERSIONS
         from registry.records.demo.demo import register_part
@@ -29,5 +28,4 @@ class PublicConfig(AppConfig):
         publication.CHECKS.append(changes.is_pending)
         facts.READABLE.append(changes.readable_on)
         pre_save.connect(keep_published_kind, sender=IncidentKind)
-        rows_written.connect(middleware.note_action)
         services.register_export()

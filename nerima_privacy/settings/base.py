@@ -71,6 +71,7 @@ PROJECT_APPS = [
 ]
 INSTALLED_APPS.append("nerima_privacy.admin_config.WardAdminConfig")  # Django's admin, and no app of ours
 
+# tests/setup/test_request_path.py gives the reasons for this order.
 MIDDLEWARE = [
     "django.middleware.security.SecurityMiddleware",
     "django_permissions_policy.PermissionsPolicyMiddleware",
@@ -88,18 +89,12 @@ MIDDLEWARE = [
     "allauth.account.middleware.AccountMiddleware",
     "nerima_core.signin.middleware.StaffOnlyMiddleware",
     "django.contrib.messages.middleware.MessageMiddleware",
-    "nerima_core.common.middleware.DateEchoMiddleware",
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
     "django_htmx.middleware.HtmxMiddleware",
     "nerima_core.organization.middleware.PermissionTableMiddleware",
     "nerima_core.signin.limits.LimitMiddleware",
-    "registry.activities.custom_fields.middleware.CustomFieldsMiddleware",
-    "registry.activities.transfers.middleware.DueTransfersMiddleware",
-    "registry.activities.copies.middleware.CopiesMiddleware",
-    "nerima_privacy.public.site.middleware.publication_messages",
-    "nerima_core.dispatches.middleware.LapsedApprovalsMiddleware",
-    "nerima_core.web.menu_counts.MenuCountsMiddleware",
-    "nerima_core.web.tasks.notices.DoneNoticesMiddleware",
+    "registry.activities.middleware.RegistryMiddleware",
+    "nerima_privacy.after_step.AfterStepMiddleware",
     "nerima_privacy.domain_errors.DomainErrorMiddleware",
     "nerima_core.web.second_presses.SecondPressMiddleware",
     "nerima_core.exchange.slow_requests.SlowRequestMiddleware",

@@ -23,12 +23,12 @@ class RegistryConfig(AppConfig):
         from nerima_core.organization.moves import cancellations
         from nerima_core.organization.signals import work_moved
         from registry.activities.coming import CARRY, LATE_ACTIONS, TIMELINES
-        from registry.activities.copies import departments, middleware, services  # noqa: F401  the first declares its source
+        from registry.activities.copies import departments, services  # noqa: F401  the first declares its source
         from registry.activities.copies.jobs import finish_without_job
         from registry.activities.corrections import ACTIVITIES, transfers_in_the_way
-        from registry.activities.custom_fields.middleware import clear_cache
         from registry.activities.impact_subjects import register_subjects
         from registry.activities.models import ActivityTransfer, CustomField, EntryUpdate
+        from registry.activities.models.custom_fields import clear_cache
         from registry.activities.moving import register_shares
         from registry.activities.numbering import require_numbers_fit
         from registry.activities.plans.services import CALL_OFF, LAPSE, MOVE, lapse_outdated
@@ -66,6 +66,5 @@ class RegistryConfig(AppConfig):
         auth.ANNOTATIONS["next_update_on"] = Subquery(EntryUpdate.objects.due(date.max).values("on")[:1])
         housekeeping.register(finish_without_job, "変更の一括反映")
         jobs.register(services.JOB, services.work, name="変更の一括反映", resumable=True)
-        rows_written.connect(middleware.note_saved)
         rows_written.connect(clear_cache, sender=CustomField)
         auth.ANNOTATIONS["has_custom_fields"] = Exists(CustomField.objects.all())

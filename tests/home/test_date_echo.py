@@ -4,6 +4,7 @@ from datetime import date
 
 import pytest
 from django import forms
+from django.contrib.auth.models import AnonymousUser
 from django.contrib.messages.storage.cookie import CookieStorage
 from django.http import HttpResponseRedirect
 from django.urls import reverse
@@ -12,9 +13,9 @@ from django.utils import timezone
 from incidents.cases.forms.facts import OccurrenceField
 from nerima_core.common.formfields import WholeDateField
 from nerima_core.common.forms import WardForm
-from nerima_core.common.middleware import DateEchoMiddleware
 from nerima_core.organization.models import Role
 from nerima_core.web.forms import ECHO
+from nerima_privacy.after_step import AfterStepMiddleware
 from nerima_privacy.home.views import date_echo
 from tests.client import Client
 from tests.organization.factories import person
@@ -100,8 +101,9 @@ def test_a_day_without_its_year_is_echoed_also_without_javascript(rf, monkeypatc
     typed = {"noticed_on": "1/10 9:30", "due_on": "12月24日", "occurred_on": "4月～9月"}
     request = rf.post("/", typed)
     request._messages = CookieStorage(request)
+    request.user = AnonymousUser()
     form = Form(typed)
-    DateEchoMiddleware(lambda _: HttpResponseRedirect("/") if form.is_valid() else None)(request)
+    AfterStepMiddleware(lambda _: HttpResponseRedirect("/") if form.is_valid() else None)(request)
     assert (form.cleaned_data["noticed_on"], form.cleaned_data["due_on"]) == (date(2026, 1, 10), date(2027, 12, 24))
     assert form.cleaned_data["occurred_on"].text == "令和8年4月～令和8年9月"
     assert "回答期限の「12月24日」は、令和9年12月24日としました。" in str(*request._messages)

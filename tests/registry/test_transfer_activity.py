@@ -260,7 +260,9 @@ def test_a_day_or_a_department_that_does_not_fit_is_refused(ward):
 
 
 def test_the_office_transfers_completes_and_undoes_from_the_page(ward, sign_in, monkeypatch, settings):
-    settings.MIDDLEWARE = [name for name in settings.MIDDLEWARE if "DueTransfers" not in name]  # as after a refusal
+    settings.MIDDLEWARE = [
+        name for name in settings.MIDDLEWARE if "RegistryMiddleware" not in name
+    ]  # as after a refusal
     office, page = sign_in(ward.office), reverse("view_activity", args=[ward.business.activity_id])
     url = reverse("transfer_activity", args=[ward.business.pk])
     assert url in office.get(page).text

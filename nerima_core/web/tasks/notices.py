@@ -1,7 +1,7 @@
 """A notice that asks for a task is read once that task is done, by whomever."""
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 from datetime import date
 from urllib.parse import urlsplit
 
@@ -46,16 +46,9 @@ def _done(user: User, day: date, keys: Iterable[str]) -> set[str]:
     return done
 
 
-class DoneNoticesMiddleware:
-    """After a step: the user's own notices, and everybody's that lead to the same case. The hourly round does all."""
-
-    def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
-        self.get_response = get_response
-
-    def __call__(self, request: HttpRequest) -> HttpResponse:
-        response = self.get_response(request)
-        if menu_counts.is_step(request, response):
-            own = Notice.objects.filter(user=request.user.pk, read_at=None).exclude(tasks="")
-            same_case = Q(url=urlsplit(response["Location"]).path) | Q(tasks__in=own.values("tasks"))
-            read_done(timezone.localdate(), same_case)
-        return response
+def read_done_by_step(request: HttpRequest, response: HttpResponse) -> None:
+    """Check the user's own notices, and everybody's that lead to the same case. The hourly round checks all."""
+    if menu_counts.is_step(request, response):
+        own = Notice.objects.filter(user=request.user.pk, read_at=None).exclude(tasks="")
+        same_case = Q(url=urlsplit(response["Location"]).path) | Q(tasks__in=own.values("tasks"))
+        read_done(timezone.localdate(), same_case)

@@ -108,7 +108,7 @@ class DefinitionCache:
     fields: list[CustomField] | None = None
 
 
-# Only a request has one (registry.custom_fields.middleware).
+# Only a request has one (RegistryMiddleware).
 REQUEST_CACHE: ContextVar[DefinitionCache] = ContextVar("custom_fields")
 
 
@@ -118,6 +118,11 @@ def defined_fields(register: str = "") -> list[CustomField]:
     if cache.fields is None:
         cache.fields = list(CustomField.objects.all())
     return [field for field in cache.fields if register in ("", field.register)]
+
+
+def clear_cache(**signal: object) -> None:
+    """Let the rest of the request see a definition that it has written."""
+    REQUEST_CACHE.get(DefinitionCache()).fields = None
 
 
 class CustomValuesField(models.JSONField):

@@ -1,0 +1,83 @@
+"""What follows a step, on whichever page it was taken. A base view would miss the function views and the admin."""
+
+import logging
+from dataclasses import dataclass
+
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponse
+
+from nerima_core.common.contexts import set_to
+from nerima_core.common.fields import completed_dates
+from nerima_core.common.middleware import Middleware
+from nerima_core.dispatches.services.lapses import lapse_changed_approvals
+from nerima_core.history.request_writes import RequestWrites, watch_writes
+from nerima_core.web import menu_counts
+from nerima_core.web.tasks.notices import read_done_by_step
+from nerima_privacy.public.site.announcements import announce_site_update
+from registry.activities.copies.announcements import announce_outdated_entries
+
+logger = logging.getLogger("nerima_privacy.after_step")
+
+
+@dataclass(frozen=True)
+class AnsweredRequest:
+    request: HttpRequest
+    response: HttpResponse
+    writes: RequestWrites
+    date_sentences: list[str]  # which day was taken for each date without a year
+
+    @property
+    def leads_on(self) -> bool:
+        """A form that is taken leads on, and one that is refused comes back."""
+        return self.response.has_header("Location") or self.response.has_header("HX-Redirect")
+
+
+class AfterStepMiddleware(Middleware):
+    """Makes the calls of `FOLLOW_UPS` in turn. The step is saved already, so one that fails is only logged."""
+
+    def __call__(self, request: HttpRequest) -> HttpResponse:
+        date_sentences: list[str] = []
+        with watch_writes() as writes, set_to(completed_dates, date_sentences):
+            response = self.get_response(request)
+        answered = AnsweredRequest(request, response, writes, date_sentences)
+        for follow_up in FOLLOW_UPS:
+            try:
+                follow_up(answered)
+            except Exception:
+                logger.exception("%s failed after the view", follow_up.__name__)
+        return response
+
+
+def read_done_notices(answered: AnsweredRequest) -> None:
+    read_done_by_step(answered.request, answered.response)
+
+
+def store_menu_count(answered: AnsweredRequest) -> None:
+    menu_counts.store(answered.request, answered.response, answered.writes)
+
+
+def lapse_approvals(answered: AnsweredRequest) -> None:
+    """Whether any paper is submitted is read with the user, so most requests cost no query."""
+    is_write = answered.request.method == "POST" and answered.response.status_code < 400
+    if is_write and getattr(answered.request.user, "has_submitted_papers", False):
+        lapse_changed_approvals()
+
+
+def announce_publication(answered: AnsweredRequest) -> None:
+    if answered.leads_on:
+        announce_site_update(answered.request, answered.writes.actions)
+
+
+def announce_copies(answered: AnsweredRequest) -> None:
+    if answered.leads_on:
+        announce_outdated_entries(answered.request, answered.writes.rows)
+
+
+def echo_dates(answered: AnsweredRequest) -> None:
+    """Without JavaScript there is no echo beside the field, unless the form is refused."""
+    if answered.date_sentences and answered.request.method == "POST" and answered.leads_on:
+        messages.info(answered.request, "".join(dict.fromkeys(answered.date_sentences)))
+
+
+# The messages are shown in this order.
+FOLLOW_UPS = (read_done_notices, store_menu_count, lapse_approvals, announce_publication, announce_copies, echo_dates)

@@ -1,0 +1,1 @@
+"""Checks on the departments: safeguards, assessments, audits and complaints."""

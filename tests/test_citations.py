@@ -102,9 +102,9 @@ def test_the_scan_tells_good_citations_from_bad():
 
 
 def test_the_indexes_lead_to_every_page():
-    for index, pages in (("README.md", "*.md"), ("architecture.md", "decisions/*.md")):
+    for index, pages in (("README.md", "*.md"), ("decisions/README.md", "decisions/*.md")):
         targets = LINK.findall((DOCS / index).read_text(encoding="utf-8"))
-        linked = {DOCS / target.partition("#")[0] for target in targets}
+        linked = {(DOCS / index).parent / target.partition("#")[0] for target in targets}
         assert set(DOCS.glob(pages)) - linked - {DOCS / index} == set()
 
 

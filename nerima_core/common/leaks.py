@@ -120,6 +120,7 @@ ENCRYPTED_ARTICLES = {
 # 規則第44条第1項 「速やかに」: the Commission's yardstick is three to five days, the day of knowing being the first.
 PROMPT_DAYS = (3, 5)
 # 同条第2項: thirty days, sixty for a case done with a wrongful purpose.
+# These have no date. To spare old incidents, make new numbers depend on the day of knowing.
 FINAL_DAYS, LONG_FINAL_DAYS = 30, 60
 
 

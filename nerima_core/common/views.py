@@ -41,7 +41,7 @@ def as_of(request: HttpRequest) -> AsOf:
 
 
 def answer_form(request: HttpRequest, template: str, context: dict[str, Any], *, invalid: bool) -> HttpResponse:
-    """A page with a form: 200 when it is fresh, 422 when what was typed is refused (docs/architecture.md#a-request)."""
+    """A page with a form: 200 when it is fresh, 422 when what was typed is refused."""
     return render(request, template, context, status=422 if invalid else 200)
 
 

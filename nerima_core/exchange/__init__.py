@@ -1,0 +1,1 @@
+"""Import and export of registers, batch printing, and slow requests as jobs. Start at `registers.py`."""

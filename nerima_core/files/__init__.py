@@ -1,0 +1,1 @@
+"""Stored files, the check for hidden content, and blacking out pages. Start at `services.py`."""

@@ -11,6 +11,10 @@ does not declare goes unnoticed:
 
 Personal facts are either passed with their case's `key`, and then stored as keyed digests, or their snapshot is stored
 encrypted. Without a snapshot nothing differs: for a row of an earlier release, pass one of what the row itself proves.
+
+The comparison sees that a text differs, but not what the change means: where that matters, the form that edits the
+fact asks. It also rewrites nothing: where a copy must change at once, a service writes it. A sheet, an agenda and
+minutes store no snapshot, since the trail shows which of their words were copied and which were typed.
 """
 
 from collections.abc import Iterable, Mapping, Sequence

@@ -1,0 +1,1 @@
+"""Jobs, notifications and mail. Start at `jobs.py`."""

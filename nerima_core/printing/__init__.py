@@ -1,0 +1,1 @@
+"""Sheet layouts, PDF and Word. Start at `sheets.py`."""

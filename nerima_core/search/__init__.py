@@ -1,0 +1,1 @@
+"""The search index. Start at `queries.py`."""

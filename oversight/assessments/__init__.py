@@ -1,0 +1,1 @@
+"""特定個人情報保護評価. Start at `standing.py`."""

@@ -1,0 +1,1 @@
+"""Complaints (苦情), encrypted as requests are. Start at `services.py`."""

@@ -1,0 +1,1 @@
+"""Retention periods and disposal. Start at `kinds.py`."""

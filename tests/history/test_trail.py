@@ -80,12 +80,6 @@ def test_no_exemption_outlives_its_table():
     assert set(EXEMPT) <= {model._meta.label for model in models()}
 
 
-def test_the_docs_list_the_exempt_tables():
-    page = (settings.BASE_DIR / "docs" / "architecture.md").read_text(encoding="utf-8")
-    cells = re.findall(r"^\| (.+?) \|", page.partition("## What is not tracked")[2], re.MULTILINE)
-    assert set(re.findall(r"`(\w+)`", "".join(cells))) == {label.partition(".")[2] for label in EXEMPT}
-
-
 @pytest.mark.parametrize("model", models(), ids=lambda model: model._meta.label)
 def test_a_history_table_has_a_text_reason_and_no_foreign_key_that_could_be_blanked(model):
     if model._meta.label in EXEMPT:

@@ -33,7 +33,7 @@ class IncidentsConfig(AppConfig):
         from registry.records.demo.demo import register_part
 
         register_count("事故", Incident.objects.as_of, "view_incident")
-        for part in (load_incidents, load_publication, load_statements):
+        for part in (load_incidents, load_statements, load_publication):
             register_part(part)
         ordinance_categories.register_source(
             lambda day: LeakPolicy.objects.as_of(day).filter(names_ordinance_care=False).exists()

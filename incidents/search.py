@@ -8,6 +8,7 @@ from typing import Any
 from django.urls import reverse
 
 from incidents.models import (
+    AccountVersion,
     CauseCode,
     Incident,
     IncidentDepartment,
@@ -26,7 +27,7 @@ KIND = "incident"
 _PLACE = 10  # stands in primary keys of documents: never changed, never used twice
 # How a state is shown (ui/_state.html has no word of its own for a case).
 # The columns of a case that hold words of its own.
-_TEXTS = ("summary", "cause", "actor_note", "data_items", "secondary_damage_note", "public_summary", "cancel_reason")
+_TEXTS = ("summary", "cause", "actor_note", "data_items", "secondary_damage_note", "cancel_reason")
 _PARTS: Sequence[tuple[type[Any], str]] = ((TimelineEvent, "経緯"), (Measure, "再発防止策"))
 
 
@@ -44,7 +45,7 @@ def register_documents() -> None:
                 Incident: lambda rows: [row.pk for row in rows],
                 **{
                     part: lambda rows: {row.incident_id for row in rows}
-                    for part in (IncidentDepartment, TimelineEvent, Measure, Telling)
+                    for part in (IncidentDepartment, TimelineEvent, Measure, Telling, AccountVersion)
                 },
                 IncidentKind: lambda rows: cases_of("kind", rows),
                 CauseCode: lambda rows: cases_of("cause_code", rows),
@@ -105,6 +106,9 @@ def _parts(identities: Collection[int]) -> Mapping[int, list[Line]]:
             found[row.incident_id].append(Line(label, row.text))
     for row in Telling.objects.filter(**standing).order_by("told_on", "pk"):
         found[row.incident_id].append(Line("報告・通知先", "\n".join(filter(None, [row.name, row.asked, row.note]))))
+    summaries = AccountVersion.objects.filter(incident__in=identities).values_list("incident", "summary")
+    for key, summary in dict(summaries).items():  # the last version's
+        found[key].append(Line("対外説明", summary))
     return found
 
 

@@ -4,24 +4,19 @@ import logging
 from datetime import timedelta
 
 from django.db import DEFAULT_DB_ALIAS, transaction
-from django.db.models import Q
 from django.utils import timezone
 
+from incidents.account import conversion as account_conversion
 from incidents.audiences import conversion
-from incidents.audiences.accounts import present_account
-from incidents.audiences.causes import cause_of
 from incidents.models import (
-    Audience,
     CauseCode,
-    FactRecord,
     Incident,
     IncidentKind,
     IncidentStatus,
     Measure,
-    StatementKind,
     YearlyTable,
 )
-from incidents.publication import corrections, publishing, sheets, wording
+from incidents.publication import publishing, sheets
 from incidents.statements import wording_baselines
 from nerima_core.common import newer
 from nerima_core.history.keys import WrongKeys
@@ -38,10 +33,10 @@ def after_migrate(using: str, **kwargs: object) -> None:
     try:
         add_attacks("edit_reference")
         conversion.convert()
-        _settle_causes()
         _make_notes_private()
         _add_substitute_tasks()
         _add_publication_tasks()
+        account_conversion.convert()
         wording_baselines.adopt_wording()
     except WrongKeys:  # a restore is rehearsed without the municipality's keys
         logging.getLogger(__name__).warning("鍵が合わないため、事故の種別と記録は更新していません。")
@@ -59,41 +54,28 @@ def add_attacks(action: str) -> None:
 
 
 @transaction.atomic
-def _settle_causes() -> None:
-    """An earlier release did not ask whether to tell the persons a new cause, so only later changes raise that task."""
-    notices = Q(statement__kind=StatementKind.NOTICE) | Q(telling__audience=Audience.PERSONS)
-    for record in FactRecord.objects.filter(notices, settled_cause__isnull=True).select_related("incident"):
-        record.settled_cause = cause_of(present_account(record.incident))
-        record.save_as(SYSTEM, action="edit_incident", reason=conversion.REASON)
-
-
-@transaction.atomic
 def _make_notes_private() -> None:
     """An earlier release published a department's note. One that is not out now stays internal, as every title does."""
     tables = YearlyTable.objects.exclude(issued_on=None)
     printed = {row["summary"] for table in tables for row in sheets.values(table)["rows"]}
-    for incident in Incident.objects.filter(has_private_note=False, filed_on__isnull=False, public_title=""):
+    stored = Incident.objects.filter(predates_accounts=True, accounts=None)
+    for incident in stored.filter(has_private_note=False, filed_on__isnull=False, public_title=""):
         if not incident.public_summary and (incident.published_on.start or incident.summary in printed):
-            incident.public_title = wording.proposed_title(incident)[:150]
+            incident.public_title = f"個人情報に係る事故（{incident.kind.name}）"[:150]
         else:
             incident.has_private_note = True
-        incident.save_as(SYSTEM, action="word_incident", reason="未公表の件名と報告の内容を内部用に変更")
+        incident.save_as(SYSTEM, action="edit_incident", reason="未公表の件名と報告の内容を内部用に変更")
 
 
 @transaction.atomic
 def _add_publication_tasks() -> None:
-    """An earlier release closed a case undecided without a task, and published a new count under the old text."""
+    """An earlier release closed a case undecided without a task."""
     today, cases = timezone.localdate(), Incident.objects.filter(filed_on__isnull=False)
     undecided = cases.filter(status=IncidentStatus.CLOSED, publication="", owes_publication=False)
     for incident in undecided if publishing.policy_on(today) else ():
         if (incident.first_known_on.end or incident.filed_on or today) >= today - timedelta(days=366):
             incident.owes_publication = True
             incident.save_as(SYSTEM, action="decide_publication", reason="未決定の公表を要対応に追加")
-    for incident in publishing.published(cases, today).filter(published_facts__isnull=True).exclude(corrected_on=None):
-        facts = corrections.present_facts(incident)
-        if corrections.former_figure(incident, facts["content"]):
-            incident.published_facts = facts
-            incident.save_as(SYSTEM, action="decide_publication", reason="公表内容の訂正を要対応に追加")
 
 
 @transaction.atomic

@@ -2,6 +2,7 @@
 
 from django.urls import path
 
+from incidents.account import views as account
 from incidents.audiences import views as audiences
 from incidents.cases.views import case, closing, dates, log, measures, relations, similar
 from incidents.desk import views as desk
@@ -25,10 +26,11 @@ urlpatterns = [
         path("years/<int:year>/edit/", years.EditYearlyTableView.as_view(), name="edit_yearly_table"),
         path("years/<int:year>/publish/", years.PublishYearlyTableView.as_view(), name="publish_yearly_table"),
         path("publish/", publication.publish_batch, name="publish_batch"),
+        path("accounts/", account.confirm_accounts, name="confirm_accounts"),
         path("report/", case.ReportIncidentView.as_view(), name="report_incident"),
         path("<int:pk>/", desk.view_incident, name="view_incident"),
         path("<int:pk>/desk/", desk.advance_incident, name="advance_incident"),
-        path("<int:pk>/wording/", publication.WordIncidentView.as_view(), name="word_incident"),
+        path("<int:pk>/account/", account.ConfirmAccountView.as_view(), name="confirm_account"),
         path("<int:pk>/similar/", similar.SimilarIncidentListView.as_view(), name="similar_incident_list"),
         path("<int:pk>/edit/", case.EditIncidentView.as_view(), name="edit_incident"),
         path("<int:pk>/related/new/", relations.ReportRelatedIncidentView.as_view(), name="report_related_incident"),

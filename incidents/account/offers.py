@@ -195,7 +195,7 @@ def _advice(incident: Incident) -> str:
 
 
 def _contact(incident: Incident, day: date) -> str:
-    """Return the one that the office last used for this department, else its name without a telephone number."""
+    """Return the one that the office last used for this department, else its name and a line for the number."""
     department = incident.department
     used = AccountVersion.objects.filter(incident__department=department).exclude(contact="")
     if department and (last := used.values_list("contact", flat=True).last()):
@@ -203,4 +203,4 @@ def _contact(incident: Incident, day: date) -> str:
     ours = municipality.current()
     units = (successors_on(department, day) or [department]) if department else []
     unit = contact_unit([row.full_name for row in units]) or ours.office
-    return f"{other_organ(Statement(incident=incident)) or ours.name}　{unit}\n{ours.address}".strip()
+    return f"{other_organ(Statement(incident=incident)) or ours.name}　{unit}\n{ours.address}".strip() + "\n電話　"

@@ -9,13 +9,14 @@ from nerima_core.history.facts import ChangedFact
 PUBLIC = "public"
 POSTING = "posting"  # a press release that stands on the public page
 STATE = "現在の状況"
+ITEMS = "対象の情報"
 _DAMAGE = "二次被害"
 _OF_A_LETTER = {
     "概要": "summary",
     "発生日": "occurred",
     "発覚日": "noticed",
     "知った日": "knew",
-    "対象の情報": "data_items",
+    ITEMS: "data_items",
     STATE: "state",
     _DAMAGE: "damage_words",
     "原因": "cause",

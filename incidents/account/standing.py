@@ -22,12 +22,12 @@ class AccountNotReady(DomainError):
 
     def __init__(self, incident: Incident, why: str, kind: str = "") -> None:
         self.url = account_url(incident, kind)
-        super().__init__(f"事故{incident.receipt_number}の{why}先に「対外説明」で、この内容で確定してください。")
+        super().__init__(f"事故{incident.receipt_number}の{why}先に、対外説明を確定してください。")
 
 
 @dataclass(frozen=True)
 class Standing:
-    """`rows` are the versions, the oldest first, after the draft if there is one."""
+    """`rows` are the versions and any draft, the oldest first."""
 
     rows: Sequence[AccountVersion] = ()
     changes: Sequence[ChangedFact] = ()
@@ -38,7 +38,7 @@ class Standing:
 
     @property
     def version(self) -> AccountVersion | None:
-        """The last confirmed one."""
+        """The one from which things go out. There is none while a draft waits for the office."""
         return self.last if self.last and self.last.number else None
 
     @property
@@ -57,6 +57,18 @@ class Standing:
     def may_be_untrue(self) -> bool:
         """A further measure, which the 確報 or the closing often brings, makes nothing untrue that has gone out."""
         return any(change.label != MEASURES or not only_adds(change) for change in self.changes)
+
+    @property
+    def shown_changes(self) -> list[ChangedFact]:
+        """The changes without the lines that they have kept."""
+        shown = []
+        for change in self.changes:
+            before = change.before.splitlines()
+            after = change.after.splitlines()
+            gone = "\n".join(line for line in before if line not in after)
+            new = "\n".join(line for line in after if line not in before)
+            shown.append(ChangedFact(change.label, gone, new) if gone or new else change)
+        return shown
 
     def held(self, key: int | None) -> Account:
         """Return the version with that key, or the empty account."""
@@ -92,7 +104,14 @@ def standings_of(incidents: Sequence[Incident]) -> dict[int, Standing]:
 
 @read_once
 def standing_of(incident: Incident) -> Standing:
-    return standings_of([incident])[incident.pk]
+    """The desk annotates its incident with `has_account`, which spares the query."""
+    return standings_of([incident])[incident.pk] if getattr(incident, "has_account", True) else Standing()
+
+
+def unready(incidents: Sequence[Incident]) -> list[Incident]:
+    """Return those that cannot be published as they stand."""
+    standings = standings_of(incidents)
+    return [incident for incident in incidents if not standings[incident.pk].is_ready()]
 
 
 def require_account(incident: Incident, kind: str = "") -> AccountVersion:

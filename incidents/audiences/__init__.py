@@ -1,4 +1,4 @@
-"""Compares the present facts with what was printed for the Commission, the persons, the press and the public page.
+"""Who is owed a further word: the Commission about the facts, and outsiders about the account.
 
-Start at `updates.py`. It finds each audience's last word in `messages.py`, and compares its record by `accounts.py`.
+Start at `updates.py`. It finds each audience's last word in `messages.py`.
 """

@@ -171,7 +171,7 @@ def compare(then: Account, now: Account, audience: str, *, with_new: bool = Fals
     return changes
 
 
-def owed_changes(then: Account, now: Account, audience: str) -> list[Change]:
+def owed_changes(then: Account, now: Account, audience: str = Audience.STATE) -> list[Change]:
     return [change for change in compare(then, now, audience) if change.is_owed]
 
 

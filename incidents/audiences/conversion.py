@@ -14,7 +14,6 @@ from django.db import transaction
 from django.db.models import Q
 
 from incidents.audiences.accounts import account_of
-from incidents.audiences.causes import cause_of
 from incidents.audiences.messages import COMMISSION
 from incidents.duties.coverage import names_my_number
 from incidents.duties.past_facts import exemption_of
@@ -41,7 +40,6 @@ from nerima_core.history.writing import SYSTEM
 
 REASON = "以前の版の記録の変換"
 _SEPARATORS = re.compile(r"[、,・/;。()\s]+|(?:およ|及)び|(?:なら|並)びに")
-_TELEPHONE = re.compile(r"電話\D*(\d[\d()ー‐−-]*\d)")
 _CALLS = Q(audience__in=(Audience.PERSONS, Audience.PRESS), fact_record=None)
 
 
@@ -122,18 +120,10 @@ def _store(source: _Source, now: Incident) -> None:
         item_removals=now.item_removals - bool(present and _added(present, named)),
         has_my_number=had_my_number,
     )
-    telephone = then.telephone or _telephone_in(then.contact)
-    has_other_number = telephone and _telephone_in(now.contact) not in ("", telephone)
     record.coverage = asdict(coverage)
-    record.facts = {**account.facts, "telephone": telephone, "contact": (then if has_other_number else now).contact}
-    record.settled_cause = cause_of(account_of(now, ()))
+    record.facts = account.facts
     record.is_converted = True
     record.save_as(SYSTEM, action="edit_incident", reason=REASON)
-
-
-def _telephone_in(contact: str) -> str:
-    found = _TELEPHONE.search(unicodedata.normalize("NFKC", contact))
-    return found[1] if found else ""
 
 
 def _counts_at(incident: Incident, moment: datetime) -> list[Quantity]:

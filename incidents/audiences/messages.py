@@ -1,14 +1,13 @@
 """Reads the papers, calls and visits by which an audience was told, each with its record of the facts."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 
 from django.db.models import Exists, OuterRef, Subquery
 
-from incidents.audiences.accounts import Account, account_of, compare, owed_changes
-from incidents.audiences.causes import lacks_cause
+from incidents.audiences.accounts import Account, account_of, compare
 from incidents.duties.coverage import has_new_items
 from incidents.duties.past_facts import records_of
 from incidents.models import (
@@ -24,7 +23,6 @@ from incidents.models import (
     Telling,
 )
 from incidents.models.quantities import PERSONS
-from incidents.publication import printed_lines
 from nerima_core.common.repeated_reads import read_once
 from nerima_core.dispatches.models import Dispatch
 
@@ -53,6 +51,11 @@ class Message:
     def account(self) -> Account:
         return Account.of_record(self.record)
 
+    @property
+    def version(self) -> int | None:
+        """The key of the version of the outward account that it told."""
+        return self.record.account_version_id
+
 
 @dataclass
 class Log:
@@ -60,10 +63,9 @@ class Log:
 
     messages: list[Message] = field(default_factory=list)
     counts: list[Quantity] = field(default_factory=list)
-    lines: Mapping[str, str] = field(default_factory=dict)  # today's words of the rows that releases printed
 
     def present_account(self, incident: Incident) -> Account:
-        return account_of(incident, self.counts).with_lines(printed_lines.beside(incident, self.lines))
+        return account_of(incident, self.counts)
 
     def to(self, audience: str) -> list[Message]:
         return [message for message in self.messages if message.audience == audience]
@@ -75,23 +77,18 @@ class Log:
         papers = [message for message in self.to(audience) if message.paper and message.paper.law == law]
         return papers[-1] if papers else None
 
-    def outdated_letter(self, now: Account) -> Message | None:
-        """Return the oldest letter that is no longer true, and whose readers have not all heard so since."""
-        notices = [
-            message
-            for message in self.to(Audience.PERSONS)
-            if message.paper or message.reach == Reach.UNDELIVERED or not _is_outdated(message, now)
-        ]
-        return next((notice for notice, _ in _last_notices(notices) if _is_outdated(notice, now)), None)
+    def last_notices(self) -> list[tuple[Message, int]]:
+        """Return each notice with the number of persons who have heard nothing since; 0 where nobody counted them."""
+        return _last_notices(self.to(Audience.PERSONS))
 
-    def notice_without_cause(self, now: Account) -> Message | None:
-        """Return the oldest letter, or call that counted, whose persons have not all heard the present cause."""
+    def letter_before_cancellation(self) -> Message | None:
+        """Return the oldest letter whose readers have not all heard of the cancellation."""
         notices = [
             message
             for message in self.to(Audience.PERSONS)
-            if message.paper or message.reach or not lacks_cause(message.record, now)
+            if message.paper or message.reach == Reach.UNDELIVERED or message.account.coverage.is_cancelled
         ]
-        return next((notice for notice, _ in _last_notices(notices) if lacks_cause(notice.record, now)), None)
+        return next((notice for notice, _ in _last_notices(notices) if not notice.account.coverage.is_cancelled), None)
 
     def sequel_readers(self, now: Account) -> list[tuple[Message, int]]:
         """Return the notices that a further letter follows, each with its number of persons.
@@ -109,14 +106,7 @@ class Log:
         return sum(size or persons for _, size in _last_notices(self.to(Audience.PERSONS))) >= persons
 
 
-def _is_outdated(notice: Message, now: Account) -> bool:
-    if now.coverage.is_cancelled:
-        return not notice.account.coverage.is_cancelled
-    return bool(owed_changes(notice.account, now, Audience.PERSONS))
-
-
 def _last_notices(messages: Sequence[Message]) -> list[tuple[Message, int]]:
-    """Return each notice with the number of persons who have heard nothing since; 0 where nobody counted them."""
     groups: list[tuple[Message, int]] = []
     for message in messages:
         counted = [(earlier, size) for earlier, size in groups if size]
@@ -164,10 +154,6 @@ def logs_of(keys: tuple[int, ...]) -> dict[int, Log]:
         logs[message.record.incident_id].messages.append(message)
     for count in Quantity.objects.filter(incident__in=list(logs), counted=Counted.AFFECTED, is_removed=False):
         logs[count.incident_id].counts.append(count)
-    records = [message.record for log in logs.values() for message in log.messages]
-    lines = printed_lines.PresentLines([key for record in records for key in record.facts.get(printed_lines.FACT, ())])
-    for log in logs.values():
-        log.lines = lines
     return logs
 
 

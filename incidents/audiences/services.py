@@ -6,15 +6,11 @@ from datetime import date
 from django.db import transaction
 
 from incidents.audiences.accounts import Account, present_account
-from incidents.audiences.causes import cause_of
-from incidents.audiences.updates import updates_of
+from incidents.audiences.updates import REVIEW, updates_of
 from incidents.duties.coverage import coverage_of
 from incidents.duties.past_facts import exemption_of
 from incidents.duties.standing import duties_of
-from incidents.models import Audience, FactRecord, Incident, Statement, StatementKind, Telling
-from incidents.publication import printed_lines
-from incidents.publication.corrections import present_facts
-from incidents.statements.joint_releases import incidents_of
+from incidents.models import Audience, FactRecord, Incident, Statement, Telling
 from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
@@ -22,23 +18,26 @@ from nerima_core.organization.locks import locked
 
 
 def record_paper(paper: Statement, *, actor: Actor, action: str = "issue_statement") -> None:
-    """Store the present facts of each of its incidents, since a paper with other facts is not issued."""
-    for key in [incident.pk for incident in incidents_of(paper)]:
+    """Store the present facts of each of its incidents, and the version of the account that it was made from."""
+    versions = {paper.incident_id: paper.account_version_id} | dict(
+        paper.joint.values_list("incident", "account_version")
+    )
+    for key, version in versions.items():
         incident = Incident.objects.get(pk=key)
         account = present_account(incident)
-        if paper.kind == StatementKind.PRESS_RELEASE:
-            account = replace(account, facts={**account.facts, "page": present_facts(incident)})
-            account = account.with_lines(printed_lines.printed_on(incident, paper.paper_day))
         if not incident.data_items:  # 「調査中」 covers none of the items that are found later
             account = replace(account, coverage=replace(account.coverage, item_additions=incident.item_additions - 1))
-        _store(FactRecord(incident=incident, statement=paper), account, actor, action)
+        _store(FactRecord(incident=incident, statement=paper, account_version_id=version), account, actor, action)
 
 
 def record_telling(telling: Telling, *, actor: Actor, action: str) -> None:
-    """A call or a visit is taken to give the facts of the moment at which it is entered."""
+    """A call or a visit is taken to give the facts of the moment at which it is entered, and the account of its day."""
     if telling.audience in (Audience.PERSONS, Audience.PRESS):
         record = FactRecord.objects.filter(telling=telling).first()
         record = record or FactRecord(incident=telling.incident, telling=telling)
+        record.account_version = telling.incident.accounts.filter(
+            confirmed_on__lte=telling.told_on.end or date.min
+        ).last()
         _store(record, present_account(telling.incident), actor, action)
 
 
@@ -53,7 +52,6 @@ def record_exemption(incident: Incident, *, actor: Actor) -> None:
 def _store(record: FactRecord, account: Account, actor: Actor, action: str) -> None:
     record.coverage = asdict(account.coverage)
     record.facts = account.facts
-    record.settled_cause = cause_of(account)
     record.save_as(actor, action=action)
 
 
@@ -64,7 +62,9 @@ def waive_update(incident: Incident, *, audience: str, reason: str, lock: int, o
     incident.check_lock(lock)
     if not reason.strip():
         raise ReasonRequired(rules.RULES["waive_update"].label)
-    updates = {update.key: update for update in updates_of(incident, duties_of(incident, on))}
+    updates = {
+        update.key: update for update in updates_of(incident, duties_of(incident, on)) if update.audience != REVIEW
+    }
     if audience not in updates:
         raise DomainError("この相手には、理由を付けて見送れる変更がありません。「対応の手順」を確認してください。")
     update = updates[audience]

@@ -6,9 +6,10 @@ from typing import NamedTuple
 from django.db.models import QuerySet
 from django.urls import reverse
 
-from incidents.audiences.accounts import PUBLIC
+from incidents.account.readings import PUBLIC
+from incidents.account.standing import account_url, standings_of
 from incidents.audiences.messages import logs_of
-from incidents.audiences.updates import Update, updates_of, watched
+from incidents.audiences.updates import REVIEW, Update, may_owe_update, updates_of, watched
 from incidents.cases.rechecks import to_judge
 from incidents.duties.approvals import awaited_approvals
 from incidents.duties.standing import Duties
@@ -49,12 +50,14 @@ class UpdatesOwed(TaskSource):
 
     def read(self, rows: QuerySet) -> list[Untold]:
         cases = list(super().read(rows.filter(self.shared("incidents to judge", to_judge))))
+        standings = standings_of(cases)
+        cases = [case for case in cases if may_owe_update(case, standings[case.pk])]
         duties = shared_duties(self, cases)
         logs = logs_of(tuple(case.pk for case in cases))
         found: list[Untold] = []
         for case in cases:
-            owed = [update for update in updates_of(case, duties[case], logs[case.pk]) if update.is_task]
-            found += self._untold(case, duties[case], owed)
+            updates = updates_of(case, duties[case], logs[case.pk], standings[case.pk])
+            found += self._untold(case, duties[case], [update for update in updates if update.is_task])
         # The home reads only the first ones.
         return sorted(found, key=lambda untold: "duty" not in untold.words)
 
@@ -65,7 +68,9 @@ class UpdatesOwed(TaskSource):
                 yield Untold(case, [update], words | {"key": f"{self.key_of(case)}:{update.key}"})
             else:
                 others.append(update)
-        if [update.key for update in others] == [PUBLIC]:
+        if reviews := [update for update in others if update.audience == REVIEW]:  # the others wait for it
+            yield Untold(case, reviews, {"verb": "対外説明を見直す", "button": "見直し", "step_url": account_url(case)})
+        elif [update.key for update in others] == [PUBLIC]:
             url = reverse("decide_publication", args=[case.pk])
             yield Untold(case, others, {"verb": "事故の公表内容を訂正する", "button": "訂正", "step_url": url})
         elif others:
@@ -86,6 +91,4 @@ def _legal_words(update: Update, duties: Duties) -> dict[str, str]:
         return report_task("続報", Law(update.law), duties) | {"button": UpdatesOwed.button}
     if update.audience != Audience.PERSONS or not duties.notice.articles:
         return {}
-    if update.is_only_cause:
-        return {"verb": "原因を本人に知らせるか判断する", "duty": update.title}
     return {"verb": "変わった内容を本人に通知する", "duty": update.title}

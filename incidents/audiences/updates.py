@@ -1,32 +1,27 @@
 """Finds the audiences to whom something was printed that is no longer so. Each is owed a further word or a reason."""
 
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass, replace
 
 from django.db.models import Q, QuerySet
 
-from incidents.audiences.accounts import (
-    LABELS,
-    POSTING,
-    PUBLIC,
-    Account,
-    Change,
-    compare,
-    owed_changes,
-    present_account,
-)
+from incidents.account.facts import CAUSE
+from incidents.account.readings import ITEMS, POSTING, PUBLIC, differences, only_adds
+from incidents.account.standing import Standing, standing_of
+from incidents.account.versions import Account
+from incidents.audiences import accounts
 from incidents.audiences.messages import AUDIENCE_OF, COMMISSION, Log, Message, logs_of
 from incidents.duties.standing import Duties
-from incidents.models import Audience, FactRecord, Incident, IncidentStatus, Statement, StatementKind
+from incidents.models import AccountVersion, Audience, FactRecord, Incident, IncidentStatus, Statement, StatementKind
 from incidents.models.statements import disposed_incidents
-from incidents.publication import printed_lines, substitutes
-from incidents.publication.corrections import is_summary_outdated, present_facts
+from incidents.publication import substitutes
 from nerima_core.common.leaks import Law
-from nerima_core.common.repeated_reads import read_once
 from nerima_core.history.facts import ChangedFact
 from nerima_core.printing.prose.filling import letters
 
+REVIEW = "account"  # in place of an audience: the account is 要見直し, and somebody has heard of the incident
 _TITLES: dict[str, str] = {
+    REVIEW: "対外説明の見直し",
     Audience.STATE: f"{COMMISSION}への続報",
     Audience.PERSONS: "本人への再通知",
     Audience.PRESS: "プレスリリースの訂正・続報",
@@ -42,19 +37,19 @@ class Update:
 
     One that `is_duty` is among the incident's duties too, and has their task and their step.
     One that `is_posting` is about the release on the public page; `to_post` is a later one that is still true.
-    One that `is_only_cause` makes no letter untrue: it asks whether to tell the persons a cause that is news to them.
+    `persons` says how many have had a notice that reads otherwise, where they were counted.
     """
 
     incident: Incident
     audience: str
-    changes: Sequence[Change]
+    changes: Sequence[accounts.Change | ChangedFact]
     last: Message | None = None
     kind: str = ""
     law: str = ""
     is_duty: bool = False
     is_posting: bool = False
     to_post: Statement | None = None
-    is_only_cause: bool = False
+    persons: int = 0
 
     @property
     def key(self) -> str:
@@ -73,18 +68,18 @@ class Update:
     @property
     def note(self) -> str:
         labels = "、".join(change.label for change in self.changes)
+        if self.audience == REVIEW:
+            return f"伝えた後に、事実（{labels}）が変わりました。対外説明を見直してください。"
         verb = _VERBS[self.audience]
         if self.is_cancellation:
             return f"{verb}した後に、事故を取り消しました。その旨を連絡し、記録してください。"
-        if self.is_only_cause:
-            return "通知した後に、原因が判明したか、変わりました。本人に知らせるかどうかを判断してください。"
         if self.is_posting and self.last is None:
             return (
                 "掲載していたプレスリリースが、公表ページにありません。"
                 "本人への通知に代わる措置として掲載していた場合は、改めて掲載してください。"
             )
         if self.is_posting:
-            return f"公表ページに掲載しているプレスリリースの内容（{labels}）が、現在の事実と異なります。"
+            return f"公表ページに掲載しているプレスリリースの内容（{labels}）が、現在の対外説明と異なります。"
         return f"{verb}した後に、{verb}した内容（{labels}）が変わりました。"
 
     @property
@@ -111,37 +106,44 @@ def watched(incidents: QuerySet[Incident]) -> QuerySet[Incident]:
     ended = (IncidentStatus.CLOSED, IncidentStatus.CANCELLED)
     is_left = Q(status__in=ended, owes_updates=True) & ~Q(pk__in=disposed_incidents().values("document"))
     was_told = Q(status=IncidentStatus.OPEN, pk__in=FactRecord.objects.values("incident"))
-    return incidents.filter(was_told | is_left | Q(published_facts__isnull=False))
+    is_on_page = Q(pk__in=AccountVersion.objects.filter(is_on_page=True).values("incident"))
+    return incidents.filter(was_told | is_left | is_on_page)
 
 
-def updates_of(incident: Incident, duties: Duties, log: Log | None = None) -> list[Update]:
-    """Return those of all audiences, waived or not."""
-    return [*paper_updates(incident, duties, log), *public_updates(incident)]
+def may_owe_update(incident: Incident, standing: Standing) -> bool:
+    """Narrow `watched` further. Most published incidents are over, and their page has the present version."""
+    is_over = incident.status == IncidentStatus.CLOSED and not incident.owes_updates
+    return not is_over or standing.may_be_untrue or standing.page != standing.version
 
 
-def paper_updates(incident: Incident, duties: Duties, log: Log | None = None) -> Iterator[Update]:
-    if incident.status == IncidentStatus.CANCELLED and incident.owes_updates:
-        yield from cancellation_updates(incident, log)
-    is_left = incident.status == IncidentStatus.CLOSED and incident.owes_updates
-    if incident.status != IncidentStatus.OPEN and not is_left:
-        return
-    log = log or logs_of((incident.pk,))[incident.pk]
-    yield from _lost_posting(incident, log)
-    if not any(message.paper or duties.notice.articles for message in log.messages):
-        return
-    now = log.present_account(incident)
-    yield from _report_updates(incident, now, duties, log)
-    yield from _notice_updates(incident, now, duties, log)
-    if (release := log.last_to(Audience.PRESS)) and (changes := owed_changes(release.account, now, Audience.PRESS)):
-        yield Update(incident, Audience.PRESS, changes, release, StatementKind.PRESS_RELEASE)
-    yield from _posting_updates(incident, now, log)
+def updates_of(
+    incident: Incident, duties: Duties, log: Log | None = None, standing: Standing | None = None
+) -> list[Update]:
+    """Return those of all audiences, waived or not. A list passes what it has read for all its incidents."""
+    if incident.status == IncidentStatus.CANCELLED:
+        return list(cancellation_updates(incident, log)) if incident.owes_updates else []
+    standing = standing or standing_of(incident)
+    if incident.status == IncidentStatus.OPEN or (incident.status == IncidentStatus.CLOSED and incident.owes_updates):
+        log = log or logs_of((incident.pk,))[incident.pk]
+    else:  # only the public page goes on speaking of it
+        log = Log()
+    updates = [*_review(incident, duties, log, standing), *_report_updates(incident, duties, log)]
+    if standing.version:
+        updates += account_updates(
+            incident, duties, log, standing, Account.of(standing.version), standing.version.asked
+        )
+    return [*updates, *_lost_posting(incident, log, standing)]
+
+
+def paper_updates(incident: Incident, duties: Duties) -> list[Update]:
+    return [update for update in updates_of(incident, duties) if update.audience != PUBLIC]
 
 
 def cancellation_updates(incident: Incident, log: Log | None = None) -> Iterator[Update]:
     """Yield the persons and the press while they hold a paper and have not heard of the cancellation."""
     log = log or logs_of((incident.pk,))[incident.pk]
-    change = Change("事故の扱い", "事故として対応", f"取消し（{incident.cancel_reason}）")
-    if letter := log.outdated_letter(log.present_account(incident)):
+    change = ChangedFact("事故の扱い", "事故として対応", f"取消し（{incident.cancel_reason}）")
+    if letter := log.letter_before_cancellation():
         yield Update(incident, Audience.PERSONS, [change], letter)
     # The press gets no paper about a cancelled incident, so here a call replaces its release.
     release = log.last_to(Audience.PRESS)
@@ -149,7 +151,7 @@ def cancellation_updates(incident: Incident, log: Log | None = None) -> Iterator
         yield Update(incident, Audience.PRESS, [change], release)
 
 
-def _report_updates(incident: Incident, now: Account, duties: Duties, log: Log) -> Iterator[Update]:
+def _report_updates(incident: Incident, duties: Duties, log: Log) -> Iterator[Update]:
     """A 確報 that is still to come will tell the changes, so it gets no second task."""
     for law in Law:
         last = log.last_to(Audience.STATE, law)
@@ -158,75 +160,98 @@ def _report_updates(incident: Incident, now: Account, duties: Duties, log: Log) 
             continue
         if not all(follow_up.can_be_waived for follow_up in follow_ups):
             continue
-        changes = [change for change in compare(last.account, now, Audience.STATE) if change.is_owed or follow_ups]
+        changed = accounts.compare(last.account, log.present_account(incident), Audience.STATE)
+        changes = [change for change in changed if change.is_owed or follow_ups]
         if changes:
             yield Update(incident, Audience.STATE, changes, last, last.paper.kind, str(law), is_duty=bool(follow_ups))
 
 
-def _notice_updates(incident: Incident, now: Account, duties: Duties, log: Log) -> Iterator[Update]:
-    """The cause is an item of a notice that the law requires, so there it counts also if it was blank or spoken."""
+def _review(incident: Incident, duties: Duties, log: Log, standing: Standing) -> Iterator[Update]:
+    """Only a call that the law asked for raises a task. The cause is an item of that notice (規則第45条)."""
+    called = [notice for notice, _ in log.last_notices()] if duties.notice.articles else []
+    has_paper = any(message.paper and message.audience != Audience.STATE for message in log.messages)
+    if standing.may_be_untrue and (standing.page or has_paper or called):
+        yield Update(incident, REVIEW, standing.changes)
+    elif called and not standing.rows and letters(incident.cause) not in ("", letters(called[0].record.facts["cause"])):
+        yield Update(incident, REVIEW, [ChangedFact(CAUSE, called[0].record.facts["cause"], incident.cause)])
+
+
+def account_updates(
+    incident: Incident, duties: Duties, log: Log, standing: Standing, account: Account, asked: Collection[str]
+) -> list[Update]:
+    """Return the audiences whose last version reads otherwise than `account`.
+
+    One that was told without a version counts only if it is among those `asked` about, so that neither the upgrade
+    nor a call that is entered late raises a task.
+    """
+
+    def news(message: Message | None, key: str) -> list[ChangedFact]:
+        is_compared = message is not None and (message.version or key in asked)
+        return differences(standing.held(message.version), account, key) if message and is_compared else []
+
+    updates = []
     # Where everybody is owed the notice again, that duty is the task, and only an exemption ends it.
-    if duties.notice.is_open and not duties.notice.groups.told:
-        return
-    letter = log.outdated_letter(now)
-    changes = owed_changes(letter.account, now, Audience.PERSONS) if letter else []
-    if duties.notice.groups.unaffected:  # those whom the added items do concern are the duty's to count
-        changes = [change for change in changes if change.name != "items"]
-        letter = letter if changes else None
-    notice = log.notice_without_cause(now) if duties.notice.articles else None
-    label = LABELS[Audience.PERSONS]["cause"]
-    if notice and all(change.label != label for change in changes):
-        changes.append(Change(label, notice.account.words("cause"), now.words("cause")))
+    if duties.notice.groups.told or not duties.notice.is_open:
+        behind = []
+        for notice, size in log.last_notices():
+            # Those whom the added items do concern are the duty's to count.
+            limited = [ITEMS] if duties.notice.groups.unaffected else []
+            if changes := [change for change in news(notice, Audience.PERSONS) if change.label not in limited]:
+                behind.append(Update(incident, Audience.PERSONS, changes, notice, StatementKind.NOTICE, persons=size))
+        updates += [replace(first, persons=sum(update.persons for update in behind)) for first in behind[:1]]
+    release = log.last_to(Audience.PRESS)
+    if changes := news(release, Audience.PRESS):
+        updates.append(Update(incident, Audience.PRESS, changes, release, StatementKind.PRESS_RELEASE))
+    if standing.page and (changes := differences(Account.of(standing.page), account, PUBLIC)):
+        return [*updates, Update(incident, PUBLIC, changes)]  # its correction takes an outdated release down
+    posted = next((message for message in reversed(log.messages) if message.is_posted), None)
+    changes = [change for change in news(posted, POSTING) if not (posted and posted.version and only_adds(change))]
     if changes:
-        last = letter or notice
-        yield Update(incident, Audience.PERSONS, changes, last, StatementKind.NOTICE, is_only_cause=letter is None)
+        updates.append(_posting_update(incident, changes, posted, log, standing))
+    return updates
 
 
-def _posting_updates(incident: Incident, now: Account, log: Log) -> Iterator[Update]:
-    """The newest posted release speaks for the page. Earlier releases never compared theirs, so those owe nothing."""
-    posted = [message for message in log.messages if message.is_posted]
-    if not posted or posted[-1].record.is_converted:
-        return
-    changes = owed_changes(posted[-1].account, now, POSTING)
-    # A correction of the page takes an outdated release down, so it is one matter.
-    if not changes or any(update.is_task for update in public_updates(incident)):
-        return
-    yield _posting_update(incident, changes, posted[-1], log)
-
-
-def _lost_posting(incident: Incident, log: Log) -> Iterator[Update]:
+def _lost_posting(incident: Incident, log: Log, standing: Standing) -> Iterator[Update]:
     """Persons who got no notice may have been left to read the release that was taken down."""
-    if not any(message.is_posted for message in log.messages) and substitutes.has_lost_posting(incident):
-        change = Change(substitutes.LABEL, incident.substitute_measure, substitutes.TAKEN_DOWN)
-        yield _posting_update(incident, [change], None, log)
+    if (
+        log.messages
+        and not any(message.is_posted for message in log.messages)
+        and substitutes.has_lost_posting(incident)
+    ):
+        change = ChangedFact(substitutes.LABEL, incident.substitute_measure, substitutes.TAKEN_DOWN)
+        yield _posting_update(incident, [change], None, log, standing)
 
 
-def _posting_update(incident: Incident, changes: Sequence[Change], posted: Message | None, log: Log) -> Update:
+def _posting_update(
+    incident: Incident, changes: Sequence[ChangedFact], posted: Message | None, log: Log, standing: Standing
+) -> Update:
     last = log.last_to(Audience.PRESS)
-    to_post = last.paper if last and not owed_changes(last.account, log.present_account(incident), POSTING) else None
+    to_post = last.paper if last and not last.is_posted and is_still_true(last, standing) else None
     kind = StatementKind.PRESS_RELEASE
     return Update(incident, Audience.PRESS, changes, posted, kind, is_posting=True, to_post=to_post)
 
 
-def public_updates(incident: Incident) -> list[Update]:
-    """The page keeps its own copy of what it tells, because residents go on reading that."""
-    published = incident.published_facts
-    if not published or incident.status == IncidentStatus.CANCELLED:
-        return []
-    now = read_once(present_facts)(incident)
-    changes = owed_changes(Account(published), Account(now), PUBLIC)
-    if is_summary_outdated(incident, now):
-        changes.append(Change("概要の記載", published["content"], "現在の事実と異なる"))
-    return [Update(incident, PUBLIC, changes)] if changes else []
+def is_still_true(release: Message, standing: Standing) -> bool:
+    """Return whether the account has only gained lines since. One without a version holds until the next one."""
+    if standing.account is None or standing.may_be_untrue:
+        return False
+    if not release.version:
+        return len(standing.rows) == 1
+    return all(map(only_adds, differences(standing.held(release.version), standing.account, POSTING)))
 
 
-def changes_since(paper: Statement, audience: str = "") -> list[ChangedFact]:
-    """Return the facts that have changed since a paper was issued. A report to the council reads like a release."""
-    audience = audience or AUDIENCE_OF.get(paper.kind, Audience.PRESS)
-    found = []
+def changes_since(paper: Statement) -> list[ChangedFact]:
+    """Return what has changed since a paper was issued: the facts of a report, or else the account."""
+    found: list[ChangedFact] = []
     for record in paper.fact_records.select_related("incident__kind", "incident__partner"):
-        lines = printed_lines.PresentLines(record.facts.get(printed_lines.FACT, ()))
-        now = present_account(record.incident).with_lines(printed_lines.beside(record.incident, lines))
-        changes = compare(Account.of_record(record), now, audience)
-        found += [ChangedFact(change.label, change.before, change.after) for change in changes]
+        if paper.law:
+            now = accounts.present_account(record.incident)
+            changes = accounts.compare(accounts.Account.of_record(record), now, Audience.STATE)
+            found += [ChangedFact(change.label, change.before, change.after) for change in changes]
+            continue
+        standing = standing_of(record.incident)
+        if record.account_version_id and standing.account:
+            audience = AUDIENCE_OF.get(paper.kind, Audience.PRESS)
+            found += differences(standing.held(record.account_version_id), standing.account, audience)
+        found += standing.changes
     return found

@@ -6,8 +6,9 @@ from functools import cached_property
 from django import forms
 from django.urls import reverse
 
+from incidents.account.standing import account_url, standing_of
 from incidents.audiences import services
-from incidents.audiences.updates import Update, updates_of
+from incidents.audiences.updates import REVIEW, Update, updates_of
 from incidents.cases.step_parts import paper_url
 from incidents.cases.views.answering import IncidentFormView
 from incidents.duties.standing import duties_of
@@ -28,7 +29,7 @@ class WaiverForm(LockedForm):
         super().__init__(*args, **kwargs)
         field = self.fields["audience"]
         if isinstance(field, forms.ChoiceField):
-            field.choices = [(update.key, update.title) for update in updates]
+            field.choices = [(update.key, update.title) for update in updates if update.audience != REVIEW]
 
 
 class WaiveUpdateView(IncidentFormView):
@@ -51,6 +52,8 @@ class WaiveUpdateView(IncidentFormView):
         incident = self.object
         if update.is_cancellation:
             return Link("連絡を記録", reverse("edit_tellings", args=[incident.pk], query={"audience": update.audience}))
+        if not (update.law or standing_of(incident).is_ready(update.kind)):
+            return Link("対外説明を見直す", account_url(incident, update.kind))
         if not update.kind:
             return Link("公表内容を訂正", reverse("decide_publication", args=[incident.pk]))
         if release := update.to_post:

@@ -32,7 +32,7 @@ def without_repeats(entries: Sequence[Entry]) -> Iterator[Entry]:
 
 def _is_empty_edit(entry: Entry) -> bool:
     """A new share or count has no changed field, and only its subject tells of it."""
-    is_bare = entry.action == "word_incident" or (entry.action == "edit_incident" and not entry.subject)
+    is_bare = entry.action in ("word_incident", "confirm_account", "edit_incident") and not entry.subject
     return is_bare and not (entry.changes or entry.typed_reason)
 
 

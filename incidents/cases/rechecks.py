@@ -6,10 +6,13 @@ from functools import partial
 
 from django.db.models import Model, Q, QuerySet
 
+from incidents.account.facts import COURSE, MEASURES
+from incidents.account.standing import standings_of
 from incidents.audiences.messages import logs_of
 from incidents.audiences.updates import updates_of, watched
 from incidents.duties.standing import duties_of_all, may_owe
 from incidents.models import (
+    AccountVersion,
     DutyAnswer,
     FactRecord,
     Incident,
@@ -25,6 +28,7 @@ from incidents.models import (
     TimelineEvent,
     YearlyTable,
 )
+from incidents.publication import yearly
 from incidents.publication.sheets import as_it_stands
 from nerima_core.common import fiscal_year, municipality
 from nerima_core.common.batches import batched
@@ -41,8 +45,18 @@ def to_judge() -> Q:
 
 
 def outdated(tables: QuerySet[YearlyTable]) -> list[YearlyTable]:
-    """Return the published ones whose year the log now tells differently."""
-    return [table for table in tables if table.printed and table.printed["rows"] != as_it_stands(table)["rows"]]
+    """Return the published ones whose year the accounts now tell differently, or whose facts have changed."""
+    return [
+        table
+        for table in tables
+        if table.printed and (table.printed["rows"] != as_it_stands(table)["rows"] or _has_changed_facts(table))
+    ]
+
+
+def _has_changed_facts(table: YearlyTable) -> bool:
+    standings = standings_of(list(yearly.worded(table.fiscal_year).select_related("kind")))
+    changed = {change.label for standing in standings.values() for change in standing.changes}
+    return bool(changed - {COURSE, MEASURES})
 
 
 def _owing_incidents(day: date) -> Iterator[Incident]:
@@ -50,8 +64,10 @@ def _owing_incidents(day: date) -> Iterator[Incident]:
     ended = Incident.objects.exclude(_UNDER_WAY)
     for cases in batched(may_owe(ended) | watched(ended), _CASES_AT_ONCE):
         logs = logs_of(tuple(case.pk for case in cases))
+        standings = standings_of(cases)
         for case, duties in zip(cases, duties_of_all(cases, day), strict=True):
-            if duties.open_points or any(update.is_task for update in updates_of(case, duties, logs[case.pk])):
+            updates = updates_of(case, duties, logs[case.pk], standings[case.pk])
+            if duties.open_points or any(update.is_task for update in updates):
                 yield case
 
 
@@ -79,7 +95,10 @@ _REACHES: dict[type[Model], Reach] = {
     Incident: through("id"),
     IncidentDepartment: through("incident"),
     Quantity: through("incident"),
+    AccountVersion: through("incident"),
     DutyAnswer: through("incident"),
+    TimelineEvent: through("incident"),
+    Measure: through("incident"),
     Telling: through("incident"),
     JointIncident: through("incident"),
     FactRecord: through("incident"),
@@ -88,10 +107,9 @@ _REACHES: dict[type[Model], Reach] = {
     StatementSection: lambda written: _of_papers(written.values("statement")),
     Dispatch: lambda written: _of_papers(written.filter(kind=Statement.PAPER_KIND).values("row")),
 }
-_PRINTED_ROWS: dict[type[Model], Reach] = {TimelineEvent: through("incident"), Measure: through("incident")}
 # For rows that have a `fiscal_year`.
 YEAR_REACHES: dict[type[Model], Reach] = {
     model: partial(_years_since_occurrence, reach) for model, reach in _REACHES.items()
 }
-ENDED_INCIDENTS = Recheck("ended_incidents", _owing_incidents, _REACHES | _PRINTED_ROWS)
+ENDED_INCIDENTS = Recheck("ended_incidents", _owing_incidents, _REACHES)
 PUBLISHED_TABLES = Recheck("published_tables", _outdated_tables, YEAR_REACHES)

@@ -4,9 +4,14 @@ import uuid
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
+from functools import cached_property
 
 from django.urls import reverse
 
+from incidents.account.standing import Standing, standing_of
+from incidents.account.steps import account_button
+from incidents.account.versions import OUTWARD_KINDS
+from incidents.audiences.updates import Update, updates_of
 from incidents.duties.standing import Duties
 from incidents.models import (
     Incident,
@@ -65,6 +70,20 @@ class StepParts:
 
     def _links(self, label: str, action: str, query: str = "") -> list[Link]:
         return [Link(label, self._url(action) + query)] if action in self.may else []
+
+    @cached_property
+    def _standing(self) -> Standing:
+        return standing_of(self.incident)
+
+    @cached_property
+    def _owed_updates(self) -> list[Update]:
+        return updates_of(self.incident, self.duties, standing=self._standing)
+
+    def _after_account(self, button: Button | None, kind: str = "") -> Button | None:
+        """Return the button of something that goes to outsiders, or the account's while that holds it up."""
+        if button is None or self._standing.is_ready(kind) or "confirm_account" not in self.may:
+            return button
+        return account_button(self.incident, self._standing, kind)
 
     @property
     def _is_closed(self) -> bool:
@@ -130,6 +149,9 @@ class StepParts:
         if kind == StatementKind.FINAL and self.duties.undecided:
             note += "確報は、全ての号を判定した後に発出できます。"
             return Step(title, note=note)
+        if kind in OUTWARD_KINDS and not self._standing.is_ready(kind):
+            button = account_button(self.incident, self._standing, kind)
+            return Step(title, note=f"{note}先に、対外説明を確定します。", button=button)
         if drafts := self._papers(StatementStatus.DRAFT, [kind], law):
             url = reverse("complete_statement", args=[self.incident.pk, drafts[-1].pk])
             button = Button(f"{_name_of(drafts[-1])}を確認して発出", url)

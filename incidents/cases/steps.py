@@ -5,7 +5,8 @@ from dataclasses import replace
 
 from django.urls import reverse
 
-from incidents.audiences.updates import paper_updates
+from incidents.account.steps import account_step
+from incidents.audiences.updates import REVIEW
 from incidents.cases import lacking
 from incidents.cases.related_steps import earlier_day_steps, other_organ_steps, spread_steps, subcontractor_steps
 from incidents.cases.step_parts import PAPERS, tab_url
@@ -16,12 +17,11 @@ from incidents.models import (
     LEAK_REPORTS,
     Audience,
     IncidentStatus,
+    Publication,
     StatementKind,
 )
 from incidents.plain.conditions import is_plain, looks_plain
-from incidents.publication import publishing
 from incidents.publication.release_steps import PublicationSteps
-from incidents.publication.wording import is_bare
 from incidents.timeline.steps import new_fact_steps
 from nerima_core.common.leaks import Head, Law
 from nerima_core.common.municipality import localize
@@ -55,6 +55,7 @@ class Progress(ReportSteps, NoticeSteps, PublicationSteps):
             *self._severity(),
             *self._reports(StatementKind.PROMPT),
             *self._guideline_report(),
+            *self._account(),
             self._notice(),
             *self._release(),
             *further_words,
@@ -177,11 +178,17 @@ class Progress(ReportSteps, NoticeSteps, PublicationSteps):
             button=None if is_done else self._button("重大事故を判定", "settle_severity"),
         )
 
+    def _account(self) -> Iterator[Step]:
+        must_review = "confirm_account" in self.may and any(update.audience == REVIEW for update in self._owed_updates)
+        is_withheld = self.incident.publication == Publication.WITHHELD and not self._standing.version
+        if must_review or ("confirm_account" in self.may and not (is_withheld and self._is_closed)):
+            yield account_step(self.incident, self._standing, must_review=must_review)
+
     def _updates(self, *audiences: Audience) -> Iterator[Step]:
         """Yield a step for each of these audiences that has not heard of a change."""
         if "waive_update" not in self.may:
             return
-        for update in paper_updates(self.incident, self.duties):
+        for update in self._owed_updates:
             if update.audience not in audiences or update.is_duty:
                 continue
             if update.waiver:
@@ -196,26 +203,22 @@ class Progress(ReportSteps, NoticeSteps, PublicationSteps):
                 step = Step(update.title, note=update.note, button=self._button("対応中に戻す", "reopen_incident"))
             else:
                 step = self._to_send(update.title, update.note, StatementKind(update.kind), update.law)
-            keeps_summary = update.law or update.waiver or update.is_only_cause
-            rewording = [] if keeps_summary else self._links("対外的な概要を改める", "word_incident")
             calls = []
             if update.audience == Audience.PERSONS and step.is_open and not update.is_cancellation:
                 calls = self._links("電話・訪問で伝えた", "edit_tellings", f"?audience={Audience.PERSONS}")
-            yield replace(step, links=[*step.links, *calls, *self._waiver_links, *rewording])
+            yield replace(step, links=[*step.links, *calls, *self._waiver_links])
 
     def _council_report(self) -> Iterator[Step]:
-        """Ask for the paper while the incident is on a coming agenda without one. The public words come first."""
+        """Ask for the paper while the incident is on a coming agenda without one."""
         due = getattr(self.incident, "council_report_due_on", None)
-        if due is None or "word_incident" not in self.may:
+        if due is None or "confirm_account" not in self.may:
             return
         kind = StatementKind.COUNCIL_REPORT
         step = Step(PAPERS[kind], note="審議会の議題になっています。発出すると、会議の資料になります。")
-        if is_bare(publishing.public_words(self.incident)):
-            step = replace(step, button=self._button("対外的な概要を入力", "word_incident"))
-        elif self._is_closed:
+        if self._is_closed:
             fields = {"reason": "審議会への報告の作成のため"}
             reopen = Button("対応中に戻して報告を作成", self._url("reopen_incident"), post=True, fields=fields)
-            step = replace(step, button=reopen)
+            step = replace(step, button=self._after_account(reopen, kind))
         else:
             step = self._to_send(step.title, step.note, kind)
         yield replace(step, due=due)

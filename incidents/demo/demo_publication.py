@@ -2,19 +2,28 @@
 
 from datetime import date
 
-from incidents.models import PublicationPolicy, YearlyTable
+from django.utils import timezone
+
+from incidents.account.facts import sources_of
+from incidents.account.offers import opening_texts
+from incidents.account.services import Wording, version_from
+from incidents.account.standing import Standing
+from incidents.models import Incident, PublicationPolicy, YearlyTable
+from incidents.publication.publishing import is_published
 from incidents.publication.sheets import as_it_stands
+from nerima_core.history.bulk import create_all_as
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.demo import read_fixture
 from registry.records.demo.demo import DemoWard
 
 
 def load_publication(ward: DemoWard) -> None:
-    """公表の基準 and 年度の表; after the cases, which the table freezes."""
+    """公表の基準 and 年度の表; after the cases, whose accounts the table freezes."""
     for item in ward.data.get("publication_policies", []):
         starts = date.fromisoformat(item["valid_from"]) if item["valid_from"] else None
         policy = PublicationPolicy(**item | {"valid_from": starts})
         policy.store_as(SYSTEM, action="edit_reference")
+    _load_accounts()
     data = read_fixture(f"{ward.key}-incidents")
     for item in data.get("tables", []):
         note = f"出典：{data['sources'][data['source']]}　表6。{data['note']}"
@@ -23,3 +32,16 @@ def load_publication(ward: DemoWard) -> None:
         table.full_clean()
         table.printed = as_it_stands(table)
         table.save_as(SYSTEM, action="load_demo")
+
+
+def _load_accounts() -> None:
+    """Each case has the words of the table or the paper that it came from."""
+    versions = []
+    for source in sources_of(list(Incident.objects.filter(accounts=None).select_related("kind"))).values():
+        parts, labels = opening_texts(source, None)
+        version = version_from(Wording(parts, labels), source, Standing())
+        version.number = 1
+        version.confirmed_on = source.incident.published_on.end or timezone.localdate()
+        version.is_on_page = is_published(source.incident)
+        versions.append(version)
+    create_all_as(versions, SYSTEM, action="load_demo")

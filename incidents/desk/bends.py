@@ -27,7 +27,7 @@ BENDS = (
          query=f"?audience={Audience.PERSONS}"),
     Bend("exempt_notice", "本人に通知できない", "通知しない場合"),
     Bend("edit_measures", "再発防止策を追加する、担当課や期限を改める", "再発防止策"),
-    Bend("word_incident", "対外的な件名、概要または問合せ先を改める", "対外的な件名と概要"),
+    Bend("confirm_account", "本人や一般に伝える文、問合せ先を改める", "対外説明"),
     Bend("decide_publication", "公表の方法や公表した内容を改める", "公表方法の決定"),
     Bend("decide_publication", "本人の安全や捜査のため、今は公表できない", "公表の保留",
          lambda page: page["incident"].published_on.is_blank, f"?publication={HELD}"),

@@ -19,8 +19,8 @@ from incidents.cases.views.case import case_context
 from incidents.cases.views.similar import similar_panel
 from incidents.desk.bends import BENDS
 from incidents.desk.paper_form import WritePaper
-from incidents.models import LEAK_REPORTS, Statement, StatementKind, StatementStatus, TimelineEvent
-from incidents.statements.checks import missing_parts, needs_wording
+from incidents.models import LEAK_REPORTS, AccountVersion, Statement, StatementKind, StatementStatus, TimelineEvent
+from incidents.statements.checks import missing_parts
 from incidents.statements.choices import has_unseen_choices
 from incidents.statements.form_items import other_organ
 from incidents.statements.paper_kind import STATEMENTS, stored_statement
@@ -75,6 +75,7 @@ class IncidentDesk(Desk[Statement]):
         unread = TimelineEvent.objects.in_use().filter(incident=OuterRef("pk"), is_unread=True)
         contacts = report_contacts().filter(incident=OuterRef("pk"))
         incidents = with_related(INCIDENTS).annotate(has_new_facts=Exists(unread), has_report_contact=Exists(contacts))
+        incidents = incidents.annotate(has_account=Exists(AccountVersion.objects.filter(incident=OuterRef("pk"))))
         incident = rules.find(incidents, request.user, "view_incident", pk=pk)
         self.context = case_context(request, incident)
         super().__init__(request, self.context["incident"], self.context["may"])
@@ -189,8 +190,6 @@ class IncidentDesk(Desk[Statement]):
     def _paper_step(self, row: Statement) -> FormStep | None:
         standing = Standing.of(STATEMENTS, row) if row.pk else None
         approval = standing.dispatch.approval if standing else ""
-        if not approval and needs_wording(row):
-            return self.step_at(reverse("word_incident", args=[row.incident_id]), extra_context={"statement": None})
         is_to_write = CHANGE in self.query or approval == Approval.RETURNED
         if standing and not (approval or is_to_write) and self.request.method == "GET":
             is_to_write = has_unseen_choices(row)

@@ -1,19 +1,23 @@
 """Accepts, judges and closes a plain incident in one transaction."""
 
+from dataclasses import replace
 from datetime import date
 
 from django.db import transaction
 
+from incidents.account.services import Answer, Wording, confirm_account
 from incidents.cases.services.reporting import accept_incident, close_incident
 from incidents.duties.services.duties import settle_duties
 from incidents.duties.standing import duties_of
-from incidents.models import Incident, IncidentStatus, Publication
+from incidents.models import Audience, Incident, IncidentStatus, Publication
 from incidents.plain.conditions import is_plain
 from incidents.publication.publishing import policy_on
-from incidents.publication.services.publishing import decide_publication, require_public_words, word_incident
+from incidents.publication.services.publishing import decide_publication
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from nerima_core.organization.locks import locked
+
+_NOT_AGAIN = Answer(tells=False, reason="連絡済みで、法令上の通知義務がないため")
 
 
 class NotPlain(DomainError):
@@ -40,12 +44,10 @@ def settle_incident(
     incident: Incident,
     *,
     publication: str,
-    public_summary: str,
-    cause: str,
+    wording: Wording,
     lock: int,
     on: date,
     actor: Actor,
-    names_checked: bool = False,
     measures: str = "",
     due_on: date | None = None,
     reason: str = "",
@@ -53,9 +55,9 @@ def settle_incident(
 ) -> Incident:
     """Take each step of the ordinary way, with every head answered 非該当.
 
-    `publication` is the way that the user was shown, and `cause` a rewording of the department's.
+    `publication` is the way that the user was shown. Whoever was called is not told again.
     The last four arguments are those of `close_incident`.
-    Raises NotPlain, OtherPolicy, StaleEdit, NamesStaff and LooksLikeName.
+    Raises NotPlain, OtherPolicy, StaleEdit, and ValidationError for the account.
     """
     incident = locked(incident, actor, "settle_incident")
     if not is_plain(incident, duties_of(incident, on)):
@@ -63,34 +65,16 @@ def settle_incident(
     if publication != way_by_policy(on):
         raise OtherPolicy
     incident = settle_duties(incident, facts={}, replies={}, lock=lock, on=on, actor=actor)
-    if cause != incident.cause:
-        incident = incident.store_as(actor, action="edit_incident", cause=cause)
     if incident.status == IncidentStatus.REPORTED:
         incident = accept_incident(incident, actor=actor)
     if publication:
         incident = decide_publication(
-            incident,
-            publication=publication,
-            publication_ground="",
-            public_summary=public_summary,
-            names_checked=names_checked,
-            reason="",
-            lock=incident.lock,
-            on=on,
-            actor=actor,
+            incident, publication=publication, publication_ground="", lock=incident.lock, on=on, actor=actor
         )
-    else:  # the yearly table prints the words all the same
-        incident = word_incident(
-            incident,
-            public_title=incident.public_title,
-            public_summary=public_summary,
-            contact=incident.contact,
-            names_checked=names_checked,
-            lock=incident.lock,
-            on=on,
-            actor=actor,
-        )
-        require_public_words(incident, names_checked=names_checked)
-    return close_incident(
+    incident = close_incident(
         incident, measures=measures, due_on=due_on, done_on=done_on, reason=reason, on=on, actor=actor
     )
+    # Last, so that the measures of the closing are among the facts that stand beside it.
+    confirm_account(incident, wording=replace(wording, answers={Audience.PERSONS: _NOT_AGAIN}), on=on, actor=actor)
+    incident.refresh_from_db()
+    return incident

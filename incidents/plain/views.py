@@ -4,16 +4,17 @@ from typing import Any
 
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
 
+from incidents.account.forms import COPY
+from incidents.account.versions import public_actor
 from incidents.cases.views.answering import IncidentFormView
 from incidents.duties.standing import duties_of
 from incidents.models import Audience, IncidentStatus
 from incidents.plain.conditions import is_plain
 from incidents.plain.forms import SettleIncidentForm
 from incidents.plain.services import NotPlain, settle_incident
-from incidents.publication.corrections import present_facts
 from incidents.publication.publishing import policy_on, suggestion
-from incidents.publication.wording import public_actor
 from nerima_core.common.views import go_to
 from nerima_core.history.errors import StalePage
 
@@ -39,6 +40,8 @@ class SettleIncidentView(IncidentFormView):
     def post(self, request: HttpRequest, *args: object, **kwargs: object) -> HttpResponse:
         if not self._is_plain():
             return self._refuse()
+        if COPY in request.POST:
+            return render(request, self.template_name, self.get_context_data(form=self.get_form().unchecked()))
         return super().post(request, *args, **kwargs)
 
     def respond_stale(self, stale: StalePage) -> HttpResponse:
@@ -63,13 +66,13 @@ class SettleIncidentView(IncidentFormView):
     def page_context(self, form: SettleIncidentForm) -> dict[str, Any]:
         incident = self.object
         duties = duties_of(incident, self.today)
-        public = present_facts(incident)
+        account = form.account
         return {
             "reasons": list(dict.fromkeys(question.suggestion.why for question in duties.questions)),
             "suggestion": suggestion(incident, policy_on(self.today), duties),
             "notice": duties.notice,
-            "public": public,
-            "public_actor": public_actor(public["actor"]),
+            "account": account,
+            "public_actor": public_actor(account.actor),
             "tellings": incident.tellings.in_use().filter(audience=Audience.PERSONS),
             "measures": incident.measures.in_use(),
             "events": incident.events.in_use(),

@@ -4,6 +4,7 @@ from datetime import date
 
 from django.db.models import Q
 
+from incidents.account.standing import unready
 from incidents.models import Incident, ReleasePosting, Statement, StatementKind
 from incidents.models.statements import StatementQuerySet
 from incidents.publication.publishing import names_in, policy_on, published
@@ -35,6 +36,8 @@ def obstacle(release: Statement, day: date) -> str:
     keys = [incident.pk for incident in incidents_of(release)]
     if published(Incident.objects.filter(pk__in=keys), day).count() < len(keys):
         return "公表していない事故を含むプレスリリースは、掲載できません。先に、対象の事故を全て公表してください。"
+    if unready(incidents_of(release)):
+        return "対外説明が要見直しの間は、掲載できません。先に、対外説明を確定してください。"
     return ""
 
 

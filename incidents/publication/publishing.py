@@ -10,8 +10,7 @@ from django.db.models import Q, QuerySet
 from incidents.duties import found_heads
 from incidents.duties.asking import likely
 from incidents.duties.standing import Duties
-from incidents.models import Counted, Incident, IncidentStatus, Publication, PublicationPolicy
-from incidents.publication.wording import public_words
+from incidents.models import Incident, IncidentStatus, Publication, PublicationPolicy
 from nerima_core.common import fiscal_year
 from nerima_core.common.leaks import Head
 from nerima_core.common.municipality import KINDS
@@ -30,9 +29,6 @@ _NO_NAMES = frozenset(
 # 氏名 and 皆様 name nobody. Who stands before 「ほか3名」 is one of them.
 _PERSON = re.compile(r"[一-龠々]{1,6}(?:氏(?!名)|さん|くん|ちゃん)|[一-龠々]{2,8}(?=ほか(?:延べ)?約?[0-9０-９,]+名)")
 _NO_PERSONS = frozenset({"皆さん", "親御さん", "お子さん", "子さん"})
-_SHARED = "「所管」"
-# As departments, offices and bodies are called; a 所管 that ends otherwise may be a person.
-_BODY = re.compile(r"(?:部|課|室|係|担当|局|所|館|園|校|会|組合|本部|公社|財団|センター|プラザ|ホーム)\d*$")
 
 
 @dataclass(frozen=True)
@@ -111,34 +107,16 @@ def is_undecided(incident: Incident) -> bool:
     return not (incident.publication or is_over or incident.status == IncidentStatus.CANCELLED)
 
 
-def public_texts(
-    incident: Incident, figures: Iterable[str] | None = None, departments: Iterable[str] | None = None
-) -> list[tuple[str, str]]:
-    """(Where, text) of all that everybody reads of a case and that somebody typed.
-
-    `figures`, `departments`: in words, where others are to stand than those that do.
-    """
-    if figures is None:
-        counted = [one for one in incident.quantities.all() if not one.is_removed]
-        figures = [str(one) for one in counted if one.counted == Counted.AFFECTED]
-    if departments is None:
-        departments = [share.name for share in incident.departments.all() if not share.is_removed]
-    return [
-        ("「公表する内容」", public_words(incident)),
-        ("「原因」", incident.cause),
-        ("「発生元の補足」", incident.actor_note),
-        *(("「件数・人数」", words) for words in figures),
-        *((_SHARED, name) for name in departments),
-    ]
+def is_published(incident: Incident) -> bool:
+    """Whether everybody may have read of it: decided on, with a day."""
+    return incident.publication in PUBLISHING and not incident.published_on.is_blank
 
 
-def names_told(texts: Iterable[tuple[str, str]]) -> list[str]:
-    """What looks like a name in `public_texts`, each once; a 所管 that is called like no office is one."""
-    found: dict[str, None] = {}
-    for place, text in texts:
-        named = names_in(text)
-        found |= dict.fromkeys(named or ([text] if place == _SHARED and not _BODY.search(text) else []))
-    return list(found)
+def is_due_at_once(incident: Incident, policy: PublicationPolicy | None, duties: Duties) -> bool:
+    """直ちに公表 and not yet published: as decided, or before a decision as the criteria say."""
+    if not is_undecided(incident):
+        return incident.publication == Publication.AT_ONCE and not is_published(incident)
+    return policy is not None and any(map(policy.names, duties.found))
 
 
 def names_in(text: str) -> list[str]:
@@ -168,6 +146,13 @@ def periods(day: date, months: int) -> list[Period]:
         _period(each, part, months) for each in range(year - _PERIODS_SHOWN, year + 1) for part in range(12 // months)
     ]
     return [period for period in reversed(found) if period.last < day][:_PERIODS_SHOWN]
+
+
+def period_named(key: str, day: date) -> Period | None:
+    """The period with that key, else the last that has ended by `day`; None without a policy."""
+    policy = policy_on(day)
+    ended = periods(day, policy.batch_months) if policy else []
+    return next((period for period in ended if period.key == key), ended[0] if ended else None)
 
 
 def _period(year: int, part: int, months: int) -> Period:

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from django.urls import reverse
 
-from incidents.audiences.updates import public_updates
+from incidents.account.readings import PUBLIC
 from incidents.cases.step_parts import PAPERS, StepParts
 from incidents.models import (
     Publication,
@@ -13,9 +13,8 @@ from incidents.models import (
     StatementStatus,
 )
 from incidents.publication import publishing
-from incidents.publication.services.publishing import is_published
+from incidents.publication.publishing import is_published
 from incidents.publication.steps import batch_wait, hold_step, hold_url
-from incidents.publication.wording import is_bare
 from nerima_core.common.publication import pending_note
 from nerima_core.web.steps import Button, Link, Step
 
@@ -23,12 +22,7 @@ from nerima_core.web.steps import Button, Link, Step
 class PublicationSteps(StepParts):
     @property
     def _is_due_to_publish(self) -> bool:
-        """直ちに公表: as decided, or before a decision as the criteria say."""
-        incident = self.incident
-        policy = self.policy
-        if not publishing.is_undecided(incident):
-            return incident.publication == Publication.AT_ONCE and not is_published(incident)
-        return policy is not None and any(map(policy.names, self.duties.found))
+        return publishing.is_due_at_once(self.incident, self.policy, self.duties)
 
     @property
     def _owes_decision(self) -> bool:
@@ -43,9 +37,7 @@ class PublicationSteps(StepParts):
     def _announcement(self, step: Step) -> Step:
         """Return 公表 as its press release, whose sending also records the day of publication."""
         if any(row.sent_on for row in self._papers(StatementStatus.ISSUED, [StatementKind.PRESS_RELEASE], "")):
-            button = self._button("公表日を登録", "publish_incident")
-            if is_bare(publishing.public_words(self.incident)):
-                button = self._button("公表する内容を入力", "decide_publication")
+            button = self._after_account(self._button("公表日を登録", "publish_incident"))
             return replace(step, note="発表済みですが、公表ページには掲載していません。", button=button)
         without_release = self._links("発表せずに公表日を登録", "publish_incident")
         if self._is_closed:
@@ -66,10 +58,12 @@ class PublicationSteps(StepParts):
     def _publication(self) -> Step:
         incident = self.incident
         title = "公表"
-        if any(update.is_task for update in public_updates(incident)):
-            note = "公表した後に、事故の内容が変わりました。公表ページは、訂正を公表するまで変わりません。"
-            button = self._button("公表内容を訂正", "decide_publication")
+        if any(update.audience == PUBLIC and update.is_task for update in self._owed_updates):
+            note = "公表した後に、対外説明が変わりました。公表ページは、訂正を公表するまで変わりません。"
+            button = self._after_account(self._button("公表内容を訂正", "decide_publication"))
             return Step("公表内容の訂正", note=note, links=self._waiver_links, button=button, is_urgent=True)
+        if is_published(incident) and self._standing.page is None:
+            return Step(title, optional=True, note="対外説明を確定すると、公表ページに掲載します。")
         if is_published(incident):
             return self._published(title)
         if incident.held_until:
@@ -98,8 +92,8 @@ class PublicationSteps(StepParts):
         note = f"公表基準では「{told.way.label}」です。" if told and told.way else ""
         if decide and is_due:
             # The 確報 tells how the case is published, so this one click comes before it.
-            fields = {"publication": Publication.AT_ONCE, "public_summary": incident.public_summary}
-            at_once = Button("「直ちに公表」に決定", decide.url, post=True, fields={**fields, "lock": incident.lock})
+            fields = {"publication": Publication.AT_ONCE, "lock": incident.lock}
+            at_once = Button("「直ちに公表」に決定", decide.url, post=True, fields=fields)
             links = [Link("公表を保留", hold_url(incident)), Link(decide.label, decide.url)]
             return replace(step, note=note, links=links, button=at_once)
         return replace(step, note=note if decide else f"{note}{self._waiting}", button=decide)

@@ -6,23 +6,19 @@ a page (`flowed`).
 """
 
 from collections import Counter
-from collections.abc import Callable, Collection, Mapping, Sequence
-from dataclasses import replace
+from collections.abc import Callable, Mapping, Sequence
 from datetime import date
 from itertools import pairwise, zip_longest
 from typing import Any
 
 from django.utils.safestring import SafeString
 
-from incidents import occurrence
+from incidents.account.versions import Account
 from incidents.ditto import DITTO, contract
-from incidents.models import ActorKind, Incident, Publication, YearlyTable
-from incidents.models.quantities import PERSONS, Certainty, count_words, total_persons
+from incidents.models import Publication, YearlyTable
 from incidents.publication import yearly
-from incidents.publication.publishing import public_words
-from incidents.publication.wording import public_cause
 from nerima_core.common import fiscal_year
-from nerima_core.common.wareki import PartialDate, Precision, era_of, format_date
+from nerima_core.common.wareki import format_date
 from nerima_core.files import issued
 from nerima_core.history.facts import ChangedFact
 from nerima_core.printing import output, pdf, sheets
@@ -31,8 +27,8 @@ from nerima_core.printing.sheets import Sheet, register
 CODE = "incident-table"
 TEMPLATE = "incidents/_sheet_yearly_table.html"
 WITHHELD = "（内容は公表しない）"
+UNCONFIRMED = "（対外説明が未確定）"
 _UNKNOWN = "{year}に発生した個人情報に係る事務処理ミスの件数は不明である。"
-_UNDERSTOOD = "令和"  # the era that the table leaves out
 _ROW, _DITTO = "row-", "ditto-"  # with its number the name of a row and of its 「同上」, by which their page is found
 _NO_KIND = "no-kind-"  # likewise of an empty 種別 that must not begin a page
 _LAST_ON_PAPER = 2021  # up to 令和3年度 the table prints as it was published
@@ -50,19 +46,26 @@ def values(table: YearlyTable) -> Mapping[str, Any]:
 
 
 def as_it_stands(table: YearlyTable, lines: Sequence[yearly.Line] | None = None) -> dict[str, Any]:
-    """As `values`, from the facts of now (`lines`, where they are read already)."""
+    """As `values`, from the accounts of now (`lines`, where they are read already)."""
     found = yearly.lines(table.fiscal_year) if lines is None else lines
-    # A table that was issued without ごろ and （推定） keeps its wording, so that only changed facts outdate it.
-    marks_doubts = table.printed is None or table.printed.get("marks_doubts", False)
-    issued = table.printed["rows"] if table.printed else ()
-    unsummed = {tuple(row["figures"]) for row in issued if "quantities" not in row}
     return {
         "year": fiscal_year.label(table.fiscal_year),
         "breaks": table.break_numbers,
-        "rows": [row_of(line, marks_doubts=marks_doubts, unsummed=unsummed) for line in found],
-        **({"marks_doubts": True} if marks_doubts else {}),
+        "rows": [{"number": line.number, **_row_of(line, table)} for line in found],
+        **({"marks_doubts": True} if _marks_doubts(table) else {}),
         **({"repeats_kind": True} if table.fiscal_year > _LAST_ON_PAPER else {}),
     }
+
+
+def _marks_doubts(table: YearlyTable) -> bool:
+    """A table that was issued without ごろ and （推定） keeps its wording, so that only a change outdates it."""
+    return table.printed is None or table.printed.get("marks_doubts", False)
+
+
+def has_row(table: YearlyTable, account: Account) -> bool:
+    """Whether the issued table has these words in one of its rows."""
+    cells = _cells(account, table)
+    return any({"number": row["number"], **cells} == row for row in table.printed["rows"])
 
 
 def changed_rows(before: Sequence[Mapping[str, object]], now: Sequence[Mapping[str, object]]) -> list[ChangedFact]:
@@ -76,83 +79,31 @@ def _in_words(row: Mapping[str, Any] | None) -> str:
     return "／".join(filter(None, cells))
 
 
-def row_of(
-    line: yearly.Line, *, marks_doubts: bool = True, unsummed: Collection[tuple[str, ...]] = ()
-) -> dict[str, Any]:
-    """One row of the table as texts, in the words for the public; of a case kept back only that there is one.
+def _row_of(line: yearly.Line, table: YearlyTable) -> dict[str, Any]:
+    """Of a case that is kept back, or has no account yet, the table says only that there is one."""
+    is_withheld = line.incident.publication == Publication.WITHHELD
+    if line.account and not is_withheld:
+        return _cells(line.account, table)
+    nothing = {"month": "", "actor": "", "figures": [], "cause": "", "departments": []}
+    return {"kind": line.incident.kind.name, "summary": WITHHELD if is_withheld else UNCONFIRMED, **nothing}
 
-    Figures that were issued `unsummed` keep their wording, so that only changed facts outdate a table.
-    """
-    incident = line.incident
-    told = {"number": line.number, "kind": incident.kind.name}
-    if incident.publication == Publication.WITHHELD:
-        nothing = {"month": "", "actor": "", "figures": [], "cause": "", "departments": []}
-        return {**told, "summary": WITHHELD, **nothing}
-    month = month_words(incident.occurred_on)
-    cause = incident.cause
-    if marks_doubts:
-        month += _qualifier(incident)
-        cause = public_cause(incident)
+
+def _cells(account: Account, table: YearlyTable) -> dict[str, Any]:
+    """Figures that were issued without their total keep that wording too."""
+    marks_doubts = _marks_doubts(table)
+    issued_rows = table.printed["rows"] if table.printed else ()
+    figures: dict[str, Any] = {"figures": list(account.figures), "quantities": list(account.quantities)}
+    if any("quantities" not in row and row["figures"] == list(account.figure_rows) for row in issued_rows):
+        figures = {"figures": list(account.figure_rows)}
     return {
-        **told,
-        "month": month,
-        "actor": actor_words(incident),
-        "summary": public_words(incident),
-        **_figures_of(line, unsummed),
-        "cause": cause,
-        "departments": list(line.departments),
+        "kind": account.kind,
+        "month": account.table_month + (account.month_qualifier if marks_doubts else ""),
+        "actor": "" if account.is_ward and not account.actor_note else account.actor,
+        "summary": account.content,
+        **figures,
+        "cause": account.cause if marks_doubts else account.cause.removesuffix("（推定）"),
+        "departments": list(account.departments),
     }
-
-
-def _figures_of(line: yearly.Line, unsummed: Collection[tuple[str, ...]]) -> dict[str, Any]:
-    """Return the figures in words, and as the data of the annual report."""
-    one_by_one = [str(row) for row in line.quantities]
-    if tuple(one_by_one) in unsummed:
-        return {"figures": one_by_one}
-    total = total_persons(line.quantities)
-    data = []
-    for row in line.quantities:
-        if not row.counts_persons:
-            data.append(_figure_data(row.value, row.unit_words, row.certainty))
-        elif total is not None:
-            data.append(_figure_data(total.value, PERSONS, total.certainty))
-            total = None
-    return {"figures": count_words(line.quantities), "quantities": data}
-
-
-def _figure_data(value: int | None, unit: str, certainty: str) -> dict[str, Any]:
-    return {"value": value, "unit": unit, "certainty": str(Certainty(certainty).label)}
-
-
-def _qualifier(incident: Incident) -> str:
-    """Return the ごろ of a month or a year. An incident from a published table keeps that table's words."""
-    day = incident.occurred_on
-    return day.qualifier if incident.has_private_note and day.basis != Precision.DAY else ""
-
-
-def month_words(day: PartialDate) -> str:
-    """「3年5月」 (令和 is understood), 「平成31年4月」; the year or what else is known where no month is.
-
-    A range over several months has both: 「3年5月～3年6月」.
-    """
-    if occurrence.is_unknown(day):
-        return occurrence.UNKNOWN
-    if day.start is None:
-        return ""
-    if ends := occurrence.ends_of(day):
-        first, last = (month_words(replace(end, text="")) for end in ends)
-        # An end without its era would be read as of the era of the start.
-        era = _UNDERSTOOD if era_of(day.start).name != _UNDERSTOOD and last[0] in "元123456789" else ""
-        return first if first == last else f"{first}～{era}{last}"
-    era = era_of(day.start)
-    if day.end is None or (day.start.year, day.start.month) != (day.end.year, day.end.month) or era_of(day.end) != era:
-        return day.display().removeprefix(_UNDERSTOOD)
-    return occurrence.month_words(day.start).removeprefix(_UNDERSTOOD)
-
-
-def actor_words(incident: Incident) -> str:
-    """「委託事業者（区内病院）」; nothing for the ward itself."""
-    return "" if incident.actor == ActorKind.WARD and not incident.actor_note else incident.actor_words
 
 
 def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: object = None) -> dict[str, Any]:

@@ -5,7 +5,18 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from incidents.models import ActorKind, Counted, Incident, IncidentDepartment, Quantity, YearlyTable
+from django.db.models import QuerySet
+
+from incidents.account.versions import Account
+from incidents.models import (
+    AccountVersion,
+    ActorKind,
+    Counted,
+    Incident,
+    Publication,
+    Quantity,
+    YearlyTable,
+)
 from incidents.models.quantities import totals_told
 from nerima_core.common import fiscal_year
 from nerima_core.common.municipality import current
@@ -14,19 +25,15 @@ from nerima_core.common.repeated_reads import read_once
 
 @dataclass(frozen=True)
 class Line:
-    """表の行: its number through the whole table, the case, its 所管, and its figures."""
+    """表の行: its number through the whole table, the case, its figures, and its last confirmed account."""
 
     number: int
     incident: Incident
-    departments: Sequence[str]
     quantities: Sequence[Quantity]
+    account: Account | None = None
 
 
-# The columns of a case that the table and what is looked at before it goes out read: a case has four times as many.
-_READ = (
-    "kind__name", "status", "occurred_on", "actor", "actor_note", "summary", "public_summary", "cause", "publication",
-    "has_private_note", "channel", "recipient", "leakage", "cause_certainty",
-)  # fmt: skip
+_READ = ("kind__name", "status", "actor", "publication")  # the columns that decide whether and where it is listed
 
 
 @read_once
@@ -36,15 +43,19 @@ def lines(year: int) -> list[Line]:
     Three statements. The parts are found by the year, not by the keys of its cases, which a prefetch would send back.
     """
     cases = Incident.objects.in_fiscal_year(year).slips()
-    shares, affected = defaultdict(list), defaultdict(list)
-    for case, name in IncidentDepartment.objects.filter(incident__in=cases, is_removed=False).values_list(
-        "incident", "name"
-    ):
-        shares[case].append(name)
+    versions = {row.incident_id: row for row in AccountVersion.objects.filter(incident__in=cases)}
+    accounts = {key: Account.of(row) for key, row in versions.items() if row.number}
+    affected = defaultdict(list)
     for one in Quantity.objects.filter(incident__in=cases, is_removed=False, counted=Counted.AFFECTED):
         affected[one.incident_id].append(one)
     rows = cases.select_related("kind").only(*_READ).order_by("kind__position", "kind", "occurred_on__start", "pk")
-    return [Line(number, row, shares[row.pk], affected[row.pk]) for number, row in enumerate(rows, start=1)]
+    return [Line(number, row, affected[row.pk], accounts.get(row.pk)) for number, row in enumerate(rows, start=1)]
+
+
+def worded(year: int) -> QuerySet[Incident]:
+    """The cases whose rows have words, in the order of the table."""
+    cases = Incident.objects.in_fiscal_year(year).slips().exclude(publication=Publication.WITHHELD)
+    return cases.order_by("kind__position", "kind", "occurred_on__start", "pk")
 
 
 def issues(year: int) -> list[Any]:

@@ -1,5 +1,4 @@
 from django.apps import AppConfig
-from django.db.models.signals import pre_save
 
 
 class PublicConfig(AppConfig):
@@ -9,12 +8,10 @@ class PublicConfig(AppConfig):
     verbose_name = "公表"
 
     def ready(self) -> None:
-        from incidents.models import IncidentKind
         from nerima_core.common import counter, publication
         from nerima_privacy.public import incidents, registers, setting
         from nerima_privacy.public.demo import load_policies
         from nerima_privacy.public.documents import register_documents
-        from nerima_privacy.public.services import keep_published_kind
         from nerima_privacy.public.site import changes, services
         from nerima_privacy.reports import facts
         from registry.activities.custom_fields.services import PUBLISHED_VERSIONS
@@ -27,5 +24,4 @@ class PublicConfig(AppConfig):
         register_part(load_policies)
         publication.CHECKS.append(changes.is_pending)
         facts.READABLE.append(changes.readable_on)
-        pre_save.connect(keep_published_kind, sender=IncidentKind)
         services.register_export()

@@ -4,26 +4,22 @@ Open while the ward has criteria of publication (PublicationPolicy). A case is h
 from the day that was written down; its address is its token. A cancelled one leaves the register, its page says so.
 """
 
-import re
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from datetime import date
 from uuid import UUID
 
 from django.db.models import Exists, OuterRef, Prefetch, Q, QuerySet
 
+from incidents.account.versions import Account
 from incidents.models import (
-    Counted,
+    AccountVersion,
     Incident,
-    IncidentDepartment,
-    IncidentKind,
     IncidentStatus,
     PublicationPolicy,
-    Quantity,
     ReleasePosting,
 )
-from incidents.publication import corrections, publishing
-from incidents.search import cases_of
+from incidents.publication import publishing
 from nerima_core.search.documents import Document, DocumentKind, Line, Presented, register
 from nerima_core.search.places import Audience
 from nerima_privacy.public import later_days, releases
@@ -35,6 +31,7 @@ KIND = "incidents"
 LABEL = "公表した事故"
 FOUND_AS = "published_incident"
 _PLACE = 12  # stands in primary keys of documents: never changed, never used twice
+_SHOWN = AccountVersion.objects.filter(is_on_page=True)
 
 
 def rows(setting: Setting, day: date) -> QuerySet:
@@ -50,14 +47,22 @@ def removed_since(setting: Setting, day: date) -> int:
     return _once_published(day).filter(status=IncidentStatus.CANCELLED).count()
 
 
-def texts(incident: Incident) -> dict[str, str]:
-    """The public items of a case from `rows`."""
-    facts = incident.published_facts or corrections.facts_from(incident, incident.public_shares, incident.public_counts)
-    return {"name": _name(facts), **{key: facts[key] for key in corrections.LABELS}}
+def texts(account: Account) -> dict[str, str]:
+    """The public items of the version that the page shows."""
+    return {
+        "name": f"{account.kind}（{account.month}）",
+        "kind": account.kind,
+        "month": account.month,
+        "department": "、".join(account.departments),
+        "actor": account.actor,
+        "content": account.content,
+        "figures": "、".join(account.figures),
+        "cause": account.cause,
+    }
 
 
-def _name(facts: Mapping[str, str]) -> str:
-    return f"{facts['kind']}（{facts['month']}）"
+def _shown(incident: Incident) -> dict[str, str]:
+    return texts(Account.of(incident.shown_versions[0]))
 
 
 def entries(found: Sequence[Incident]) -> list[Entry]:
@@ -67,23 +72,23 @@ def entries(found: Sequence[Incident]) -> list[Entry]:
 
 
 def _entry(incident: Incident, posted: Sequence[releases.Release]) -> Entry:
-    values = texts(incident)
+    values = _shown(incident)
     ref = Ref(KIND, incident.token, values["name"])
     return Entry(ref, INCIDENT_FIELDS, values, "", values["department"], incident.published_on.end, releases=posted)
 
 
 def sections(found: QuerySet) -> list[str]:
     """The names of the departments of `found`, each once."""
-    shares = found.order_by().values_list("published_facts", "departments__name", "departments__is_removed")
-    names = {name for kept, name, is_removed in shares if not (kept or is_removed)}
-    return sorted(filter(None, names.union(*(kept["department"].split("、") for kept, _, _ in shares if kept))))
+    return sorted({name for _, names in _departments(found) for name in names})
 
 
 def of_section(found: QuerySet, name: str) -> QuerySet:
     """Those of `found` that the department of this name shares."""
-    shares = IncidentDepartment.objects.filter(name=name, is_removed=False)
-    as_published = Q(published_facts__department__regex=f"(^|、){re.escape(name)}(、|$)")
-    return found.filter(Q(published_facts__isnull=True, pk__in=shares.values("incident")) | as_published)
+    return found.filter(pk__in=[key for key, names in _departments(found) if name in names])
+
+
+def _departments(found: QuerySet) -> QuerySet:
+    return _SHOWN.filter(incident__in=found.order_by().values("pk")).values_list("incident", "shown__departments")
 
 
 def page(key: UUID, setting: Setting) -> Page | None:
@@ -107,7 +112,7 @@ def newest(setting: Setting, limit: int) -> list[Event]:
     """The newest publications, corrections and releases; no statement while the register is closed."""
     if not setting.publishes_incidents:
         return []
-    found = publishing.published(Incident.objects.select_related("kind"), setting.today)
+    found = publishing.published(_with_version(), setting.today)
     days = later_days.of(found)[:limit]
     by_key = found.in_bulk({key for _, key, _ in days})
     events = [replace(_event(by_key[key]), day=day, what=what) for day, key, what in days if key in by_key]
@@ -116,7 +121,7 @@ def newest(setting: Setting, limit: int) -> list[Event]:
 
 
 def _event(incident: Incident) -> Event:
-    name = _name(incident.published_facts or corrections.facts_from(incident, (), ()))
+    name = _shown(incident)["name"]
     return Event(incident.published_on.end, "公表", Ref(KIND, incident.token, name), LABEL)
 
 
@@ -126,13 +131,15 @@ def _once_published(day: date) -> QuerySet:
     return found.exclude(published_on__start="")
 
 
+def _with_version() -> QuerySet:
+    """An imported incident may have a day of publication, but has no page until the office confirms its account."""
+    found = Incident.objects.filter(pk__in=_SHOWN.values("incident")).only("token", "status", "published_on")
+    return found.prefetch_related(Prefetch("accounts", _SHOWN.defer("facts"), to_attr="shown_versions"))
+
+
 def _with_parts() -> QuerySet:
-    shares = Prefetch("departments", IncidentDepartment.objects.filter(is_removed=False), to_attr="public_shares")
-    affected = Quantity.objects.filter(is_removed=False, counted=Counted.AFFECTED)
-    counts = Prefetch("quantities", affected, to_attr="public_counts")
     about = Q(statement__incident=OuterRef("pk")) | Q(statement__joint__incident=OuterRef("pk"))
-    found = Incident.objects.annotate(has_release=Exists(ReleasePosting.objects.filter(about, is_removed=False)))
-    return found.select_related("kind").prefetch_related(shares, counts)
+    return _with_version().annotate(has_release=Exists(ReleasePosting.objects.filter(about, is_removed=False)))
 
 
 def register_documents() -> None:
@@ -147,10 +154,8 @@ def register_documents() -> None:
             build=_documents,
             touched={
                 Incident: lambda rows: [row.pk for row in rows],
-                IncidentDepartment: lambda rows: [row.incident_id for row in rows],
-                Quantity: lambda rows: [row.incident_id for row in rows],
+                AccountVersion: lambda rows: [row.incident_id for row in rows],
                 ReleasePosting: releases.incident_keys,
-                IncidentKind: lambda rows: cases_of("kind", rows),
             },
             drafts=lambda user: Incident.objects.none().values("pk"),
             present=_never_to_staff,

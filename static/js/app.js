@@ -14,3 +14,4 @@ import "./paper.js";
 import "./choices.js";
 import "./rows.js";
 import "./follow-ups.js";
+import "./offers.js";

@@ -1,12 +1,20 @@
 """Cases for tests; every row is written as the system, with its history."""
 
 import uuid
+from dataclasses import replace
 from datetime import date, timedelta
 from typing import Any
 
 import factory
 from django.utils import timezone
 
+from incidents.account.checks import doubts_about
+from incidents.account.facts import source_of, typed_labels
+from incidents.account.offers import offers_for
+from incidents.account.readings import READINGS
+from incidents.account.services import Answer, Wording, confirm_account, version_from
+from incidents.account.standing import standing_of
+from incidents.account.versions import HARMED, INVESTIGATED, Account
 from incidents.audiences.services import record_paper
 from incidents.cases import sharing
 from incidents.cases.figures import parse
@@ -14,7 +22,7 @@ from incidents.cases.services.items import ItemChange
 from incidents.cases.services.reporting import EDITABLE, accept_incident, edit_incident, report_incident
 from incidents.duties.services.duties import answer_duties
 from incidents.duties.standing import duties_of
-from incidents.models import DutyReply, Incident, IncidentKind, Spread, Statement, StatementStatus
+from incidents.models import AccountVersion, DutyReply, Incident, IncidentKind, Spread, Statement, StatementStatus
 from incidents.spreading.addressees import Whom
 from incidents.spreading.services.spreading import open_spread
 from nerima_core.files.models import StoredFile
@@ -22,6 +30,9 @@ from nerima_core.history.writing import SYSTEM, Actor
 from nerima_core.organization.models import Department
 from tests.councils.factories import ReferenceFactory
 from tests.organization.factories import DepartmentFactory
+
+CONTACT = "見本区　税務課\n電話　03-0000-0000"
+_NEEDED = ("data_items", "state")
 
 
 class IncidentKindFactory(ReferenceFactory):
@@ -82,6 +93,29 @@ def answered(incident: Incident, on: date, **replies: str) -> Incident:
     return answer_duties(incident, answers=answers, lock=incident.lock, on=on, actor=SYSTEM)
 
 
+def confirmed(incident: Incident, on: date | None = None, tells: bool = True, **parts: str) -> AccountVersion:
+    """A new version of its account, fit for any paper: `parts`, else the report's own words, else the offers.
+
+    Whoever has had another version is to be told again, unless not `tells`. `incident` is read anew.
+    """
+    on = on or timezone.localdate()
+    incident.refresh_from_db()
+    source = source_of(incident)
+    standing = standing_of(incident)
+    texts = {name: text or "見本の文です。" * (name in _NEEDED) for name, text in offers_for(source, on).items()}
+    texts |= {"summary": incident.summary, "cause": texts["cause"] or "調査中", "contact": CONTACT}
+    if incident.secondary_damage in HARMED:
+        texts["damage_note"] = texts["damage_note"] or "見本の文です。"
+    labels = {word: word for word in typed_labels(source.counts)}
+    wording = Wording(texts | parts, labels, damage=INVESTIGATED)
+    doubts = doubts_about(Account.of(version_from(wording, source, standing)), source, standing)
+    answers = dict.fromkeys(READINGS, Answer(tells, "見本の理由"))
+    wording = replace(wording, checked=[doubt.key for doubt in doubts], answers=answers)
+    version = confirm_account(incident, wording=wording, on=on, actor=SYSTEM)
+    incident.refresh_from_db()
+    return version
+
+
 def sent(incident: Incident, kind: str, on: date, law: str = "", file: StoredFile | None = None) -> Statement:
     """A sheet about `incident` that went out on a day, as `file`."""
     paper = sent_by_earlier_release(incident, kind, on, law, file)
@@ -102,6 +136,7 @@ def sent_by_earlier_release(
         issued_on=on,
         title="見本の書類の件名",
         file=file,
+        account_version=None if law else incident.accounts.last(),
         token=uuid.uuid4(),
     ).save_as(SYSTEM, action="load_demo")
 

@@ -47,7 +47,7 @@ _ACTIONS = [
     "edit_incident", "accept_incident", "close_incident", "reopen_incident", "cancel_incident", "edit_timeline",
     "edit_tellings", "edit_measures", "answer_duties", "exempt_notice", "open_spread", "settle_severity",
     "draft_statement", "decide_publication", "publish_incident", "undo_incident_acceptance",
-    "undo_incident_cancellation", "word_incident", "limit_added_items",
+    "undo_incident_cancellation", "confirm_account", "limit_added_items",
     "report_related_incident", "link_related_incident", "review_knowing_day",
 ]  # fmt: skip
 _TABS = {
@@ -135,7 +135,7 @@ def _history(incident: Incident, papers: Sequence[Statement], user: User) -> lis
     subjects |= {share: f"事故の所管（{share.name}）" for share in incident.departments.all()}
     subjects |= {count: count_history.subject_of(count) for count in incident.quantities.all()}
     subjects |= {answer: answer.article for answer in incident.duty_answers.all()}
-    for name in ("events", "tellings", "measures"):
+    for name in ("events", "tellings", "measures", "accounts"):
         subjects |= {row: str(row._meta.verbose_name) for row in getattr(incident, name).all()}
     names = {paper.pk: subjects[paper] for paper in papers if paper in subjects}
     subjects |= {row: str(row._meta.verbose_name) for row in ReleasePosting.objects.filter(statement__in=list(names))}

@@ -1,6 +1,6 @@
 """年度別一覧の編集: which causes it writes out and when it was issued; what was issued stays as it was."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any
 
@@ -8,12 +8,11 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.urls import reverse
 
-from incidents.models import IncidentStatus, Publication, YearlyTable
+from incidents.account.standing import unready
+from incidents.models import IncidentStatus, YearlyTable
 from incidents.publication import yearly
-from incidents.publication.corrections import former_figure
-from incidents.publication.publishing import names_told, public_texts, public_words
-from incidents.publication.sheets import CODE, as_it_stands, row_of
-from incidents.statements.staff_names import NamesStaff, persons, require_no_staff_names, staff_names
+from incidents.publication.sheets import CODE, as_it_stands
+from incidents.statements.staff_names import require_no_staff_names
 from nerima_core.common import fiscal_year
 from nerima_core.common.wareki import format_date
 from nerima_core.files import issued
@@ -23,11 +22,12 @@ from nerima_core.organization import rules
 from nerima_core.web.obstacles import Obstacle
 
 _TOO_EARLY = "年度が終わる前に、その年度の一覧は公表できません。"
+_MOST_NAMED = 5
 UNKNOWN_YEAR = "利用開始前の年度で、事故の登録がないため、件数は不明です。"
 
 
 class NotReady(DomainError):
-    """公表できない行: cases that the office has not taken over, without a cause, or with what may be a name."""
+    """公表できない行: cases that the office has not taken over, or whose account it has yet to confirm."""
 
     def __init__(self, faults: Sequence[str]) -> None:
         super().__init__(f"この表は公表できません：{'、'.join(faults)}")
@@ -61,9 +61,9 @@ def edit_yearly_table(
     told = as_it_stands(table)
     _check(table, len(told["rows"]), on)
     if issued_on:
-        _require_ready(year)
-        typed = [("「注記」", note), ("「公表する訂正の理由」", public_reason)]
-        require_no_staff_names([*typed, *_texts(told["rows"])])
+        if faults := _unready(year, yearly.lines(year)):
+            raise NotReady([fault.words for fault in faults])
+        require_no_staff_names([("「注記」", note), ("「公表する訂正の理由」", public_reason)])
         told["corrections"] = _corrections(table, told, public_reason, on)
     table.printed = told if issued_on else None
     table.save_as(actor, action="edit_yearly_table", reason=reason)
@@ -91,14 +91,7 @@ def obstacles(year: int, on: date, lines: Sequence[yearly.Line] | None = None) -
     """What `publish_yearly_table` would refuse first on the day `on`; `lines`: the year's, if read already."""
     if on <= fiscal_year.last_day(year):
         return [Obstacle(_TOO_EARLY)]
-    lines = yearly.lines(year) if lines is None else lines
-    if found := _unready(lines):
-        return found
-    known = persons()
-    for line in lines:
-        if names := staff_names(_texts([row_of(line)]), known):
-            found.append(Obstacle(str(NamesStaff(names)), line.incident.get_absolute_url()))
-    return found
+    return _unready(year, yearly.lines(year) if lines is None else lines)
 
 
 def _corrections(table: YearlyTable, told: Mapping[str, Any], reason: str, on: date) -> list[dict[str, str]]:
@@ -109,37 +102,20 @@ def _corrections(table: YearlyTable, told: Mapping[str, Any], reason: str, on: d
     return before if table.printed["rows"] == told["rows"] else [*before, {"on": on.isoformat(), "reason": reason}]
 
 
-def _require_ready(year: int) -> None:
-    """Raise NotReady: what goes out in a table is looked at as what goes out by itself is."""
-    if faults := _unready(yearly.lines(year)):
-        raise NotReady([fault.words for fault in faults])
-
-
-def _unready(lines: Iterable[yearly.Line]) -> list[Obstacle]:
-    faults = []
-    for line in lines:
-        case, url = line.incident, line.incident.get_absolute_url()
-        if case.status == IncidentStatus.REPORTED:
-            faults.append(Obstacle(f"{line.number}番は、受付前です", url))
-        elif not case.cause and case.publication != Publication.WITHHELD:
-            faults.append(Obstacle(f"{line.number}番に原因がありません", url))
-        elif case.publication != Publication.WITHHELD and (former := former_figure(case, public_words(case))):
-            words = f"{line.number}番の内容に、変更前の数（{former:,}）が残っています"
-            faults.append(Obstacle(words, reverse("decide_publication", args=[case.pk])))
-        elif not case.publication and (
-            names := names_told(public_texts(case, map(str, line.quantities), line.departments))
-        ):
-            words = f"{line.number}番に名前と思われる語（{'、'.join(names)}）があります（公表方法の決定で確認します）"
-            faults.append(Obstacle(words, reverse("decide_publication", args=[case.pk])))
+def _unready(year: int, lines: Sequence[yearly.Line]) -> list[Obstacle]:
+    faults = [
+        Obstacle(f"{line.number}番は、受付前です", line.incident.get_absolute_url())
+        for line in lines
+        if line.incident.status == IncidentStatus.REPORTED
+    ]
+    accepted = yearly.worded(year).exclude(status=IncidentStatus.REPORTED)
+    unconfirmed = unready(list(accepted.select_related("kind")))
+    if numbers := [f"{line.number}番" for line in lines if line.incident in unconfirmed]:
+        named = "、".join(numbers[:_MOST_NAMED]) + (f"など{len(numbers)}件" if numbers[_MOST_NAMED:] else "")
+        faults.append(
+            Obstacle(f"{named}の対外説明が、未確定か要見直しです", reverse("confirm_accounts", query={"year": year}))
+        )
     return faults
-
-
-def _texts(rows: Iterable[Mapping[str, Any]]) -> list[tuple[str, str]]:
-    """(Where, text) of all that was typed for the table."""
-    places = (("内容", "summary"), ("原因", "cause"), ("発生元", "actor"))
-    lists = (("件数・人数", "figures"), ("所管", "departments"))
-    found = [(f"{row['number']}番の{label}", row[key]) for row in rows for label, key in places]
-    return found + [(f"{row['number']}番の{label}", "\n".join(row[key])) for row in rows for label, key in lists]
 
 
 def _check(table: YearlyTable, rows: int, on: date) -> None:

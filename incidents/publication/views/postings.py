@@ -2,7 +2,6 @@
 
 from django.forms import BaseForm
 
-from incidents.audiences.accounts import POSTING
 from incidents.audiences.updates import changes_since
 from incidents.publication import postings
 from incidents.publication.forms.postings import NamesForm
@@ -30,7 +29,7 @@ class PostReleaseView(StatementView, ServiceFormView):
         return {
             "fragment": sheet_html(code_of(self.object), self.object),
             "names": postings.possible_names(self.object),
-            "changes": changes_since(self.object, POSTING),
+            "changes": changes_since(self.object),
         }
 
 

@@ -1,5 +1,6 @@
 """事故の公表: how a case is published, and the cases of a period together."""
 
+from collections.abc import Callable
 from typing import Any
 
 from django.contrib import messages
@@ -7,6 +8,8 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.utils import timezone
 
+from incidents.account.standing import standing_of, standings_of
+from incidents.account.versions import Account
 from incidents.cases.views.answering import (
     COUNTS_COLUMN,
     KIND_COLUMN,
@@ -17,10 +20,9 @@ from incidents.cases.views.answering import (
     with_parts,
 )
 from incidents.models import Incident, PublicationPolicy, StatementKind
-from incidents.publication import corrections, publishing
-from incidents.publication.forms.publication import DecidePublicationForm, PublishBatchForm, PublishForm, WordingForm
+from incidents.publication import publishing
+from incidents.publication.forms.publication import DecidePublicationForm, PublishBatchForm, PublishForm
 from incidents.publication.services import publishing as services
-from incidents.publication.wording import is_bare, public_cause, public_words
 from incidents.statements.joint_releases import statements_about
 from nerima_core.common import exporting
 from nerima_core.common.views import answer_form, go_to
@@ -31,15 +33,22 @@ from nerima_core.web.columns import Column
 from nerima_core.web.refusals import refusals_in
 
 _ACTIONS = ["decide_publication", "publish_incident"]
+
+
+def _worded(label: str, words: Callable[[Account], str]) -> Column:
+    """A column of a batch, whose rows have their `standing`."""
+    return Column(label, lambda row: words(row.standing.account) if row.standing.account else "")
+
+
 BATCH_COLUMNS = [
     TITLE_COLUMN,
     KIND_COLUMN,
     OCCURRED_COLUMN,
     SHARES_COLUMN,
-    Column("公表する内容", publishing.public_words),
+    _worded("公表する内容", lambda account: account.content),
     COUNTS_COLUMN,
-    Column("発生元", lambda incident: incident.actor_words),
-    Column("原因", public_cause),
+    _worded("発生元", lambda account: account.actor),
+    _worded("原因", lambda account: account.cause),
 ]
 
 
@@ -51,12 +60,15 @@ def publication_panel(request: HttpRequest, incident: Incident) -> dict[str, Any
     if is_published or incident.publication != services.Publication.AT_ONCE:
         may -= {"publish_incident"}
     releases = statements_about(incident).sent().with_dispatch().filter(kind=StatementKind.PRESS_RELEASE)
+    standing = standing_of(incident)
+    shown = standing.page or standing.version
     return {
         "publication": {
             "policy": policy,
             "overtaken": _overtaken_words(incident, policy),
             "suggestion": None if incident.publication else publishing.suggestion(incident, policy),
-            "words": publishing.public_words(incident) if incident.publication in publishing.PUBLISHING else "",
+            "words": Account.of(shown).content if shown and incident.publication in publishing.PUBLISHING else "",
+            "differs": bool(standing.page and (standing.may_be_untrue or services.page_changes(incident))),
             "is_published": is_published,
             "releases": releases.select_related("posting") if is_published else [],
             "may": may,
@@ -86,18 +98,13 @@ class DecidePublicationView(IncidentFormView):
         return "公表内容の訂正" if services.is_published(self.object) else "公表方法の決定"
 
     def page_context(self, form: DecidePublicationForm) -> dict[str, Any]:
-        kept = self.object.published_facts
-        now = corrections.present_facts(self.object) if kept else {}
-        changes = corrections.differences(kept, now) if kept else []
-        former = corrections.former_figure(self.object, publishing.public_words(self.object))
-        is_rewritten = any(change.label == corrections.LABELS["content"] for change in changes)
+        if not services.is_published(self.object):
+            return {}
         return {
-            "is_published": services.is_published(self.object),
-            "changes": changes,
+            "is_published": True,
+            "obstacle": standing_of(self.object).obstacle(),
+            "changes": services.page_changes(self.object),
             "takes_releases_down": services.outdated_papers(self.object).filter(posting__is_removed=False).exists(),
-            "has_posted_release": statements_about(self.object).filter(posting__is_removed=False).exists(),
-            "former_figure": former,
-            "is_outdated": corrections.is_summary_outdated(self.object, now) and not is_rewritten,
         }
 
     def get_form(self, form_class: Any = None) -> Any:
@@ -112,24 +119,6 @@ class DecidePublicationView(IncidentFormView):
         return form
 
 
-class WordIncidentView(IncidentFormView):
-    form_class = WordingForm
-    form_takes = {"incident": "object"}
-    service = services.word_incident
-    heading = "対外的な件名と概要"
-    explanation = "本人と一般に向けた件名と概要を決めます。全ての対外的な書類と公表に使います。"
-    submit_label = "この文で確定"
-    template_name = "incidents/word_incident.html"
-
-    def get_explanation(self) -> str:
-        former = corrections.former_figure(self.object, self.object.public_summary)
-        return (
-            f"概要に、変更前の数（{former:,}）が残っています。現在の数に改めてください。"
-            if former
-            else self.explanation
-        )
-
-
 class PublishIncidentView(IncidentFormView):
     form_class = PublishForm
     service = services.publish_incident
@@ -137,15 +126,16 @@ class PublishIncidentView(IncidentFormView):
     submit_label = "公表日を登録"
 
     def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        """The words come first."""
-        if self.object.publication and not services.is_published(self.object) and is_bare(public_words(self.object)):
-            return go_to(request, "decide_publication", pk=self.object.pk)
+        """The account comes first."""
+        if not (services.is_published(self.object) or standing_of(self.object).is_ready()):
+            return go_to(request, "confirm_account", pk=self.object.pk)
         return super().get(request, *args, **kwargs)
 
     def get_explanation(self) -> str:
-        """After a decision in one click, nobody has yet read the words as those for the public."""
-        beside = f"発生元：{self.object.actor_words}、原因：{public_cause(self.object) or '記載なし'}"
-        return f"つぎの内容が一般に公開されます：{publishing.public_words(self.object)}（{beside}）"
+        account = standing_of(self.object).account
+        if account is None:
+            return ""
+        return f"つぎの内容が一般に公開されます：{account.content}（発生元：{account.actor}、原因：{account.cause}）"
 
 
 def publish_batch(request: HttpRequest) -> HttpResponse:
@@ -153,13 +143,16 @@ def publish_batch(request: HttpRequest) -> HttpResponse:
     today = timezone.localdate()
     policy = publishing.policy_on(today)
     periods = publishing.periods(today, policy.batch_months) if policy else []
-    period = next((one for one in periods if one.key == request.GET.get("period")), periods[0] if periods else None)
+    period = publishing.period_named(request.GET.get("period", ""), today)
     visible = rules.permitted(Incident.objects.all(), request.user, "publish_batch")
     found = publishing.waiting(visible, period) if period else visible.none()
-    if exporting.asked(request):
-        columns, lines = [column.for_export() for column in BATCH_COLUMNS], with_parts(found).iterator(100)
-        return exporting.answer(request, exporting.of("まとめて公表する事故", columns, lines, today), found)
     rows = list(with_parts(found))
+    standings = standings_of(rows)
+    for row in rows:
+        row.standing = standings[row.pk]
+    if exporting.asked(request):
+        columns = [column.for_export() for column in BATCH_COLUMNS]
+        return exporting.answer(request, exporting.of("まとめて公表する事故", columns, rows, today), found)
     form = PublishBatchForm(request.POST or None, waiting=rows)
     stale = None
     try:
@@ -179,6 +172,7 @@ def publish_batch(request: HttpRequest) -> HttpResponse:
         "periods": periods,
         "columns": BATCH_COLUMNS,
         "rows": rows,
+        "unready": [row for row in rows if not row.standing.is_ready()],
         "exports": exporting.menu(request),
     }
     if stale:

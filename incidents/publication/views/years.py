@@ -58,7 +58,7 @@ def incident_year(request: HttpRequest) -> HttpResponse:
         "total": {"cases": len(lines), "url": _log(year=year), "figures": _all_figures(lines, units)},
         "may": may,
         "unknown": services.UNKNOWN_YEAR if not table.issued_on and yearly.is_unknown(year) else "",
-        "obstacles": services.obstacles(year, today, lines) if may and not table.issued_on else [],
+        "obstacles": services.obstacles(year, today, lines) if may else [],
     }
     return render(request, "incidents/incident_year.html", context)
 

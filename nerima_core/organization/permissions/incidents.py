@@ -85,7 +85,8 @@ INCIDENTS: dict[str, Rule] = {
     "edit_yearly_table": Rule("事故の年度別一覧の編集", _office(), only=EDITS),
     "publish_yearly_table": Rule("事故の年度別一覧の公表", _office(), reverse="edit_yearly_table"),
     "decide_publication": Rule("事故の公表方法の決定", _office(OPEN, CLOSED), only=EDITS),
-    "word_incident": Rule("事故の対外的な件名と概要の編集", _office(OPEN, CLOSED), only=EDITS),
+    "confirm_account": Rule("事故の対外説明の確定", _office(OPEN, CLOSED), only=EDITS),
+    "confirm_accounts": Rule("事故の対外説明の一括確定", _office(OPEN, CLOSED), only=EDITS),
     "publish_incident": Rule("事故の公表", _office(OPEN, CLOSED), final=finals.PUBLISHED),
     "publish_batch": Rule("事故の一括公表", _office(OPEN, CLOSED), final=finals.PUBLISHED),
     "post_release": Rule(

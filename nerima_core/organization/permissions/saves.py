@@ -9,7 +9,7 @@ from nerima_core.organization.permissions.grants import EDITS, READS, Rule
 _PREFIXES = ("edit_", "correct_", "move_")
 _OTHERS = {
     *("answer_activity", "answer_personal_file", "answer_questions", "answer_audit", "answer_self_check"),
-    *("answer_spread", "enter_spread_answer", "answer_survey", "word_incident", "save_minutes", "plan_safeguards"),
+    *("answer_spread", "enter_spread_answer", "answer_survey", "save_minutes", "plan_safeguards"),
     *("answer_duties", "decide_publication", "number_proposal", "record_replies", "record_approval"),
     *("end_assessed_work", "assign_turn", "choose_mail", "choose_modules", "answer_cell", "record_distribution"),
 }

@@ -1,0 +1,213 @@
+"""The boxes of an account, each with the texts that one press copies into it."""
+
+from collections.abc import Sequence
+from copy import copy
+from datetime import date
+from typing import Any, NamedTuple, Self
+
+from django import forms
+from django.forms.boundfield import BoundField
+
+from incidents.account import facts
+from incidents.account.checks import doubts_about
+from incidents.account.facts import source_of, typed_labels
+from incidents.account.offers import offers_for, opening_texts
+from incidents.account.readings import POSTING, PUBLIC
+from incidents.account.services import Answer, Wording, version_from
+from incidents.account.standing import stamp_of, standing_of
+from incidents.account.versions import HARMED, INVESTIGATED, LABELS, PARTS, Account, required_parts
+from incidents.audiences.questions import Question, possible_questions, questions_about
+from incidents.models import AccountVersion, Audience, Incident, SecondaryDamage, StatementKind
+from nerima_core.common.validators import long_text
+from nerima_core.printing.prose.cleaning import clean
+from nerima_core.web.forms import StepForm, text_box
+
+COPY = "copy"  # the buttons that copy an offer where there is no script
+_IN_VIEW = ("summary", "state", "damage", "damage_note", "cause", "measures")
+_INTERNAL = "所管課の記載（内部用）"
+_PROPOSED = "文案"
+_WITHOUT_TYPED_TEXT = ("title", "summary", "advice", "contact")
+_NOTES = {"state": "回収した、ページを削除した、漏えいはなかった など", "cause": "不明の間は「調査中」"}
+# The folded parts that a changed fact concerns.
+_CONCERNED = {
+    "data_items": (facts.ITEMS, facts.MY_NUMBER),
+    "course": (facts.COURSE, "発生日", "発覚日", "知った日"),
+    "actor_note": ("発生元", "発生元の補足"),
+    "advice": ("漏えい", facts.MY_NUMBER, "財産的被害のおそれ"),
+    "title": ("種別", "所管"),
+}
+_QUESTIONS: dict[str, tuple[str, str]] = {
+    Audience.PERSONS: ("連絡済みの本人", "改めて伝える"),
+    Audience.PRESS: ("報道機関", "続報を発表する"),
+    PUBLIC: ("公表ページ", "訂正する"),
+    POSTING: ("公表ページのプレスリリース", "続報に差し替える"),
+}
+
+
+class Offer(NamedTuple):
+    """`key` is the value of its button."""
+
+    key: str
+    label: str
+    text: str
+
+
+class Box(NamedTuple):
+    field: BoundField
+    offers: Sequence[Offer]
+
+
+class AccountFields(StepForm):
+    """A form that calls `add_account` has the parts that it names, and the ticks that their words call for."""
+
+    def add_account(self, incident: Incident, day: date, names: Sequence[str], purposes: Sequence[str] = ()) -> None:
+        self.source = source_of(incident)
+        self.standing = standing_of(incident)
+        self.purposes = purposes
+        self._proposed = offers_for(self.source, day)
+        self._stored, labels = opening_texts(self.source, self.standing.last)
+        self._words = {f"label_{number}": word for number, word in enumerate(typed_labels(self.source.counts))}
+        self.needed = frozenset(required_parts(purposes, incident.secondary_damage))
+        self._add_parts(names)
+        for name, word in self._words.items():
+            self.fields[name] = forms.CharField(label=f"件数・人数の名称（{word}）", required=False, max_length=40)
+            self.initial[name] = labels.get(word, "")
+        self._take_copy()
+
+    def _add_parts(self, names: Sequence[str]) -> None:
+        incident = self.source.incident
+        unused = {"actor_note": not incident.actor_note, "damage_note": incident.secondary_damage not in HARMED}
+        for name in names:
+            if name == "damage_note" and StatementKind.NOTICE in self.purposes and not incident.secondary_damage:
+                choices = [*SecondaryDamage.choices, (INVESTIGATED, "調査中")]
+                self.fields["damage"] = _choice("二次被害", choices)
+                self.initial["damage"] = self.standing.last and self.standing.last.shown.get("damage")
+                self.needed |= {"damage"}
+            elif unused.get(name) and not (self._stored[name] or self._proposed[name]):
+                continue
+            if most := AccountVersion._meta.get_field(name).max_length:
+                self.fields[name] = forms.CharField(label=LABELS[name], required=False, max_length=most)
+            else:
+                self.fields[name] = text_box(LABELS[name], 2, required=False, validators=[long_text])
+            self.fields[name].help_text = _NOTES.get(name, "")
+            is_proposed = name in self.needed and name in ("title", "contact")
+            self.initial[name] = self._stored[name] or (self._proposed[name] if is_proposed else "")
+
+    def _take_copy(self) -> None:
+        for name in self.fields if self.is_bound else ():
+            for offer in self._offers(name):
+                if offer.key == self.data.get(COPY):
+                    typed: Any = copy(self.data)
+                    typed[self.add_prefix(name)] = offer.text
+                    self.data = typed
+
+    def ask_about_doubts(self) -> None:
+        """Call this last."""
+        if doubts := doubts_about(self.account, self.source, self.standing):
+            choices = [(doubt.key, doubt.sentence) for doubt in doubts]
+            widget = forms.CheckboxSelectMultiple(attrs={"class": "boxes-v"})
+            self.fields["checked"] = _Ticks(label="確認が必要な語", choices=choices, widget=widget, required=False)
+            self.needed |= {"checked"}
+
+    def unchecked(self) -> Self:
+        """Return it for a copy or a preview, where what is not typed yet is no error."""
+        self.errors.clear()
+        return self
+
+    def _typed(self, name: str) -> str:
+        """The preview and the ticks need the texts before the form is valid."""
+        return str(clean(self[name].value() or "")).strip() if name in self.fields else ""
+
+    def wording(self, **more: Any) -> Wording:
+        parts = self._stored | {name: self._typed(name) for name in PARTS if name in self.fields}
+        labels = {word: self._typed(name) for name, word in self._words.items()}
+        damage = self._typed("damage") if self._typed("damage") in (*SecondaryDamage.values, INVESTIGATED) else ""
+        checked = self["checked"].value() or () if "checked" in self.fields else ()
+        return Wording(parts, labels, damage, self.purposes, checked, **more)
+
+    @property
+    def account(self) -> Account:
+        return Account.of(version_from(self.wording(), self.source, self.standing))
+
+    def _offers(self, name: str) -> list[Offer]:
+        texts = [(_PROPOSED if name in _WITHOUT_TYPED_TEXT else _INTERNAL, self._proposed.get(name, ""))]
+        if name == "summary":
+            texts.append((_INTERNAL, self.source.incident.summary))
+        elif name in self._words:
+            texts.append((_INTERNAL, self._words[name]))
+        key = self.add_prefix(name)
+        return [Offer(f"{key}-{number}", label, text) for number, (label, text) in enumerate(texts) if text]
+
+    def _boxes(self, names: Sequence[str]) -> list[Box]:
+        return [Box(self[name], self._offers(name)) for name in names if name in self.fields]
+
+    @property
+    def boxes(self) -> list[Box]:
+        return self._boxes(_IN_VIEW)
+
+    @property
+    def folded_boxes(self) -> list[Box]:
+        return self._boxes([*(name for name in PARTS if name not in _IN_VIEW), *self._words])
+
+    @property
+    def fold_label(self) -> str:
+        return "、".join(dict.fromkeys(str(box.field.label).partition("（")[0] for box in self.folded_boxes))
+
+    @property
+    def is_unfolded(self) -> bool:
+        changed = {change.label for change in self.standing.changes}
+        for field, offers in self.folded_boxes:
+            concerned = (facts.FIGURES,) if field.name in self._words else _CONCERNED.get(field.name, ())
+            is_new = field.name in self.needed and not self._stored[field.name]
+            is_copied = any(offer.key == self.data.get(COPY) for offer in offers)
+            if is_new or is_copied or field.errors or changed & set(concerned):
+                return True
+        return False
+
+
+class AccountForm(AccountFields):
+    """All the parts, and a question for each audience that has had a version."""
+
+    seen = forms.CharField(widget=forms.HiddenInput)
+
+    def __init__(self, *args: Any, incident: Incident, day: date, purposes: Sequence[str] = (), **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.add_account(incident, day, PARTS, purposes)
+        self.initial["seen"] = stamp_of(self.source, self.standing)
+        asked = questions_about(incident, self.account, self.standing, day)
+        possible = possible_questions(incident, self.account, self.standing, day)
+        self._questions = {question.update.key: question for question in (*possible, *asked)}
+        for key, question in self._questions.items():
+            self._add_question(key, question, is_asked=question in asked)
+        self.ask_about_doubts()
+
+    def _add_question(self, key: str, question: Question, *, is_asked: bool) -> None:
+        whom, deed = _QUESTIONS[key]
+        if question.update.persons:
+            whom += f"（{question.update.persons:,}名）"
+        self.fields[f"tells_{key}"] = _choice(whom, [("yes", deed), ("no", "行わない")])
+        self.fields[f"reason_{key}"] = text_box(f"行わない理由（{_QUESTIONS[key][0]}）", 1, required=False)
+        reason = "公開しません" if key in (PUBLIC, POSTING) else "経過が加わったのみの場合は不要"
+        self.optional_notes = self.optional_notes | {f"tells_{key}": "文を改めた場合に選択", f"reason_{key}": reason}
+        if is_asked:
+            self.needed |= {f"tells_{key}"}
+
+    @property
+    def questions(self) -> list[tuple[BoundField, BoundField]]:
+        return [(self[f"tells_{key}"], self[f"reason_{key}"]) for key in self._questions]
+
+    def arguments(self) -> dict[str, Any]:
+        given = self.cleaned_data
+        answered = [key for key in self._questions if given[f"tells_{key}"]]
+        answers = {key: Answer(given[f"tells_{key}"] == "yes", given[f"reason_{key}"]) for key in answered}
+        return {"wording": self.wording(answers=answers, seen=given["seen"])}
+
+
+class _Ticks(forms.MultipleChoiceField):
+    def valid_value(self, value: object) -> bool:
+        """A word may have been ticked and then rewritten."""
+        return True
+
+
+def _choice(label: str, choices: Sequence[tuple[str, Any]]) -> forms.ChoiceField:
+    return forms.ChoiceField(label=label, choices=choices, widget=forms.RadioSelect, required=False)

@@ -26,13 +26,14 @@ from disclosures.models import (
     RequesterKind,
 )
 from disclosures.requesters.services.people import Proof, look_at_requester
+from incidents.account.services import Wording, confirm_account
+from incidents.account.versions import INVESTIGATED
 from incidents.cases.figures import parse
 from incidents.cases.services import reporting
 from incidents.duties.services import duties
 from incidents.duties.standing import duties_of
 from incidents.models import DutyReply, Incident, IncidentKind, Publication, Reach, Recipient, StatementKind
 from incidents.publication.services import publishing
-from incidents.publication.wording import public_words
 from incidents.statements import services as statements
 from nerima_core.common import fiscal_year
 from nerima_core.common.leaks import Law
@@ -135,15 +136,14 @@ def closed_incident(department: Department, day: date, persons: int = 1) -> Inci
     incident.refresh_from_db()
     for deadline in duties_of(incident, day).running:
         _send_statement(incident, deadline.kind, Law.ACT, day)
+    parts = dict.fromkeys(("summary", "data_items", "state", "cause", "contact"), TEXT)
+    confirm_account(incident, wording=Wording(parts, damage=INVESTIGATED), on=day, actor=SYSTEM)
     _send_statement(incident, StatementKind.NOTICE, "", day)
     incident.refresh_from_db()
     incident = publishing.decide_publication(
         incident,
         publication=Publication.AT_ONCE,
         publication_ground=TEXT,
-        public_summary=public_words(incident),  # other words than the letter had would owe a further one
-        names_checked=True,
-        reason="",
         lock=incident.lock,
         on=day,
         actor=SYSTEM,

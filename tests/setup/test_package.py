@@ -10,6 +10,7 @@ import zipfile
 from contextlib import closing
 
 import pytest
+from django.apps import apps
 from django.conf import settings
 from hatchling.builders.wheel import WheelBuilder
 
@@ -60,8 +61,8 @@ def files(folder, pattern="*"):
 
 
 def test_project_apps_are_those_of_the_repository():
-    folders = [path.parent for pattern in ("*/apps.py", "*/*/apps.py") for path in settings.BASE_DIR.glob(pattern)]
-    assert {".".join(folder.relative_to(settings.BASE_DIR).parts) for folder in folders} == set(settings.PROJECT_APPS)
+    folders = {config.name: settings.BASE_DIR / config.name.replace(".", "/") for config in apps.get_app_configs()}
+    assert [name for name, folder in folders.items() if folder.is_dir()] == settings.PROJECT_APPS
 
 
 def test_the_repository_and_the_wheel_have_the_seven_packages_of_the_layers(site_packages):

@@ -37,8 +37,8 @@ LOGGERS = {
 
 def migrated_entries(**paths):
     """One entry of the queue for each task, as the migration leaves it."""
-    entries = [DBTaskResult(task_path=path, args_kwargs={"args": [], "kwargs": {}}, **paths) for path in TASKS]
-    DBTaskResult.objects.bulk_create(entries)
+    arguments = {"args": [], "kwargs": {}}
+    entries = [DBTaskResult.objects.create(task_path=path, args_kwargs=arguments, **paths) for path in TASKS]
     import_module("nerima_core.notices.migrations.0008_moved_tasks").rewrite_paths(apps, connection.schema_editor())
     return DBTaskResult.objects.filter(pk__in=[entry.pk for entry in entries])
 

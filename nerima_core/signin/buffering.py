@@ -1,8 +1,7 @@
 """画面の書きかけ: what is typed into any form with a long text, until the form is sent (static/js/buffer.js).
 
 Encrypted, since a form may hold who asks for a disclosure; given back to its writer alone.
-The editors of 記録票 and 資料 have buffers of their own, which draw the sheet and are handed over
-(records.sheets.buffering).
+What the server itself keeps of a sheet's editor or of a review is in the same table (`row_buffers`).
 """
 
 import re
@@ -22,6 +21,7 @@ FIELD = "buffered_as"  # in which a form says which opening it is: figures that 
 OPENING = re.compile("[0-9]{1,20}")
 OFFERED = 3
 KEPT_FOR = timedelta(days=7)
+_ESCAPED_BLANK = re.compile(r"\\[nrt]")  # in JSON, where it would part a family name from the given name
 
 
 def is_open_to(user: User, address: str) -> bool:
@@ -35,19 +35,19 @@ def is_open_to(user: User, address: str) -> bool:
 
 def keep(user: User, address: str, opening: str, typed: str, *, at: datetime) -> None:
     """Remember `typed`, which only the page reads, in place of what was kept of that opening of the form."""
-    values = {"form": _digest(address), "sealed": casekeys.encrypt(typed), "saved_at": at}
+    values = {"form": digest(address), "sealed": casekeys.encrypt(typed), "saved_at": at}
     FormBuffer.objects.update_or_create(user=user, opening=opening, defaults=values)
 
 
 def find(user: User, address: str, *, now: datetime) -> list[FormBuffer]:
     """The newest that `user` left in that form within KEPT_FOR, while they may still send it."""
-    rows = FormBuffer.objects.filter(user=user, form=_digest(address), saved_at__gt=now - KEPT_FOR)
+    rows = FormBuffer.objects.filter(user=user, form=digest(address), saved_at__gt=now - KEPT_FOR)
     return list(rows.order_by("-saved_at")[:OFFERED]) if is_open_to(user, address) else []
 
 
 def left_at(user: User, addresses: Iterable[str], *, now: datetime) -> list[tuple[str, FormBuffer]]:
     """What `user` left in these forms, newest first. For a form whose page is gone: the caller checks permission."""
-    by_digest = {_digest(address): address for address in addresses}
+    by_digest = {digest(address): address for address in addresses}
     rows = FormBuffer.objects.filter(user=user, form__in=by_digest, saved_at__gt=now - KEPT_FOR)
     return [(by_digest[row.form], row) for row in rows.order_by("-saved_at")]
 
@@ -58,8 +58,14 @@ def forget(user: User, opening: str) -> None:
 
 
 def forget_where(matches: Callable[[str], bool]) -> int:
-    """Delete everybody's buffers that hold such a text; how many they were. Raises WardKeyMissing."""
-    found = [row.pk for row in FormBuffer.objects.all() if matches(row.typed)]
+    """Delete everybody's buffers that hold such a text, or that no key opens; how many they were."""
+    found = []
+    for row in FormBuffer.objects.all():
+        try:
+            if matches(_ESCAPED_BLANK.sub(" ", row.typed)):
+                found.append(row.pk)
+        except casekeys.WardKeyMissing:
+            found.append(row.pk)
     return FormBuffer.objects.filter(pk__in=found).delete()[0]
 
 
@@ -72,6 +78,6 @@ def rewrap() -> int:
     return len(buffers)
 
 
-def _digest(address: str) -> str:
+def digest(address: str) -> str:
     """An address has any length, and may hold words that were searched for."""
     return sha256(address.encode()).hexdigest()

@@ -15,8 +15,8 @@ from nerima_core.history.writing import Actor
 from nerima_core.organization import access_changes, rules
 from nerima_core.organization.models import AccessChange, AccessChangeKind, User
 from nerima_core.organization.roles import Post, Role
-from nerima_core.signin.buffering import KEPT_FOR
-from nerima_core.signin.models import FormBuffer, SecondFactorRule, Session, SharedNote
+from nerima_core.signin import row_buffers
+from nerima_core.signin.models import SecondFactorRule, Session, SharedNote
 from nerima_core.signin.sessions import SessionStore, row_key
 
 LACKS_OWN = "lacks_own_password"  # in the session: a password was typed that the administrator chose
@@ -92,7 +92,7 @@ def tidy(now: datetime) -> None:
     """片付け: sessions, notes and buffers that are over, and what was noted of signing in more than a year ago."""
     SessionStore.clear_expired()
     SharedNote.objects.filter(ends_at__lte=now).delete()
-    FormBuffer.objects.filter(saved_at__lte=now - KEPT_FOR).delete()
+    row_buffers.expired(now).delete()
     AxesProxyHandler.reset_logs(age_days=KEEP_LOGS)
     AxesProxyHandler.reset_failure_logs(age_days=KEEP_LOGS)
 

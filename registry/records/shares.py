@@ -9,8 +9,8 @@ from django.db.models import Q, QuerySet
 
 from nerima_core.organization import reassignment
 from nerima_core.organization.reassignment import OpenWork, Share, Way, WithActivity
+from nerima_core.signin import row_buffers
 from registry.records.models import (
-    EditBuffer,
     Inquiry,
     InquiryState,
     OutOfPurposeUseVersion,
@@ -139,4 +139,4 @@ def _drafts(people: Collection[int], departments: Collection[int]) -> QuerySet:
 
 def _buffers(people: Collection[int], departments: Collection[int]) -> QuerySet:
     """What was typed and not saved; a buffer does not know its department, so all of the person's count."""
-    return EditBuffer.objects.filter(user__in=people).order_by("pk")
+    return row_buffers.of_sheets(people)

@@ -2,13 +2,17 @@
 
 import logging
 
-from django.db import DEFAULT_DB_ALIAS
+from django.db import DEFAULT_DB_ALIAS, transaction
 from django.utils import timezone
 
 from nerima_core.common import newer
+from nerima_core.history import keys
 from nerima_core.history.keys import WrongKeys
 from nerima_core.history.writing import SYSTEM
+from nerima_core.signin import row_buffers
+from nerima_core.signin.row_buffers import Kind
 from registry.activities.transfers.splits import follow_splits
+from registry.records.models import EditBuffer
 from registry.records.planning.services.activity_transfers import follow_past_transfers
 
 logger = logging.getLogger("records.upgrading")
@@ -19,7 +23,21 @@ def after_migrate(using: str, **kwargs: object) -> None:
     if using != DEFAULT_DB_ALIAS or not newer.is_migrated():
         return
     try:
+        encrypt_buffers()
         follow_past_transfers(actor=SYSTEM)
         follow_splits(timezone.localdate())  # up to 0.4.0, both halves kept everything
     except WrongKeys:  # a restore is rehearsed without the ward's keys
-        logger.warning("鍵が合わないため、記録票の所管課は更新していません。鍵を設定して migrate を実行してください。")
+        logger.warning("鍵が合わないため、一時保存と記録票は未更新です。鍵を設定して migrate を実行してください。")
+
+
+@transaction.atomic
+def encrypt_buffers() -> None:
+    """Move the text that releases up to 1.0.0 autosaved in clear into encrypted buffers. Raises WrongKeys."""
+    if not EditBuffer.objects.exists():
+        return
+    keys.require_fitting()
+    for old in EditBuffer.objects.all():
+        if not row_buffers.find(Kind.SHEET, [old.user_id], [old.target]):  # else its owner has typed on since
+            fields = {"lock": [str(old.base_lock)]} | old.data
+            row_buffers.keep(Kind.SHEET, old.user_id, old.target, fields, at=old.saved_at)
+        old.delete()

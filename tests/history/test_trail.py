@@ -36,8 +36,8 @@ EXEMPT = {
     "signin.Session": "who sits where now; that somebody signed in is noted by django-axes",
     "signin.SharedNote": "a cache: codes that were used, how many were wrong, which tasks a user has seen",
     "search.SearchDocument": "derived: written anew from the registers, which have their own history (rebuild_search)",
-    "signin.FormBuffer": "autosave of the other forms: as records.EditBuffer",
-    "records.EditBuffer": "autosave: what was typed and not saved yet is nobody's decision",
+    "signin.FormBuffer": "autosave: what was typed and not saved yet is nobody's decision",
+    "records.EditBuffer": "autosave of earlier releases, which an upgrade moves into signin.FormBuffer",
 }
 WRITES_WITHOUT_HISTORY = re.compile(
     r"\.(update|bulk_create|bulk_update|update_change_reason|update_or_create|_raw_delete)\("
@@ -59,7 +59,7 @@ ALLOWED_WRITES = {
     "nerima_privacy/home/demo/loading.py": {"update"},  # Notice, exempt above
     "nerima_privacy/bench/imports.py": {"bulk_create"},  # the baseline, in a database that is thrown away
     "nerima_core/organization/saved_lists.py": {"update_or_create"},  # SavedList, exempt above
-    "registry/records/sheets/buffering.py": {"update_or_create"},  # EditBuffer, exempt above
+    "nerima_core/signin/row_buffers.py": {"update_or_create"},  # FormBuffer, exempt above
     "nerima_core/signin/buffering.py": {"update_or_create"},  # FormBuffer, exempt above
 }
 

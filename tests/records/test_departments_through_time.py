@@ -3,6 +3,7 @@
 from datetime import date
 
 import pytest
+from django.http import QueryDict
 from django.urls import reverse
 from django.utils import timezone
 
@@ -11,8 +12,8 @@ from nerima_core.organization import rules
 from nerima_core.organization.models import Department, Role, User
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from nerima_core.organization.staffing import hand_over
+from nerima_core.signin.models import FormBuffer
 from registry.activities.services import register_activity
-from registry.records.models import EditBuffer
 from registry.records.proposals.services import drafting, steps
 from registry.records.proposals.services.errors import WrittenByAnother
 from registry.records.register.services import amending
@@ -137,19 +138,13 @@ def test_a_head_who_took_nothing_over_does_not_submit_anothers_draft(tax):
 def test_what_was_typed_and_not_saved_is_found_by_the_successor_and_gone_with_the_save(tax):
     leaving, coming, today = person(Role.CLERK, tax), UserFactory(), timezone.localdate()
     record = the_record(draft(department=tax))
-    EditBuffer.objects.create(
-        user=leaving,
-        target=f"linkage:{record.pk}",
-        data={"purpose": ["書きかけ"]},
-        base_lock=record.lock,
-        saved_at=timezone.now(),
-    )
+    buffering.keep(leaving, record, QueryDict("purpose=書きかけ"), names=["purpose"], at=timezone.now())
     assert buffering.find(User.objects.get(pk=coming.pk), record) is None
     hand_over(leaving, successor=coming, on=today, actor=SYSTEM, reason="異動")
     coming = User.objects.get(pk=coming.pk)
-    assert buffering.find(coming, record).data == {"purpose": ["書きかけ"]}
+    assert buffering.find(coming, record).fields == {"purpose": ["書きかけ"]}
     buffering.forget(coming, record)
-    assert not EditBuffer.objects.exists()
+    assert not FormBuffer.objects.exists()
 
 
 def test_the_hand_over_shows_the_drafts_and_what_was_not_saved(tax):

@@ -5,15 +5,24 @@ from html import unescape
 from urllib.parse import unquote
 
 import pytest
+from cryptography.fernet import Fernet
 from django.urls import reverse
+from lxml import html
 
+from disclosures.cases.services.erasing import erase_request
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role, Ward
+from nerima_core.signin import buffering
+from nerima_core.signin.models import FormBuffer
 from nerima_privacy.bench.timing import statements
-from registry.records.models import EditBuffer, Paper
+from registry.records.models import Paper
 from registry.records.papers.services import papers as services
 from registry.records.papers.services.papers import PaperEntry
 from registry.records.proposals.services import steps
+from tests.disclosures.dump import whole_database
+from tests.disclosures.factories import PERSON
+from tests.disclosures.standing import closed, decided
+from tests.disclosures.test_erase_request import FIRST
 from tests.organization.factories import person
 from tests.printing.papers import text_of
 from tests.records.factories import draft, submitted
@@ -91,7 +100,7 @@ def test_autosave_shows_the_sheet_and_touches_nothing(client, clerk, paper):
     assert "打ちかけ" in shown
     assert "一時保存を表示しています" in shown
     client.post(address("edit_paper", paper), TYPED | {"text_start": "打ち終えた"})
-    assert not EditBuffer.objects.exists()
+    assert not FormBuffer.objects.exists()
 
 
 def test_what_was_autosaved_can_be_thrown_away_and_a_colleague_does_not_see_it(client, clerk, paper):
@@ -101,6 +110,37 @@ def test_what_was_autosaved_can_be_thrown_away_and_a_colleague_does_not_see_it(c
     client.force_login(clerk)
     client.post(address("discard_paper_buffer", paper))
     assert "打ちかけ" not in client.get(address("edit_paper", paper)).text
+
+
+def test_what_was_autosaved_is_encrypted_and_goes_with_the_request_of_whom_it_names(client, clerk, paper):
+    case = closed(decided())
+    pasted = PERSON["name"].replace("　", "\t")  # from two cells of a spreadsheet
+    client.post(address("autosave_paper", paper), TYPED | {"text_start": f"{pasted}からの相談 haritsuke"})
+    other = paper_draft(paper.proposal)
+    client.post(address("autosave_paper", other), TYPED | {"text_start": "打ちかけ"})
+    is_readable = "haritsuke" in whole_database()
+    erased = erase_request(case, on=FIRST, actor=SYSTEM)
+    is_offered = "haritsuke" in client.get(address("edit_paper", paper)).text
+    assert (is_readable, is_offered) == (False, False)
+    assert "一時保存　1件" in erased.erasure.items
+    assert "打ちかけ" in client.get(address("edit_paper", other)).text
+
+
+def test_a_save_from_what_was_autosaved_notices_a_newer_one(client, clerk, paper):
+    editor = address("edit_paper", paper)
+    client.post(address("autosave_paper", paper), TYPED | {"text_start": "打ちかけ"})
+    entry = PaperEntry(title=TYPED["title"], texts=TEXTS | {"start": "隣の人の文"})
+    services.edit_paper(paper, layout=layout(), entry=entry, lock=paper.lock, actor=SYSTEM)
+    (form,) = html.fromstring(client.get(editor).text).xpath("//form[@id='editor-form']")
+    answer = client.post(editor, dict(form.form_values()))
+    assert ("打ちかけ", "隣の人の文") in {(one.after, one.before) for one in answer.context["differences"]}
+
+
+def test_a_buffer_whose_key_was_lost_blocks_neither_the_editor_nor_an_erasure(client, clerk, paper, settings):
+    client.post(address("autosave_paper", paper), TYPED | {"text_start": "打ちかけ"})
+    settings.CASE_KEYS = [Fernet.generate_key().decode()]
+    assert "一時保存を表示しています" not in client.get(address("edit_paper", paper)).text
+    assert buffering.forget_where(lambda text: False) == 1
 
 
 def test_changes_are_marked_while_they_are_typed(client, clerk, paper):

@@ -5,6 +5,7 @@ from django.urls import reverse
 
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
+from nerima_core.signin.models import FormBuffer
 from registry.records.sheets.kinds import LINKAGE
 from tests.ending import end_transaction
 from tests.organization.factories import person
@@ -69,6 +70,7 @@ def test_what_is_typed_stays_while_the_reviewer_goes_from_cell_to_cell(entry, of
     page = open_comment(office, office.open(entry.url("accept")), "items", return_reason=REASON)
     page = open_comment(office, page, "purpose", comment=COMMENT)
     assert (COMMENT in cell(page, "items"), typed_in(page, "return_reason")) == (True, REASON)
+    assert (REASON in str(dict(office.client.session)), REASON in FormBuffer.objects.get().typed) == (False, True)
     press(office, page, "差戻し", comment="目的も見直してください。")
     sheet = entry.clerk.open(entry.url("check"))
     assert sheet.root.xpath("//*[@autofocus]/@name") == ["purpose"]

@@ -1,18 +1,25 @@
 """Text that an earlier release's editor autosaved is shown on the sheet, to its owner alone."""
 
 import json
+from datetime import UTC, datetime
 
 import pytest
+from cryptography.fernet import Fernet
+from django.db import DEFAULT_DB_ALIAS
 from django.urls import reverse
 from django.utils import timezone
 
+from nerima_core.history import casekeys
 from nerima_core.organization.models import Role
 from nerima_core.signin import buffering
 from nerima_core.signin.models import FormBuffer
+from nerima_core.signin.services import tidy
+from registry.records import upgrading
 from registry.records.filings.links import sheet_url
 from registry.records.models import EditBuffer
 from registry.records.proposals.services import drafting
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING
+from tests.disclosures.dump import whole_database
 from tests.organization.factories import person
 from tests.records.factories import LINKAGE_VALUES, add_sheet, draft, the_record
 from tests.records.test_filings import press
@@ -21,16 +28,18 @@ from tests.wards import shared
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
 TYPED = "打ちかけの<b>目的</b>"
+LONG_AGO = datetime(2020, 4, 1, tzinfo=UTC)
 
 _rows, record = shared(lambda: the_record(draft()))
 
 
 def leave_unsaved(record, kind, **data):
-    """Store the row as release 1.0.0 did, and return its owner."""
+    """Store the row as release 1.0.0 did, upgrade, and return its owner."""
     clerk = person(Role.CLERK, record.proposal.department)
     sent = {name: [value] for name, value in data.items()}
     target = f"{kind.code}:{record.pk}"
-    EditBuffer.objects.create(user=clerk, target=target, data=sent, base_lock=record.lock, saved_at=timezone.now())
+    EditBuffer.objects.create(user=clerk, target=target, data=sent, base_lock=record.lock, saved_at=LONG_AGO)
+    upgrading.after_migrate(DEFAULT_DB_ALIAS)
     return clerk
 
 
@@ -47,7 +56,7 @@ def test_the_sheet_shows_what_differs_until_it_is_discarded(record):
     discarded = press(clerk, page, "一時保存を破棄")
     assert (discarded.url, "未保存" in discarded.response.text) == (page.url, False)
     record.refresh_from_db()
-    assert (EditBuffer.objects.exists(), record.purpose) == (False, LINKAGE_VALUES["purpose"])
+    assert (FormBuffer.objects.exists(), record.purpose) == (False, LINKAGE_VALUES["purpose"])
 
 
 def test_a_text_stays_while_another_is_copied_into_its_cell(record):
@@ -72,7 +81,21 @@ def test_a_colleague_neither_sees_nor_discards_it(record):
     colleague = Visitor(person(Role.CLERK, record.proposal.department))
     assert "打ちかけ" not in colleague.open(sheet_url(record)).response.text
     colleague.client.post(reverse("discard_buffer", args=[LINKAGE, record.pk]))
-    assert EditBuffer.objects.exists()
+    assert FormBuffer.objects.exists()
+
+
+def test_it_is_encrypted_once_the_keys_fit_and_never_expires(record, settings):
+    casekeys.bind_ward_keys()
+    own_keys = settings.CASE_KEYS
+    settings.CASE_KEYS = [Fernet.generate_key().decode()]
+    clerk = leave_unsaved(record, LINKAGE, purpose="kakikake")
+    assert (EditBuffer.objects.count(), FormBuffer.objects.count()) == (1, 0)
+    settings.CASE_KEYS = own_keys
+    upgrading.after_migrate(DEFAULT_DB_ALIAS)
+    tidy(timezone.now())
+    assert (EditBuffer.objects.count(), FormBuffer.objects.get().saved_at) == (0, LONG_AGO)
+    assert "kakikake" not in whole_database()
+    assert list(unsaved_lines(Visitor(clerk).open(sheet_url(record))).values()) == ["kakikake"]
 
 
 def test_the_proposal_and_the_other_tabs_lead_to_it_and_rows_are_shown_too(record):

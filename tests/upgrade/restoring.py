@@ -21,6 +21,7 @@ from nerima_core.common.stack import call_on_large_stack
 from tests.upgrade import contents, finishing, kept_pdfs
 
 DERIVED = ("search_", "audits_indexedchange")  # an upgrade may build these tables again from the others
+CONVERTED = "records_editbuffer"  # its rows are encrypted into another table, and `finishing` looks for their texts
 
 
 def contents_file(backup):
@@ -42,6 +43,10 @@ def losses(before, after, edited):
             continue
         yield from (f"{name}.{column}: column dropped" for column in sorted(then.columns - now.columns))
         if name.startswith(DERIVED):
+            continue
+        if name == CONVERTED:
+            if now.rows:
+                yield f"{name}: {len(now.rows)} rows left unencrypted"
             continue
         if gone := then.rows.keys() - now.rows.keys():
             yield f"{name}: {len(gone)} rows deleted"

@@ -127,7 +127,7 @@ def _forget_traces(case: DisclosureRequest) -> list[str]:
     """Delete what belongs to no request and names somebody of this one; a line for each kind that there was.
 
     Refusing such a search when it is saved would tell anybody who has made a request. An unsent form is somebody's
-    work and expires by itself, so a family name alone does not cost it.
+    work, so a family name alone does not cost it.
     """
     titled = names.pattern_of(case, Parts.TITLED)
     counts = {

@@ -17,7 +17,7 @@ LEFT_OUT = {
     "history.CaseKey": "開示等請求、苦情などの暗号の鍵",
     "history.RecheckResult": "台帳から毎晩作成する点検の結果",
     "history.Submission": "二重送信を防ぐための照合用の値",
-    "records.EditBuffer": "記録票・資料の一時保存",
+    "records.EditBuffer": "以前の版の一時保存",
     "search.SearchDocument": "検索のための文書（台帳から再作成できます）",
     "signin.FormBuffer": "入力画面の一時保存",
     "signin.Session": "ログイン中の端末",

@@ -5,7 +5,6 @@ from functools import cached_property
 from typing import Any
 
 from django.contrib import messages
-from django.contrib.sessions.backends.base import SessionBase
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Model
@@ -17,6 +16,8 @@ from django.utils import timezone
 from django.utils.http import urlencode
 
 from nerima_core.common.views import go_to
+from nerima_core.signin import row_buffers
+from nerima_core.signin.row_buffers import Kind
 from nerima_core.web import menu_counts, page_versions
 from nerima_core.web.editing import ServiceFormView
 from nerima_core.web.routes import Route
@@ -24,14 +25,6 @@ from registry.activities.cells.filing import Filing
 from registry.activities.cells.forms import ReplyForm, ReviewForm
 from registry.activities.cells.lines import PlacedComment, SheetLine
 from registry.activities.cells.states import SEE_COMMENTS, Comment
-
-
-def keep_typed(session: SessionBase, step_url: str, typed: dict[str, Any]) -> None:
-    """Remember what was chosen and typed for the review at `step_url`, until that review ends."""
-    if typed:
-        session[f"review:{step_url}"] = {"typed": typed, "at": timezone.now().isoformat()}
-    else:
-        session.pop(f"review:{step_url}", None)
 
 
 class ReviewView(ServiceFormView):
@@ -90,14 +83,14 @@ class ReviewView(ServiceFormView):
         is_saving = self.url_name == self.review_route and not {"do", "sheet", "cell"} & set(review.data)
         return text if is_saving or text != review.cleaned_data["saved_comment"] else self.saved_text
 
-    @property
+    @cached_property
     def kept(self) -> dict[str, Any]:
         """Return what was typed in this review. A filing that has had another state since is in a new one."""
-        kept = self.request.session.get(f"review:{self.step_url}", {})
-        if "at" not in kept:
-            return {}
-        since = self.object.history.filter(history_date__gt=kept["at"])
-        return {} if since.exclude(status=self.object.status).exists() else dict(kept["typed"])
+        for buffer in row_buffers.find(Kind.REVIEW, [self.user.pk], [self.step_url]):
+            since = self.object.history.filter(history_date__gt=buffer.saved_at)
+            if not since.exclude(status=self.object.status).exists():
+                return buffer.fields
+        return {}
 
     @cached_property
     def review_form(self) -> ReviewForm:
@@ -133,7 +126,7 @@ class ReviewView(ServiceFormView):
         return super().validate(form) and not review.has_error("comment")
 
     def finish(self, result: builtins.object) -> builtins.object:
-        keep_typed(self.request.session, self.step_url, {})
+        self._forget_typed()
         return super().finish(result)
 
     def post(self, request: HttpRequest, *args: builtins.object, **kwargs: builtins.object) -> HttpResponse:
@@ -161,7 +154,14 @@ class ReviewView(ServiceFormView):
         typed = {name: sent[name].data for name in sent.changed_data if not sent[name].is_hidden}
         if reason := self.review_form["return_reason"].data:
             typed["return_reason"] = reason
-        keep_typed(self.request.session, self.step_url, typed)
+        self.kept = typed
+        if typed:
+            row_buffers.keep(Kind.REVIEW, self.user.pk, self.step_url, typed, at=timezone.now())
+        else:
+            self._forget_typed()
+
+    def _forget_typed(self) -> None:
+        row_buffers.forget(Kind.REVIEW, [self.user.pk], self.step_url)
 
     def _go_on(self, button: str) -> HttpResponse:
         review = self.review_form
@@ -179,7 +179,7 @@ class ReviewView(ServiceFormView):
                     self.send_back(reason or SEE_COMMENTS)
         if button != "return":
             return go_to(self.request, self._next_place())
-        keep_typed(self.request.session, self.step_url, {})
+        self._forget_typed()
         menu_counts.settle(self.request)
         messages.success(self.request, self.returned_message)
         return go_to(self.request, self.get_back_url())

@@ -16,7 +16,7 @@ from registry.records.sheets.kinds import kind_of
 def unsaved_text(user: User, record: RecordVersion) -> unsaved.UnsavedText | None:
     """Return what `user` typed, without the fields in which the sheet says the same.
 
-    In 1.0.0 the editor opened only on an EditBuffer, and kept what was typed on top of that in a FormBuffer.
+    In 1.0.0 the editor opened only on the sheet's buffer, and a script kept what was typed on top of that.
     """
     buffer = buffering.find(user, record)
     if buffer is None:

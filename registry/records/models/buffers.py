@@ -1,4 +1,4 @@
-"""書きかけ: what was typed and not yet saved."""
+"""The table in which releases up to 1.0.0 kept unsaved text."""
 
 from django.db import models
 
@@ -6,9 +6,9 @@ from nerima_core.organization.models import User
 
 
 class EditBuffer(models.Model):
-    """書きかけ: the autosaved fields of one form, for one user and one object.
+    """Nothing writes it, and `upgrading.encrypt_buffers` empties it.
 
-    Not tracked: it holds what nobody has saved yet, and goes with the next save.
+    The table stays, because a backup that is restored without the case keys cannot be converted.
     """
 
     user = models.ForeignKey(User, models.CASCADE, related_name="+", verbose_name="利用者")

@@ -1,40 +1,32 @@
-"""書きかけの保存: autosave, without history and without a lock."""
+"""Autosave (一時保存) of a paper, and what the former editor of a record left. It has no history and takes no lock."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
 
 from django.http import QueryDict
 from django.urls import reverse
 
 from nerima_core.organization.models import User
-from registry.records.models import EditBuffer, Paper, RecordVersion
+from nerima_core.signin import row_buffers
+from nerima_core.signin.row_buffers import Kind, RowBuffer
+from registry.records.models import Paper, RecordVersion
 from registry.records.sheets.kinds import kind_of, sheet_name
 
-_LOCK_DIGITS = 10
 
-
-def find(user: User, record: RecordVersion | Paper) -> EditBuffer | None:
+def find(user: User, record: RecordVersion | Paper) -> RowBuffer | None:
     """What `user` typed into `record` and did not save, else the newest of those whose work they took over; or None."""
-    buffers = EditBuffer.objects.filter(user__in=user.writer_ids_today, target=_target(record)).order_by("-saved_at")
-    return max(buffers, key=lambda buffer: buffer.user_id == user.pk, default=None)
+    buffers = row_buffers.find(Kind.SHEET, user.writer_ids_today, [_target(record)])
+    return max(buffers, key=lambda buffer: (buffer.user_id == user.pk, buffer.saved_at), default=None)
 
 
 def keep(user: User, record: RecordVersion | Paper, typed: QueryDict, *, names: Iterable[str], at: datetime) -> None:
-    """Remember the fields `names` of the form as typed, right or wrong; what else was sent is not kept."""
-    data = {name: typed.getlist(name) for name in names if name in typed}
-    EditBuffer.objects.update_or_create(
-        user=user,
-        target=_target(record),
-        defaults={"data": data, "base_lock": _lock_in(typed.get("lock", ""), record.lock), "saved_at": at},
-    )
+    """Remember the fields `names` of the form as typed, right or wrong; what else was sent is not kept.
 
-
-def _lock_in(text: str, present: int) -> int:
-    """The lock as sent; `present` for what can be none."""
-    lock = int(text) if text.isdecimal() and len(text) <= _LOCK_DIGITS else present
-    return min(lock, present)
+    The form's `lock` is among them, so a save from the buffer notices a newer one.
+    """
+    fields = {name: typed.getlist(name) for name in names if name in typed}
+    row_buffers.keep(Kind.SHEET, user.pk, _target(record), fields, at=at)
 
 
 @dataclass(frozen=True)
@@ -54,8 +46,7 @@ class Unsaved:
 def unsaved(user: User, rows: Iterable[RecordVersion | Paper]) -> list[Unsaved]:
     """書きかけのある記録票と資料: those of `rows` into which `user` typed something and did not save it."""
     targets = {_target(row): row for row in rows}
-    buffers = EditBuffer.objects.filter(user__in=user.writer_ids_today, target__in=targets).order_by("saved_at")
-    times = {buffer.target: buffer.saved_at for buffer in buffers}
+    times = {buffer.name: buffer.saved_at for buffer in row_buffers.find(Kind.SHEET, user.writer_ids_today, targets)}
     return [Unsaved(row, _url(row), times[target]) for target, row in targets.items() if target in times]
 
 
@@ -67,13 +58,13 @@ def _url(row: RecordVersion | Paper) -> str:
 
 def forget(user: User, record: RecordVersion | Paper) -> None:
     """What was buffered is saved, or not wanted."""
-    EditBuffer.objects.filter(user__in=user.writer_ids_today, target=_target(record)).delete()
+    row_buffers.forget(Kind.SHEET, user.writer_ids_today, _target(record))
 
 
-def as_form_data(buffer: EditBuffer) -> Any:
+def as_form_data(buffer: RowBuffer) -> QueryDict:
     """The buffer as a form's data."""
     data = QueryDict(mutable=True)
-    for name, values in buffer.data.items():
+    for name, values in buffer.fields.items():
         data.setlist(name, values)
     return data
 

@@ -22,6 +22,7 @@ _AFTER_IMPORT = (
     "保管していた「{name}」は、{place}にパスワードなどの秘密の情報があったため、廃棄しました。"
     "取り込んだ内容は変わりません。以前のバックアップには残っているため、使用中のパスワードは変更してください。"
 )
+_UNDECODABLE = "保管していた「{name}」は、文字を読み取れず、パスワードなどの有無を確認できないため、廃棄しました。"
 _RECENT = timedelta(days=7)
 
 
@@ -69,4 +70,6 @@ def discard_files(run: ImportRun, places: Mapping[StoredFile, str]) -> ImportRun
         run.new = run.changed = run.same = run.wrong = 0
         run.status = RunState.CANCELLED
         run.message = str(HoldsPasswords(found[0].name, places[found[0]]))
+    if places[found[0]] == passwords.UNDECODABLE:
+        run.message = _UNDECODABLE.format(name=found[0].name)
     return run.save_as(SYSTEM, action="import_register", reason=_REASON)

@@ -9,6 +9,7 @@ from django.db.models import Q
 from django.utils import timezone
 
 from nerima_core.common.tables.budget import Budget
+from nerima_core.common.tables.decoding import decode
 from nerima_core.common.tables.limits import AT_ONCE
 from nerima_core.common.tables.reading import is_short, read_table
 from nerima_core.common.tables.shapes import Table, TableError
@@ -91,7 +92,10 @@ def begin_import(
     refuse_while_written()
     budget = Budget(**AT_ONCE)  # what is too large for a request is examined by `check_run`
     for file_name, file_content in ((name, content), *more):
-        if place := passwords.place_in_file(register, file_name, file_content, budget):
+        place = passwords.place_in_file(register, file_name, file_content, budget)
+        if place == passwords.UNDECODABLE:
+            importing.read(file_name, file_content)  # its refusal names the cause
+        if place:
             raise HoldsPasswords(file_name, place)
     with transaction.atomic():
         first, *others = (_keep(*file, actor) for file in ((name, content), *more))
@@ -273,8 +277,11 @@ def cancel_import(run: ImportRun, *, actor: Actor) -> ImportRun:
 def _is_long(files: Sequence[StoredFile]) -> bool:
     if len(files) > 1 or files[0].type != FileType.CSV:
         return sum(stored.size for stored in files) > BYTES_AT_ONCE or _holds_much(files)
-    content = content_of(files[0])
-    return max(content.count(b"\n"), content.count(b"\r")) > ROWS_AT_ONCE or _holds_much(files)
+    try:
+        text = decode(content_of(files[0])).text
+    except TableError:  # stored by an earlier release; its check refuses it at once
+        return False
+    return max(text.count("\n"), text.count("\r")) > ROWS_AT_ONCE or _holds_much(files)
 
 
 def _holds_much(files: Sequence[StoredFile]) -> bool:

@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 from nerima_core.common import file_formats
 from nerima_core.common.tables.archives import OLE, ZIP, has_too_many_parts, is_locked
 from nerima_core.common.tables.budget import Budget, OverBudget
-from nerima_core.common.tables.decoding import decode_export
+from nerima_core.common.tables.decoding import decode
 from nerima_core.common.tables.shapes import TableError
 from nerima_core.files.errors import (
     BrokenFile,
@@ -58,8 +58,9 @@ def examine(name: str, content: bytes, purpose: Purpose) -> Examined:
     if content.startswith(ZIP) and has_too_many_parts(content):
         raise TooMuchContent(name)
     found = detect(content, purpose.types)
-    if FileType.XLS in purpose.types and name.lower().endswith(".xls") and _is_export(content, found):
-        return Examined(FileType.XLS, _EXAMINERS[found or FileType.TEXT](name, content))
+    if FileType.XLS in purpose.types and name.lower().endswith(".xls") and found in TABLES:
+        # A table that a business system calls .xls. Kept as one, it is never shown as a page.
+        return Examined(FileType.XLS, _EXAMINERS[found](name, content))
     if found is None and is_locked(content):
         raise LockedFile(name)
     if found is None:
@@ -85,16 +86,6 @@ def _misnamed(name: str, content: bytes, found: FileType, purpose: Purpose) -> F
     if actual != found.label:
         return WrongType(name, purpose.types, actual)
     return NamedOtherwise(name, found)
-
-
-def _is_export(content: bytes, found: FileType | None) -> bool:
-    """Whether it is a table that a business system calls .xls. Kept as one, it is never shown as a page."""
-    if found is not None:
-        return found in TABLES
-    try:
-        return _is_text(decode_export(content).text.encode())
-    except TableError:
-        return False
 
 
 def _is_belied(name: str, found: FileType) -> bool:
@@ -159,16 +150,12 @@ def _is_text(content: bytes) -> bool:
 
     Some come in from old systems: whoever reads the table names their cells.
     """
-    controls = len(content) - len(content.translate(None, _CONTROLS))
-    if b"\0" in content or content[:1] in _BEGIN_NO_TEXT or controls > max(_FEW, len(content) // 100):
+    try:
+        text = decode(content).text.encode()
+    except TableError:
         return False
-    for encoding in ("utf-8-sig", "cp932"):
-        try:
-            content.decode(encoding)
-        except UnicodeDecodeError:
-            continue
-        return True
-    return False
+    controls = len(text) - len(text.translate(None, _CONTROLS))
+    return text[:1] not in _BEGIN_NO_TEXT and controls <= max(_FEW, len(text) // 100)
 
 
 def _require_bounded(name: str, content: bytes) -> None:

@@ -306,6 +306,10 @@ def test_what_word_keeps_beside_the_paragraphs_is_read_or_doubted():
     assert {"取扱注意", "見え消し", "削除です。"} <= {doubt.words for doubt in read.doubts}
 
 
+def test_unicode_text_is_read():
+    assert read_source(minutes().encode("utf-16")).lines == read_source(minutes().encode()).lines
+
+
 def test_a_file_of_another_kind_is_told_what_to_save_it_as():
     workbook = BytesIO()
     with zipfile.ZipFile(workbook, "w") as parts:
@@ -315,7 +319,7 @@ def test_a_file_of_another_kind_is_told_what_to_save_it_as():
         b"\xd0\xcf\x11\xe0\xa1\xb1": "古い形式",
         b"PK\x03\x04broken": "開けません",
         workbook.getvalue(): "開けません",
-        minutes().encode("utf-16"): "UTF-16",
+        minutes().encode("utf-32"): "文字コード",
     }.items():
         with pytest.raises(UnreadableFileError, match=f"{cause}.*{re.escape('Word文書（.docx）')}"):
             read_source(content)

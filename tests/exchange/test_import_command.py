@@ -114,7 +114,7 @@ def test_who_may_not_import_writes_nothing(section, file):
     [
         (b"", "a.csv", "空です"),
         (b"MZ\x90\x00" + bytes(200), "a.csv", "表のファイルではありません"),
-        ("業務の名称\nあ".encode("utf-16"), "a.csv", "UTF-16"),
+        ("業務の名称\nあ".encode("iso2022_jp"), "a.csv", "JIS（ISO-2022-JP）"),
         (table(("1309-14", "名称"), header=HEADER[:2]), "a.csv", "必要な列がありません：「所管課」、「登録年月日」"),
         (table(header=HEADER), "a.csv", "行がありません"),
         (b"PK\x03\x04", "a.xlsx", "Excelファイルとして開けません"),

@@ -156,7 +156,7 @@ def test_what_is_in_is_neither_confirmed_nor_called_off_again(office):
     [
         (b"", "a.csv", "空です"),
         (bytes(MAX_BYTES + 1), "a.csv", "ファイルが大きすぎます"),
-        ("業務の名称\nあ".encode("utf-16"), "a.csv", "UTF-16"),
+        ("業務の名称\nあ".encode("iso2022_jp"), "a.csv", "JIS（ISO-2022-JP）"),
         (b"MZ\x90\x00" + bytes(300), "a.csv", "表のファイルではありません"),
         (b"PK\x03\x04" + bytes(300), "a.xlsx", "Excelファイルとして開けません"),
         (b"%PDF-1.7", "a.csv", "PDF"),

@@ -11,10 +11,11 @@ from openpyxl.comments import Comment
 
 from nerima_core.exchange import password_files, registers, services
 from nerima_core.exchange.applying import check_run
-from nerima_core.exchange.errors import HoldsPasswords
+from nerima_core.exchange.errors import HoldsPasswords, Unreadable
 from nerima_core.exchange.importing import passwords
-from nerima_core.exchange.models import RunState
+from nerima_core.exchange.models import ImportRun, RunState
 from nerima_core.exchange.options import Options
+from nerima_core.files import examining
 from nerima_core.files.services import content_of
 from nerima_core.files.storage import place_of, store
 from nerima_core.history.writing import SYSTEM
@@ -96,6 +97,8 @@ def test_every_format_and_layout_is_examined():
     note = f"※初期パスワードは {SECRET} です"
     files = {
         "cp932": ("a.tsv", text(HEADER, ROW, joint="\t")[1].decode().encode("cp932")),
+        "utf-16": ("a.txt", text(HEADER, ROW, joint="\t")[1].decode().encode("utf-16")),
+        "long and malformed": ("a.csv", text(HEADER, ROW, *[["あ" * 99]] * 999, ['"'])[1].decode().encode("euc_jp")),
         "ods": ("a.ods", books.ods(books.ods_row(*HEADER) + books.ods_row(*ROW))),
         "docx": ("a.docx", books.docx(f"<w:tbl>{books.docx_row(*HEADER)}{books.docx_row(*ROW)}</w:tbl>")),
         "html": ("a.xls", f"<table>{markup}</table>".encode()),
@@ -126,6 +129,26 @@ def test_the_word_without_a_secret_is_no_finding():
         [[NAME, "甲"], ["備考", "パスワードはExcelの台帳で管理"]],
     ):
         assert not place(text(*rows), "files"), rows
+
+
+def test_unicode_text_is_stored_and_checked_at_once():
+    rows = [[f"reiji{number}", "例示　上名不"] for number in range(300)]  # each of these kanji has a line end's byte
+    run = begin(("a.txt", text(CLEAN[0], *rows, joint="\t")[1].decode().encode("utf-16")))
+    run = services.look(run, actor=person(Role.ADMIN))
+    assert (run.job, run.encoding) == (None, "utf-16")
+
+
+def test_a_file_that_cannot_be_decoded_is_not_stored_and_a_stored_one_is_discarded(monkeypatch):
+    file = ("a.csv", text(HEADER, ROW)[1].decode().encode("iso2022_jp"))
+    with nothing_written(), pytest.raises(Unreadable, match="JIS"):
+        begin(file)
+    with monkeypatch.context() as earlier_release:
+        earlier_release.setattr(passwords, "place_in_file", lambda *arguments: "")
+        earlier_release.setattr(examining, "_is_text", lambda content: True)
+        run = begin(file)
+    assert not services.may_read(person(Role.ADMIN), run.file)
+    (run,) = password_files.examine_stored_files(ImportRun.objects.all())
+    assert (bool(run.file.discarded_at), "有無を確認できない" in run.message) == (True, True)
 
 
 def test_a_long_csv_is_refused_before_it_is_stored():

@@ -265,7 +265,7 @@ def test_an_anchor_that_was_written_by_hand_is_none(organs):
 @commits
 def test_the_command_says_what_is_broken_and_ends_with_1(organs, tmp_path):
     path, out = tmp_path / "anchor.txt", StringIO()
-    path.write_text(_anchored(), encoding="utf-8")
+    path.write_text(_anchored(), encoding="utf-16", newline="\r\n")  # as PowerShell redirects it
     call_command("verify_history", anchor=path, format="json", stdout=out)
     assert json.loads(out.getvalue()) == {"rows": 3, "broken": []}
     row, out = last_row(), StringIO()

@@ -13,6 +13,7 @@ LARGE_LIBRARIES = {
     "fontTools",
     "icalendar",
     "markdown",
+    "bs4",
     "openpyxl",
     "pdfminer",
     "pikepdf",

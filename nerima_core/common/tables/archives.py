@@ -14,6 +14,7 @@ from typing import Any
 
 from nerima_core.common.tables import limits
 from nerima_core.common.tables.budget import Budget, OverBudget, too_large
+from nerima_core.common.tables.decoding import decode_leniently
 from nerima_core.common.tables.shapes import TableError
 
 ZIP = b"PK\x03\x04"
@@ -66,11 +67,7 @@ class Package:
 
     def text(self, part: str) -> str:
         """A part that is held whole, and may be no XML."""
-        content = b"".join(self._whole(part))
-        try:
-            return content.decode()
-        except UnicodeDecodeError:
-            return content.decode("cp932", "replace")
+        return decode_leniently(b"".join(self._whole(part)))
 
     def elements(self, part: str, *tags: str, without: Sequence[re.Pattern[bytes]] = ()) -> Iterator[Any]:
         """The outermost elements of `tags`, each with its ancestors, and good until the next is asked for.

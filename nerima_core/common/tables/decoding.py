@@ -1,24 +1,32 @@
-"""文字コード: which encoding a CSV is in, or why it is none that we read."""
+"""Turns the bytes of an uploaded file into text (文字コード), or says why they are none."""
 
-import re
+import io
 from dataclasses import dataclass
+from typing import TYPE_CHECKING
 
 from nerima_core.common.tables.shapes import TableError
+
+if TYPE_CHECKING:
+    from bs4 import UnicodeDammit
 
 LABELS = {
     "cp932": "CP932（Windowsの日本語、Shift_JIS）",
     "utf-8": "UTF-8（BOMなし）",
     "utf-8-sig": "UTF-8（BOM付き）",
     "utf-16": "UTF-16",
+    "euc-jp": "EUC-JP",
     "html": "HTMLまたはXMLの表",
     "xlsx": "Excel（.xlsx）",
     "xls": "Excel 97-2003（.xls）",
     "ods": "LibreOffice Calc（.ods）",
     "docx": "Word（.docx）",
 }
+# The keys of LABELS, by the codecs that are accepted without a byte order mark and with one.
+_UNMARKED = {"utf-8": "utf-8", "cp932": "cp932", "euc_jis_2004": "euc-jp"}
+_MARKED = {"utf-8": "utf-8-sig", "utf-16le": "utf-16", "utf-16be": "utf-16"}
+TEXT_ENCODINGS = frozenset({*_UNMARKED.values(), *_MARKED.values()})
 _SAVE_AGAIN = "Excelで「CSV UTF-8（コンマ区切り）」または「Excelブック（.xlsx）」として保存し直してください。"
-_BOM = b"\xef\xbb\xbf"
-_UTF16_BOMS = (b"\xff\xfe", b"\xfe\xff")
+_HTML_HEAD = 2048  # bytes, in which a page declares its encoding
 # What a file of another kind begins with, and what to call it.
 _SIGNATURES = {
     b"MZ": "プログラム（.exe）",
@@ -31,101 +39,56 @@ _SIGNATURES = {
     b"7z\xbc\xaf": "圧縮ファイル",
     b"Rar!": "圧縮ファイル",
 }
-# A text of UTF-8 with one broken byte is still UTF-8; so many characters of it never come about by chance in CP932.
-_SURELY_UTF8 = 8
-_HALF_KANA = re.compile("[\uff61-\uff9f]")
-_JAPANESE = re.compile("[ぁ-ヿ一-鿿]")
-# Single bytes that Python's table lets pass and no Windows text holds.
-_IMPOSSIBLE = re.compile("[\x80-\x9f\uf8f0-\uf8f3]")
 
 
 @dataclass(frozen=True)
 class Decoded:
-    """The text of a file and the encoding it was in."""
+    """The text of a file. `encoding` is one of TEXT_ENCODINGS."""
 
     text: str
     encoding: str
 
 
 def decode(content: bytes) -> Decoded:
-    """Bytes of a CSV as text: UTF-8 with or without BOM, or CP932. TableError names what it is instead, or the line."""
+    """Read UTF-8, CP932, EUC-JP, or UTF-16 with a byte order mark. Raises TableError for anything else."""
     _refuse_other_kinds(content)
-    if content.startswith(_BOM):
-        return Decoded(_as_utf8(content[len(_BOM) :], "UTF-8（BOM付き）"), "utf-8-sig")
-    try:
-        return Decoded(content.decode("utf-8"), "utf-8")
-    except UnicodeDecodeError as error:
-        if len(content[: error.start].decode("utf-8")) <= error.start - 2 * _SURELY_UTF8:
-            raise _undecodable(content, error.start, "UTF-8") from error
-    return Decoded(_as_cp932(content), "cp932")
+    result = _convert(content)
+    text = result.unicode_markup or ""
+    mark = result.detector.sniffed_encoding
+    codec = result.original_encoding or ""
+    encoding = (_MARKED if mark else _UNMARKED).get(codec)
+    # The library takes an empty text for a failure.
+    if encoding is None or (text and result.contains_replacement_characters):
+        raise TableError(f"文字コードを判別できないか、読み取れない文字があります。{_SAVE_AGAIN}")
+    _refuse_controls(text)
+    return Decoded(text, encoding)
 
 
-def decode_export(content: bytes) -> Decoded:
-    """`decode` for what a business system names .xls: also UTF-16, and HTML that says it is in EUC-JP."""
-    try:
-        if content.startswith(_UTF16_BOMS):
-            return Decoded(content.decode("utf-16"), "utf-16")
-        if re.search(rb"(?i)<meta[^<>]*charset=.?euc-jp", content[:2000]):
-            return Decoded(content.decode("euc_jis_2004"), "html")
-    except UnicodeDecodeError as error:
-        raise _undecodable(content, error.start, error.encoding.upper()) from error
-    return decode(content)
+def decode_leniently(content: bytes) -> str:
+    """Read a part of a workbook, which another language's Excel may have written in any encoding."""
+    return _convert(content).unicode_markup or ""
+
+
+def _convert(content: bytes) -> "UnicodeDammit":
+    from bs4.dammit import EncodingDetector, UnicodeDammit
+
+    # Only EUC-JP needs its declaration, since it can pass for CP932. A page that says Shift_JIS means CP932.
+    head = content[:_HTML_HEAD].lstrip()
+    is_euc = head.startswith(b"<") and EncodingDetector.find_declared_encoding(head, is_html=True) == "euc-jp"
+    declared = ["euc_jis_2004"] if is_euc else []
+    return UnicodeDammit(content, known_definite_encodings=declared, user_encodings=list(_UNMARKED))
 
 
 def _refuse_other_kinds(content: bytes) -> None:
-    if content.startswith(_UTF16_BOMS):
-        raise TableError(f"文字コードがUTF-16です。{_SAVE_AGAIN}")
-    signature = next((start for start in _SIGNATURES if content.startswith(start)), b"")
-    has_nul = b"\0" in content
-    # "MZ" and "Rar!" may begin a heading; a text holds no NUL.
-    if signature and (has_nul or not signature.isascii() or signature == b"%PDF-"):
-        raise TableError(f"これは表のファイルではありません。中身は{_SIGNATURES[signature]}です。")
-    if has_nul and content[:2000].count(b"\0") > len(content[:2000]) // 4:
-        raise TableError(f"文字コードがUTF-16であるか、表のファイルではありません。{_SAVE_AGAIN}")
-    if has_nul:
-        line = _line(content, content.index(b"\0"))
-        raise TableError(f"{line}行目にNUL文字（0x00）があります。表のファイルではないか、壊れています。")
-    if content.isascii() and b"\x1b$" in content:
+    for signature, kind in _SIGNATURES.items():
+        may_begin_heading = signature.isascii() and signature != b"%PDF-"  # as "MZ" and "Rar!" may
+        if content.startswith(signature) and (b"\0" in content or not may_begin_heading):
+            raise TableError(f"これは表のファイルではありません。中身は{kind}です。")
+
+
+def _refuse_controls(text: str) -> None:
+    if "\0" in text:
+        line = io.StringIO(text.partition("\0")[0], newline=None).read().count("\n") + 1
+        raise TableError(f"{line}行目にNUL文字（0x00）があります。表のファイルではないか、壊れています。{_SAVE_AGAIN}")
+    if text.isascii() and "\x1b$" in text:
         raise TableError(f"文字コードがJIS（ISO-2022-JP）です。{_SAVE_AGAIN}")
-
-
-def _as_utf8(content: bytes, name: str) -> str:
-    try:
-        return content.decode("utf-8")
-    except UnicodeDecodeError as error:
-        raise _undecodable(content, error.start, name) from error
-
-
-def _as_cp932(content: bytes) -> str:
-    try:
-        text = content.decode("cp932")
-    except UnicodeDecodeError as error:
-        if _is_euc(content):
-            raise TableError(f"文字コードがEUC-JPです。{_SAVE_AGAIN}") from error
-        raise _undecodable(content, error.start, "") from error
-    if wrong := _IMPOSSIBLE.search(text):
-        raise _undecodable(content, len(text[: wrong.start()].encode("cp932")), "")
-    # EUC-JP passes as CP932 in half-width kana.
-    if _HALF_KANA.search(text) and _is_euc(content):
-        raise TableError(f"文字コードがEUC-JPです。{_SAVE_AGAIN}")
-    return text
-
-
-def _is_euc(content: bytes) -> bool:
-    try:
-        return bool(_JAPANESE.search(content.decode("euc_jis_2004")))  # which has ① and ㈱
-    except UnicodeDecodeError:
-        return False
-
-
-def _line(content: bytes, position: int) -> int:
-    """The line of a byte, as an editor counts."""
-    before = content[:position].replace(b"\r\n", b"\n").replace(b"\r", b"\n")
-    return before.count(b"\n") + 1
-
-
-def _undecodable(content: bytes, position: int, name: str) -> TableError:
-    place = f"{_line(content, position)}行目に読み取れない文字（0x{content[position]:02X}）があります。"
-    if name:
-        return TableError(f"文字コードは{name}のようですが、{place}{_SAVE_AGAIN}")
-    return TableError(f"文字コードがUTF-8でもCP932（Shift_JIS）でもありません。{place}{_SAVE_AGAIN}")

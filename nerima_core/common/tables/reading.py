@@ -11,7 +11,7 @@ from nerima_core.common.file_formats import ARCHIVE, format_name
 from nerima_core.common.tables import archives, limits, markup
 from nerima_core.common.tables.assembling import first_table
 from nerima_core.common.tables.budget import Budget, OverBudget
-from nerima_core.common.tables.decoding import decode, decode_export
+from nerima_core.common.tables.decoding import decode
 from nerima_core.common.tables.guards import unguard
 from nerima_core.common.tables.shapes import CONDITIONS_SHEET, Table, TableError
 from nerima_core.common.tables.sheets import Book, SheetBuilder, SheetRow
@@ -53,7 +53,7 @@ def is_short(files: Iterable[tuple[str, bytes]]) -> bool:
 
 
 def read_book(filename: str, content: bytes, budget: Budget | None = None) -> Book:
-    """The sheets of a CSV (UTF-8 or CP932), an .xlsx, .xls or .ods, or the tables of a .docx.
+    """The sheets of a CSV, an .xlsx, .xls or .ods, or the tables of a .docx.
 
     An .xls is read by its content, which is often text or HTML.
 
@@ -82,13 +82,14 @@ def read_book(filename: str, content: bytes, budget: Budget | None = None) -> Bo
     if content.startswith(archives.ZIP):
         actual = format_name(content) or ARCHIVE
         raise TableError(f"名前は{suffix}ですが、中身はCSVではありません。{actual}です。{_SAVE_AS}")
-    decoded, builder = (decode_export if is_export else decode)(content), SheetBuilder(budget)
+    decoded = decode(content)
     if is_export and decoded.text.startswith("MIME-Version"):
         raise TableError(f"名前は.xlsですが、中身は単一ファイルのWebページです。Excelで開き、{_SAVE_AS}")
     if is_export and _MARKUP.match(decoded.text):
         return markup.read(filename, decoded.text, budget)
     # ="0102" is how an export keeps Excel from dropping the zeros.
     text = re.sub(r'(?m)(?<![^\t,;\n])=("[^"\n]*")(?=[\t,;\r]|$)', r"\1", decoded.text) if is_export else decoded.text
+    builder = SheetBuilder(budget)
     builder.add("", _split(text, _delimiter(text)))
     return Book(filename, decoded.encoding, builder.sheets)
 

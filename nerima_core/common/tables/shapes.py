@@ -21,7 +21,7 @@ class Row:
 class Table:
     """読み取った表: as many cells in each row as there are columns; empty rows are left out.
 
-    `encoding` is "cp932", "utf-8", "utf-8-sig" or "xlsx"; `warnings` are Japanese sentences for the person.
+    `encoding` is a key of `decoding.LABELS`; `warnings` are Japanese sentences for the person.
     """
 
     columns: list[str]

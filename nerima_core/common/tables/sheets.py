@@ -10,6 +10,7 @@ from typing import Any, NamedTuple
 
 from nerima_core.common.tables import limits
 from nerima_core.common.tables.budget import Budget
+from nerima_core.common.tables.decoding import TEXT_ENCODINGS
 
 NOTHING: Mapping[int, Any] = MappingProxyType({})
 
@@ -134,7 +135,7 @@ class Book:
     @property
     def is_text(self) -> bool:
         """Whether a stray delimiter can have shifted the cells of a row."""
-        return self.encoding in ("cp932", "utf-8", "utf-8-sig", "utf-16")
+        return self.encoding in TEXT_ENCODINGS
 
 
 class SheetBuilder:

@@ -3,7 +3,6 @@
 The word alone is no finding: a register may list パスワード among its 記録項目, or tick it in a column of that name.
 """
 
-import codecs
 import csv
 import io
 import re
@@ -14,6 +13,7 @@ from itertools import pairwise
 
 from nerima_core.common.tables import archives
 from nerima_core.common.tables.budget import Budget
+from nerima_core.common.tables.decoding import decode
 from nerima_core.common.tables.reading import read_as_seen
 from nerima_core.common.tables.shapes import TableError, column_letter
 from nerima_core.common.tables.sheets import AsideKind, Book, Sheet, SheetRow
@@ -45,7 +45,8 @@ _NO_SECRET = re.compile(
     r"|\(?(?:有り?|無し?|あり|なし|不?要|同上|非?該当|含む|含まない|未.{0,3}|.{0,4}済み?|別途.*)\)?"
 )
 _LONGEST_CELL = 100  # characters; a longer one is prose
-_BEGINNING = 100_000  # bytes
+_BEGINNING = 100_000  # characters
+UNDECODABLE = "全体"  # the place in a file that is no text, and so may hold anything
 
 
 def place_in_file(register: Register, name: str, content: bytes, budget: Budget | None = None) -> str:
@@ -53,7 +54,7 @@ def place_in_file(register: Register, name: str, content: bytes, budget: Budget 
     try:
         book = read_as_seen(name, content, budget)
     except TableError:
-        book = Book(name, "", list(_lenient_readings(content)))
+        return _place_in_text(register, name, content)
     return place_in_book(register, book)
 
 
@@ -66,16 +67,19 @@ def place_in_book(register: Register, book: Book) -> str:
     return ""
 
 
-def _lenient_readings(content: bytes) -> Iterator[Sheet]:
+def _place_in_text(register: Register, name: str, content: bytes) -> str:
     if content.startswith((archives.ZIP, archives.OLE)):
-        return
-    is_utf16 = content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-    encodings = ("utf-16",) if is_utf16 else ("utf-8-sig", "cp932")
-    for encoding in encodings:
-        text = content[:_BEGINNING].decode(encoding, "replace")
-        lines = csv.reader(io.StringIO(text, newline=""), delimiter=max(",\t;", key=text.count))
-        with suppress(csv.Error):
-            yield Sheet("", [SheetRow(number, cells) for number, cells in enumerate(lines, 1)])
+        return ""
+    try:
+        text = decode(content).text[:_BEGINNING]
+    except TableError:
+        return UNDECODABLE
+    lines = csv.reader(io.StringIO(text, newline=""), delimiter=max(",\t;", key=text.count))
+    rows = []
+    with suppress(csv.Error):
+        for number, cells in enumerate(lines, 1):
+            rows.append(SheetRow(number, cells))
+    return place_in_book(register, Book(name, "", [Sheet("", rows)]))
 
 
 def _places(sheet: Sheet, headings: Headings, *, lists_accounts: bool) -> Iterator[str]:

@@ -2,7 +2,7 @@
 
 import pytest
 
-from nerima_core.common.tables.reading import read_table
+from nerima_core.common.tables.reading import read_book, read_table
 from nerima_core.common.tables.shapes import Row, TableError
 
 HEADER = "業務登録番号,業務の名称"
@@ -14,6 +14,7 @@ HEADER = "業務登録番号,業務の名称"
         ("cp932", "CP932（Windowsの日本語、Shift_JIS）"),
         ("utf-8", "UTF-8（BOMなし）"),
         ("utf-8-sig", "UTF-8（BOM付き）"),
+        ("utf-16", "UTF-16"),
     ],
 )
 def test_the_encoding_is_found_and_named(encoding, label):
@@ -100,12 +101,9 @@ def test_many_private_characters_are_counted():
         ('番号,名称\n1,"閉じない\n2,3\n'.encode(), "2行目の引用符の組が合いません"),
         ('番号,名称\n1,"閉じ"ない\n'.encode(), "2行目の引用符の組が合いません"),
         (f'番号,名称\n1,"{"長" * 140_000}"\n'.encode(), "2行目に長すぎる値"),
-        ("番号,名称\n1,2".encode("utf-16"), "UTF-16です"),
-        ("番号,名称\n1,2".encode("utf-16-be"), "読み取れない|UTF-16|NUL"),
-        ("number,name\n1,2".encode("utf-16-le"), "UTF-16であるか"),
-        ("業務登録番号,名称\n1,区民部の業務".encode("euc_jp"), "EUC-JPです"),
-        ("名称\n見本①".encode("euc_jis_2004"), "EUC-JPです"),
-        ("氏名\n伊藤 雅也".encode("euc_jp"), "EUC-JPです"),
+        ("番号,名称\n1,2".encode("utf-16-be"), "読み取れない|NUL"),
+        ("number,name\n1,2".encode("utf-16-le"), "1行目にNUL文字.*保存し直して"),
+        ("番号,名称\r\n1,\0".encode("utf-16"), "2行目にNUL文字"),
         ("業務登録番号,名称\n1,区民部の業務".encode("iso2022_jp"), "JIS（ISO-2022-JP）です"),
         ("番号,名称\n1,あ\0い".encode(), "2行目にNUL文字"),
         (b"MZ\x90\x00\x03\x00\x00\x00\x04\x00\x00\x00\xff\xff", "中身はプログラム（.exe）"),
@@ -121,20 +119,45 @@ def test_what_is_no_table_is_refused_in_words(content, words):
         read_table("a.csv", content.encode() if isinstance(content, str) else content)
 
 
-def test_the_first_byte_that_is_in_no_encoding_is_named_by_its_line():
-    with pytest.raises(TableError, match="UTF-8でもCP932（Shift_JIS）でもありません。3行目に読み取れない文字（0xFD）"):
-        read_table("a.csv", "番号,名称\r\n1,区民\r\n2,".encode("cp932") + b"\xfd\r\n")
+def test_unicode_text_and_euc_are_read_as_text():
+    text = "業務登録番号\t業務の名称\r\n0102-01\t区民部の上下水道の業務①\r\n"
+    for content, encoding in [
+        (text.encode("utf-16"), "utf-16"),
+        (f"\ufeff{text}".encode("utf-16-be"), "utf-16"),
+        (text.encode("euc_jis_2004"), "euc-jp"),
+    ]:
+        table = read_table("a.txt", content)
+        assert (table.encoding, table.rows) == (encoding, [Row(2, ["0102-01", "区民部の上下水道の業務①"])])
+        assert read_book("a.txt", content).is_text
 
 
-def test_one_broken_byte_does_not_turn_utf8_into_another_encoding():
-    content = f"{HEADER}\n0102-01,区民部収納課の業務\n0102-02,区".encode() + b"\xe3\x81\n"
-    with pytest.raises(TableError, match="文字コードはUTF-8のようですが、3行目に読み取れない文字（0xE3）"):
+def test_a_table_of_marks_alone_is_read():
+    assert read_table("a.csv", ("甲,乙\n" + "○,×\n" * 30).encode("cp932")).rows[-1] == Row(31, ["○", "×"])
+
+
+@pytest.mark.parametrize(
+    "content",
+    [
+        f"{HEADER}\n0102-01,区民部収納課の業務\n0102-02,区".encode() + b"\xe3\x81\n",
+        f"{HEADER}\n0102-01,区民".encode("cp932") + b"\x81\n",
+        f"{HEADER}\n0102-01,区民".encode("utf-16")[:-1],
+        f"{HEADER}\n0102-01,区民".encode("utf-32"),
+        b"\xef\xbb\xbfa,b\n1," + "日".encode("cp932"),
+        "name,place\nRené,Café\n".encode("latin-1"),
+    ],
+)
+def test_broken_bytes_and_other_encodings_are_refused(content):
+    with pytest.raises(TableError, match=r"読み取れない文字があります.*保存し直して"):
         read_table("a.csv", content)
 
 
-def test_a_broken_byte_after_the_mark_of_utf8_is_named():
-    with pytest.raises(TableError, match="UTF-8（BOM付き）のようですが、2行目に読み取れない文字（0x93）"):
-        read_table("a.csv", b"\xef\xbb\xbfa,b\n" + "日".encode("cp932"))
+@pytest.mark.parametrize(
+    ("declared", "encoding", "name"),
+    [("EUC-JP", "euc_jp", "あい"), ("Shift_JIS", "cp932", "髙橋～①"), ("Shift_JIS", "utf-8", "見本")],
+)
+def test_a_page_is_read_in_the_encoding_that_it_means(declared, encoding, name):
+    page = f'<meta http-equiv="Content-Type" content="text/html; charset={declared}"><table><tr><td>{name}</table>'
+    assert read_book("a.xls", page.encode(encoding)).sheets[0].rows[0].cells == [name]
 
 
 def test_half_width_kana_of_cp932_are_no_euc():

@@ -142,7 +142,7 @@ def test_the_given_leaflet_has_no_suggestion():
 def test_the_command_prints_boxes_by_file_and_refuses_what_it_cannot_read(tmp_path):
     source, case, out = tmp_path / "記録.pdf", tmp_path / "case.json", StringIO()
     source.write_bytes(pdf())
-    case.write_text(json.dumps({"requester": {"name": "見本　花子"}}))
+    case.write_text(json.dumps({"requester": {"name": "見本　花子"}}, ensure_ascii=False), encoding="cp932")
     call_command("suggest_redactions", source, "--case", case, "--format", "json", stdout=out)
     box = pytest.approx([63, 63, 135, 75], abs=3)
     assert json.loads(out.getvalue()) == {

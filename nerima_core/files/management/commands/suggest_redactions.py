@@ -9,6 +9,8 @@ from typing import Any
 from django.core.management.base import CommandError
 
 from nerima_core.common.commands import ProjectCommand
+from nerima_core.common.tables.decoding import decode
+from nerima_core.common.tables.shapes import TableError
 from nerima_core.files import checks
 from nerima_core.files.blackout.characters import PageText
 from nerima_core.files.blackout.originals import page_sizes
@@ -75,8 +77,8 @@ def _lines(found: dict[str, list[dict[str, Any]]]) -> str:
 
 def _known(path: Path) -> Known:
     try:
-        case = json.loads(path.read_bytes())
-    except ValueError:
+        case = json.loads(decode(path.read_bytes()).text)
+    except (TableError, ValueError):
         case = None
     if not isinstance(case, dict) or (case and not case.keys() & _PARTIES):
         keys = "、".join(sorted(_PARTIES))

@@ -9,6 +9,8 @@ from typing import Any
 from django.core.management.base import CommandError
 
 from nerima_core.common.commands import ProjectCommand
+from nerima_core.common.tables.decoding import decode
+from nerima_core.common.tables.shapes import TableError
 from nerima_core.history import keys
 from nerima_core.history.anchors import Anchor, NotAnAnchor
 from nerima_core.history.links import Link
@@ -53,6 +55,8 @@ class Command(ProjectCommand):
 
 def _read(path: Path) -> Anchor:
     try:
-        return Anchor.read(path.read_text(encoding="utf-8"))
-    except (OSError, UnicodeDecodeError, NotAnAnchor) as refusal:
+        return Anchor.read(decode(path.read_bytes()).text)
+    except TableError as refusal:  # its advice is for tables
+        raise CommandError(f"{path}：{NotAnAnchor()}", returncode=2) from refusal
+    except (OSError, NotAnAnchor) as refusal:
         raise CommandError(f"{path}：{refusal}", returncode=2) from refusal

@@ -6,12 +6,13 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from incidents.account.services import Wording
+from incidents.account.standing import standing_of
 from incidents.cases.services.measures import edit_measures
 from incidents.cases.services.reporting import accept_incident, reopen_incident
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, PublicationPolicy
 from incidents.plain.services import NotPlain, OtherPolicy, settle_incident
-from incidents.publication.corrections import present_facts
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from tests.ending import end_transaction
@@ -26,6 +27,7 @@ pytestmark = pytest.mark.django_db
 TODAY = timezone.localdate()
 PRESS = "この内容で受け付けて終了"
 SENTENCE = "収納課の事務において、個人情報を含む書類を、誤って別の方に郵送しました。"
+CAUSE = "封入の確認が不十分でした。"
 PLAIN = CLEAR | {
     "has_private_note": True,
     "occurred_on": str(TODAY - timedelta(days=5)),
@@ -51,12 +53,11 @@ def at_page(incident):
     return office
 
 
-def settled(incident, publication=""):
+def settled(incident, publication="", summary=SENTENCE):
     return settle_incident(
         incident,
         publication=publication,
-        public_summary=SENTENCE,
-        cause=incident.cause,
+        wording=Wording({"summary": summary, "cause": CAUSE}),
         lock=incident.lock,
         on=TODAY,
         actor=SYSTEM,
@@ -68,14 +69,23 @@ def test_one_press_accepts_judges_and_closes_with_the_words_that_were_shown():
     shown = office.text
     assert "いずれの号にも非該当" in shown
     assert "まとめて公表" in shown
-    assert office.page.root.xpath("//main//form//*[@name and not(@type='hidden')]/@name") == ["public_summary", "cause"]
-    office.click(PRESS)
+    assert office.page.root.xpath(
+        "//main//form//*[@name and (self::textarea or self::input[@type!='hidden'])]/@name"
+    ) == ["summary", "cause"]
+    assert "原因を入力" in office.click(PRESS, status=422).text
+    office.click(PRESS, cause=CAUSE)
     incident = Incident.objects.get()
-    assert (incident.status, incident.publication, incident.public_summary) == ("closed", "batch", SENTENCE)
+    account = standing_of(incident).account
+    assert (incident.status, incident.publication, account.summary, account.cause) == (
+        "closed",
+        "batch",
+        SENTENCE,
+        CAUSE,
+    )
     assert incident.receipt_number
     assert incident.cause == "封入時の確認不足"
     assert duties_of(incident, TODAY).is_free
-    assert [words for words in present_facts(incident).values() if words not in shown] == ["区直営"]
+    assert all(words in shown for words in (account.kind, account.month, *account.departments, *account.figures))
 
 
 def test_it_closes_in_six_screens_from_the_two_homes():
@@ -88,7 +98,8 @@ def test_it_closes_in_six_screens_from_the_two_homes():
     assert f'href="{url}' in office.client.get(clerk.page.url).text
     home = office.open(reverse("home"))
     office.page = office.press(home, home.root.xpath("//main//a[starts-with(@href, $url)]", url=url)[0])
-    office.click(PRESS, measures="2人で確認する", done_on=str(TODAY))
+    office.click(PRESS, measures="2人で確認する", done_on=str(TODAY), cause=CAUSE)
+    assert standing_of(Incident.objects.get()).is_ready()
     assert Incident.objects.get(status="closed").measures.values_list("due_on", "done_on").get() == (None, TODAY)
 
 
@@ -111,13 +122,13 @@ def test_the_department_only_waits():
 
 def test_a_refusal_keeps_what_was_typed_and_saves_no_step():
     office = at_page(reported(figures="1名分", **PLAIN | {"channel": ""}))
-    typed = {"public_summary": "山田さんに郵送しました。", "reason": "手順に不備がないため"}
+    typed = {"summary": "山田さんに郵送しました。", "cause": CAUSE, "reason": "手順に不備がないため"}
     with nothing_written():
         office.click(PRESS, status=422)
         assert "再発防止策か、" in office.text
         office.click(PRESS, status=422, **typed)
-    assert "学校名・個人名と思われる語（山田さん）" in office.text
-    office.click(PRESS, public_summary=SENTENCE)
+    assert "「山田さん」は、氏名や" in office.text
+    office.click(PRESS, summary=SENTENCE)
     assert Incident.objects.get().status == "closed"
 
 
@@ -177,7 +188,7 @@ def test_without_a_policy_it_closes_unpublished_and_a_new_policy_is_noticed():
         with pytest.raises(OtherPolicy):
             settled(incident)
     incident = settled(incident)
-    assert (incident.status, incident.publication, incident.public_summary) == ("closed", "", SENTENCE)
+    assert (incident.status, incident.publication, incident.accounts.get().summary) == ("closed", "", SENTENCE)
 
 
 def test_a_reopened_one_asks_the_department_for_no_timeline_and_lists_no_head_of_my_number():

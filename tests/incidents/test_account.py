@@ -1,0 +1,274 @@
+"""Outsiders read the confirmed versions of one account, and nothing that a department typed."""
+
+from datetime import timedelta
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from incidents.account.standing import AccountNotReady, standing_of
+from incidents.audiences.updates import updates_of
+from incidents.cases.services.measures import edit_measure, edit_measures
+from incidents.cases.services.reporting import reopen_incident
+from incidents.cases.stamps import stamp
+from incidents.duties.services.tellings import edit_tellings
+from incidents.duties.standing import duties_of
+from incidents.models import Incident, StatementKind, YearlyTable
+from incidents.publication.services.publishing import decide_publication, publish_incident
+from incidents.publication.services.yearly_tables import NotReady, publish_yearly_table
+from incidents.publication.sheets import as_it_stands
+from nerima_core.common import fiscal_year
+from nerima_core.common.wareki import PartialDate
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from tests.client import Client
+from tests.ending import end_transaction
+from tests.incidents.desk_user import DeskUser, officer_with_policy
+from tests.incidents.factories import CONTACT, answered, confirmed, edited, known, sent
+from tests.incidents.test_plain_incident import PLAIN, plain, settled
+from tests.incidents.test_steps import CLEAR
+from tests.organization.factories import person
+from tests.visiting import words_of
+from tests.writes import nothing_written
+
+pytestmark = pytest.mark.django_db
+
+TODAY = timezone.localdate()
+LONG_AGO = TODAY - timedelta(days=400)
+PRESS = "この内容で確定"
+WORDS = {"summary": "通知書を別の方に郵送しました。", "cause": "照合をしていませんでした。"}
+
+
+@pytest.fixture
+def office():
+    return DeskUser(officer_with_policy())
+
+
+def accepted(day=TODAY, **values):
+    return answered(known(str(day), **CLEAR | {"has_private_note": True, "cause": "確認不足"} | values), TODAY)
+
+
+def at_account(office, incident, query=""):
+    end_transaction()
+    office.page = office.open(reverse("confirm_account", args=[incident.pk]) + query)
+    return office
+
+
+def published(incident):
+    incident.refresh_from_db()
+    way = {"publication": "at_once", "publication_ground": "区長の判断", "on": TODAY, "actor": SYSTEM}
+    incident = decide_publication(incident, lock=incident.lock, **way)
+    return publish_incident(incident, published_on=TODAY, lock=incident.lock, on=TODAY, actor=SYSTEM)
+
+
+def corrected(incident):
+    incident.refresh_from_db()
+    way = {"publication": incident.publication, "publication_ground": incident.publication_ground}
+    return decide_publication(incident, reason="続報のため", lock=incident.lock, on=TODAY, actor=SYSTEM, **way)
+
+
+def public_page(incident):
+    return Client().get(reverse("public_entry", args=["incidents", incident.token])).text
+
+
+def table_rows(day=TODAY):
+    return as_it_stands(YearlyTable(fiscal_year=fiscal_year.of(day)))["rows"]
+
+
+def owed(incident):
+    incident.refresh_from_db()
+    return [update.key for update in updates_of(incident, duties_of(incident, TODAY)) if update.is_task]
+
+
+def called(incident, persons, day=TODAY):
+    values = {"audience": "persons", "told_on": PartialDate.of(day), "means": "phone", "reach": "owed"}
+    edit_tellings(incident, values=values | {"persons": persons}, on=TODAY, actor=SYSTEM)
+
+
+def test_the_public_reads_the_offices_words_and_none_of_the_departments(office):
+    typed = {"summary": "秘密の内容", "cause": "秘密の臨時職員の誤り。人事課に連絡", "recovery_note": "秘密の家を訪問"}
+    incident = accepted(figures="秘密の名簿3秘密", actor="contractor", actor_note="秘密の会社", **typed)
+    at_account(office, incident).click(PRESS, state="全て回収しました。", **WORDS)
+    page = public_page(published(incident))
+    assert all(words in page for words in (*WORDS.values(), "全て回収しました。", "委託事業者", "3件"))
+    (row,) = table_rows()
+    assert row["summary"] == "通知書を別の方に郵送しました。\n全て回収しました。"
+    listed = Client().get(reverse("public_register", args=["incidents"])).text
+    assert "秘密" not in page + listed + str(row)
+
+
+def test_one_press_copies_an_offer_and_stores_nothing(office):
+    at_account(office, accepted(cause="封筒に別人の書類が混じる。"))
+    assert office.page.root.xpath("string(//textarea[@name='cause'])").strip() == ""
+    with nothing_written():
+        office.click("「原因」に写す", summary="入力中の文")
+    boxes = [office.page.root.xpath("string(//textarea[@name=$name])", name=name).strip() for name in WORDS]
+    assert boxes == ["入力中の文", "封筒に別人の書類が混じる。"]
+
+
+def test_a_letter_needs_its_parts_a_telephone_number_and_an_answer_on_secondary_damage(office):
+    incident = accepted()
+    at_account(office, incident, "?for=incident-notice").click(PRESS, status=422, **WORDS)
+    for refusal in ("対象の情報を入力", "現在の状況を入力", "電話番号を入力", "二次被害の記載が必要"):
+        assert refusal in office.text
+    office.click(PRESS, data_items="氏名", state="回収しました。", contact=CONTACT, damage="none")
+    incident.refresh_from_db()
+    assert incident.secondary_damage == "none"
+    assert standing_of(incident).is_ready(StatementKind.NOTICE)
+
+
+def test_a_name_inside_a_longer_word_can_be_confirmed_but_not_the_name_itself(office):
+    user = person(Role.CLERK)
+    user.store_as(SYSTEM, action="load_demo", name="例示 保")
+    incident = accepted()
+    at_account(office, incident).click(
+        PRESS, status=422, summary="例示保育園で、連絡帳を別の保護者に渡しました。", cause="調査中"
+    )
+    assert "「例示保育園」は、氏名や" in office.text
+    office.click(PRESS, status=422, checked="例示保育園", cause="担当の例示 保が取り違えました。")
+    assert "職員の氏名があります：「原因」の「例示 保」" in office.text
+    office.click(PRESS, cause="取り違えました。")
+    assert "例示保育園" in public_page(published(incident))
+    at_account(office, incident).click(PRESS, status=422, cause="例示保主任が取り違えました。")
+
+
+@pytest.mark.parametrize(
+    "change",
+    [{"figures": "3名分"}, {"cause": "別の原因"}, {"recovery": "all"}, {"leakage": "no"}, {"data_items": "氏名、住所"}],
+)
+def test_a_changed_fact_makes_the_account_the_next_step_and_holds_up_the_publication(office, change):
+    incident = accepted()
+    confirmed(incident, **WORDS)
+    incident = edited(incident, **{"figures": "2名分"} | change)
+    assert office.visit(incident).present_step == "対外説明"
+    with pytest.raises(AccountNotReady):
+        published(incident)
+
+
+def test_contacts_finished_measures_and_the_commissions_fields_are_no_facts():
+    incident = accepted()
+    measure = edit_measures(incident, values={"text": "2人で確認する"}, on=TODAY, actor=SYSTEM)
+    confirmed(incident, **WORDS)
+    called(incident, 2)
+    edit_measure(measure, values={"done_on": TODAY}, on=TODAY, lock=stamp(measure), actor=SYSTEM)
+    incident = edited(incident, "2名分", finder="区民", media="紙", remarks="参考")
+    assert standing_of(incident).is_ready()
+    assert owed(incident) == []
+
+
+def test_words_that_still_hold_take_one_press_and_ask_nobody(office):
+    incident = accepted()
+    confirmed(incident, **WORDS)
+    sent(incident, StatementKind.NOTICE, TODAY)
+    incident = edited(published(incident), "2名分", cause="応援の職員の確認不足")
+    assert owed(incident) == ["account"]
+    assert "対外説明を見直す" in office.client.get(reverse("home")).text
+    at_account(office, incident).click(PRESS)
+    assert (incident.accounts.count(), owed(incident)) == (2, [])
+
+
+def test_an_added_item_must_stand_in_the_account(office):
+    incident = accepted(data_items="氏名")
+    confirmed(incident, **WORDS)
+    at_account(office, edited(incident, "2名分", data_items="氏名、口座番号")).click(PRESS, status=422)
+    assert "追加された項目（口座番号）を記載" in office.text
+    office.click(PRESS, status=422, data_items="氏名、住所")
+    office.click(PRESS, data_items="氏名、口座番号")
+
+
+def test_a_page_that_missed_a_change_is_refused(office):
+    incident = accepted()
+    at_account(office, incident)
+    edit_measures(incident, values={"text": "2人で確認する"}, on=TODAY, actor=SYSTEM)
+    office.click(PRESS, status=409, **WORDS)
+    assert not incident.accounts.exists()
+    office.click(PRESS)
+
+
+def test_eighteen_feared_prove_to_be_seven_leaked_and_each_audience_is_asked_once(office):
+    incident = accepted(figures="最大18名分", leakage="feared", recovery="none")
+    confirmed(
+        incident, summary="最大18通に別の方の書類を同封したおそれがあります。", cause="調査中", state="確認中です。"
+    )
+    for kind in (StatementKind.NOTICE, StatementKind.PRESS_RELEASE):
+        sent(incident, kind, TODAY)
+    incident = edited(published(incident), "7名分", leakage="yes", recovery="all")
+    assert "最大18名分" in public_page(incident)
+    assert office.visit(incident).present_step == "対外説明"
+
+    at_account(office, incident).click(PRESS, status=422, state="7通とも回収しました。")
+    assert "「何が起きたか」の18は変更前の数" in office.text
+    assert "連絡済みの本人（18名）" in office.text
+    answers = {"tells_persons": "no", "tells_press": "yes", "tells_public": "yes"}
+    office.click(PRESS, status=422, summary="別の方の書類を同封しました。", **answers)
+    assert "改めて伝えない理由を入力" in office.text
+    office.click(PRESS, reason_persons="全員に訪問して説明したため")
+    assert owed(incident) == ["press", "public"]
+
+    page = public_page(corrected(incident))
+    assert "7名分" in page
+    assert "おそれ" not in page
+    assert table_rows()[0]["figures"] == ["7名分"]
+    at_account(office, incident).click(PRESS, title="別の件名", tells_press="yes")
+    assert owed(incident) == ["press"]
+
+
+def test_progress_needs_no_reason_except_on_the_public_page(office):
+    incident = accepted(recovery="none")
+    confirmed(incident, state="回収できていません。", **WORDS)
+    sent(incident, StatementKind.NOTICE, TODAY)
+    incident = edited(published(incident), "2名分", recovery="all")
+    at_account(office, incident).click(PRESS, status=422, state="回収しました。", tells_persons="no", tells_public="no")
+    assert office.page.root.xpath("//*[contains(@class, 'is-error')]//textarea/@name") == ["reason_public"]
+    office.click(PRESS, reason_public="年度別一覧に記載するため")
+    assert owed(incident) == []
+    assert "回収できていません。" in public_page(incident)
+
+
+def test_whoever_was_called_before_any_version_is_asked_about_and_a_late_entry_raises_nothing(office):
+    incident = accepted(TODAY - timedelta(days=3))
+    confirmed(incident, **WORDS)
+    called(incident, 2, TODAY - timedelta(days=1))
+    assert owed(incident) == []
+    at_account(office, incident).click(PRESS, status=422, state="回収しました。")
+    office.click(PRESS, tells_persons="yes")
+    assert owed(incident) == ["persons"]
+
+
+def test_a_telephone_that_is_found_before_the_batch_is_not_published_as_lost(office):
+    days = {"occurred_on": str(LONG_AGO), "noticed_on": str(LONG_AGO)}
+    incident = plain("28名分", channel="medium", recovery="none", **days)
+    called(incident, 28)
+    incident = reopen_incident(settled(incident, "batch", "携帯電話を紛失しました。"), reason="発見", actor=SYSTEM)
+    edited(incident, "28名分", recovery="all", leakage="no")
+    with pytest.raises(NotReady):
+        publish_yearly_table(fiscal_year.of(LONG_AGO), on=TODAY, actor=SYSTEM)
+
+    end_transaction()
+    office.page = office.open(reverse("publish_batch"))
+    assert "件を公表" not in office.text
+    office.click("対外説明をまとめて確定")
+    assert "全部回収済" in words_of(office.page.root.find_class("since")[0])
+    found = "施錠した車内で見つかりました。漏えいはありません。"
+    office.click("1件をこの内容で確定", **{f"{incident.pk}-state": found, f"{incident.pk}-tells_persons": "no"})
+    office.click("1件を公表")
+    assert found in public_page(incident)
+    assert found in table_rows(LONG_AGO)[0]["summary"]
+    assert owed(incident) == []
+
+
+def test_the_accounts_of_a_table_are_confirmed_together_or_not_at_all(office):
+    imported = known(str(LONG_AGO), summary="表にあった内容", cause="表にあった原因")
+    reported = known(str(LONG_AGO), **{name: PLAIN[name] for name in ("has_private_note", "summary", "cause")})
+    withheld = known(str(LONG_AGO), publication="withheld", publication_ground="特定のおそれ")
+    year = fiscal_year.of(LONG_AGO)
+    assert [row["summary"] for row in table_rows(LONG_AGO)] == ["（対外説明が未確定）"] * 2 + ["（内容は公表しない）"]
+    end_transaction()
+    office.page = office.open(reverse("incident_year", query={"year": year}))
+    office.click("1番、2番の対外説明").click("2件をこの内容で確定", status=422)
+    assert not imported.accounts.exists()
+    office.click("2件をこの内容で確定", **{f"{reported.pk}-{name}": text for name, text in WORDS.items()})
+    office.click("本日付けで公表")
+    printed = [row["summary"] for row in YearlyTable.objects.get().printed["rows"]]
+    assert printed == ["表にあった内容", WORDS["summary"], "（内容は公表しない）"]
+    assert not Incident.objects.get(pk=withheld.pk).accounts.exists()

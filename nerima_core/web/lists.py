@@ -48,7 +48,6 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
     department   the path to the rows' department, or an expression; gives the columns 部 and 実施機関. Found in a
                  column that shows a department's name, unless told
     has_as_of    whether it asks for a 基準日, which is `self.day`
-    keyset       for lists that grow long (common.paging)
     only         the fields that the page reads, where the rows are wide
     exportable   whether it offers files and a choice of columns
     clearable    whether it offers 「条件をすべて解除」
@@ -68,7 +67,6 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
     filters: Sequence[Filter] = ()
     department: Any = None
     has_as_of = False
-    keyset = False
     only: Sequence[str] = ()
     exportable = True
     clearable = True
@@ -148,7 +146,7 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
 
     def paginate(self, rows: Any) -> ListPage:
         """The page that `?page=` asks for."""
-        return page_of(self.request, rows.only(*self.only) if self.only else rows, keyset=self.keyset)
+        return page_of(self.request, rows.only(*self.only) if self.only else rows)
 
     def present(self, rows: Iterable[Any]) -> Iterable[Any]:
         """What the columns read, where that is not the row itself."""

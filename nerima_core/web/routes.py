@@ -1,18 +1,14 @@
-"""Routes, and their URLs without the cost of `reverse` for each row of a list and each line of the menu."""
+"""Routes and their URLs."""
 
 from collections.abc import Callable
-from functools import lru_cache
 from operator import attrgetter
 from typing import Any, NamedTuple
 from urllib.parse import urlsplit
 
-from django.conf import settings
 from django.urls import ResolverMatch, get_script_prefix, resolve, reverse
 
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
-
-_KEY = "1234567890"  # stands for the key, and in no route by itself
 
 
 class Route(NamedTuple):
@@ -42,17 +38,10 @@ def may_follow(user: User, url: str) -> bool:
 
 def url_of(route: str) -> str:
     """As `reverse`, of a route without arguments."""
-    return _reversed(route, (), get_script_prefix(), settings.ROOT_URLCONF)
+    return reverse(route)
 
 
 def link_to(route: str, key: str = "pk") -> Callable[[Any], str]:
     """For a column's `link`: the route whose one argument is the row's attribute `key`."""
     read = attrgetter(key)
-    return lambda row: _reversed(route, (_KEY,), get_script_prefix(), settings.ROOT_URLCONF).replace(
-        _KEY, str(read(row))
-    )
-
-
-@lru_cache(maxsize=256)
-def _reversed(route: str, arguments: tuple[str, ...], prefix: str, urlconf: str) -> str:
-    return reverse(route, args=arguments)
+    return lambda row: reverse(route, args=[read(row)])

@@ -127,7 +127,7 @@ class ActivityListView(RegisterListView):
             )
             # An organ's departments were read before the count, where the memo does not see them.
             self.counts = count() if {"q", "organ"} & self.values.keys() else _COUNTED.get(key, count)
-        page = page_of(self.request, rows.only(*self.only), total=self.counts["shown"], keyset=True)
+        page = page_of(self.request, rows.only(*self.only), total=self.counts["shown"])
         self.old_texts = VERSIONS.other_texts(page.rows, self.values.get("q", ""), self.day)
         return page
 

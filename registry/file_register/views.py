@@ -143,7 +143,7 @@ class PersonalFileListView(RegisterListView):
 
     def paginate(self, rows: QuerySet) -> ListPage:
         self.counts = {} if self.query.conditions else count_each(self.found, self.conditions)
-        page = page_of(self.request, rows.defer(*VERSIONS.long), total=self.counts.get(self.shown), keyset=True)
+        page = page_of(self.request, rows.defer(*VERSIONS.long), total=self.counts.get(self.shown))
         self.old_texts = VERSIONS.other_texts(page.rows, self.values.get("q", ""), self.day)
         return page
 

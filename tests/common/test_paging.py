@@ -6,8 +6,6 @@ from django.db.models import F
 from django.test import RequestFactory
 from django.test.utils import CaptureQueriesContext
 
-from nerima_core.common import paging
-from nerima_core.common.keyset import behind
 from nerima_core.common.paging import page_of
 from nerima_core.history.writing import SYSTEM
 from registry.activities.models import ActivityVersion
@@ -91,40 +89,6 @@ ORDERS = [
 
 
 @pytest.mark.parametrize("order", ORDERS)
-def test_behind_any_row_stands_the_rest_of_the_list_from_either_end(listed, order):
-    for rows in (listed.order_by(*order), listed.order_by(*order).reverse()):
-        every = list(rows)
-        for place, row in enumerate(every, 1):
-            assert list(behind(rows, row.pk)) == every[place:]
-
-
-def test_far_pages_are_asked_for_by_the_row_beside_them(listed, monkeypatch):
-    assert page(listed, 1, keyset=True).next.startswith("?page=2&")
-    monkeypatch.setattr(paging, "COUNTED_PAGES", 1)
-    assert page(listed, 1, keyset=True).next.startswith(f"?page=2-after-{listed[2].pk}&")
-    assert page(listed, 3, keyset=True).previous.startswith(f"?page=2-before-{listed[6].pk}&")
-
-
-def test_a_page_beside_a_row_skips_nothing_and_stays_when_a_row_comes_in_front(listed):
-    rows = listed.order_by("-pk")
-    every = list(rows.all())
-    activity_draft()
-    for beside in (f"2-after-{every[2].pk}", f"2-before-{every[6].pk}"):
-        with CaptureQueriesContext(connection) as asked:
-            assert page(rows, beside, keyset=True).rows == every[3:6]
-        assert ["OFFSET" in one["sql"] for one in asked] == [False] * 3
-
-
-def test_the_number_holds_where_the_row_is_not_in_the_list(listed):
-    activity_draft()
-    hidden = listed.first()
-    rows = listed.exclude(pk=hidden.pk)
-    for pk in (hidden.pk, 0, "9" * 18):
-        assert page(rows, f"2-after-{pk}", keyset=True).rows == list(rows)[3:6]
-
-
-def test_no_row_is_passed_over_at_the_end_when_one_has_gone_in_front(listed):
-    every = list(listed.all())
-    rows = listed.exclude(pk=every[0].pk)
-    second, third = (page(rows, f"{number}-after-{every[edge].pk}", keyset=True) for number, edge in ((2, 2), (3, 5)))
-    assert (second.rows + third.rows, bool(second.next), third.next) == (every[3:], True, "")
+def test_a_page_that_is_read_from_the_far_end_keeps_the_order(listed, order):
+    rows = listed.order_by(*order)
+    assert [row for number in (1, 2, 3) for row in page(rows, number).rows] == list(rows)

@@ -110,7 +110,7 @@ class RequestListView(ListView):
 
     def paginate(self, rows: Any) -> ListPage:
         shown = self.with_details(self.queryset.with_state_on(self.day).only(*self.only))
-        return page_of(self.request, rows, shown=self.query.sort(narrowing.by_urgency(shown, "state")), keyset=True)
+        return page_of(self.request, rows, shown=self.query.sort(narrowing.by_urgency(shown, "state")))
 
     def with_details(self, rows: Any) -> QuerySet:
         """What a request waits for is known of today alone."""

@@ -22,7 +22,6 @@ _VIEWER = Coalesce("user__name", Value("システム"))
 class LookListView(ListView):
     title = "閲覧履歴"
     caption = "個人情報の閲覧履歴。新しい順。"
-    keyset = True
     only = ["looked_at", "purpose", "sealed", "user__name", "case__key", "case__fiscal_year", "case__serial"]
     columns = [
         Column("閲覧日時", "looked_at", DATE, export_label="見た日時"),

@@ -66,7 +66,7 @@ class IncidentListView(ListView):
 
     def paginate(self, rows: QuerySet) -> ListPage:
         """The words are looked for once: the rows are read by their keys."""
-        return page_of(self.request, rows, shown=self.query.sort(self.shown), keyset=True)
+        return page_of(self.request, rows, shown=self.query.sort(self.shown))
 
     def with_details(self, rows: QuerySet) -> QuerySet:
         return rows.annotate(kind_name=F("kind__name"))

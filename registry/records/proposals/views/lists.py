@@ -58,7 +58,6 @@ class ProposalListView(ListView):
         extra_column("提出年度", "form_date", Kind.YEAR),
     ]
     filters = [SearchFilter(label="件名、所管課、資料の本文で検索"), ChipFilter("status", choices=Status.choices)]
-    keyset = True
     create = ("create_proposal", "案件を作成")
 
     def get_queryset(self) -> QuerySet:
@@ -74,7 +73,7 @@ class RecordListView(RegisterListView):
     template_name = "records/record_list.html"
     caption = "{view.title}の一覧（{view.shown}）、基準日 {day}、業務登録番号の順。"
     ordering = [by_number("activity__number"), "pk"]
-    has_as_of = keyset = True
+    has_as_of = True
     print_route = "print_records"
     start = ("find_procedures", "記録票を作成")
     department = OWNER
@@ -117,7 +116,7 @@ class RecordListView(RegisterListView):
     def paginate(self, rows: QuerySet) -> ListPage:
         """The marks and present names are read for the rows of the page alone."""
         shown = self.kind.model.objects.select_related("activity").only(*self.only).order_by(*self.ordering)
-        return page_of(self.request, rows, shown=self.query.sort(self.with_details(shown)), keyset=self.keyset)
+        return page_of(self.request, rows, shown=self.query.sort(self.with_details(shown)))
 
     def with_details(self, rows: QuerySet) -> QuerySet:
         return with_present_names(rows, self.kind, self.today).annotate(filed_on=F("proposal__form_date"))

@@ -102,7 +102,6 @@ def manage(argv: list[str]) -> None:
     from django.core.management import execute_from_command_line
 
     from nerima_core.common import scratch
-    from nerima_core.common.stack import call_on_large_stack
 
     # With the keys of the ward's server a command must never work as on one's own machine, which makes keys of its own.
     usual = "production" if "HISTORY_KEY" in os.environ else "dev"
@@ -120,7 +119,7 @@ def manage(argv: list[str]) -> None:
 
     scratch.adopt()
     try:
-        call_on_large_stack(execute_from_command_line, argv)
+        execute_from_command_line(argv)
     except WrongKeys as wrong:
         sys.exit(f"実行できません（何も保存していません）: {wrong}")
     except (OperationalError, ProgrammingError):

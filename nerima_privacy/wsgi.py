@@ -1,12 +1,10 @@
 """The application as gunicorn serves it."""
 
 import os
-from functools import partial
 
 from django.core.wsgi import get_wsgi_application
 
 from nerima_core.common import scratch
-from nerima_core.common.stack import call_on_large_stack
 from nerima_privacy.settings.checks import refuse_unsafe_start, set_up
 
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "nerima_privacy.settings.production")
@@ -14,4 +12,4 @@ os.environ.setdefault("DJANGO_SETTINGS_MODULE", "nerima_privacy.settings.product
 set_up()
 scratch.adopt()
 refuse_unsafe_start()
-application = partial(call_on_large_stack, get_wsgi_application())
+application = get_wsgi_application()

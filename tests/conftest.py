@@ -16,7 +16,6 @@ from django.utils import timezone
 from playwright.sync_api import Browser, BrowserContext, Page, Playwright, sync_playwright
 
 from nerima_core.common import municipality
-from nerima_core.common.stack import call_on_large_stack
 from tests import clock, migrated
 from tests.e2e.profiles import Profiles
 
@@ -83,12 +82,6 @@ def pytest_collection_finish() -> None:
     gc.freeze()
     gc.set_threshold(20_000)
     gc.enable()
-
-
-def pytest_runtest_protocol(item: pytest.Item, nextitem: pytest.Item | None) -> bool:
-    """A hook wrapper would not do: it is a generator, whose frame is not on the stack during the test."""
-    runner = item.config.pluginmanager.get_plugin("runner")
-    return call_on_large_stack(runner.pytest_runtest_protocol, item, nextitem)
 
 
 @pytest.hookimpl(wrapper=True)

@@ -4,11 +4,11 @@ from collections.abc import Collection, Mapping, Sequence
 from functools import cache
 from typing import Any, ClassVar, Self
 
-from django.db import models, router, transaction
+from django.db import models, transaction
 from simple_history.manager import HistoricalQuerySet, HistoryManager
 from simple_history.models import HistoricalRecords
 
-from nerima_core.history import actions, constraints, unchanged
+from nerima_core.history import actions, unchanged
 from nerima_core.history.casekeys import CaseKey
 from nerima_core.history.errors import NothingIsDeleted, TrailIsAppendOnly, WriteWithoutActor
 from nerima_core.history.keyed_texts import KeyedTextField
@@ -147,11 +147,6 @@ class TrackedWrites(models.Model):
         keys = [field for field in self._meta.concrete_fields if isinstance(field, models.ForeignKey)]
         at_hand = {key.name for key in keys if key.is_cached(self) and getattr(self, key.attname) is not None}
         super().clean_fields({*(exclude or ()), *at_hand})
-
-    def validate_constraints(self, exclude: Collection[str] | None = None) -> None:
-        """As Django does, which asks the database once for each; here it does so only to say which is broken."""
-        if exclude or not constraints.all_hold(self, router.db_for_write(type(self), instance=self)):
-            super().validate_constraints(exclude)
 
     def save_as(self, actor: Actor, *, action: str, reason: str = "") -> Self:
         """Write this row and its history row as `actor`, for `action` (a code of the permission table).

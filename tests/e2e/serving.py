@@ -13,8 +13,6 @@ from django.core.servers.basehttp import ThreadedWSGIServer, WSGIRequestHandler
 from django.db import connections
 from django.test import override_settings
 
-from nerima_core.common.stack import call_on_large_stack
-
 A_DAY = 24 * 60 * 60  # seconds
 KEEPER = "/keeper-of-a-profile/"
 # Given no window, as in Node.js, axe takes that of the element to be checked.
@@ -66,7 +64,7 @@ class CountedApplication:
             return self._answer(environ, start_response)[0]
         with self._changed:
             self._open += 1
-            answered = self._threads.submit(call_on_large_stack, self._answer, environ, start_response)
+            answered = self._threads.submit(self._answer, environ, start_response)
         try:
             body, caching = answered.result()
             self.has_let_a_page_be_kept |= "max-age" in caching and "no-store" not in caching

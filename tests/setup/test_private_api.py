@@ -1,20 +1,12 @@
 """What the project assumes of libraries that offer no public way. pyproject.toml pins their versions."""
 
 import pytest
-from django.db import connection
-from django.db.models import Q
 from django_tasks import TaskResultStatus
 from django_tasks_db.models import DBTaskResult, get_date_max
 
-from nerima_core.history import constraints
 from nerima_core.notices.tasks import run_job
-from nerima_core.organization.models import Assignment
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
-
-
-def test_a_condition_compiles_to_sql_that_names_no_table():
-    assert constraints._sql(Assignment, Q(role="head"), connection.alias) == ('"role" = %s', ["head"])
 
 
 def test_the_task_table_holds_what_the_queue_reads():

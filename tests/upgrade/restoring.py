@@ -17,7 +17,6 @@ from django.db import transaction
 from django.db.models.signals import pre_migrate
 from django.utils import timezone
 
-from nerima_core.common.stack import call_on_large_stack
 from tests.upgrade import contents, finishing, kept_pdfs
 
 DERIVED = ("search_", "audits_indexedchange")  # an upgrade may build these tables again from the others
@@ -137,4 +136,4 @@ if __name__ == "__main__":
     django.setup()
     gc.freeze()  # as `manage` does: the migrations build thousands of model classes
     gc.set_threshold(50_000)
-    print(json.dumps(call_on_large_stack(restore, Path(sys.argv[1]))))
+    print(json.dumps(restore(Path(sys.argv[1]))))

@@ -168,7 +168,7 @@ def _report_updates(incident: Incident, duties: Duties, log: Log) -> Iterator[Up
 
 def _review(incident: Incident, duties: Duties, log: Log, standing: Standing) -> Iterator[Update]:
     """Only a call that the law asked for raises a task. The cause is an item of that notice (規則第45条)."""
-    called = [notice for notice, _ in log.last_notices()] if duties.notice.articles else []
+    called = [notice for notice, _ in log.last_notices() if duties.notice.articles and (notice.paper or notice.reach)]
     has_paper = any(message.paper and message.audience != Audience.STATE for message in log.messages)
     if standing.may_be_untrue and (standing.page or has_paper or called):
         yield Update(incident, REVIEW, standing.changes)

@@ -23,7 +23,7 @@ def load_publication(ward: DemoWard) -> None:
         starts = date.fromisoformat(item["valid_from"]) if item["valid_from"] else None
         policy = PublicationPolicy(**item | {"valid_from": starts})
         policy.store_as(SYSTEM, action="edit_reference")
-    _load_accounts()
+    load_accounts()
     data = read_fixture(f"{ward.key}-incidents")
     for item in data.get("tables", []):
         note = f"出典：{data['sources'][data['source']]}　表6。{data['note']}"
@@ -34,10 +34,12 @@ def load_publication(ward: DemoWard) -> None:
         table.save_as(SYSTEM, action="load_demo")
 
 
-def _load_accounts() -> None:
-    """Each case has the words of the table or the paper that it came from."""
+def load_accounts() -> None:
+    """Give each case that has none an account in the words of the table or the paper that it came from."""
     versions = []
-    for source in sources_of(list(Incident.objects.filter(accounts=None).select_related("kind"))).values():
+    for source in sources_of(
+        list(Incident.objects.filter(accounts=None, has_private_note=False).select_related("kind"))
+    ).values():
         parts, labels = opening_texts(source, None)
         version = version_from(Wording(parts, labels), source, Standing())
         version.number = 1

@@ -9,6 +9,7 @@ from urllib.parse import urlencode
 from django.db import transaction
 from django.urls import reverse
 
+from incidents.demo.demo_publication import load_accounts
 from incidents.models import CauseCode, Incident, IncidentDepartment, IncidentKind, IncidentStatus, Quantity
 from nerima_core.common.paging import PER_PAGE
 from nerima_core.common.wareki import PartialDate
@@ -28,7 +29,7 @@ MOST_ON_A_PAGE = 30  # each panel of a case asks for itself
 
 
 def add(count: int, first: int = 0) -> None:
-    """Closed cases `first` to `count`, of all kinds, causes and departments in turn, with 所管 and figure."""
+    """Closed cases `first` to `count`, of all kinds, causes and departments in turn, with 所管, figure and account."""
     kinds, causes = list(IncidentKind.objects.filter(is_attack=False)), list(CauseCode.objects.all())
     departments = list(Department.objects.exclude(parent=None))
     for start in range(first, count, BATCH):
@@ -49,6 +50,7 @@ def _add_batch(places: Sequence[int], kinds: Sequence[Any], causes: Sequence[Any
     written(cases)
     written([IncidentDepartment(incident=row, department=row.department, name=row.department.name) for row in cases])
     written([Quantity(incident=row, value=1 + row.pk % 90, unit="名分") for row in cases])
+    load_accounts()
 
 
 def text(place: int) -> str:

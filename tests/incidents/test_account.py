@@ -272,3 +272,25 @@ def test_the_accounts_of_a_table_are_confirmed_together_or_not_at_all(office):
     printed = [row["summary"] for row in YearlyTable.objects.get().printed["rows"]]
     assert printed == ["表にあった内容", WORDS["summary"], "（内容は公表しない）"]
     assert not Incident.objects.get(pk=withheld.pk).accounts.exists()
+
+
+@pytest.mark.parametrize("field", ["summary", "state", "cause", "actor_note", "label_0"])
+def test_the_check_for_names_reads_every_part(office, field):
+    person(Role.CLERK, name="練馬 花子")
+    at_account(office, accepted(figures="児童3名分", actor="contractor", actor_note="病院"))
+    assert "職員の氏名があります" in office.click(PRESS, status=422, **WORDS | {field: "練馬花子"}).text
+    assert "「豊玉中学校」は、氏名や" in office.click(PRESS, status=422, **{field: "豊玉中学校"}).text
+
+
+def test_a_department_that_is_called_like_a_person_is_asked_about(office):
+    at_account(office, edited(accepted(), "2名分", departments="石神井保健相談所\n山田花子"))
+    assert "「山田花子」は、氏名や" in office.click(PRESS, status=422, **WORDS).text
+
+
+def test_a_my_number_that_is_ruled_out_is_pointed_out(office):
+    incident = accepted(has_my_number=True, channel="post")
+    at_account(office, incident).click("「何が起きたか」に写す（文案）").click(PRESS, cause="調査中")
+    assert "（マイナンバー）を含む書類を、誤って別の方に郵送しました。" in standing_of(incident).account.summary
+    incident.refresh_from_db()
+    at_account(office, edited(incident, "2名分", has_my_number=False)).click(PRESS, status=422)
+    assert "個人番号は対象に含まれないが" in office.text

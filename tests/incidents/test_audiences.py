@@ -16,7 +16,7 @@ from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from tests.dispatches.desk import dispatch_of
 from tests.home.dashboards import tasks
-from tests.incidents.factories import answered, edited, known, sent
+from tests.incidents.factories import answered, confirmed, edited, known, sent
 from tests.incidents.pages import boxes, signed_in
 from tests.incidents.test_desk import TODAY, _people, leak
 from tests.incidents.test_published_state import public, published
@@ -31,12 +31,13 @@ pytestmark = pytest.mark.django_db
 LETTER = StatementKind.NOTICE
 RELEASE = StatementKind.PRESS_RELEASE
 FINAL = StatementKind.FINAL
-FACTS = {"public_title": "紛失", "public_summary": "名簿を紛失しました。", "contact": "電話　1234", "cause": "確認不足"}
+FACTS = {"cause": "確認不足"}
 _rows, people = shared(_people)
 
 
 def told_to_all(figures="140名分", **values):
     incident = leak(figures, **FACTS | values)
+    confirmed(incident)
     for kind, law in ((FINAL, "act"), (LETTER, ""), (RELEASE, "")):
         sent(incident, kind, TODAY, law)
     return incident
@@ -46,13 +47,21 @@ def change(incident, figures="140名分", **values):
     return edited(Incident.objects.get(pk=incident.pk), figures, reason="判明したため", **values)
 
 
+def retold(incident, figures="140名分", **values):
+    """Change the facts and confirm the account in their words. Everybody is to be told again."""
+    incident = change(incident, figures, **values)
+    confirmed(incident)
+    return incident
+
+
 def owed():
     """Return the keys of the audiences that the home's tasks list."""
     found = tasks(person(Role.OFFICE), "incident_updates")
     updates = [update for case in Incident.objects.all() for update in updates_of(case, duties_of(case, TODAY))]
     updates = [update for update in updates if update.is_task]
     assert bool(found) == bool(updates)
-    assert all(sum(update.title in task.detail for task in found) == 1 for update in updates)
+    is_held = any(update.key == "account" for update in updates)  # the others then wait for it
+    assert is_held or all(sum(update.title in task.detail for task in found) == 1 for update in updates)
     return [update.key for update in updates]
 
 
@@ -82,6 +91,7 @@ def test_items_that_the_department_finds_later_are_judged_and_told_to_everybody_
     officer = person(Role.OFFICE)
     incident = leak("140名分", **FACTS)
     incident.store_as(SYSTEM, action="publish_incident", publication="at_once", published_on=str(TODAY))
+    confirmed(incident)
     for kind, law in ((StatementKind.PROMPT, "act"), (LETTER, ""), (RELEASE, "")):
         sent(incident, kind, TODAY, law)
     clerk = signed_in(Role.CLERK, incident.department)
@@ -101,12 +111,14 @@ def test_items_that_the_department_finds_later_are_judged_and_told_to_everybody_
     )
     submit(office, "review_new_facts", incident)
     assert tasks(officer, "new_facts") == []
-    assert owed() == ["press"]
+    assert owed() == ["account"]
     notice, duty, _final = tasks(officer, "incident_clocks")
     assert "再判定" in duty.detail
     assert "本人への通知" in notice.detail
     assert boxes(office, duty.step_url)["risks_property"] == ""
     submit(office, "answer_duties", incident, **{"reply_rule43-1": "no", "reply_rule43-2": "yes"})
+    confirmed(incident)
+    assert owed() == ["press"]
 
     letter = send_next(office, incident, "通知文を作成")
     assert "預貯金口座" in texts(letter)["advice"]
@@ -145,9 +157,10 @@ def test_a_call_that_is_the_required_notice_is_owed_again_for_an_added_item(peop
 
 def test_calls_to_all_its_readers_settle_an_outdated_letter(people):
     incident = leak("20名分", "rule43_1", has_special_care=True, cause="置き忘れ")
+    confirmed(incident)
     sent(incident, LETTER, TODAY)
     record_call(people[0], incident, reach="told")
-    change(incident, "20名分", cause="盗難")
+    retold(incident, "20名分", cause="盗難")
     assert "（原因）" in listed(people[0], incident)["本人への再通知"].note
     record_call(people[0], incident, persons=12, reach="told")
     assert owed() == ["persons"]
@@ -170,57 +183,38 @@ def test_the_answer_says_whether_an_item_was_added(people, items, answer, is_owe
     assert duties.notice.groups.owed == (140 if is_owed else 0)
     assert [follow_up.words for follow_up in duties.follow_ups] == (["追加された項目"] if is_owed else [])
     assert bool(duties.undecided) is is_owed
-    assert owed() == []
 
 
-def test_each_fact_is_owed_to_those_for_whom_it_was_printed(people):
-    incident = told_to_all(recovery="part", telephone="1234", cause_certainty="presumed", recipient="other_person")
+def test_each_change_is_owed_to_those_who_read_it(people):
+    incident = told_to_all(recovery="part", cause_certainty="presumed", recipient="other_person")
     everybody = ["act", "persons", "press"]
     for values, audiences in (
         ({"cause": "設定の誤り"}, everybody),
         ({"occurred_on": occurrence.parse("令和6年5月～令和6年7月")}, everybody),
         ({"department_knew_on": occurrence.parse(str(TODAY - timedelta(days=3)))}, everybody),
         ({"recovery": "none"}, everybody),
-        ({"telephone": "5678"}, ["persons", "press"]),
         ({"data_items": "氏名", "item_change": "removed"}, ["persons", "press"]),  # the 続報 is among the duties
         ({"figures": "130名分"}, ["press"]),
         ({"recipient": "unspecified"}, ["act"]),
-        ({"contact": "収納課", "telephone": "1234", "cause": "確認不足。", "is_wrongful": True}, []),
-        ({"recovery": "all", "recovery_note": "残りも回収した。"}, []),  # progress
-        ({"cause_certainty": "confirmed"}, ["persons"]),
-        ({"secondary_damage": "happened", "finder": "職員", "leakage": "yes"}, []),  # these were blank
+        ({"is_wrongful": True, "finder": "職員"}, []),
+        ({"recovery": "all"}, ["persons", "press"]),  # the Commission is not owed the progress
     ):
         with rolled_back(values):
-            change(incident, **values)
+            retold(incident, **values)
             assert owed() == audiences
 
 
-def test_the_public_page_owes_no_cause_that_was_blank(people):
-    incident = leak("140名分")
-    incident.store_as(SYSTEM, action="publish_incident", publication="at_once", published_on=str(TODAY))
-    change(incident, cause="確認不足")
-    assert owed() == []
-    change(incident, "130名分")
-    assert owed() == ["public"]
-
-
-def test_a_reason_ends_one_task_until_the_facts_change_again(people):
+def test_a_reason_ends_one_task_until_that_audience_would_read_something_else_again(people):
     office = people[0]
-    incident = change(told_to_all(), cause="設定の誤り")
+    incident = retold(told_to_all(), cause="設定の誤り")
     submit(office, "waive_update", incident, 422, audience="press")
     submit(office, "waive_update", incident, 422, audience="public", reason="軽微なため")
     submit(office, "waive_update", incident, audience="press", reason="軽微なため")
     assert owed() == ["act", "persons"]
     assert "軽微なため" in listed(office, incident)["プレスリリースの訂正・続報"].note
-    change(incident, cause="盗難")
-    assert owed() == ["act", "persons", "press"]
-
-
-def test_a_reason_does_not_hold_for_another_fact(people):
-    incident = change(told_to_all(), cause="盗難")
-    submit(people[0], "waive_update", incident, audience="press", reason="捜査中のため")
-    assert "press" not in owed()
     change(incident, "130名分")
+    submit(office, "waive_update", incident, 422, audience="account", reason="軽微なため")
+    confirmed(incident)
     assert "press" in owed()
 
 
@@ -235,7 +229,7 @@ def test_a_reason_ends_a_further_report_on_figures(people):
 def test_a_reason_leaves_the_public_page_as_it_is(people, client):
     incident = published()
     before = public(client, incident)
-    change(incident, "120名分", cause="確認の不足")
+    retold(incident, "120名分", cause="確認の不足")
     submit(people[0], "waive_update", incident, audience="public", reason="表記のみのため")
     assert owed() == []
     assert public(client, incident) == before
@@ -245,7 +239,7 @@ def test_a_reason_leaves_the_public_page_as_it_is(people, client):
 
 
 def test_the_tasks_outlive_the_closing_but_not_that_of_an_earlier_release(people):
-    incident = change(told_to_all(), cause="設定の誤り")
+    incident = retold(told_to_all(), cause="設定の誤り")
     with rolled_back():
         close_incident(incident, on=TODAY, actor=SYSTEM)
         assert owed() == ["act", "persons", "press"]
@@ -258,22 +252,24 @@ def test_a_letter_to_added_persons_is_no_sequel_and_tells_the_others_nothing(peo
     incident = change(told_to_all(), "150名分")
     letter = drafted(incident, LETTER, day=TODAY)
     assert "続報" not in f"{letter.title}{texts(letter)}"
-    record_call(people[0], change(incident, "150名分", cause="盗難"), persons=10)
+    record_call(people[0], retold(incident, "150名分", cause="盗難"), persons=10)
     assert "persons" in owed()
 
 
 def test_a_joint_release_tells_of_each_of_its_incidents(people):
     other = leak(**FACTS)
     release = drafted(leak(**FACTS), RELEASE, day=TODAY)
-    JointIncident(statement=release, incident=other).save_as(SYSTEM, action="draft_statement")
+    JointIncident(statement=release, incident=other, account_version=confirmed(other)).save_as(
+        SYSTEM, action="draft_statement"
+    )
     issued(complete(release), TODAY, facts_checked=True)
-    change(other)
+    retold(other)
     assert owed() == ["press"]
 
 
 def test_a_correction_has_the_new_facts_and_ends_the_task(people):
     release = issued(complete(drafted(leak(**FACTS), RELEASE, day=TODAY)), TODAY)
-    change(release.incident)
+    retold(release.incident)
     correction = issued(correct_dispatch(dispatch_of(release), on=TODAY, actor=SYSTEM), TODAY, facts_checked=True)
     assert texts(correction)["persons"] == "140名分"
     assert owed() == []
@@ -289,23 +285,3 @@ def test_a_line_that_the_department_adds_is_not_confirmed_unseen(people):
     submit(signed_in(Role.CLERK, incident.department), "edit_timeline", incident, lines=f"{TODAY} 盗難", do="save")
     assert office.post(url, shown).status_code == 409
     assert len(tasks(person(Role.OFFICE), "new_facts")) == 1
-
-
-def test_a_telephone_number_that_a_correction_changes_is_the_cases_from_then_on(people):
-    incident = leak(**FACTS)
-    release = issued(complete(drafted(incident, RELEASE, day=TODAY)), TODAY)
-    correction = correct_dispatch(dispatch_of(release), on=TODAY, actor=SYSTEM)
-    url = page("edit_statement", correction)
-    assert people[0].post(url, boxes(people[0], url) | {"text_contact": "電話　5678"}).status_code == 303
-    issued(correction, TODAY)
-    assert texts(drafted(Incident.objects.get(), LETTER, day=TODAY))["contact"] == "電話　5678"
-    assert owed() == []
-
-
-def test_a_sequel_is_offered_the_progress_of_the_recovery_although_none_was_owed(people):
-    incident = leak(**FACTS | {"recovery_note": "20通を回収しました。"})
-    issued(complete(drafted(incident, RELEASE, day=TODAY)), TODAY)
-    Incident.objects.get().store_as(SYSTEM, action="edit_incident", recovery_note="95通を回収しました。")
-    assert owed() == []
-    sequel = drafted(Incident.objects.get(), RELEASE, day=TODAY)
-    assert "回収・削除の経過：95通を回収しました。" in people[0].get(page("complete_statement", sequel)).text

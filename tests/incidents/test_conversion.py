@@ -1,20 +1,29 @@
 """The upgrade gives the rows of earlier releases their records once. It keeps each duty and raises no task."""
 
+from datetime import timedelta
+
 import pytest
 from django.db import DEFAULT_DB_ALIAS
+from django.urls import reverse
 
+from incidents.account.months import page_month
+from incidents.account.standing import AccountNotReady, require_account, standing_of
+from incidents.cases.rechecks import outdated
 from incidents.duties.standing import duties_of
-from incidents.models import FactRecord, Incident, ReleasePosting, Statement, Telling
+from incidents.models import FactRecord, Incident, ReleasePosting, Statement, Telling, YearlyTable
 from incidents.statements.paper_kind import STATEMENTS
 from incidents.upgrading import after_migrate
+from nerima_core.common.wareki import PartialDate
 from nerima_core.dispatches.services.approvals import Standing
 from nerima_core.history.writing import SYSTEM
+from tests.client import Client
 from tests.dispatches import desk as approval
-from tests.incidents.factories import sent_by_earlier_release
+from tests.incidents.factories import confirmed, reported, sent_by_earlier_release
 from tests.incidents.test_audiences import FACTS, FINAL, LETTER, RELEASE, change, owed
 from tests.incidents.test_desk import TODAY, _people, leak
 from tests.incidents.test_statements import complete, drafted
 from tests.wards import shared
+from tests.writes import nothing_written
 
 pytestmark = pytest.mark.django_db
 
@@ -57,16 +66,82 @@ def test_a_change_of_the_items_owes_what_it_owed(people, items, is_added, follow
     assert FactRecord.history.count() == written == 2
 
 
-def test_only_the_tasks_of_the_narrower_rule_remain(people):
-    incident = leak("140名分", recovery="part", **FACTS)
+def stored(figures="140名分", **values):
+    """An incident as 1.0.0 left it."""
+    return as_released(leak(figures, **FACTS), predates_accounts=True, **values)
+
+
+def public_entry(incident):
+    return Client().get(reverse("public_entry_json", args=["incidents", incident.token])).json()["entry"]
+
+
+@pytest.mark.parametrize(("values", "was_owed"), [({"recovery": "all"}, []), ({"cause": "盗難"}, ["account"])])
+def test_a_change_since_a_paper_stays_a_task_only_if_it_was_one(people, values, was_owed):
+    incident = stored(recovery="part", public_title="紛失", public_summary="名簿を紛失しました。")
     sent_by_earlier_release(incident, LETTER, TODAY)
     release = sent_by_earlier_release(incident, RELEASE, TODAY)
     as_released(ReleasePosting(statement=release, posted_on=TODAY))
-    as_released(incident, recovery="all")
+    as_released(incident, **values)
     upgraded()
-    assert owed() == []
-    change(incident, cause="盗難")
-    assert owed() == ["persons", "press"]
+    assert owed() == was_owed
+    draft = incident.accounts.get()
+    assert (draft.number, draft.title, draft.summary, draft.cause) == (None, "紛失", "名簿を紛失しました。", "")
+    with pytest.raises(AccountNotReady):
+        require_account(incident)
+    change(incident, cause="置き忘れ")
+    assert owed() == ["account"]
+    confirmed(incident)
+    assert owed()[:2] == ["persons", "press"]
+
+
+@pytest.mark.both_engines
+@pytest.mark.parametrize(
+    ("kept", "waived", "was_owed"),
+    [
+        (None, False, []),
+        ({"figures": "120名分"}, False, ["account"]),
+        ({"figures": "120名分"}, True, []),
+        ({"cause": ""}, False, []),
+        ({"stated": {"recovery": "none"}}, False, ["account"]),
+    ],
+)
+def test_a_published_incident_gets_the_version_that_its_page_shows(people, kept, waived, was_owed):
+    page = {
+        "kind": "誤送付",
+        "month": page_month(PartialDate.of(TODAY - timedelta(days=4))),
+        "actor": "委託事業者（病院）",
+    }
+    page |= {"content": "名簿を紛失しました。", "figures": "児童140名分", "cause": "確認不足（推定）"}
+    facts = {
+        "actor": "contractor",
+        "actor_note": "病院",
+        "cause_certainty": "presumed",
+        "public_summary": page["content"],
+    }
+    incident = stored("児童140名分", publication="at_once", published_on=str(TODAY), **facts)
+    page |= {"department": incident.department.name} | (kept or {})
+    waiver = {"public": {"reason": "軽微なため", "values": [["件数・人数", "120名分", "児童140名分"]]}}
+    as_released(incident, published_facts=kept and page, waived_updates=waiver if waived else None)
+    upgraded()
+    page.pop("stated", None)
+    assert {key: public_entry(incident)[key] for key in page} == page
+    assert owed() == was_owed
+    assert standing_of(incident).is_ready() == (kept is None)
+    with nothing_written():
+        upgraded()
+
+
+def test_an_issued_table_stays_as_true_as_it_was_and_a_later_import_is_confirmed_by_no_upgrade(people):
+    incident = stored("2名分", occurred_on="R6.5.10", public_summary="名簿を紛失しました。")
+    row = {"number": 1, "kind": "誤送付", "month": "6年5月", "actor": "", "summary": incident.public_summary}
+    row |= {"figures": ["2名分"], "cause": "確認不足", "departments": [incident.department.name]}
+    table = as_released(YearlyTable(fiscal_year=2024, issued_on=TODAY, printed={"rows": [row]}))
+    imported = reported(occurred_on="R5.5.10", publication="batch", published_on="R5.11.1")
+    after_migrate(DEFAULT_DB_ALIAS)
+    assert outdated([table]) == []
+    assert not imported.accounts.exists()
+    change(incident, "3名分")
+    assert outdated([table]) == [table]
 
 
 def test_an_exemption_keeps_the_count_that_it_was_decided_for(people):

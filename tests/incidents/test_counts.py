@@ -11,14 +11,13 @@ from incidents.importing.resources import IncidentResource
 from incidents.models import DutyReply, Incident, Quantity, StatementKind, YearlyTable
 from incidents.models.quantities import count_words
 from incidents.publication import sheets
-from incidents.publication.corrections import present_facts
 from incidents.publication.services.publishing import decide_publication, publish_incident
 from incidents.statements.forms import CompleteStatementForm
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_privacy.reports import incident_table
 from tests.incidents.desk_user import DeskUser, officer_with_policy
-from tests.incidents.factories import IncidentKindFactory, answered, edited, known, reported
+from tests.incidents.factories import IncidentKindFactory, answered, confirmed, edited, known, reported
 from tests.incidents.pages import boxes, signed_in
 from tests.incidents.test_statements import drafted, page, texts
 from tests.incidents.test_steps import CLEAR
@@ -132,7 +131,7 @@ def test_two_groups_of_persons_are_one_total_everywhere(officer, typed):
     incident = answered(incident, TODAY, rule43_4="yes")
     assert duties_of(incident, TODAY).notice.groups.owed == 668
     assert [kind for kind, law in PAPERS if WHOLE_LIST not in printed(incident, kind, law)] == []
-    assert present_facts(incident)["figures"] == WHOLE_LIST
+    assert confirmed(incident).shown["figures"] == [WHOLE_LIST]
     assert WHOLE_LIST in desk.client.get(reverse("incident_list")).text
 
     year = desk.client.get(reverse("incident_year"), {"year": 2024}).context
@@ -156,8 +155,8 @@ def test_an_upper_bound_is_reportable_and_gives_way_to_the_persons_who_are_found
     incident.refresh_from_db()
     incident = exempt_notice(incident, exemption="difficult", measure="ホームページで公表", lock=incident.lock, **now)
     assert not duties_of(incident, TODAY).notice.is_open
-    public = {"publication": "at_once", "publication_ground": "本人を特定できないため", "names_checked": True}
-    public["public_summary"] = "宛名ラベルを重ねて貼った荷物を送付したおそれがあります。"
+    public = {"publication": "at_once", "publication_ground": "本人を特定できないため"}
+    confirmed(incident, summary="宛名ラベルを重ねて貼った荷物を送付したおそれがあります。")
     incident = decide_publication(incident, reason="", lock=incident.lock, **public, **now)
     publish_incident(incident, published_on=TODAY, lock=incident.lock, **now)
     public_page = reverse("public_entry", args=["incidents", incident.token])
@@ -226,14 +225,15 @@ def test_closing_asks_for_the_missing_count_alone(officer):
 
 
 def test_a_table_that_was_issued_without_the_total_is_not_outdated_by_it():
-    incident = reported(figures="対象者650名分、送付先に指定された方18名分")
+    incident = known(figures="対象者650名分、送付先に指定された方18名分")
+    confirmed(incident)
     table = YearlyTable(fiscal_year=2024)
     (line,) = sheets.as_it_stands(table)["rows"]
     del line["quantities"]
     line["figures"] = ["対象者650名分", "送付先に指定された方18名分"]
     table.printed = {"rows": [line], "marks_doubts": True}
     assert sheets.as_it_stands(table)["rows"] == [line]
-    edited(incident, "対象者650名分、送付先に指定された方19名分")
+    confirmed(edited(incident, "対象者650名分、送付先に指定された方19名分"))
     assert sheets.as_it_stands(table)["rows"][0]["figures"][0].startswith("669名分")
 
 

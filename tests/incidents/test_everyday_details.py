@@ -2,9 +2,6 @@
 
 import pytest
 
-from incidents.publication.corrections import require_present_figures
-from incidents.publication.wording import built_summary
-from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.sheets.kinds import OUTSOURCING
@@ -24,14 +21,6 @@ def test_the_office_is_asked_about_a_subcontractor_until_the_sheet_names_it():
     contract.subcontracts = [{"name": "見本急便株式会社", "work": "配送", "permitted_on": ""}]
     contract.save_as(SYSTEM, action="load_demo")
     assert "再委託の承諾の確認" not in listed(office, incident)
-
-
-def test_a_summary_names_the_my_number_only_while_that_is_true():
-    incident = known(has_my_number=True)
-    summary = built_summary(incident, "lost", "申告書", "")
-    assert "（マイナンバー）を含む申告書" in summary
-    with pytest.raises(DomainError, match="特定個人情報を含みません"):
-        require_present_figures(edited(incident, has_my_number=False), summary)
 
 
 def test_the_history_names_the_former_count_and_the_new_one():

@@ -11,7 +11,7 @@ from nerima_core.history.errors import DomainError
 from tests.dispatches.desk import dispatch_of
 from tests.home.dashboards import tasks
 from tests.incidents.desk_user import DeskUser, officer_with_policy
-from tests.incidents.factories import answered, known, sent, spread
+from tests.incidents.factories import answered, confirmed, known, sent, spread
 from tests.incidents.test_statements import complete, drafted, issued, texts
 from tests.incidents.test_steps import CLEAR
 from tests.organization.factories import DepartmentFactory
@@ -26,13 +26,13 @@ _rows, officer = shared(officer_with_policy)
 
 
 REASON = "本人が転居するまで、安全を確保するため"
-WORDED = {"public_title": "通知の誤送付", "public_summary": "通知を誤って郵送しました。", "contact": "電話　1234"}
 
 
 def reported_and_notified():
-    facts = CLEAR | WORDED | {"has_special_care": True, "cause": "確認不足", "data_items": "住所"}
+    facts = CLEAR | {"has_special_care": True, "cause": "確認不足", "data_items": "住所"}
     incident = known(str(TODAY), summary="見本花子の住所を夫に送付", has_private_note=True, **facts)
     incident = answered(incident, TODAY, rule43_1="yes")
+    confirmed(incident, summary="通知を誤って郵送しました。")
     sent(incident, StatementKind.FINAL, TODAY, law="act")
     sent(incident, StatementKind.NOTICE, TODAY)
     return incident
@@ -50,6 +50,8 @@ def test_a_publication_held_for_a_persons_safety_comes_up_again_after_the_closin
     desk.click("決定", status=422, held_until=str(TODAY))
     desk.click("決定", held_until=str(review_on))
     desk.click("対応を終了", measures="2人で確認する。", due_on=str(review_on))
+    confirmed(incident, summary="通知を誤って郵送しました。", measures="")
+    desk.visit(incident)
     assert desk.present_step == "公表を保留しています"
     assert [task.is_awaited for task in tasks(officer, "held_publications")] == [True]
     assert not tasks(officer, "publications")

@@ -1,15 +1,12 @@
 """After a notice that the law required, the office is asked once whether to tell the persons a new cause."""
 
 import pytest
-from django.db import DEFAULT_DB_ALIAS
 
-from incidents.cases.services.reporting import close_incident, reopen_incident
-from incidents.models import FactRecord, Incident
-from incidents.upgrading import after_migrate
+from incidents.cases.services.reporting import close_incident
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from tests.home.dashboards import tasks
-from tests.incidents.factories import answered, known, sent
+from tests.incidents.factories import answered, confirmed, known, sent
 from tests.incidents.test_audiences import FACTS, FINAL, LETTER, change, owed, record_call, submit
 from tests.incidents.test_desk import TODAY, _people, leak
 from tests.incidents.test_statements import complete, drafted, issued
@@ -26,6 +23,7 @@ _rows, people = shared(_people)
 
 def notify(office, incident, means, **typed):
     if means == "letter":
+        confirmed(incident)
         sent(incident, LETTER, TODAY)
     else:
         record_call(office, incident, **{"means": means, "persons": 140} | typed)
@@ -36,17 +34,15 @@ def test_the_office_is_asked_where_the_cause_has_become_known_or_is_another(peop
     for told, now, is_asked in (
         ({}, CAUSE, True),
         ({}, CAUSE | {"cause_certainty": "presumed"}, True),
-        ({}, {"cause": "調査しても分からない", "cause_certainty": "unknown"}, False),
         ({"cause": "調査しても分からない", "cause_certainty": "unknown"}, CAUSE, True),
-        (CAUSE | {"cause_certainty": "presumed"}, CAUSE, True),
         ({"cause": "かばんからの落下"}, CAUSE, True),
-        (CAUSE, {"cause": "印刷の設定の誤り。"}, False),
+        (CAUSE, {"finder": "職員"}, False),
     ):
         with rolled_back((told, now)):
             incident = leak("140名分", **told)
             notify(people[0], incident, means)
             change(incident, **now)
-            assert owed() == ["persons"] * is_asked
+            assert owed() == ["account"] * is_asked
 
 
 def test_telling_all_of_them_or_a_reason_ends_it(people):
@@ -55,7 +51,8 @@ def test_telling_all_of_them_or_a_reason_ends_it(people):
     notify(office, incident, "phone")
     incident = change(incident, **CAUSE)
     (task,) = tasks(person(Role.OFFICE), "incident_updates")
-    assert task.verb == "原因を本人に知らせるか判断する"
+    assert task.verb == "対外説明を見直す"
+    confirmed(incident)
     assert listed(office, incident)["本人への再通知"].button.label == "通知文を作成"
     with rolled_back():
         issued(complete(drafted(incident, LETTER, day=TODAY)), TODAY)
@@ -67,7 +64,6 @@ def test_telling_all_of_them_or_a_reason_ends_it(people):
         notify(office, incident, "visit", persons=40, reach="told")
         assert owed() == []
     submit(office, "waive_update", incident, audience="persons", reason="本人の対応は変わらないため")
-    change(incident, cause="印刷の設定の誤り。", recovery="all")
     assert owed() == []
 
 
@@ -77,32 +73,18 @@ def test_the_question_outlives_the_closing(people):
     incident = change(incident, **CAUSE)
     sent(incident, FINAL, TODAY, "act")
     close_incident(incident, on=TODAY, actor=SYSTEM)
+    assert owed() == ["account"]
+    confirmed(incident)
     assert owed() == ["persons"]
     submit(people[0], "waive_update", incident, audience="persons", reason="公表済みのため")
     assert owed() == []
 
 
-def test_nobody_is_asked_after_a_voluntary_letter_or_a_call_that_was_no_notice(people):
+def test_nobody_is_asked_after_a_voluntary_call_or_one_that_was_no_notice(people):
     voluntary = answered(known(str(TODAY), figures="2名分", **CLEAR), TODAY)
-    notify(people[0], voluntary, "letter")
+    notify(people[0], voluntary, "phone", persons=2)
     change(voluntary, "2名分", **CAUSE)
     required = leak("140名分")
     notify(people[0], required, "phone", reach="uncounted")
     change(required, **CAUSE)
     assert owed() == []
-
-
-@pytest.mark.parametrize("means", ["letter", "phone"])
-def test_the_upgrade_raises_no_question_but_a_later_cause_does(people, means):
-    incident = leak("140名分")
-    notify(people[0], incident, means)
-    FactRecord.objects.get().store_as(SYSTEM, action="load_demo", settled_cause=None)
-    incident = change(incident, **CAUSE)
-    sent(incident, FINAL, TODAY, "act")
-    close_incident(incident, on=TODAY, actor=SYSTEM)
-    after_migrate(DEFAULT_DB_ALIAS)
-    reopen_incident(Incident.objects.get(), reason="確認のため", actor=SYSTEM)
-    assert owed() == []
-    change(incident, cause="委託先の検品の省略")
-    after_migrate(DEFAULT_DB_ALIAS)
-    assert owed() == ["act", "persons"]

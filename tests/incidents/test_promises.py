@@ -16,7 +16,7 @@ from incidents.upgrading import after_migrate
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from tests.home.dashboards import tasks
-from tests.incidents.factories import answered, known, sent
+from tests.incidents.factories import answered, confirmed, known, sent
 from tests.incidents.pages import boxes, signed_in
 from tests.incidents.test_statements import KNOWN, TODAY, case, complete, drafted, edited, issued, judged
 from tests.incidents.test_steps import CLEAR
@@ -141,11 +141,11 @@ def test_an_unknown_in_other_words_is_a_task_too_and_no_fact_of_the_incident(off
 
 def test_a_decided_publication_is_a_task_until_it_is_carried_out(office):
     incident, officer = small_case(), person(Role.OFFICE)
-    given = {"publication_ground": "理由", "public_summary": "通知を誤って送付しました。", "names_checked": True}
-    decide_publication(incident, publication="at_once", reason="", lock=incident.lock, **given, **BY)
+    decide_publication(incident, publication="at_once", publication_ground="理由", lock=incident.lock, **BY)
     assert "直ちに公表" in office.get(reverse("close_incident", args=[incident.pk])).text
     incident = closed(incident)
     assert [one.is_awaited for one in tasks(officer, "publications")] == [False]
+    confirmed(incident)
     publish_incident(incident, published_on=TODAY, lock=incident.lock, **BY)
     assert tasks(officer, "publications") == []
 

@@ -16,16 +16,15 @@ from incidents.cases.step_parts import tab_url
 from incidents.models import DutyAnswer, Incident, Publication, PublicationPolicy, StatementKind
 from incidents.publication import publishing
 from incidents.publication.services import publishing as services
-from incidents.statements.staff_names import NamesStaff
 from nerima_core.history.errors import ReasonRequired, StaleEdit
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from nerima_privacy.bench.timing import statements
 from nerima_privacy.bench.visitors import Visitor
-from tests.incidents.factories import IncidentKindFactory, answered, edited, reported, sent
+from tests.incidents.factories import answered, confirmed, edited, reported, sent
 from tests.incidents.pages import boxes, signed_in
-from tests.organization.factories import DepartmentFactory, person
+from tests.organization.factories import person
 from tests.wards import shared
 from tests.web.test_exports import exported, shown
 
@@ -42,7 +41,9 @@ def criteria():
 
 
 def opened(**values):
-    return accept_incident(reported(**values), actor=SYSTEM)
+    incident = accept_incident(reported(**values), actor=SYSTEM)
+    confirmed(incident)
+    return incident
 
 
 def falls_under(incident, head="rule43-4"):
@@ -51,14 +52,11 @@ def falls_under(incident, head="rule43-4"):
 
 
 def decided(incident, way=Publication.BATCH, **given):
-    usual = {
-        "publication_ground": "",
-        "public_summary": "",
-        "names_checked": False,
-        "reason": "",
-        "lock": incident.lock,
-    }
-    return services.decide_publication(incident, publication=way, **{**usual, "on": ON, "actor": SYSTEM, **given})
+    return services.decide_publication(
+        incident,
+        publication=way,
+        **{"publication_ground": "", "lock": incident.lock, "on": ON, "actor": SYSTEM} | given,
+    )
 
 
 _policy, policy = shared(criteria)
@@ -105,17 +103,6 @@ def test_what_looks_like_a_name_is_found(text, names):
     assert publishing.names_in(text) == names
 
 
-def test_words_that_look_like_a_name_are_published_only_when_somebody_looked():
-    incident = opened(summary="石神井東中学校において名簿を紛失")
-    with pytest.raises(services.LooksLikeName, match="石神井東中学校"):
-        decided(incident)
-    assert decided(incident, public_summary="区立中学校において名簿を紛失").public_summary
-    assert (
-        decided(Incident.objects.get(pk=incident.pk), public_summary="", names_checked=True).publication
-        == Publication.BATCH
-    )
-
-
 def test_a_case_is_published_on_a_day_after_it_was_known_and_not_in_the_future():
     incident = opened(occurred_on="R6.5.1", department_knew_on="R6.5.10")
     falls_under(incident)
@@ -142,8 +129,9 @@ def test_of_a_published_case_only_the_words_are_corrected_and_with_a_reason(inci
     with pytest.raises(services.AlreadyPublished):
         decided(incident, Publication.WITHHELD, publication_ground="理由")
     with pytest.raises(ReasonRequired):
-        decided(incident, public_summary="直した内容")
-    assert decided(incident, public_summary="直した内容", reason="誤字").public_summary == "直した内容"
+        decided(incident)
+    confirmed(incident, summary="直した内容")
+    assert decided(incident, reason="誤字").accounts.get(is_on_page=True).summary == "直した内容"
 
 
 def test_a_batch_is_all_that_wait_at_the_end_of_its_period_or_none():
@@ -216,7 +204,7 @@ def test_the_office_decides_and_publishes_on_the_pages(office):
     url = reverse("decide_publication", args=[incident.pk])
     given = boxes(office, url)
     assert given["publication"] == ""
-    given |= {"names_checked": "", "publication": Publication.AT_ONCE}
+    given |= {"publication": Publication.AT_ONCE}
     refused = office.post(url, given)
     assert (refused.status_code, "理由を入力してください" in refused.content.decode()) == (422, True)
     assert office.post(url, given | {"publication_ground": "区長の判断による"}).status_code == 303
@@ -257,7 +245,7 @@ def test_a_case_that_applies_by_its_facts_is_neither_proposed_for_the_batch_nor_
     url = reverse("decide_publication", args=[other.pk])
     given = boxes(office, url)
     assert given["publication"] == ""
-    batched = {"names_checked": "", "publication": Publication.BATCH, "publication_ground": "影響のため"}
+    batched = {"publication": Publication.BATCH, "publication_ground": "影響のため"}
     assert office.post(url, given | batched).status_code == 422
     answered(other, timezone.localdate(), rule43_4="no")
     assert office.post(url, boxes(office, url) | batched).status_code == 303
@@ -277,7 +265,7 @@ def test_the_batch_and_its_file_agree_and_ask_the_same_for_many_as_for_few():
     for _ in range(3):
         decided(opened(occurred_on="R6.5.1"))
     assert [statements(lambda url=url: office.get(url)) for url in urls] == few
-    assert max(few) <= 7
+    assert max(few) <= 12
     assert exported(office, urls[0], "csv-utf8") == shown(office, urls[0])
 
 
@@ -288,63 +276,10 @@ def everybody_reads(**values):
     return services.publish_incident(incident, published_on=ON, lock=incident.lock, on=ON, actor=SYSTEM)
 
 
-@pytest.mark.parametrize("where", ["summary", "cause", "actor_note", "public_summary"])
-def test_a_name_of_staff_is_neither_decided_on_nor_published_nor_written_in_later(where, incident):
-    person(Role.CLERK, name="練馬 花子")
-    named = {where: "練馬花子が送付"}
-    facts = {} if where == "public_summary" else named
-    with pytest.raises(NamesStaff, match="練馬 花子"):
-        decided(opened(**facts), **({} if facts else named))
-    waiting = decided(incident)
-    setattr(waiting, where, "練馬花子が送付")
-    waiting.save_as(SYSTEM, action="load_demo")  # as an older row may hold it
-    with pytest.raises(NamesStaff):
-        services.publish_batch(FIRST_HALF, incidents=[waiting.pk], published_on=ON, on=ON, actor=SYSTEM)
-    assert Incident.objects.get(pk=waiting.pk).published_on.is_blank
-
-
-def test_a_name_reported_with_the_figures_is_not_published_unseen(office):
-    department = DepartmentFactory()
-    clerk = signed_in(Role.CLERK, department)
-    url = reverse("report_incident")
-    typed = boxes(clerk, url) | {
-        "title": "名簿の紛失", "kind": str(IncidentKindFactory(name="紛失").pk), "occurred_on": "R6.5.1",
-        "summary": "名簿を紛失", "department": str(department.pk),
-        "count_1_kind": "breakdown", "count_1_what": "豊玉中学校の山田花子ほか", "count_1_value": "3",
-        "actor": "ward", "noticed_on": "R6.5.1",
-    }  # fmt: skip
-    assert clerk.post(url, typed).status_code == 303
-    incident = accept_incident(Incident.objects.latest("pk"), actor=SYSTEM)
-    url = reverse("decide_publication", args=[incident.pk])
-    given = boxes(office, url) | {"names_checked": "", "publication": Publication.BATCH, "what": "名簿", "way": "lost"}
-    refused = office.post(url, given)
-    assert (refused.status_code, "（豊玉中学校、山田花子）" in refused.content.decode()) == (422, True)
-    person(Role.CLERK, name="山田 花子")
-    refused = office.post(url, given | {"names_checked": "on"})
-    assert (refused.status_code, "職員の氏名があります：「件数・人数」" in refused.content.decode()) == (422, True)
-    assert edited(incident, "児童3名分").publication == ""
-    assert (
-        office.post(url, boxes(office, url) | given | {"lock": Incident.objects.get(pk=incident.pk).lock}).status_code
-        == 303
-    )
-
-
-def test_a_person_typed_as_a_department_is_not_published_unseen(office, incident):
-    incident = decided(incident)
-    url = reverse("edit_incident", args=[incident.pk])
-    given = boxes(office, url) | {"names_checked": "", "departments": "石神井保健相談所\n山田花子"}
-    refused = office.post(url, given)
-    assert (refused.status_code, "思われる語があります（山田花子）" in refused.content.decode()) == (422, True)
-    person(Role.CLERK, name="山田 花子")
-    refused = office.post(url, given | {"names_checked": "on"})
-    assert (refused.status_code, "「所管」の「山田 花子」" in refused.content.decode()) == (422, True)
-    assert office.post(url, given | {"departments": "石神井保健相談所"}).status_code == 303
-
-
 def test_a_case_that_the_press_was_told_of_is_not_kept_back(office, incident):
     sent(incident, StatementKind.PRESS_RELEASE, date(2024, 5, 12))
     url = reverse("decide_publication", args=[incident.pk])
-    given = boxes(office, url) | {"names_checked": "", "publication": "withheld", "publication_ground": "影響のため"}
+    given = boxes(office, url) | {"publication": "withheld", "publication_ground": "影響のため"}
     refused = office.post(url, given)
     assert (refused.status_code, "令和6年5月12日にプレスリリースで" in refused.content.decode()) == (422, True)
     assert Incident.objects.get(pk=incident.pk).publication == ""

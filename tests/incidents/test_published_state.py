@@ -15,7 +15,7 @@ from nerima_core.organization.models import Role
 from nerima_privacy.public.site.services import record_site_upload
 from tests.ending import end_transaction
 from tests.home.dashboards import listed, tasks
-from tests.incidents.factories import answered, edited, known, reported, sent
+from tests.incidents.factories import answered, confirmed, edited, known, reported, sent
 from tests.incidents.pages import boxes
 from tests.incidents.test_desk import TODAY, _people, leak, opened
 from tests.incidents.test_statements import complete, drafted, issued, texts
@@ -34,12 +34,13 @@ _rows, people = shared(_people)
 
 
 def decided(incident, way="at_once", ground=""):
-    given = {"public_summary": incident.public_summary, "names_checked": True, "reason": "", "lock": incident.lock}
-    return decide_publication(incident, publication=way, publication_ground=ground, **given, **BY)
+    return decide_publication(incident, publication=way, publication_ground=ground, lock=incident.lock, **BY)
 
 
 def published():
-    incident = decided(leak("120名分", public_title="誤送付", public_summary=TEXT, cause="確認不足"))
+    incident = leak("120名分", summary=TEXT, cause="確認不足")
+    confirmed(incident)
+    incident = decided(incident)
     return publish_incident(incident, published_on=TODAY, lock=incident.lock, **BY)
 
 
@@ -61,7 +62,7 @@ def finished(incident):
     return Incident.objects.get(pk=incident.pk)
 
 
-def test_a_new_count_waits_for_a_correction_which_the_old_text_cannot_pass(people, client):
+def test_a_new_count_waits_for_the_account_and_then_for_a_correction(people, client):
     office, officer, incident = people[0], person(Role.OFFICE), published()
     issued(complete(drafted(incident, StatementKind.NOTICE, day=TODAY)), TODAY)
     issued(complete(drafted(incident, StatementKind.PRESS_RELEASE, day=TODAY)), TODAY)
@@ -70,16 +71,16 @@ def test_a_new_count_waits_for_a_correction_which_the_old_text_cannot_pass(peopl
     edited(Incident.objects.get(), "135名分", reason="再調査の結果")
     assert public(client, incident) == before
     assert duties_of(Incident.objects.get(), TODAY).notice.groups.owed == 15
+    url = reverse("decide_publication", args=[incident.pk])
+    with nothing_written():
+        assert "要見直し" in office.post(url, boxes(office, url) | {"reason": "再調査の結果"}).text
+
+    confirmed(incident, summary=TEXT.replace("120", "135"))
+    assert public(client, incident) == before
     desk = words(opened(office, incident))
     assert all(one in desk for one in ("公表内容の訂正", "プレスリリースの訂正"))
-
-    url = reverse("decide_publication", args=[incident.pk])
-    assert all(one in office.get(url).text for one in ("公表中：120名分", "訂正後：135名分", "変更前の数"))
-    typed = boxes(office, url)
-    assert typed["reason"] == "再調査の結果"
-    with nothing_written():
-        assert "変更前の数（120）" in office.post(url, typed).text
-    assert office.post(url, typed | {"public_summary": TEXT.replace("120", "135")}).status_code == 303
+    assert all(one in office.get(url).text for one in ("公表中：120名分", "訂正後：135名分"))
+    assert office.post(url, boxes(office, url) | {"reason": "再調査の結果"}).status_code == 303
     values, events, *_ = public(client, incident)
     assert (values["figures"], values["content"][:5], events[0]) == ("135名分", "135名分", ("訂正", TODAY))
     left = "".join(task.detail for task in tasks(officer, "incident_updates"))
@@ -103,26 +104,16 @@ def test_no_edit_changes_what_is_public_and_taking_it_back_ends_the_task(people,
 
 def test_new_words_for_the_next_letter_do_not_change_the_public_page(people, client):
     incident = published()
-    before, url = public(client, incident), reverse("word_incident", args=[incident.pk])
-    typed = {"public_summary": "通知を別の世帯に送付しました。", "telephone": "1234"}
-    assert people[0].post(url, boxes(people[0], url) | typed).status_code == 303
+    before = public(client, incident)
+    confirmed(incident, summary="通知を別の世帯に送付しました。")
     assert (public(client, incident), len(tasks(person(Role.OFFICE), "incident_updates"))) == (before, 1)
 
 
-def test_a_text_with_a_former_count_is_neither_published_nor_sent(people):
-    incident = edited(decided(leak("120名分", public_title="誤送付", public_summary=TEXT)), "１３５名分")
-    with pytest.raises(Exception, match="変更前の数"):
-        publish_incident(incident, published_on=TODAY, lock=incident.lock, **BY)
-    with pytest.raises(Exception, match="変更前の数"):
-        issued(complete(drafted(incident, StatementKind.NOTICE, day=TODAY)), TODAY)
-
-
 def test_the_desk_offers_to_tell_the_persons_again_until_they_are_told(people):
-    incident = leak(public_title="誤送付", public_summary="誤送付しました。", cause="確認不足", secondary_damage="none")
+    incident = leak(cause="確認不足", secondary_damage="none")
     issued(complete(drafted(incident, StatementKind.NOTICE, day=TODAY)), TODAY)
-    edited(Incident.objects.get(), "150名分", recovery="all")  # more is known, and the letter is still true
-    assert "再通知" not in words(opened(people[0], incident))
     incident = edited(Incident.objects.get(), "150名分", secondary_damage="happened")
+    confirmed(incident)
     assert "本人への再通知" in words(opened(people[0], incident))
     issued(complete(drafted(incident, StatementKind.NOTICE, day=TODAY)), TODAY, reach="told")
     assert "再通知" not in words(opened(people[0], incident))
@@ -139,7 +130,6 @@ def test_a_publication_is_owed_from_the_first_day_until_it_is_done_or_declined(p
         "channel": "ransomware",
         "actor": "contractor",
         "cause": "脆弱性",
-        "public_summary": "感染しました。",
     }
     first = reported(figures="3000名分", occurred_on=str(TODAY), department_knew_on=str(TODAY), **facts)
     assert "publications" in listed(office.get(reverse("home")))  # a row of its own
@@ -153,6 +143,7 @@ def test_a_publication_is_owed_from_the_first_day_until_it_is_done_or_declined(p
     incident = decided(incident, way, "捜査に支障があるため")
     if way == "at_once":
         assert owed() == [False]
+        confirmed(incident)
         publish_incident(incident, published_on=TODAY, lock=incident.lock, **BY)
     assert owed() == []
 
@@ -184,17 +175,14 @@ def test_where_files_are_carried_out_no_page_or_report_says_published_before_the
     assert said() == ([False, False], False)
 
 
-def test_an_upgrade_gives_the_task_to_what_was_found_within_a_year_and_changes_no_public_page(people, client):
+def test_an_upgrade_gives_the_task_to_what_was_found_within_a_year(people):
     for title, days in (("昨年", 300), ("一昨年", 400)):
         day = TODAY - timedelta(days=days)
         answered(known(str(day), title=title, figures="3000名分"), day, rule43_4="yes").store_as(
             SYSTEM, action="close_incident", status="closed"
         )
-    garbled = edited(published(), "135名分", reason="調査")
-    garbled.store_as(SYSTEM, action="edit_incident", published_facts=None, corrected_on=TODAY)  # as 0.5.0 left it
-    before, officer = public(client, garbled), person(Role.OFFICE)
+    officer = person(Role.OFFICE)
     after_migrate("default")
     assert [task.title for task in tasks(officer, "publications")] == ["昨年"]
-    assert (public(client, garbled), len(tasks(officer, "incident_updates"))) == (before, 1)
     with nothing_written():
         after_migrate("default")

@@ -1,11 +1,9 @@
-"""A posted release is brought up to date by a 続報, and nobody else is owed the progress."""
-
-from datetime import timedelta
+"""A posted release is brought up to date by a 続報."""
 
 import pytest
 from django.urls import reverse
 
-from incidents.cases.services.measures import edit_measures
+from incidents.audiences.services import waive_update
 from incidents.duties.services.duties import exempt_notice
 from incidents.models import Incident, ReleasePosting, Statement
 from incidents.publication.services.postings import post_release, take_down_release
@@ -15,11 +13,11 @@ from tests.client import Client
 from tests.dispatches.desk import dispatch_of
 from tests.ending import end_transaction
 from tests.incidents.desk_user import DeskUser, officer_with_policy
-from tests.incidents.factories import sent
+from tests.incidents.factories import confirmed, sent
 from tests.incidents.pages import boxes
-from tests.incidents.test_audiences import FACTS, FINAL, LETTER, RELEASE, change, owed, submit
+from tests.incidents.test_audiences import FACTS, FINAL, LETTER, RELEASE, change, owed, retold, submit
 from tests.incidents.test_desk import TODAY, leak
-from tests.incidents.test_statements import complete, drafted, event, issued, page, texts
+from tests.incidents.test_statements import complete, drafted, issued, page, texts
 from tests.public.test_incidents import address
 from tests.wards import shared
 from tests.writes import rolled_back
@@ -27,6 +25,7 @@ from tests.writes import rolled_back
 pytestmark = pytest.mark.django_db
 
 BY = {"on": TODAY, "actor": SYSTEM}
+SUMMARY = "名簿を紛失しました。"
 RECOVERED = "22通を全て回収しました。17通は未開封でした。"
 
 
@@ -34,10 +33,15 @@ def _recovered_after_posting():
     officer = officer_with_policy()
     incident = leak("22名分", "rule43_1", has_special_care=True, recovery="part", **FACTS)
     incident.store_as(SYSTEM, action="publish_incident", publication="at_once", published_on=str(TODAY))
+    confirmed(incident, summary=SUMMARY)
     sent(incident, FINAL, TODAY, "act")
     sent(incident, LETTER, TODAY)
     post_release(issued(complete(drafted(incident, RELEASE, day=TODAY)), TODAY), **BY)
     change(incident, "22名分", recovery="all", recovery_note=RECOVERED)
+    confirmed(incident, summary=SUMMARY)
+    for audience in ("persons", "press"):
+        lock = Incident.objects.get().lock
+        waive_update(incident, audience=audience, reason="経過のみのため", lock=lock, **BY)
     return officer
 
 
@@ -63,12 +67,13 @@ def public_page():
 def test_only_the_public_page_is_owed_the_recovery_and_the_sequel_goes_on_it(officer):
     first = Statement.objects.get(kind=RELEASE)
     printed = texts(first)
-    assert owed() == ["posting"]
-    assert DeskUser(officer).visit(first.incident).present_step == "公表ページのプレスリリースの更新"
+    assert owed() == ["public"]
+    assert DeskUser(officer).visit(first.incident).present_step == "公表内容の訂正"
     _, refused = issue_sequel(officer, {}, 422)
     assert list(refused.context["form"].errors) == ["posts"]
     issue_sequel(officer, {"posts": "True"})
-    assert public_page().index(RECOVERED) < public_page().index("一部を回収")
+    submit(DeskUser(officer).client, "decide_publication", first.incident, reason="回収が完了したため")
+    assert public_page().rindex(RECOVERED) < public_page().index("一部を回収")
     assert owed() == []
     assert texts(first) == printed
     assert public_page().rpartition("変更履歴")[2].count("<strong>続報</strong>") == 1
@@ -76,21 +81,11 @@ def test_only_the_public_page_is_owed_the_recovery_and_the_sequel_goes_on_it(off
     assert "<title>続報：" in Client().get(reverse("public_feed")).text
 
 
-def test_the_correction_asks_for_another_summary_only_until_it_is_rewritten(officer):
-    change(Incident.objects.get(), "22名分", recovery="part")
-    incident = change(Incident.objects.get(), "22名分", recovery="all", summary_holds=False)
-    client = DeskUser(officer).client
-    url = reverse("decide_publication", args=[incident.pk])
-    assert "の文を改めてください" in client.get(url).text
-    submit(client, "word_incident", incident, public_summary="通知を誤って送付し、全て回収しました。", telephone="1234")
-    assert "の文を改めてください" not in client.get(url).text
-
-
 @pytest.mark.parametrize(("posts", "stay"), [("True", 2), ("False", 0)])
 def test_a_correction_of_the_page_keeps_the_first_release_under_its_posted_sequel_or_warns(officer, posts, stay):
-    change(Incident.objects.get(), "20名分")
+    retold(Incident.objects.get(), "20名分")
     sequel, _ = issue_sequel(officer, {"posts": posts})
-    assert "全て回収済み" in texts(sequel)["state"]
+    assert "全て回収しました" in texts(sequel)["state"]
     client = DeskUser(officer).client
     url = reverse("decide_publication", args=[sequel.incident_id])
     assert ("先に続報を掲載" in client.get(url).text) == (stay == 0)
@@ -98,12 +93,16 @@ def test_a_correction_of_the_page_keeps_the_first_release_under_its_posted_seque
     assert ReleasePosting.objects.filter(is_removed=False).count() == stay
 
 
-def test_a_sequel_that_is_not_posted_leaves_the_task_until_the_page_is_true(officer):
+def test_a_posted_release_that_alone_reads_otherwise_is_a_task_until_it_is_replaced_or_taken_down(officer):
+    issue_sequel(officer, {"posts": "True"})
+    submit(DeskUser(officer).client, "decide_publication", Incident.objects.get(), reason="回収が完了したため")
+    confirmed(Incident.objects.get(), summary=SUMMARY, title="別の件名")
+    assert owed() == ["press", "posting"]
     sequel, _ = issue_sequel(officer, {"posts": "False"})
-    assert RECOVERED not in public_page()
     assert owed() == ["posting"]
     assert "続報を公表ページに掲載" in DeskUser(officer).visit(sequel.incident).text
-    take_down_release(ReleasePosting.objects.get().statement, reason="古いため", actor=SYSTEM)
+    for posting in ReleasePosting.objects.all():
+        take_down_release(posting.statement, reason="古いため", actor=SYSTEM)
     assert owed() == []
 
 
@@ -114,31 +113,8 @@ def test_a_sequel_that_is_announced_later_is_posted_then(officer):
     assert RECOVERED in public_page()
 
 
-def test_a_printed_line_that_is_corrected_is_owed_and_a_further_line_is_not(officer):
-    incident = Incident.objects.get()
-    worded = {"public_text": "委託先に指示", "is_worded": True, "strand": "response"}
-    line = event(incident, str(TODAY - timedelta(days=365)), "指示", **worded)
-    private = event(incident, str(TODAY), "長女から連絡", is_worded=True)
-    measure = edit_measures(incident, values={"text": "2人で確認します。"}, **BY)
-    issue_sequel(officer, {"posts": "True"})
-    event(incident, str(TODAY), "点検", **worded)
-    private.store_as(SYSTEM, action="edit_event", text="長男から連絡")
-    assert owed() == []
-    for row, values in (
-        (line, {"day": str(TODAY)}),
-        (line, {"is_removed": True}),
-        (measure, {"text": "3人で確認します。"}),
-    ):
-        with rolled_back(values):
-            type(row).objects.get(pk=row.pk).store_as(SYSTEM, action="edit_event", **values)
-            assert owed() == ["press", "posting"]
-    line.store_as(SYSTEM, action="edit_event", day=str(TODAY))
-    issue_sequel(officer, {"posts": "True"})
-    assert owed() == []
-
-
 def test_a_release_that_may_stand_for_the_notice_is_owed_again_once_it_is_taken_down(officer):
-    incident = change(Incident.objects.get(), "25名分")
+    incident = retold(Incident.objects.get(), "25名分")
     measure = {"exemption": "difficult", "measure": "ホームページに掲載する", "done_on": TODAY}
     exempt_notice(incident, **measure, lock=incident.lock, **BY)
     client = DeskUser(officer).client

@@ -10,6 +10,7 @@ from docx import Document
 from hypothesis import given
 from hypothesis import strategies as st
 
+from incidents.account.months import table_month
 from incidents.models import Incident, IncidentStatus, YearlyTable
 from incidents.publication import sheets as yearly_table
 from incidents.publication import yearly
@@ -162,7 +163,7 @@ def test_the_same_as_above_read_back_in_its_own_table_gives_every_cause(rows, br
     ],
 )
 def test_the_month_leaves_out_the_era_of_today_and_names_every_other(day, words):
-    assert yearly_table.month_words(wareki.parse(day)) == words
+    assert table_month(wareki.parse(day)) == words
 
 
 def test_an_issued_table_goes_on_saying_what_it_said(ward):

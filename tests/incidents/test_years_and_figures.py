@@ -12,7 +12,6 @@ from incidents.cases.services.reporting import accept_incident, cancel_incident
 from incidents.models import CauseCode, Incident, YearlyTable
 from incidents.publication import counts
 from incidents.publication.services.yearly_tables import NotReady, edit_yearly_table
-from incidents.statements.staff_names import NamesStaff
 from nerima_core.common import charts, fiscal_year
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import ReasonRequired, StaleEdit
@@ -23,7 +22,7 @@ from nerima_privacy.bench.timing import statements
 from nerima_privacy.bench.visitors import Visitor
 from tests.client import Client
 from tests.home.dashboards import groups
-from tests.incidents.factories import IncidentKindFactory, edited, reported
+from tests.incidents.factories import IncidentKindFactory, confirmed, edited, reported
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, DivisionFactory, person
 from tests.printing.papers import fold, text_of
@@ -49,6 +48,12 @@ def five_cases():
         reported(second, figures="1件", kind=sent, occurred_on="令和5年", **given),
         reported(second, kind=sent, occurred_on="R6.3.31"),
     ]
+
+
+def accepted(case):
+    case = accept_incident(case, actor=SYSTEM)
+    confirmed(case, state="")
+    return case
 
 
 def _office_with_layouts():
@@ -131,40 +136,6 @@ def test_somebody_without_the_right_sees_neither_page():
     assert not Incident.objects.exists()
 
 
-def test_a_table_with_a_name_of_staff_is_not_issued():
-    person(Role.CLERK, name="練馬 花子")
-    given = {"occurred_on": "R3.5.10", "summary": "通知を送付", "cause": "練馬・花子の確認もれ"}
-    case = accept_incident(reported(**given), actor=SYSTEM)
-    given = {"breaks": "", "note": "", "reason": "", "lock": 0, "on": date(2022, 5, 1), "actor": SYSTEM}
-    with pytest.raises(NamesStaff, match="1番の原因の「練馬 花子」"):
-        edit_yearly_table(2021, issued_on=date(2022, 5, 1), **given)
-    assert not YearlyTable.objects.exists()
-    edit_yearly_table(2021, issued_on=None, **given)
-    case = edited(case, "練馬花子の3名分", cause="保育士Ａの確認もれ")
-    with pytest.raises(NamesStaff, match="1番の件数・人数の「練馬 花子」"):
-        edit_yearly_table(2021, issued_on=date(2022, 5, 1), **given | {"lock": 1})
-    edited(case, "児童3名分")
-    assert edit_yearly_table(2021, issued_on=date(2022, 5, 1), **given | {"lock": 1}).printed["rows"]
-
-
-@pytest.mark.parametrize(
-    ("facts", "words"),
-    [
-        ({"cause": ""}, "1番に原因がありません"),
-        ({"summary": "石神井東中学校の山田さんの書類を紛失"}, "名前と思われる語（石神井東中学校"),
-        ({"figures": "豊玉中学校の山田花子ほか3名分"}, "名前と思われる語（豊玉中学校、山田花子"),
-        ({"department": "山田花子"}, "名前と思われる語（山田花子"),
-    ],
-)
-def test_a_table_goes_out_only_when_each_row_was_looked_at(facts, words):
-    given = {"department": "収納課", "occurred_on": "R3.5.10", "cause": "確認不足"} | facts
-    accept_incident(reported(DepartmentFactory(name=given.pop("department")), **given), actor=SYSTEM)
-    given = {"breaks": "", "note": "", "reason": "", "lock": 0, "on": date(2022, 5, 1), "actor": SYSTEM}
-    with pytest.raises(NotReady, match=words):
-        edit_yearly_table(2021, issued_on=date(2022, 5, 1), **given)
-    assert edit_yearly_table(2021, issued_on=None, **given).printed is None
-
-
 class TestFiveCases:
     _cases, cases = shared(five_cases, scope="class")
 
@@ -203,7 +174,7 @@ class TestFiveCases:
             reported(DepartmentFactory(name=f"第{number}課"), occurred_on="R6.7.1")
         assert [statements(lambda url=url: office.get(url)) for url in urls] == few
         assert few[0] <= 10
-        assert few[1] <= 9
+        assert few[1] <= 10
         table = exported(office, urls[0], "csv-utf8")
         assert table[0] == ["分け方", "区分", "件数"]
         assert ["種別", "紛失", "5"] in table
@@ -224,13 +195,15 @@ class TestFiveCases:
     def test_a_table_is_frozen_when_it_is_issued_and_corrected_only_with_a_reason(self, cases, office):
         with pytest.raises(NotReady, match="1番は、受付前です"):
             edit_yearly_table(2024, **CALL | {"issued_on": ON})
-        cases = [accept_incident(case, actor=SYSTEM) for case in cases]
+        cases = [accepted(case) for case in cases]
         table = edit_yearly_table(2024, **CALL | {"issued_on": ON})
         assert [row["number"] for row in table.printed["rows"]] == [1, 2, 3]
         user = person(Role.OFFICE)
         assert not groups(user, only="yearly_tables")
         cases[0] = edited(cases[0], "70名分", reason="訂正")
         (group,) = groups(user, only="yearly_tables")
+        assert "1番の対外説明が、未確定か要見直しです" in office.get(group.rows[0].url).text
+        confirmed(cases[0], state="")
         (change,) = office.get(group.rows[0].url).context["changes"]
         assert ("70名分" in change.before, "70名分" in change.after) == (False, True)
         cancel_incident(cases[0], reason="事故ではなかった", actor=SYSTEM)
@@ -244,7 +217,7 @@ class TestFiveCases:
         assert not groups(user, only="yearly_tables")
 
     def test_a_corrected_table_says_when_and_why_and_the_office_reads_the_one_before(self, cases, office):
-        cases = [accept_incident(case, actor=SYSTEM) for case in cases]
+        cases = [accepted(case) for case in cases]
         edit_yearly_table(2024, **CALL | {"issued_on": ON})
         cancel_incident(cases[0], reason="事故ではなかった", actor=SYSTEM)
         auditor = signed_in(Role.AUDITOR)
@@ -266,9 +239,8 @@ class TestFiveCases:
         assert (hidden.context["former"], hidden.context["formers"]) == (None, [])
 
     def test_the_table_uses_the_words_for_the_public_and_of_a_case_kept_back_says_only_that_there_is_one(self, cases):
-        first, second, *_ = (accept_incident(case, actor=SYSTEM) for case in cases)
-        first.public_summary = "書類を紛失"
-        first.save_as(SYSTEM, action="decide_publication")
+        first, second, *_ = (accepted(case) for case in cases)
+        confirmed(first, summary="書類を紛失", state="")
         second.publication, second.publication_ground = "withheld", "本人が特定されるおそれがある"
         second.save_as(SYSTEM, action="decide_publication")
         rows = edit_yearly_table(2024, **CALL | {"issued_on": ON}).printed["rows"]
@@ -316,7 +288,7 @@ class TestFiveCases:
         office.post(reverse("publish_yearly_table", args=[fiscal_year.of(timezone.localdate())]))
         assert not YearlyTable.objects.exists()
         for case in cases:
-            accept_incident(case, actor=SYSTEM)
+            accepted(case)
         assert publish in office.get(page).content.decode()
         for asked, led in (("/reports/", "/reports/"), ("//example.invalid/", page)):
             assert office.post(publish, {"next": asked}).headers["Location"] == led

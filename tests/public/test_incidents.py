@@ -18,7 +18,7 @@ from nerima_core.search import writing
 from nerima_privacy.bench.timing import statements
 from registry.file_register.services import correct_file_entry
 from tests.file_register import factories as files
-from tests.incidents.factories import edited, reported
+from tests.incidents.factories import confirmed, edited, reported
 from tests.organization.factories import DepartmentFactory
 from tests.printing.papers import fold, text_of
 from tests.public.factories import ward
@@ -27,6 +27,7 @@ from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 
+WORDS = "通知を別の世帯に送付"
 LIST = reverse("public_register", args=["incidents"])
 
 
@@ -40,11 +41,13 @@ def ward_with_criteria():
 _rows, criteria = shared(ward_with_criteria)
 
 
-def published(department=None, day="R6.11.1", way="batch", **values):
-    given = {"occurred_on": "R6.5.10", "public_summary": "通知を別の世帯に送付", "cause": "確認不足"} | values
+def published(department=None, day="R6.11.1", way="batch", words=WORDS, **values):
+    given = {"occurred_on": "R6.5.10", "cause": "確認不足"} | values
     incident = accept_incident(reported(department, **given), actor=SYSTEM)
     incident.publication, incident.published_on = way, day
-    return incident.save_as(SYSTEM, action="publish_incident")
+    incident.save_as(SYSTEM, action="publish_incident")
+    confirmed(incident, summary=words, **{} if "leakage" in values else {"state": ""})
+    return incident
 
 
 def names(client, query=""):
@@ -97,9 +100,9 @@ def test_a_published_case_that_was_put_right_says_so_and_one_changed_in_nothing_
     days = [date(2024, 11, 5), timezone.localdate()]
     for figures, day in zip(("3名分", "4名分"), days, strict=True):
         incident = edited(incident, figures, reason="調査の結果")
-        names = ("publication", "publication_ground", "public_summary", "lock")
-        kept = {name: getattr(incident, name) for name in names}
-        incident = decide_publication(incident, **kept, names_checked=False, reason="調査の結果", on=day, actor=SYSTEM)
+        confirmed(incident, summary=WORDS, state="")
+        kept = {name: getattr(incident, name) for name in ("publication", "publication_ground", "lock")}
+        incident = decide_publication(incident, **kept, reason="調査の結果", on=day, actor=SYSTEM)
     told = client.get(address(incident)).context["page"].events
     assert [(event.what, event.day) for event in told] == [
         ("訂正", days[1]),
@@ -186,7 +189,7 @@ def test_an_issued_table_is_read_and_taken_as_files_and_one_not_issued_is_not(cl
 @pytest.mark.both_engines
 def test_a_residents_word_for_a_leak_finds_every_published_incident_and_other_words_narrow_it(client):
     letter = published()
-    mail = published(public_summary="メールの宛先を表示して送信")
+    mail = published(words="メールの宛先を表示して送信")
     published(way="")
 
     def found(text):

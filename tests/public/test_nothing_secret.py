@@ -19,7 +19,16 @@ from councils.minutes.services.minutes_corrections import correct_minutes
 from councils.minutes.services.utterances import add_utterance
 from councils.models import Minutes, Utterance
 from councils.models.minutes import HEADINGS
-from incidents.models import Incident, IncidentDepartment, IncidentKind, PublicationPolicy, Quantity, YearlyTable
+from incidents.account.facts import facts_in, shown_in, source_of, typed_labels
+from incidents.models import (
+    AccountVersion,
+    Incident,
+    IncidentDepartment,
+    IncidentKind,
+    PublicationPolicy,
+    Quantity,
+    YearlyTable,
+)
 from nerima_core.common.wareki import PartialDate
 from nerima_core.files.forms import Upload
 from nerima_core.history.writing import SYSTEM
@@ -187,9 +196,7 @@ class Scene:
         kind = IncidentKind(position=1, **self.marks.fill(IncidentKind, "name"))
         self.kind = kind.save_as(self.actor, action="edit_reference")
         yesterday, tomorrow = (self.today + timedelta(days=days) for days in (-1, 1))
-        told = ("actor_note", "cause")
-        self._incident(*told, "public_summary", published_on=yesterday)
-        self._incident(*told, "summary", published_on=yesterday, public_summary="")
+        self._incident("summary", "state", "cause", "actor_note", published_on=yesterday)
         self._incident(published_on=yesterday, status="cancelled")
         self._incident(published_on=yesterday, publication="withheld")
         self._incident(published_on=yesterday, publication="")
@@ -204,7 +211,7 @@ class Scene:
         YearlyTable(fiscal_year=2023, **fill).save_as(SYSTEM, action="load_demo")
 
     def _incident(self, *shown, published_on=None, **values):
-        fill = self.marks.fill(Incident, *shown) | {
+        fill = self.marks.fill(Incident) | {
             "publication": "batch",
             "status": "closed",
             "occurred_on": "令和6年5月",
@@ -216,11 +223,22 @@ class Scene:
         is_shown = bool(shown)
         for removed in (False, True):
             share = self.marks.fill(IncidentDepartment, *(["name"] if is_shown and not removed else []))
-            count = self.marks.fill(Quantity, *(["unit", "of_what"] if is_shown and not removed else []))
+            count = self.marks.fill(Quantity)
             for model, texts in ((IncidentDepartment, share), (Quantity, {"value": 2} | count)):
                 model(incident=row, is_removed=removed, **texts).save_as(self.actor, action="report_incident")
         handled = Quantity(incident=row, value=3, counted="handled", **self.marks.fill(Quantity))
         handled.save_as(self.actor, action="report_incident")
+        source = source_of(row)
+        for number, parts in ((1, shown), (2, ())):  # the later version is not published yet
+            labels = {
+                word: self.marks.shown() if parts else self.marks.hidden() for word in typed_labels(source.counts)
+            }
+            texts = self.marks.fill(AccountVersion, *parts) | {
+                "facts": facts_in(source),
+                "shown": shown_in(source, labels),
+            }
+            version = AccountVersion(incident=row, number=number, is_on_page=number == 1, **texts)
+            version.save_as(self.actor, action="confirm_account")
 
     def _reports(self):
         draft = {"texts": {"lead": self.marks.hidden()}} | self.marks.fill(AnnualReport)

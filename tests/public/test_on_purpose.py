@@ -41,7 +41,7 @@ from tests.councils.sittings import sitting
 from tests.ending import end_transaction
 from tests.file_register.factories import changed_file, published, registered_file
 from tests.home.dashboards import groups, tasks
-from tests.incidents.factories import reported
+from tests.incidents.factories import confirmed, reported
 from tests.organization.factories import DepartmentFactory, person
 from tests.public.factories import public_policy
 from tests.public.test_incidents import published as published_incident
@@ -226,8 +226,9 @@ def test_a_renamed_kind_waits_for_the_correction_of_each_published_incident(w):
     assert [rename("郵送の誤り"), rename(name), rename("送付の誤り")] == [1, 0, 1]
     assert pages() == before
     row = Incident.objects.get(pk=incident.pk)
-    kept = {name: getattr(row, name) for name in ("publication", "publication_ground", "public_summary", "lock")}
-    decide_publication(row, names_checked=True, reason="改称", on=timezone.localdate(), actor=w.office, **kept)
+    confirmed(row)
+    kept = {name: getattr(row, name) for name in ("publication", "publication_ground", "lock")}
+    decide_publication(row, reason="改称", on=timezone.localdate(), actor=w.office, **kept)
     assert "送付の誤り" in pages()[url]
     assert tasks(w.office, "incident_updates") == []
 

@@ -20,12 +20,11 @@ from nerima_privacy.public.registers import REGISTERS
 from nerima_privacy.public.site import volumes
 from tests.client import Client
 from tests.ending import end_transaction
-from tests.incidents.factories import edited, reported, sent
+from tests.incidents.factories import confirmed, edited, reported, sent
 from tests.incidents.test_statements import KNOWN, TODAY, complete, drafted, issued
-from tests.incidents.test_statements import edited as edited_paper
 from tests.organization.factories import person
 from tests.printing.papers import fold, text_of
-from tests.public.test_incidents import address, published, ward_with_criteria
+from tests.public.test_incidents import WORDS, address, published, ward_with_criteria
 from tests.public.test_search import found
 from tests.public.test_site_upload import pending, put_up
 from tests.visiting import Visitor
@@ -107,12 +106,8 @@ def cancel_incident_and_restore_it(release):
 
 
 def correct_incident(release):
-    given = {
-        "publication": "at_once",
-        "publication_ground": "",
-        "public_summary": "通知を誤送付",
-        "names_checked": False,
-    }
+    confirmed(release.incident, summary="通知を誤送付")
+    given = {"publication": "at_once", "publication_ground": ""}
     decide_publication(release.incident, **given, reason="誤り", lock=release.incident.lock, **BY)
 
 
@@ -165,9 +160,10 @@ def test_what_looks_like_a_name_is_asked_about(release):
     assert "見本台中学校&lt;b&gt;" in public_text(release.incident)
 
 
-def send_correction(release, **words):
-    draft = correct_dispatch(dispatch_of(release), **BY)
-    return issued(edited_paper(draft, **words), TODAY, facts_checked=True)
+def send_correction(release, **parts):
+    if parts:
+        confirmed(release.incident, **{"summary": WORDS} | parts)
+    return issued(correct_dispatch(dispatch_of(release), **BY), TODAY, facts_checked=True)
 
 
 def test_a_correction_takes_the_place_of_a_posted_release_only(release):
@@ -177,7 +173,7 @@ def test_a_correction_takes_the_place_of_a_posted_release_only(release):
         send_correction(release)
         assert ITEMS not in public_text(release.incident)
     with rolled_back():
-        send_correction(release, overview="見本台中学校で紛失しました。")
+        send_correction(release, summary="見本台中学校で紛失しました。")
         assert ITEMS not in public_text(release.incident)
     send_correction(release, contact="電話　2222")
     text = public_text(release.incident)
@@ -192,10 +188,11 @@ def test_a_correction_takes_the_place_of_a_posted_release_only(release):
 def test_a_new_count_ends_with_the_corrected_release_posted_in_either_order(release, is_page_first):
     post_release(release, **BY)
     incident = edited(release.incident, "77名分", reason="判明したため")
+    confirmed(incident)
     if not is_page_first:
         send_correction(release)
-    given = {name: getattr(incident, name) for name in ("publication", "publication_ground", "public_summary", "lock")}
-    decide_publication(incident, **given, names_checked=False, reason="誤り", **BY)
+    given = {name: getattr(incident, name) for name in ("publication", "publication_ground", "lock")}
+    decide_publication(incident, **given, reason="誤り", **BY)
     if is_page_first:
         send_correction(release)
     assert "（訂正）" in public_text(incident)

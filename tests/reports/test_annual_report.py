@@ -7,8 +7,10 @@ from io import StringIO
 import pytest
 from django.core.management import CommandError, call_command
 
+from incidents.account.months import table_month
+from incidents.account.versions import Account
 from incidents.cases.services.reporting import cancel_incident, reopen_incident
-from incidents.models import Incident, IncidentKind
+from incidents.models import Incident, IncidentKind, YearlyTable
 from incidents.publication import sheets as yearly_table
 from incidents.publication import yearly
 from nerima_core.common.fields import typed_date
@@ -186,8 +188,8 @@ def test_a_figure_says_how_sure_it_is():
     ],
 )
 def test_the_month_is_read_from_what_the_table_says(day, month):
-    case = Incident(occurred_on=typed_date(day), kind=IncidentKind(name="紛失"), summary="紛失")
-    row = yearly_table.row_of(yearly.Line(1, case, [], []))
+    line = yearly.Line(1, Incident(), [], Account(table_month=table_month(typed_date(day)), actor_kind="ward"))
+    (row,) = yearly_table.as_it_stands(YearlyTable(fiscal_year=2021), [line])["rows"]
     assert incident_table.data_of(row)["month"] == month
 
 

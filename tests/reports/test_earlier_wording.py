@@ -7,7 +7,7 @@ from incidents.models import YearlyTable
 from nerima_core.history.writing import SYSTEM
 from nerima_privacy.reports import incident_table
 from nerima_privacy.reports.corrections import corrections
-from tests.incidents.factories import known
+from tests.incidents.factories import confirmed, known
 from tests.public.factories import ward
 from tests.reports.factories import issued, table_issued
 
@@ -17,7 +17,7 @@ pytestmark = pytest.mark.django_db
 def test_an_earlier_table_and_its_report_are_outdated_only_by_changed_facts():
     ward()
     incident = known(occurred_on="令和6年5月ごろ", cause="確認不足", cause_certainty="presumed", has_private_note=True)
-    incident.store_as(SYSTEM, action="decide_publication", publication="batch", public_summary="誤送付しました。")
+    confirmed(incident, summary="誤送付しました。")
     table = table_issued()
     (row,) = table.printed["rows"]
     assert (row["month"], row["cause"]) == ("6年5月ごろ", "確認不足（推定）")
@@ -31,4 +31,5 @@ def test_an_earlier_table_and_its_report_are_outdated_only_by_changed_facts():
     report = issued()
     assert corrections(report) == []
     incident.store_as(SYSTEM, action="edit_incident", cause="設定の誤り")
+    confirmed(incident)
     assert (outdated(YearlyTable.objects.all()), len(corrections(report))) == ([table], 1)

@@ -16,7 +16,11 @@ _FILING = (
     "file_register.FileActivity.version", "file_register.FileCount.file",
     "file_register.CellComment.activity_version", "file_register.CellComment.file_version",
 )  # fmt: skip
-_INCIDENT = ("incidents.IncidentDepartment.incident", "incidents.Quantity.incident")
+_INCIDENT = (
+    "incidents.IncidentDepartment.incident",
+    "incidents.Quantity.incident",
+    "incidents.AccountVersion.incident",
+)
 _STATEMENT = ("incidents.StatementSection.statement", "incidents.JointIncident.statement")
 _REQUEST = (
     "disclosures.Document.case", "disclosures.Withholding.case", "disclosures.Referral.case",

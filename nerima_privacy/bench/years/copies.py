@@ -16,7 +16,7 @@ from django.db import connection, connections, transaction
 from django.db.models import Field, Max, Model, QuerySet
 
 from councils.models import Meeting
-from incidents.models import FactRecord
+from incidents.models import AccountVersion, FactRecord
 from nerima_core.common import fiscal_year
 from nerima_core.common.wareki import PartialDate
 from nerima_core.dispatches import kinds
@@ -32,7 +32,7 @@ from nerima_core.search.writing import renew_after
 Values = dict[str, object]
 _YEARS = {"fiscal_year", "receipt_year"}
 _SERIALS = {"serial", "receipt_serial"}
-_TOLD_DAYS = ("occurred", "known")
+_TOLD_DAYS = ("occurred", "known", "発生日", "発覚日", "知った日")
 
 
 class Copy(NamedTuple):
@@ -130,8 +130,11 @@ def _changes(
             changes[name] = fiscal_year.of(copy.day)
         elif name in _SERIALS or (register is Meeting and name == "number"):
             changes[name] = copy.serial
-        elif register is FactRecord and name == "facts":  # with its original's days it would owe a further notice
-            told = cast(Values, value) | dict.fromkeys(_TOLD_DAYS, PartialDate.of(copy.day).told())
+        elif (
+            register in (FactRecord, AccountVersion) and name == "facts"
+        ):  # with its original's days it would be a task
+            days = [key for key in _TOLD_DAYS if cast(Values, value).get(key)]
+            told = cast(Values, value) | dict.fromkeys(days, PartialDate.of(copy.day).told())
             changes[name] = _fields(table)[name].get_db_prep_save(told, database)
         elif isinstance(value, time):
             changes[name] = str(value)  # SQLite's driver reads a time, but does not write one

@@ -7,6 +7,7 @@ from typing import Any
 from incidents.cases.figures import parse
 from incidents.cases.services import reporting
 from incidents.cases.sharing import Shared
+from incidents.demo.demo_publication import load_accounts
 from incidents.duties.services import duties
 from incidents.duties.standing import duties_of
 from incidents.importing.taking_over import TableCase, closed_case, take_over
@@ -36,6 +37,7 @@ def load_closed_incidents(scenario: Scenario) -> None:
     items = scenario.data["closed_incidents"]
     cases = [*_closed(scenario, scenario.last_year, items), *_closed(scenario, scenario.year, items[::-1])]
     take_over(cases, actor=SYSTEM, reason=SAMPLE)
+    load_accounts()
 
 
 def _closed(scenario: Scenario, year: int, items: list[Mapping[str, Any]]) -> Iterator[TableCase]:

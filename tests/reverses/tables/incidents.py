@@ -83,13 +83,14 @@ def second_organ(w):
 
 @start(kind)
 def last_years(w):
-    reporting.accept_incident(reporting.report_incident(**report_of(w, "R6.5.10")), actor=w.office)
+    factories.confirmed(reporting.accept_incident(reporting.report_incident(**report_of(w, "R6.5.10")), actor=w.office))
 
 
 @start(accepted)
 def announced(w):
     PublicationPolicy(basis="公表基準").save_as(w.office, action="edit_reference")
     w.incident.store_as(w.office, action="publish_incident", publication="at_once", published_on=str(DAY))
+    factories.confirmed(w.incident)
     w.release = factories.sent(w.incident, StatementKind.PRESS_RELEASE, DAY)
 
 

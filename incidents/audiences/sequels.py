@@ -1,21 +1,22 @@
-"""What a later paper says of the earlier one: its day, and the changed values that the office has ticked."""
+"""What a later paper says of the earlier one: its day, and to the Commission the changed values."""
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass, replace
+from datetime import date
 
+from incidents.account.readings import differences
+from incidents.account.standing import standing_of
+from incidents.account.versions import Account, public_actor
 from incidents.audiences.accounts import Change, compare, was_printed
 from incidents.audiences.messages import AUDIENCE_OF, Log, Message, logs_of
 from incidents.duties.standing import duties_of
 from incidents.models import Audience, Incident, Reach, Statement, StatementKind
-from incidents.models.quantities import PERSONS
+from incidents.models.quantities import total_persons
 from incidents.models.statements import CHANGES, NOT_STATED, PROMPT_MARK, SEQUEL_MARK
-from incidents.publication.polite_style import polite
-from incidents.publication.wording import public_actor, public_title
-from incidents.statements.facts import facts_of
+from incidents.statements.facts import facts_of, quantities_of
 from incidents.statements.particulars import occurred_words
 from nerima_core.common.leaks import HEADS
 from nerima_core.common.repeated_reads import read_once
-from nerima_core.common.wareki import format_date
 from nerima_core.printing.prose.filling import letters
 
 SECTION = CHANGES
@@ -40,13 +41,34 @@ def last_paper(statement: Statement, incident: Incident) -> Message | None:
     return last if last and last.day <= statement.paper_day else None
 
 
-def earlier_paper(statement: Statement, incident: Incident) -> Message | None:
-    """Return the last paper, if all readers of this one have had it."""
-    last = last_paper(statement, incident)
-    if last is None or last.audience != Audience.PERSONS:
-        return last
-    persons = logs_of((incident.pk,))[incident.pk].present_account(incident).coverage.counts.get(PERSONS, 0)
-    return last if _papers(incident).has_reached(persons) else None
+def earlier_days(paper: Statement, incident: Incident) -> list[date]:
+    """Return the days of the letters or of the release that this one follows, if all its readers have had one."""
+    last = last_paper(paper, incident)
+    if last is None:
+        return []
+    if last.audience != Audience.PERSONS:
+        return [last.day]
+    letters = _papers(incident)
+    persons = total_persons(quantities_of(incident))
+    if not letters.has_reached(persons.value or 0 if persons else 0):
+        return []
+    return sorted({notice.paper.paper_day for notice, _ in sequel_readers(letters, incident) if notice.paper})
+
+
+def sequel_readers(log: Log, incident: Incident) -> list[tuple[Message, int]]:
+    """Return the notices that a further letter follows, each with its number of persons.
+
+    Whoever has the present account is left out, unless that is everybody.
+    """
+    standing = standing_of(incident)
+    notices = log.last_notices()
+    now = standing.account or Account()
+    behind = [
+        (notice, size)
+        for notice, size in notices
+        if differences(standing.held(notice.record.account_version_id), now, Audience.PERSONS)
+    ]
+    return behind or notices
 
 
 def _papers(incident: Incident) -> Log:
@@ -54,36 +76,22 @@ def _papers(incident: Incident) -> Log:
     return Log([message for message in messages if message.paper or message.reach == Reach.UNDELIVERED])
 
 
-def is_sequel(statement: Statement) -> bool:
-    """Return whether a new paper is titled 続報. Its own name tells a 確報 from the report before it."""
-    return statement.kind != StatementKind.FINAL and earlier_paper(statement, statement.incident) is not None
+def is_interim(report: Statement) -> bool:
+    """Return whether a new report is titled 続報. Its own name tells a 確報 from the report before it."""
+    return report.kind == StatementKind.PROMPT and last_paper(report, report.incident) is not None
 
 
 def sequel_title(title: str) -> str:
     return title.removesuffix(PROMPT_MARK)[:196] + SEQUEL_MARK
 
 
-def sequel_text(statement: Statement, incidents: Sequence[Incident], *, is_correction: bool = False) -> str:
-    """A report names the earlier one in its 報告種別, and a correction in its first sentence."""
-    parts = []
-    for incident in incidents:
-        rows = change_rows(statement, incident, is_correction=is_correction)
-        lines = [f"・{row.line}" for row in rows if row.is_ticked]
-        if lines and not statement.law:
-            lines.insert(0, "【前回からの追加・変更】")
-        if lines and statement.kind == StatementKind.PRESS_RELEASE and not incidents[1:]:
-            lines.append("【事故の概要】")  # the lead that follows has no heading of its own
-        if not (statement.law or is_correction) and (last := earlier_paper(statement, incident)):
-            lines.insert(0, _reference(last, incident))
-        if lines and incidents[1:]:
-            lines.insert(0, f"「{public_title(incident)}」について")
-        parts += lines
-    return "\n".join(parts)
+def sequel_text(report: Statement, incident: Incident) -> str:
+    return "\n".join(f"・{row.line}" for row in change_rows(report, incident) if row.is_ticked)
 
 
-def change_rows(statement: Statement, incident: Incident, *, is_correction: bool = False) -> list[ChangeRow]:
-    """Until the office has chosen, a report has them all and any other paper has none."""
-    last = last_paper(statement, incident) if is_correction else earlier_paper(statement, incident)
+def change_rows(statement: Statement, incident: Incident) -> list[ChangeRow]:
+    """A report has them all until the office has chosen."""
+    last = last_paper(statement, incident)
     if last is None:
         return []
     now = logs_of((incident.pk,))[incident.pk].present_account(incident)
@@ -94,22 +102,11 @@ def change_rows(statement: Statement, incident: Incident, *, is_correction: bool
         printed = change
         if change.name == "occurred":
             printed = replace(change, after=occurred_words(incident))
-        rows.append(ChangeRow(key, change, _line(printed, last), ticks.get(key, bool(statement.law))))
+        rows.append(ChangeRow(key, change, _line(printed, last), ticks.get(key, True)))
     return rows
 
 
-def _reference(last: Message, incident: Incident) -> str:
-    if last.audience != Audience.PERSONS:
-        return f"この発表は、{format_date(last.day)}の発表の続報です。"
-    now = logs_of((incident.pk,))[incident.pk].present_account(incident)
-    days = {notice.paper.paper_day for notice, _ in _papers(incident).sequel_readers(now) if notice.paper}
-    dated = "または".join(f"{format_date(day)}付け" for day in sorted(days))
-    return f"この通知は、{dated}の通知の続報です。"
-
-
 def _heads_change(report: Statement, last: Message) -> Iterator[Change]:
-    if not report.law:
-        return
     before = _articles(last.account.coverage.heads, report.law)
     after = _articles([head.code for head in facts_of(report.incident, report.paper_day).heads], report.law)
     if before != after:
@@ -123,8 +120,6 @@ def _articles(codes: Collection[str], law: str) -> str:
 
 def _line(change: Change, last: Message) -> str:
     after = public_actor(change.after)
-    if change.is_prose and last.audience != Audience.STATE:
-        after = polite(after)
     line = f"{change.label}：{'　'.join(after.splitlines()) or NOT_STATED}"
     return f"{line}（前回：{change.before}）" if _may_be_quoted(change, last) else line
 

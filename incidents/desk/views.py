@@ -18,10 +18,11 @@ from incidents.cases.views.answering import INCIDENTS
 from incidents.cases.views.case import case_context
 from incidents.cases.views.similar import similar_panel
 from incidents.desk.bends import BENDS
-from incidents.desk.paper_form import WritePaper
+from incidents.desk.paper_form import WriteReport
 from incidents.models import LEAK_REPORTS, AccountVersion, Statement, StatementKind, StatementStatus, TimelineEvent
+from incidents.outward.views import WritePaperView
 from incidents.statements.checks import missing_parts
-from incidents.statements.choices import has_unseen_choices
+from incidents.statements.editors import DraftEditor
 from incidents.statements.form_items import other_organ
 from incidents.statements.paper_kind import STATEMENTS, stored_statement
 from incidents.statements.report_contacts import Lead, leads_of, report_contacts
@@ -191,9 +192,11 @@ class IncidentDesk(Desk[Statement]):
         standing = Standing.of(STATEMENTS, row) if row.pk else None
         approval = standing.dispatch.approval if standing else ""
         is_to_write = CHANGE in self.query or approval == Approval.RETURNED
-        if standing and not (approval or is_to_write) and self.request.method == "GET":
-            is_to_write = has_unseen_choices(row)
-        if standing and not (is_to_write or missing_parts(row) or standing.changes):
+        if standing and standing.changes:  # a report takes them when it is saved, and any other paper is made anew
+            is_to_write = bool(row.law)
+        elif standing is None or missing_parts(row):
+            is_to_write = True
+        if not is_to_write:
             return self.step_at(reverse("issue_statement", args=[row.incident_id, row.pk]), object=row)
         try:
             token = UUID(self.query.get("token", ""))
@@ -201,7 +204,7 @@ class IncidentDesk(Desk[Statement]):
             token = uuid4()
         self.query |= {"token": str(token), CHANGE: "1"}
         url = reverse("complete_statement", args=[row.incident_id, row.pk or 0])
-        return self.step_at(url, WritePaper, object=row, token=token)
+        return self.step_at(url, WriteReport if row.law else WritePaperView, object=row, token=token)
 
     def page_context(self, steps: list[Step], shown: dict[str, Any]) -> dict[str, Any]:
         now, step = current(steps), shown.get("view")
@@ -214,7 +217,7 @@ class IncidentDesk(Desk[Statement]):
             "is_judging": step and step.url_name == "answer_duties",
             "statement": row,
             "paper": row and (shown.get("fragment") or _sheet(row)),
-            "offers_change": not isinstance(step, WritePaper) and self.may_issue,
+            "offers_change": not isinstance(step, DraftEditor) and self.may_issue,
         }
         if self.progress:
             context["due_now"] = list(self._due_now(steps))

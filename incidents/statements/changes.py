@@ -1,22 +1,17 @@
 """What has changed in the case since a statement was drafted."""
 
-from collections.abc import Sequence
 from copy import copy
 from datetime import date
 
 from django.utils import timezone
 
-from incidents.models import LEAK_REPORTS, Counted, Statement, StatementKind, StatementStatus
+from incidents.models import Statement, StatementStatus
+from incidents.outward import drafts
 from incidents.statements import composition, form_items
-from incidents.statements.checks import behind_the_facts, no_longer_true, wording_of
-from incidents.statements.facts import Facts, facts_of
-from incidents.statements.joint_releases import incidents_of
-from nerima_core.common import municipality
+from incidents.statements.checks import behind_the_facts, has_letterhead, no_longer_true, wording_of
 from nerima_core.dispatches.models import Approval, Dispatch, Mode, approval_mode
 from nerima_core.history.facts import ChangedFact, Fact, changes
 from nerima_core.organization.municipality import organ_name
-
-DATE_SECTION = "when"  # it prints the paper's own date
 
 
 def day_at_issue(paper_day: date) -> date:
@@ -42,25 +37,13 @@ def dated(statement: Statement, day: date) -> Statement:
     return moved
 
 
-def head_facts(statement: Statement, facts: Sequence[Facts] = ()) -> list[Fact]:
+def head_facts(statement: Statement) -> list[Fact]:
     """Those outside its sections, on the day of the paper. `issuer` and `title` are named as the fields they fill."""
-    wording = wording_of(statement)
-    facts = facts or [facts_of(one, statement.paper_day) for one in incidents_of(statement)]
-    title = composition.title_of(facts[0], statement.law, wording, statement.kind)
-    issuer = composition.issuer_of(*facts)
-    # Outside the municipality a 課 alone names nobody: the 実施機関 reports, and a notice says whose 課 it is.
-    if wording.get("letterhead"):
-        issuer = form_items.signer(statement)
-    elif statement.kind in LEAK_REPORTS:
-        issuer = organ_name(form_items.sender(statement))
-    elif statement.kind == StatementKind.NOTICE:
-        issuer = municipality.current().qualified(issuer)[:200]
-    to = Fact("recipients", "通知の対象者", "、".join(facts[0].figures[Counted.AFFECTED]))
-    return [
-        *([to] if statement.kind == StatementKind.NOTICE else []),
-        Fact("issuer", "発出者", issuer),
-        Fact("title", "件名", composition.joint_title(len(facts), wording) if facts[1:] else title),
-    ]
+    if not statement.law:
+        return drafts.head_facts(statement)
+    issuer = form_items.signer(statement) if has_letterhead(statement) else organ_name(form_items.sender(statement))
+    title = composition.title_of(statement.law, wording_of(statement))
+    return [Fact("issuer", "発出者", issuer), Fact("title", "件名", title)]
 
 
 def changes_of(statement: Statement, dispatch: Dispatch, day: date) -> list[ChangedFact]:
@@ -68,17 +51,13 @@ def changes_of(statement: Statement, dispatch: Dispatch, day: date) -> list[Chan
     if statement.status != StatementStatus.DRAFT or (statement.key and statement.key.erased_at):
         return []
     then = dated(statement, day)
+    if not statement.law:  # one that has left is recorded with the words that it had
+        return [] if has_left(statement, dispatch) else drafts.changes_of(then, dispatch)
     found = changes(dispatch.made_from, head_facts(then), dispatch.key) if dispatch.made_from else []
-    return found + changed_sections(then, with_date=day == statement.paper_day, is_fixed=is_fixed(dispatch))
+    behind = no_longer_true(then) if is_fixed(dispatch) else behind_the_facts(then)
+    return found + [ChangedFact(one.heading or "本文", one.drafted, vars(one)["now"]) for one in behind]
 
 
 def is_fixed(dispatch: Dispatch) -> bool:
     """Return whether a draft may have its approval. Where that is given on paper, nothing here shows it."""
     return dispatch.approval not in ("", Approval.RETURNED) or approval_mode() != Mode.IN_APPLICATION
-
-
-def changed_sections(statement: Statement, *, with_date: bool = True, is_fixed: bool = True) -> list[ChangedFact]:
-    """Those that would be drafted otherwise now; of a paper that `is_fixed`, only where it is no longer true."""
-    found = no_longer_true(statement) if is_fixed else behind_the_facts(statement)
-    behind = [one for one in found if with_date or one.key != DATE_SECTION]
-    return [ChangedFact(one.heading or "本文", one.drafted, vars(one)["now"]) for one in behind]

@@ -1,11 +1,8 @@
 """書類の検査: whether a sheet about an incident is owed, of what day it is, and what keeps it from going out."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date
-
-from django.db.models import Q
-from django.utils import timezone
 
 from incidents.audiences import sequels
 from incidents.duties import owed_laws
@@ -17,7 +14,6 @@ from incidents.models import (
     Incident,
     IncidentStatus,
     Publication,
-    Quantity,
     Statement,
     StatementKind,
     StatementSection,
@@ -25,17 +21,13 @@ from incidents.models import (
     Style,
 )
 from incidents.models.statements import OWN_WORDS
-from incidents.publication.corrections import former_figure, require_present_figures
-from incidents.publication.polite_style import polite
-from incidents.publication.wording import FOR_OUTSIDE, is_bare, is_worded, public_words
-from incidents.statements import completeness, composition, form_items, joint_releases, outside
+from incidents.statements import completeness, composition, form_items, joint_releases
 from incidents.statements.comparison import numbers_in
-from incidents.statements.contacts import contact_on, without_leavers
-from incidents.statements.facts import Facts, facts_of
+from incidents.statements.contacts import without_leavers
+from incidents.statements.facts import Facts, facts_of, quantities_of
 from incidents.statements.measure_notes import says_the_same
 from incidents.statements.particulars import without_receivers
 from incidents.statements.sheets import code_of, values
-from incidents.statements.staff_names import require_no_staff_names
 from nerima_core.common.repeated_reads import read_once, reading_once
 from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.dispatches import kinds, register
@@ -45,7 +37,7 @@ from nerima_core.printing.models import SheetLayout
 from nerima_core.printing.prose.filling import TO_FILL
 from nerima_core.web.obstacles import Obstacle
 
-_OPENING = ("to", "when", "where", "lead", "basis", "report_type")
+_OPENING = ("to", "lead", "report_type")
 
 
 class NotOwed(DomainError):
@@ -128,7 +120,7 @@ def require_joinable(kind: str, others: Sequence[Incident]) -> None:
 
 
 def require_fit(statement: Statement) -> None:
-    """Raise what keeps the sheet from going out: Incomplete, Unfilled, PartsMissing, NamesStaff."""
+    """Raise what keeps the sheet from going out: Incomplete, Unfilled, PartsMissing."""
     sections = [row for row in statement.sections.all() if not row.is_removed]
     if missing := completeness.gaps(statement.kind, sections):
         raise Incomplete(missing, statement.kind)
@@ -136,51 +128,17 @@ def require_fit(statement: Statement) -> None:
         raise Unfilled(left)
     if parts := missing_parts(statement):
         raise PartsMissing([part.label for part in parts])
-    # The head who signs is named, and the Commission asks for the name of its contact.
-    is_signed = has_letterhead(statement) and statement.issuer == form_items.signer(statement)
-    places = [("件名", statement.title), ("発出者", "" if is_signed else statement.issuer)]
-    told = [row for row in sections if row.key != "contact" or statement.kind not in LEAK_REPORTS]
-    require_no_staff_names(places + [(f"「{row}」", f"{row.heading}\n{row.text}") for row in told])
 
 
 def require_same_figures(statement: Statement) -> None:
-    """Raise DomainError where a figure of the case was typed over in the paper, or its summary has a former one."""
-    if not joint_releases.incidents_of(statement)[1:]:
-        for section in statement.sections.filter(key="overview", is_removed=False):
-            require_present_figures(statement.incident, _without_recovery_note(section.text, statement.incident))
-    rows = Quantity.objects.filter(incident__in=joint_releases.incidents_of(statement), is_removed=False)
-    figures = set(rows.filter(counted=Counted.AFFECTED).values_list("value", flat=True))
-    for section in statement.sections.filter(Q(key="lost") | Q(key__startswith="persons"), is_removed=False):
+    """Raise DomainError where a figure of the case was typed over in a report."""
+    figures = {row.value for row in quantities_of(statement.incident) if row.counted == Counted.AFFECTED}
+    for section in statement.sections.filter(key="persons", is_removed=False):
         if lost := sorted((numbers_in(section.drafted) & figures) - numbers_in(section.text)):
             raise DomainError(
                 f"「{section}」に、事故に登録された数（{lost[0]:,}）がありません。"
                 "数は、書類ではなく事故の編集で変更してください。"
             )
-
-
-def _without_recovery_note(text: str, incident: Incident) -> str:
-    """The note tells what was done on a past day, for as many persons as were known then."""
-    return text.replace(polite(incident.recovery_note), "").replace(incident.recovery_note, "")
-
-
-def needs_wording(statement: Statement) -> bool:
-    """Whether the office has still to write what this paper tells outsiders."""
-    incident = statement.incident
-    if statement.kind == StatementKind.COUNCIL_REPORT:
-        return is_bare(public_words(incident))
-    if statement.kind not in FOR_OUTSIDE:
-        return False
-    has_lines = statement.kind == StatementKind.PRESS_RELEASE and incident.has_private_note
-    if not is_worded(incident) or former_figure(incident, incident.public_summary):
-        return True
-    if has_former_contact(incident):
-        return True
-    return has_lines and facts_of(incident, statement.paper_day).has_unworded_lines
-
-
-def has_former_contact(incident: Incident) -> bool:
-    """Whether its 問合せ先 names a 課 that is gone or renamed. Only a person knows the present 係 and telephone."""
-    return contact_on(incident.contact, timezone.localdate()) != incident.contact
 
 
 def missing_parts(statement: Statement) -> list[Obstacle]:
@@ -201,12 +159,12 @@ def has_letterhead(statement: Statement) -> bool:
 
 
 def sections_to_edit(statement: Statement) -> list[StatementSection]:
-    """The sections of a draft and, unsaved and each after its predecessor, those that its layout has gained since."""
+    """The sections of a draft and, unsaved and each after its predecessor, those that a report's layout has gained."""
     if statement.pk is None:
         return [section_of(statement, one) for one in drafted_now(statement)]
     stored = list(statement.sections.all())
     rows = [row for row in stored if not row.is_removed]
-    if {spec["key"] for spec in wording_of(statement)["sections"]} <= {row.key for row in stored}:
+    if not statement.law or {spec["key"] for spec in wording_of(statement)["sections"]} <= {row.key for row in stored}:
         return rows
     place = 0
     for one in drafted_now(statement):
@@ -261,55 +219,38 @@ def require_same_sections(statement: Statement, day: date) -> None:
         raise OtherLayout(day)
 
 
-def drafted_now(statement: Statement) -> list[composition.Drafted]:
-    """What the facts give now, in the layout of the paper's day."""
-    facts = [facts_of(incident, statement.paper_day) for incident in joint_releases.incidents_of(statement)]
-    return drafted_from(facts, statement, wording_of(statement))
+def drafted_now(report: Statement) -> list[composition.Drafted]:
+    """What the facts give now, in the layout of the report's day."""
+    return drafted_from(facts_of(report.incident, report.paper_day), report, wording_of(report))
 
 
-def drafted_from(facts: Sequence[Facts], statement: Statement, wording: Mapping) -> list[composition.Drafted]:
-    """The sections that `facts`, one for each of its incidents, give the statement."""
-    worded = [outside.for_outside(case) for case in facts] if statement.kind in FOR_OUTSIDE else facts
-    sections = _composed(worded, statement, wording)
+def drafted_from(facts: Facts, report: Statement, wording: Mapping) -> list[composition.Drafted]:
+    """The sections that `facts` give a report."""
+    details = form_items.details_of(report, facts) if wording.get("letterhead") else {}
+    sections = composition.draft(replace(facts, law=report.law, details=details), wording)
     place = next((place for place, section in enumerate(sections) if section.key not in _OPENING), 0)
-    return [*sections[:place], *_additions(facts, statement), *sections[place:]]
+    return [*sections[:place], *_additions(facts, report), *sections[place:]]
 
 
-def _composed(facts: Sequence[Facts], statement: Statement, wording: Mapping) -> list[composition.Drafted]:
-    if wording.get("letterhead"):
-        facts = [replace(one, details=form_items.details_of(statement, one)) for one in facts]
-    stored_keys = {section.key for section in statement.sections.all()} if statement.pk else set()
-    facts = [replace(case, kind=statement.kind, stored_keys=stored_keys) for case in facts]
-    return composition.draft_jointly(facts, statement.law, wording)
+def _additions(facts: Facts, report: Statement) -> list[composition.Drafted]:
+    """The sections that follow from an earlier report, in whatever layout."""
+    if report.status != StatementStatus.DRAFT or report.incident.status == IncidentStatus.CANCELLED:
+        return []
+    keys = {section.key for section in report.sections.all()} if report.pk else set()
+    is_later = sequels.SECTION in keys if keys else sequels.last_paper(report, facts.incident)
+    return later_sections(sequels.sequel_text(report, facts.incident)) if is_later else []
 
 
-def _additions(facts: Sequence[Facts], statement: Statement) -> Iterator[composition.Drafted]:
-    """Yield the sections that follow from the case, in whatever layout."""
-    is_release = statement.kind == StatementKind.PRESS_RELEASE
-    if is_release and (organ := form_items.other_organ(statement)):
-        yield composition.Drafted("sender", "発 表 者", Style.HEAD, organ)
-    if statement.status != StatementStatus.DRAFT or statement.incident.status == IncidentStatus.CANCELLED:
-        return
-    keys = {section.key for section in statement.sections.all()} if statement.pk else set()
-    if keys and sequels.SECTION not in keys:  # it was drafted as a first paper
-        return
-    incidents = [case.incident for case in facts]
-    # Also a letter that is no 続報, because some of its readers had none, needs a place to say whom it is for.
-    if keys or any(sequels.last_paper(statement, incident) for incident in incidents):
-        text = sequels.sequel_text(statement, incidents, is_correction="replaces" in keys)
-        yield from later_sections(statement, text)
-
-
-def later_sections(statement: Statement, changes: str) -> list[composition.Drafted]:
+def later_sections(changes: str) -> list[composition.Drafted]:
     """Return the place for the office's own words, and the changed values. Neither is printed while it is empty."""
     return [
-        composition.Drafted(OWN_WORDS, "今回の報告の説明" if statement.law else "", Style.PROSE, ""),
-        composition.Drafted(sequels.SECTION, sequels.REPORT_HEADING if statement.law else "", Style.PROSE, changes),
+        composition.Drafted(OWN_WORDS, "今回の報告の説明", Style.PROSE, ""),
+        composition.Drafted(sequels.SECTION, sequels.REPORT_HEADING, Style.PROSE, changes),
     ]
 
 
 def behind_the_facts(statement: Statement) -> list[StatementSection]:
-    """The sections whose facts have changed since they were drafted, each with `now`; none of a sheet from paper."""
+    """A report's sections whose facts have changed since they were drafted, each with `now`."""
     sections = [row for row in statement.sections.all() if not row.is_removed]
     if statement.status == StatementStatus.DROPPED or not any(row.drafted for row in sections):
         return []
@@ -321,19 +262,9 @@ def behind_the_facts(statement: Statement) -> list[StatementSection]:
 
 @reading_once()
 def no_longer_true(statement: Statement) -> list[StatementSection]:
-    """`behind_the_facts`, but for what an approved paper may leave unsaid: who was told since, and a letter's measures.
-
-    Nor need it add the number of receivers.
-    """
+    """`behind_the_facts`, but for the number of receivers, which an approved report may leave unsaid."""
     behind = [row for row in behind_the_facts(statement) if row.drafted != without_receivers(vars(row)["now"])]
-    behind = [row for row in behind if not row.text or row.text != vars(row)["now"]]  # it was typed or chosen so
-    if not behind or statement.kind in LEAK_REPORTS:
-        return behind
-    said = "\n".join(row.drafted for row in behind)
-    facts = [facts_of(incident, statement.paper_day) for incident in joint_releases.incidents_of(statement)]
-    facts = [outside.as_named(one, said, with_measures=statement.kind == StatementKind.NOTICE) for one in facts]
-    then = {section.key: section.text for section in drafted_from(facts, statement, wording_of(statement))}
-    return [row for row in behind if not says_the_same(row.drafted, then.get(row.key, ""))]
+    return [row for row in behind if not row.text or row.text != vars(row)["now"]]  # it was typed or chosen so
 
 
 def known_day(incident: Incident) -> PartialDate:

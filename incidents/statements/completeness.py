@@ -22,12 +22,22 @@ LEAK_ITEMS = (
     "other",
 )  # fmt: skip
 OPEN_KEYS = (*LEAK_ITEMS, "occurred", "discovered", "finder", "contractor", "media", "events")  # may be left open
-NOTICE_ITEMS = ("overview", "data_items", "cause", "secondary_damage", "other")
+NOTICE_ITEMS = ("overview", "data_items", "cause", "secondary_damage")  # the fifth, その他, may stay empty
 ITEMS: Mapping[str, Sequence[str]] = {
     **dict.fromkeys(LEAK_REPORTS, LEAK_ITEMS),
     StatementKind.NOTICE: NOTICE_ITEMS,
 }
-UNHEADED = {"to": "宛名", "lead": "前文", "basis": "根拠", CHANGES: "前回からの変更", OWN_WORDS: "今回お伝えすること"}
+_UNHEADED = {
+    "to": "宛名",
+    "lead": "前文",
+    "basis": "根拠",
+    "overview": "概要",
+    "secondary_damage": "二次被害",
+    "apology": "お詫び",
+    "replaces": "訂正する書類",
+    CHANGES: "前回からの変更",
+    OWN_WORDS: "冒頭に加える文",
+}
 # A gap that is named with its reason.
 _NAMED_GAP = re.compile(r"不明\(理由:(.*)\)[。\s]*", re.DOTALL)
 # Words that end a clause and leave its matter open. That a place or an address is unknown is a finding.
@@ -58,6 +68,11 @@ SERVED_GAPS = ("原因は、調査中です。", "再発防止策は、検討中
 _ENDINGS = re.compile("(?:です|である|でした|となっています)$")
 
 
+def label_of(section: StatementSection) -> str:
+    """Return what a form or a message calls it."""
+    return section.heading or _UNHEADED.get(section.key, "本文")
+
+
 def missing_parts(
     statement: Statement, sections: Sequence[StatementSection], *, has_letterhead: bool
 ) -> list[Obstacle]:
@@ -65,13 +80,11 @@ def missing_parts(
     empty = letterhead_gaps(statement, sections) if has_letterhead else {}
     found = [Obstacle.in_field(field, label, "未入力です") for field, label in empty.items()]
     for row in sections:
-        field, label = f"text_{row.key}", row.heading or UNHEADED.get(row.key, "本文")
+        field, label = f"text_{row.key}", label_of(row)
         if row.is_removed or field in empty:
             continue
-        if statement.pk and row.pk is None:
-            # Without what no law asks for, it goes out as drafted.
-            if statement.kind != StatementKind.PRESS_RELEASE and row.key not in ("advice", "after"):
-                found.append(Obstacle.in_field(field, label, "様式に追加された項目です。確認して保存してください"))
+        if statement.law and statement.pk and row.pk is None:
+            found.append(Obstacle.in_field(field, label, "様式に追加された項目です。確認して保存してください"))
         elif _is_required(statement.kind, row) and not _is_answered(statement.kind, row):
             way_out = "。まだ分からない場合は、「未判明」にチェックを入れ、追完の予定日を入力してください"
             words = "内容の入力が必要です" + way_out * (statement.kind == StatementKind.FINAL and row.key in OPEN_KEYS)
@@ -102,7 +115,7 @@ def gaps(kind: str, sections: Iterable[StatementSection]) -> list[str]:
     """The headings of the items that a sheet of `kind` must answer and does not; one of the law's that was taken out
     of the sheet, by its key."""
     standing = {row.key: row for row in sections if not row.is_removed}
-    found = [str(row) for row in standing.values() if _is_required(kind, row) and not _is_answered(kind, row)]
+    found = [label_of(row) for row in standing.values() if _is_required(kind, row) and not _is_answered(kind, row)]
     return found + [key for key in ITEMS.get(kind, ()) if key not in standing]
 
 
@@ -124,8 +137,8 @@ def states_a_fact(text: str) -> bool:
 
 
 def _is_required(kind: str, row: StatementSection) -> bool:
-    """A blank never holds up a 速報, and a letter need not have anything to add."""
-    return kind != StatementKind.PROMPT and is_item(kind, row) and (kind, row.key) != (StatementKind.NOTICE, "other")
+    """A blank never holds up a 速報."""
+    return kind != StatementKind.PROMPT and is_item(kind, row)
 
 
 def is_item(kind: str, row: StatementSection) -> bool:

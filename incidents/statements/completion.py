@@ -1,4 +1,4 @@
-"""Filling the gaps of a draft. What is typed there and is a fact of the case is stored in the case too."""
+"""Filling the gaps of a report. What is typed there and is a fact of the case is stored in the case too."""
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
@@ -13,23 +13,18 @@ from django.db import transaction
 from incidents.cases import figures
 from incidents.cases.services.measures import edit_measures
 from incidents.cases.services.reporting import edit_incident
-from incidents.models import LEAK_REPORTS, Counted, Incident, IncidentStatus, Measure, Statement, StatementSection
+from incidents.models import Counted, Incident, IncidentStatus, Measure, Statement, StatementSection
 from incidents.models.statements import UNKNOWN_YET
-from incidents.publication.publishing import PUBLISHING, names_in
-from incidents.publication.wording import FOR_OUTSIDE
 from incidents.statements import completeness
 from incidents.statements.checks import drafted_now, known_day, require_known, sections_to_edit, wording_of
-from incidents.statements.choices import RESPONSE, Choices, store_choices
-from incidents.statements.contacts import printed_contact
+from incidents.statements.choices import Choices, store_choices
 from incidents.statements.facts import facts_of
-from incidents.statements.joint_releases import incidents_of
 from incidents.statements.services import (
     Words,
     draft_statement,
     edit_statement,
     redraft_section,
     refresh_statement,
-    take_sections,
 )
 from incidents.timeline.chronicle import last_day
 from incidents.timeline.chronicle_reading import Line, read, starts_with_date
@@ -45,7 +40,7 @@ from nerima_core.printing.prose.filling import has_blank, letters
 
 # By the key of a section, the column of the incident that it prints.
 COLUMNS = {"cause": "cause", "data_items": "data_items", "finder": "finder", "media": "media", "other": "remarks"}
-EVENTS, MEASURES = ("events", "course"), ("measures", "after")
+EVENTS, MEASURES = ("events",), ("measures",)
 
 
 @dataclass(frozen=True)
@@ -59,7 +54,7 @@ class Counts:
 def unknown_facts(statement: Statement) -> set[str]:
     """The keys of the sections whose fact the case still lacks and takes from the draft."""
     incident = statement.incident
-    if incident.status == IncidentStatus.CANCELLED or incidents_of(statement)[1:]:  # it takes none; or whose are they?
+    if incident.status == IncidentStatus.CANCELLED:  # it takes none
         return set()
     facts = facts_of(incident, statement.paper_day)
     is_unknown = {
@@ -69,8 +64,6 @@ def unknown_facts(statement: Statement) -> set[str]:
         "discovered": not incident.first_known_on,
         "persons": not facts.figures[Counted.AFFECTED],
         "secondary_damage": not incident.secondary_damage and not incident.secondary_damage_note,
-        "contact": not incident.contact and statement.kind not in LEAK_REPORTS,  # the Commission's is the office
-        "other": not incident.remarks and statement.kind in LEAK_REPORTS,  # a letter's speaks to the persons alone
     }
     return {spec["key"] for spec in wording_of(statement)["sections"] if is_unknown.get(spec["key"])}
 
@@ -92,17 +85,12 @@ def typed_facts(statement: Statement, texts: Mapping[str, str], secondary_damage
     told = {key: text for key, text in texts.items() if completeness.states_a_fact(text)}
     if secondary_damage:
         told["secondary_damage"] = texts.get("secondary_damage", "")
-    facts = {key: told[key] for key in sorted(unknown_facts(statement) & told.keys())}
-    if statement.incident.publication in PUBLISHING:  # a name for the public is confirmed on the case's own form
-        facts = {key: text for key, text in facts.items() if key != "cause" or not names_in(text)}
-    return facts
+    return {key: told[key] for key in sorted(unknown_facts(statement) & told.keys())}
 
 
 def columns_of(facts: Mapping[str, str], secondary_damage: str) -> dict[str, object]:
     """The incident's values for `typed_facts`."""
-    values: dict[str, object] = {
-        name: facts[key] for key, name in (COLUMNS | {"contact": "contact"}).items() if key in facts
-    }
+    values: dict[str, object] = {name: facts[key] for key, name in COLUMNS.items() if key in facts}
     if "secondary_damage" in facts:
         values |= {"secondary_damage": secondary_damage, "secondary_damage_note": facts["secondary_damage"]}
     return values
@@ -182,9 +170,8 @@ def complete_statement(
     if choices:
         row.incident.refresh_from_db()
         store_choices(row, choices, actor)
-        take_sections(row, actor, "edit_statement", only=RESPONSE)  # a further line alone outdates no draft
     if events:
-        edit_timeline(row.incident, lines=events, actor=actor, is_public=row.kind in FOR_OUTSIDE)
+        edit_timeline(row.incident, lines=events, actor=actor)
     return refresh_statement(row, on=on, actor=actor)
 
 
@@ -205,28 +192,17 @@ def rewrite_statement(
     # A date or a count is asked where it can be checked.
     typed = {key: one.text for key, one in words.items() if key in before and one.text != before[key].text}
     row = store_facts(row, {key: typed[key] for key in typed.keys() - {"discovered", "persons"}}, on=on, actor=actor)
-    if typed.get("contact") and _corrects_contact(row, before) and not has_blank(typed["contact"]):
-        row = store_facts(row, {}, on=on, actor=actor, values={"contact": typed["contact"]})
-        row = refresh_statement(row, on=on, actor=actor)
     for key in typed.keys() & MEASURES if row.incident.status == IncidentStatus.OPEN else ():
         drafted, lines = set(measure_lines(before[key].drafted)), measure_lines(typed[key])
         known = drafted | {one.text for one in row.incident.measures.in_use()}
         added = [line for line in lines if line not in known and completeness.states_a_fact(line)]
         # Beside a reworded line, a new measure cannot be told from an old one.
-        if drafted and added and set(lines) == {*drafted, *added} and not incidents_of(row)[1:]:
+        if drafted and added and set(lines) == {*drafted, *added}:
             for line in added:
                 edit_measures(row.incident, values={"text": line}, on=on, actor=actor)
             row = redraft_section(row, key=key, actor=actor)
             side_effects.report(f"事故「{row.incident}」")
     return row
-
-
-def _corrects_contact(row: Statement, before: Mapping[str, StatementSection]) -> bool:
-    """Return whether the paper is a correction that had the case's own 問合せ先, which was then wrong too."""
-    is_correction = "replaces" in before and row.kind in FOR_OUTSIDE
-    if not is_correction or incidents_of(row)[1:]:
-        return False
-    return before["contact"].text == printed_contact(row.incident, row.paper_day)
 
 
 def store_facts(
@@ -269,29 +245,15 @@ def store_facts(
                 raise ValidationError({"text_discovered": refusal.messages}) from refusal
             raise
         require_known(incident, row.paper_day)
-    days = {"due_on": due_on, "done_on": done_on}
-    _store_lines(incident, facts, is_public=row.kind in FOR_OUTSIDE, days=days, on=on, actor=actor)
+    if "events" in facts:
+        edit_timeline(incident, lines=event_lines(facts["events"], incident), actor=actor)
+    for line in measure_lines(facts.get("measures", "")):
+        edit_measures(incident, values={"text": line, "due_on": due_on, "done_on": done_on}, on=on, actor=actor)
     for key in dict.fromkeys([*facts, "persons"] if counts else facts):
         row = redraft_section(row, key=key, actor=actor)
     if facts or columns or counts:
         side_effects.report(f"事故「{incident}」")
     return row
-
-
-def _store_lines(
-    incident: Incident,
-    facts: Mapping[str, str],
-    *,
-    is_public: bool,
-    days: Mapping[str, date | None],
-    on: date,
-    actor: Actor,
-) -> None:
-    for key, text in facts.items():
-        if key in EVENTS:
-            edit_timeline(incident, lines=event_lines(text, incident), actor=actor, is_public=is_public)
-        for line in measure_lines(text) if key in MEASURES else ():
-            edit_measures(incident, values={"text": line, **days}, on=on, actor=actor)
 
 
 def measure_lines(text: str) -> list[str]:
@@ -301,14 +263,13 @@ def measure_lines(text: str) -> list[str]:
 
 
 def unlisted_measures(sections: Iterable[StatementSection]) -> list[str]:
-    """Lines typed among a paper's measures that its incidents do not hold. Only a person can tell a rewording."""
+    """Lines typed among a report's measures that its incident does not hold. Only a person can tell a rewording."""
     found = []
     for row in sections:
-        is_measures = row.key.partition("-")[0] in MEASURES  # a joint release numbers its sections
-        if row.is_removed or row.follow_up_on or not is_measures:
+        if row.is_removed or row.follow_up_on or row.key not in MEASURES:
             continue
         if typed := [line for line in measure_lines(row.text) if line not in measure_lines(row.drafted)]:
-            known = {letters(one.text) for one in Measure.objects.filter(incident__in=incidents_of(row.statement))}
+            known = {letters(one.text) for one in Measure.objects.filter(incident=row.statement.incident_id)}
             found += [line for line in typed if completeness.states_a_fact(line) and letters(line) not in known]
     return list(dict.fromkeys(found))
 

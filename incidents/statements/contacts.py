@@ -8,7 +8,7 @@ from django.db.models import Exists, F, OuterRef, Subquery, Value
 from django.db.models.functions import Length
 from django.utils import timezone
 
-from incidents.models import LEAK_REPORTS, Incident, Statement, StatementSection
+from incidents.models import LEAK_REPORTS, Statement, StatementSection
 from nerima_core.common.repeated_reads import read_once
 from nerima_core.organization.models import Assignment, Role, User
 from nerima_core.organization.models.departments import Department, successors_on
@@ -17,12 +17,6 @@ from nerima_core.printing.prose.filling import TO_FILL, letters
 
 _SCHOOL = re.compile("(学校|幼稚園|保育園|こども園|一貫校)$")
 _PERSONAL_LINE = re.compile(r"^(担当者|メール)[ 　:：]+(.*)$", re.MULTILINE)
-
-
-def printed_contact(incident: Incident, day: date) -> str:
-    """Return the 問合せ先 of a letter or a release. One that was typed whole has its number in the text."""
-    contact = contact_on(incident.contact, day)
-    return f"{contact}\n電話　{incident.telephone}".strip() if incident.telephone else contact
 
 
 @read_once
@@ -53,12 +47,6 @@ def contact_on(contact: str, day: date) -> str:
 def contact_unit(departments: Sequence[str]) -> str:
     """Propose the first that is no school, whose name and telephone would tell the public whose pupils they are."""
     return next((name for name in departments if not _SCHOOL.search(name)), "")
-
-
-def last_telephone(incident: Incident) -> str:
-    """Return the number that the 課's last incident gave, to offer it."""
-    earlier = Incident.objects.filter(department__isnull=False, department=incident.department_id).exclude(telephone="")
-    return earlier.values_list("telephone", flat=True).first() or ""
 
 
 def last_mail_address() -> str:

@@ -56,7 +56,9 @@ def note_departure(statement: Statement, *, sent_on: date, means: str, on: date,
     dispatch.options = {"sent_on": str(sent_on), "means": means}
     describe(dispatch, row, dispatch.options)
     save(dispatch, actor, _ACTION)
-    services.take_facts(row, actor)
+    if row.law:  # any other paper left with the words that it has
+        services.take_facts(row, actor)
+    services.redate(row, actor, _ACTION)
     row = kind.get(row.pk)
     approvals.note_facts(kind.code, row, actor=actor, action=_ACTION)
     return row

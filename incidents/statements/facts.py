@@ -1,19 +1,17 @@
-"""書類の事実: what the sheets of a case are drafted from, read once for all their sections."""
+"""書類の事実: what a report to the Commission is drafted from, read once for all its sections."""
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 
 from django.db.models import OuterRef, Subquery
 
 from incidents.duties import found_heads
-from incidents.duties.facts import persons_of
 from incidents.models import (
     ActorKind,
     Audience,
     Counted,
     Incident,
-    IncidentDepartment,
     Quantity,
     Statement,
     StatementKind,
@@ -26,14 +24,12 @@ from incidents.statements.joint_releases import statements_about
 from incidents.timeline.printed_rows import Entry, in_order
 from nerima_core.common.leaks import Head
 from nerima_core.common.repeated_reads import read_once
-from nerima_core.common.wareki import BLANK, PartialDate
 from nerima_core.dispatches.models import Dispatch
-from nerima_core.organization.models.departments import successors_on
 
 
 @dataclass(frozen=True)
 class Facts:
-    """事実: the case, its timeline by strand, its figures, measures, tellings, 所管 and heads of the law."""
+    """事実: the case, its timeline by strand, its figures, measures, tellings and heads of the law."""
 
     incident: Incident
     day: date
@@ -41,13 +37,9 @@ class Facts:
     figures: dict[str, list[str]]
     measures: Sequence[str]
     tellings: Sequence[Telling]
-    departments: Sequence[str]
     heads: Sequence[Head]
     released_on: Sequence[date]  # the days of its press releases
     notices: Sequence[Statement] = ()  # its sent letters, each with the `options` and the `way` of its dispatch
-    is_one_person: bool = False
-    has_unworded_lines: bool = False
-    is_polite: bool = False  # `incidents.statements.outside.for_outside` has made them
     # Of the paper that is drafted: the law of a report, and `incidents.statements.form_items.details_of`.
     law: str = ""
     details: Mapping[str, str] = field(default_factory=dict)
@@ -56,14 +48,6 @@ class Facts:
     measure_days: Mapping[str, date | None] = field(default_factory=dict)  # likewise its 期限
     is_substitute_done: bool = False  # the measure that takes the place of a notice
     counts: Sequence[Quantity] = ()  # the affected figures
-    kind: str = ""
-    stored_keys: Collection[str] = ()  # of the paper's sections, once it is saved
-
-    @property
-    def last_day(self) -> PartialDate:
-        """The day of the last line of 経緯, which lends its year to the lists below it."""
-        days = [entry.day for entry in self.strands[Strand.COURSE] if entry.day]
-        return days[-1] if days else BLANK
 
 
 @read_once
@@ -74,14 +58,12 @@ def quantities_of(incident: Incident) -> list[Quantity]:
 
 @read_once
 def facts_of(incident: Incident, day: date) -> Facts:
-    """The facts of a case for a paper of `day`, in seven statements; what was yet to come on that day is not in it.
+    """The facts of a case for a paper of `day`, in six statements; what was yet to come on that day is not in it.
 
     The paper itself is no fact of it: who is told by it is left out (the press at all, the council on that day).
     """
     events = list(incident.events.in_use())
-    shares = incident.departments.filter(is_removed=False).select_related("department__parent")
     quantities = quantities_of(incident)
-    persons = persons_of(quantities)
     figures = {counted: count_words(row for row in quantities if row.counted == counted) for counted in Counted.values}
     papers = _sent_papers(incident, day)
     releases = [paper for paper in papers if paper.kind == StatementKind.PRESS_RELEASE]
@@ -101,12 +83,9 @@ def facts_of(incident: Incident, day: date) -> Facts:
         measure_days={measure.text: measure.due_on for measure in measures},
         is_substitute_done=any(measure.is_substitute for measure in done),
         tellings=[one for one in incident.tellings.as_of(day) if not _is_by_paper(one, day)],
-        departments=[name for share in shares for name in _names(share, day)],
         heads=found_heads(incident),
         released_on=sorted({row.sent_on for row in releases if row.sent_on}),
         notices=[paper for paper in papers if paper.kind == StatementKind.NOTICE],
-        is_one_person=bool(persons and persons.most == 1 and not persons.beside),
-        has_unworded_lines=any(not one.is_worded and one.strand != Strand.USAGE for one in events),
     )
 
 
@@ -116,16 +95,9 @@ def _sent_papers(incident: Incident, day: date) -> list[Statement]:
     return list(papers.annotate(**{name: Subquery(dispatch.values(name)[:1]) for name in ("options", "way")}))
 
 
-def _names(share: IncidentDepartment, day: date) -> list[str]:
-    """A case keeps the department that had it; a paper names whoever answers for it on its day."""
-    if share.department is None:
-        return [share.name]
-    return [one.full_name for one in successors_on(share.department, day) or [share.department]]
-
-
 def _strand(events: Sequence[TimelineEvent], strand: str, day: date) -> list[Entry]:
     own = [one for one in events if one.strand == strand]
-    lines = in_order(Entry(one.day, one.time, one.text, one.public_text if one.is_worded else "") for one in own)
+    lines = in_order(Entry(one.day, one.time, one.text) for one in own)
     begun, found = True, []
     for line in lines:  # a line without a day belongs to the one above it
         begun = line.day.start <= day if line.day.start else begun

@@ -8,7 +8,9 @@ from datetime import date
 
 from django.utils import timezone
 
+from incidents.account.versions import public_actor
 from incidents.cases.contractors import contract_of
+from incidents.duties import found_heads
 from incidents.duties.holders import holders_of
 from incidents.duties.scope import read_scope
 from incidents.duties.standing import duties_of
@@ -24,9 +26,7 @@ from incidents.models import (
 )
 from incidents.models.choices import Harm
 from incidents.models.statements import NOT_STATED, UNKNOWN_YET
-from incidents.publication.wording import public_actor
 from incidents.statements import citing
-from incidents.statements.contacts import printed_contact
 from incidents.statements.facts import Facts
 from incidents.statements.harm import has_harm
 from incidents.statements.particulars import known_days, occurred_words
@@ -80,20 +80,15 @@ def signer(statement: Statement) -> str:
     return read_once(signature)(sender(statement), statement.paper_day)
 
 
-def details_of(statement: Statement, facts: Facts) -> dict[str, str]:
-    """Drafts by key of section."""
-    if statement.kind in LEAK_REPORTS:
-        return _report(statement, facts)
-    incident = facts.incident
+def notice_basis(incident: Incident) -> str:
+    """Return the articles that ask for a notice to the persons."""
     laws = read_scope(incident, is_answered=True).laws
-    articles = [NOTICE_ARTICLES[law] for law in laws if any(head.law == law for head in facts.heads)]
-    return {
-        LAW: "および".join(map(citing.in_full, articles)),
-        "contact": printed_contact(incident, facts.day) or _contact(),
-    }
+    found = {head.law for head in found_heads(incident)}
+    return "および".join(citing.in_full(NOTICE_ARTICLES[law]) for law in laws if law in found)
 
 
-def _report(statement: Statement, facts: Facts) -> dict[str, str]:
+def details_of(statement: Statement, facts: Facts) -> dict[str, str]:
+    """A report's drafts by key of section."""
     incident, ours = facts.incident, municipality.current()
     before = _issued_before(statement)
     earlier = [row for row in before if row.law == statement.law]

@@ -14,6 +14,7 @@ from incidents.duties import owed_laws
 from incidents.duties.scope import read_scope
 from incidents.models import (
     LEAK_REPORTS,
+    Channel,
     Incident,
     IncidentStatus,
     SecondaryDamage,
@@ -23,13 +24,18 @@ from incidents.models import (
     Style,
 )
 from incidents.models.incidents import HARMS
-from incidents.models.statements import NOT_STATED, OWN_WORDS, UNKNOWN_YET
-from incidents.publication.publishing import PUBLISHING, names_in
-from incidents.publication.services.publishing import is_published
-from incidents.publication.wording import MEDIA
+from incidents.models.statements import CHANGES, NOT_STATED, OWN_WORDS, UNKNOWN_YET
 from incidents.statements.checks import has_letterhead, sections_to_edit
-from incidents.statements.choice_forms import LINES_HEADING, ChoicesForm
-from incidents.statements.completeness import SERVED_GAPS, UNHEADED, is_item, is_named_gap, missing_parts, states_a_fact
+from incidents.statements.choice_forms import ChoicesForm
+from incidents.statements.completeness import (
+    LEAK_ITEMS,
+    SERVED_GAPS,
+    is_item,
+    is_named_gap,
+    label_of,
+    missing_parts,
+    states_a_fact,
+)
 from incidents.statements.completion import (
     COLUMNS,
     EVENTS,
@@ -41,7 +47,7 @@ from incidents.statements.completion import (
     unknown_facts,
 )
 from incidents.statements.contacts import last_mail_address
-from incidents.statements.joint_releases import candidates, incidents_of
+from incidents.statements.joint_releases import candidates
 from incidents.statements.open_items import DAY, OpenItemsForm
 from incidents.statements.services import Words
 from incidents.timeline.chronicle_reading import Line
@@ -62,7 +68,6 @@ _HINTS = {
     Style.LIST: "1行に1つ。「・」や「（１）」も入力します。",
 }
 _HELP = {
-    "to": "個人の氏名や住所は入力しません。事故の書類は暗号化されず、発出後は消去できません。",
     "changes": "1行に1つ入力します。",
     OWN_WORDS: "前回の後に分かったことや行ったことを、文で入力します。この書類だけに記載します。",
     "finder": "例：職員、委託先、本人、本人以外の住民。氏名は入力しません。",
@@ -72,10 +77,21 @@ _HELP = {
     "events": "時系列で、1行に1つ入力します。",
 }
 _EVENTS_HELP = "1行に「日付 時刻 内容」。例：12月3日 午前10時 受信者から連絡"
-_MEASURES_HELP = "1行に1つ入力します。委員会への報告など、他の書類にも記載します。この書類だけの連絡は、入力しません。"
+_MEASURES_HELP = "1行に1つ入力します。事故に登録し、後の報告にも記載します。"
 _FACT_HELP = {
     **dict.fromkeys(MEASURES, _MEASURES_HELP),
     **dict.fromkeys(EVENTS, _EVENTS_HELP),
+}
+_MEDIA: dict[str, str] = {
+    Channel.POST: "郵送物",
+    Channel.INTERNAL_POST: "交換便の送付物",
+    Channel.MAIL: "電子メール",
+    Channel.MAIL_CC: "電子メール",
+    Channel.MAIL_TO: "電子メール",
+    Channel.WEB: "ウェブサイト",
+    Channel.PHONE: "電話",
+    Channel.MEDIUM: "記録媒体・端末",
+    Channel.PAPER: "文書",
 }
 _SHORT = {"basis", "report_type", "reporter", "heads", "occurred", "discovered", "finder", "contractor", "media"}
 _MEASURE_DAYS = {"measures_due_on": "再発防止策の実施期限", "measures_done_on": "再発防止策の完了日"}
@@ -130,7 +146,7 @@ class DraftStatementForm(CaseForm):
 
 
 class StatementForm(OpenItemsForm):
-    """書類の編集: the heading and the text of each section."""
+    """書類の編集 of a report: the law's items in view, and the rest in folds."""
 
     title = forms.CharField(label="件名", max_length=200)
     issuer = forms.CharField(label="発出者", max_length=200, required=False, help_text="連名は「／」で区切ります。")
@@ -146,7 +162,7 @@ class StatementForm(OpenItemsForm):
         self.keys = []
         for section in sections:
             self.keys.append(section.key)
-            name = section.heading or UNHEADED.get(section.key, "本文")
+            name = label_of(section)
             self.fields[f"heading_{section.key}"] = forms.CharField(
                 label=f"見出し（{name}）", max_length=120, required=False
             )
@@ -158,6 +174,13 @@ class StatementForm(OpenItemsForm):
                 help_text=_HELP.get(section.key) or _HINTS.get(Style(section.style), ""),
             )
         self.ask_open_items(sections[0].statement.kind if sections else "", sections)
+        details = [key for key in self.keys if key not in (*LEAK_ITEMS, OWN_WORDS, CHANGES)]
+        self.SECTIONS = (
+            ("報告者、日付、経緯、問合せ先など", tuple(f"text_{key}" for key in details)),
+            ("未判明の項目", (*(f"open_{key}" for key in self.keys), DAY)),
+            ("件名、文書番号、発出者", ("title", "number", "paper_day", "issuer", "seal")),
+            ("見出し", tuple(f"heading_{key}" for key in self.keys)),
+        )
 
     @classmethod
     def of(cls, statement: Statement) -> dict[str, Any]:
@@ -217,7 +240,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
         if first & {f"text_{key}" for key in MEASURES}:
             first |= set(_MEASURE_DAYS)
         folded = tuple(name for name in self.fields if name not in {*first, *self.needed, *self.count_names[1:]})
-        known = self._offer_account({section.key for section in sections})
+        known = self._offer_facts({section.key for section in sections})
         self.ask_item_change(statement.incident, "fact_data_items")
         is_withdrawal = statement.incident.status == IncidentStatus.CANCELLED
         if not is_withdrawal or any(row.follow_up_on for row in sections):
@@ -225,7 +248,6 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
         asked = {name.removeprefix("text_") for name in self.fields if name.startswith("text_") or name == "persons"}
         answered = [row.key for row in sections if not (row.follow_up_on or row.key in asked)]
         self.SECTIONS = (
-            (LINES_HEADING, tuple(self.line_names)),
             ("未入力の項目（判明している場合に入力）", folded),
             ("入力済みの内容の変更、経緯の追加", known),
             ("入力済みの項目に、未判明の点がある場合", tuple(f"open_{key}" for key in answered)),
@@ -233,7 +255,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
 
     def _propose_texts(self) -> dict[str, str]:
         """Fill in, by key of section, the likely answers to what must be answered. These fields are in view."""
-        likely = {"other": "なし", "media": MEDIA.get(self.statement.incident.channel, "")}
+        likely = {"other": "なし", "media": _MEDIA.get(self.statement.incident.channel, "")}
         names = {key: f"text_{key}" for key in likely}
         texts = {key: likely[key] for key, name in names.items() if name in self.needed and not self.initial.get(name)}
         self.initial |= {names[key]: text for key, text in texts.items()}
@@ -248,7 +270,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
             is_fact = key in self.unknown
             is_gap = section.text in ("", UNKNOWN_YET, *SERVED_GAPS)
             is_open = is_gap and (is_fact or is_item(statement.kind, section))
-            is_own = key == OWN_WORDS or self._is_letters_own(section)
+            is_own = key == OWN_WORDS
             is_asked = f"text_{key}" in self.needed or is_open or section.follow_up_on or is_own
             # A 速報 often leaves before the notice, and only the office knows what is planned.
             is_plan = key == "person_response" and is_open
@@ -267,12 +289,9 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
                 first.add(f"text_{key}")
             if key == "discovered" and "text_discovered" in self.fields:
                 first.add(self._ask_day_of_discovery())
-            if is_headed and key == "contact" and (statement.law or not statement.incident.contact):
+            if is_headed and key == "contact":
                 first.add(self._offer_contact(section))
         return first
-
-    def _is_letters_own(self, section: StatementSection) -> bool:
-        return section.key == "other" and not self.statement.law
 
     def _ask_persons(self) -> None:
         """The count goes to the incident as a number, and the paper prints it from there."""
@@ -280,8 +299,6 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
         self.ask_counts(incident.quantities.filter(is_removed=False))
         if "text_persons" in self.needed:
             self.needed = self.needed - {"text_persons"} | {"persons"}
-        if is_published(incident):
-            self.fields["persons"].help_text += "公表内容の訂正が必要になります。"
 
     def _still_to_ask(self, sections: list[StatementSection]) -> list[StatementSection]:
         """Leave out the gaps that the case has filled since, unless an answer to one was sent all the same."""
@@ -289,14 +306,12 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
         answered = answered_since(self.statement, sections) - sent
         return [section for section in sections if section.key not in answered or section.follow_up_on]
 
-    def _offer_account(self, keys: set[str]) -> tuple[str, ...]:
+    def _offer_facts(self, keys: set[str]) -> tuple[str, ...]:
         """Fields for the case's own values that the paper prints; the names of those to fold away."""
         incident = self.statement.incident
-        if incident.status != IncidentStatus.OPEN or incidents_of(self.statement)[1:]:
+        if incident.status != IncidentStatus.OPEN:
             return ()
-        # The cause of a case that is to be published is changed on its own form, which asks about names.
         columns = [name for key, name in COLUMNS.items() if key in keys and f"text_{key}" not in self.fields]
-        columns = [name for name in columns if name != "cause" or incident.publication not in PUBLISHING]
         if "text_secondary_damage" not in self.fields:
             columns += ["secondary_damage", "secondary_damage_note"]
         folded = [f"fact_{name}" for name in columns]
@@ -304,10 +319,8 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
             folded = ["fact_recovery", "fact_recovery_note", *folded]
         if "data_items" in columns:
             folded.insert(folded.index("fact_data_items") + 1, ANSWER)
-        if self.statement.law and (incident.has_private_note or incident.public_summary):
-            columns.append("summary")  # in view: only the Commission reads the department's own words
-        harms = list(HARMS) if self.statement.law else []
-        for name in (*harms, "recovery", "recovery_note", *columns):
+        columns.append("summary")  # in view: only the Commission reads the department's own words
+        for name in (*HARMS, "recovery", "recovery_note", *columns):
             column = Incident._meta.get_field(name)
             options: dict[str, Any] = {"widget": area(2), "validators": column.validators}
             if column.choices:
@@ -327,9 +340,6 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
     def clean(self) -> dict[str, Any]:
         """An unreadable line of the course of events, and measures without a day."""
         given = super().clean()
-        names = [name for figure in given.get("quantities", ()) for name in names_in(figure.of_what)]
-        if names and self.statement.incident.publication in PUBLISHING:
-            self.add_error("persons", f"「{names[0]}」は名前のようです。除くか、「事故を編集」で入力してください。")
         if (done_on := given.get("measures_done_on")) and done_on > timezone.localdate():
             self.add_error("measures_done_on", "完了日が未来の日付です。未実施の場合は、実施期限に入力してください。")
         is_dated = done_on or given.get("open_measures")
@@ -392,16 +402,10 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
         return NOT_STATED if (self.statement.kind, key) == (StatementKind.PROMPT, "contractor") else TO_FILL
 
     def _ask(self, section: StatementSection, *, is_fact: bool) -> None:
-        name = section.heading or UNHEADED.get(section.key, "本文")
+        name = label_of(section)
         hint = _HELP.get(section.key) or _HINTS.get(Style(section.style), "")
         if is_fact:
             hint = f"{_FACT_HELP.get(section.key) or _HELP.get(section.key, '')}"
-            is_public = section.key == "cause" and is_published(self.statement.incident)
-            hint += "公表内容の訂正が必要になります。" if is_public else ""
-        if is_fact and section.key in MEASURES and "再発防止" not in name:  # a letter heads them 今後の対応
-            name = f"再発防止策（{name}）"
-        if self._is_letters_own(section):
-            hint = "この通知文だけに記載します。"
         if is_fact and section.key == "secondary_damage":
             self.fields["secondary_damage"] = forms.ChoiceField(
                 label="二次被害", choices=SecondaryDamage, required=False, widget=forms.RadioSelect

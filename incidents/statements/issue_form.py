@@ -5,8 +5,9 @@ from typing import Any
 from django import forms
 
 from incidents.duties.forms.tellings import MOST_PERSONS
-from incidents.models import LEAK_REPORTS, Reach, Statement
+from incidents.models import LEAK_REPORTS, Reach, Statement, StatementStatus
 from incidents.statements.paper_kind import RECIPIENTS
+from incidents.statements.paper_names import doubtful_words
 from incidents.statements.recipients import notice_recipients
 from nerima_core.web.forms import CaseForm
 
@@ -24,6 +25,9 @@ class IssueForm(CaseForm):
         super().__init__(*args, **kwargs)
         if statement.kind in RECIPIENTS:
             self._ask_about_telling(statement)
+        if statement.status == StatementStatus.DRAFT and (words := "」「".join(doubtful_words(statement))):
+            label = f"「{words}」は、氏名や、伏せるべき学校名ではない"
+            self.fields["names_checked"] = forms.BooleanField(label=label, required=False)
 
     def _ask_about_telling(self, statement: Statement) -> None:
         is_report = statement.kind in LEAK_REPORTS

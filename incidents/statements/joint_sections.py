@@ -47,21 +47,6 @@ def one_after_another(
     return [*opening, *cases, *ending]
 
 
-def section_by_section(
-    drafts: Sequence[Sequence[Drafted]], titles: Sequence[str], own_keys: Collection[str]
-) -> list[Drafted]:
-    """Join them as releases up to 0.7.0 did, for such a draft or its correction: each section has all incidents."""
-    sections = []
-    for versions in zip(*drafts, strict=True):
-        if versions[0].key not in own_keys:
-            sections.append(_shared(versions))
-            continue
-        numbered = enumerate(zip(titles, versions, strict=True), 1)
-        parts = [f"{_label(number, title)}\n{section.text}" for number, (title, section) in numbered if section.text]
-        sections.append(replace(versions[0], text="\n".join(parts)))
-    return sections
-
-
 def _of_incident(sections: Sequence[Drafted], number: int, title: str) -> Iterator[Drafted]:
     for section in sections:
         if section.key == "overview":

@@ -6,18 +6,17 @@ from incidents.statements.facts import Facts
 from nerima_core.common.wareki import format_date
 
 DONE = "（実施済み）"  # the past tense would misstate a practice that goes on
-NOTE = re.compile("（(実施者：.*|実施済み)）$")  # as a letter or a release has it
+NOTE = re.compile("（(実施者：.*|実施済み)）$")  # as a letter or a release of 1.0.0 has it
 _STATE = re.compile("（(実施済み|期限：[^）]*)）|、(実施済み|期限：[^）]*)(?=）)")
 
 
 def measure_note(facts: Facts, text: str) -> str:
-    """Only the Commission is given the 期限. To anybody else it would be a promise that nobody has made."""
     parts = []
     if maker := facts.measure_makers.get(text):
         parts.append(f"実施者：{maker}")
     if text in facts.done_measures:
         parts.append("実施済み")
-    elif facts.law and (due_on := facts.measure_days.get(text)):
+    elif due_on := facts.measure_days.get(text):
         parts.append(f"期限：{format_date(due_on)}")
     return f"（{'、'.join(parts)}）" if parts else ""
 

@@ -12,16 +12,17 @@ from incidents.audiences.messages import COMMISSION
 from incidents.audiences.updates import changes_since
 from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, StatementKind
 from incidents.models.tellings import WRITTEN_TO_BEFORE, Audience, Means, Reach, ReportKind, Telling
+from incidents.outward import companions, drafts
+from incidents.outward import services as outward
+from incidents.outward.composition import ANNOUNCED, announced_on
 from incidents.publication.postings import replacement_note
 from incidents.publication.services.postings import post_announced, post_correction, take_down_outdated
 from incidents.publication.services.publishing import is_published, publish_announced, published_with
-from incidents.publication.wording import FOR_OUTSIDE, is_bare, public_words
 from incidents.statements import form_items, services, typed_texts
 from incidents.statements.cautions import cautions_of
-from incidents.statements.changes import DATE_SECTION, changes_of, dated, facts_day, head_facts
-from incidents.statements.checks import behind_the_facts, finished_page, known_day
+from incidents.statements.changes import changes_of, dated, facts_day, head_facts
+from incidents.statements.checks import finished_page, known_day
 from incidents.statements.joint_releases import incidents_of
-from incidents.statements.merging import refreshed
 from incidents.statements.recipients import notice_recipients
 from incidents.statements.report_contacts import contact_for, is_left_report
 from nerima_core.common.repeated_reads import read_once
@@ -88,10 +89,13 @@ class Statements(PaperKind):
         return changes_of(row, dispatch, facts_day(row, dispatch))
 
     def changes_since_issue(self, row: Statement) -> list[ChangedFact]:
-        return changes_since(row)
+        return changes_since(row) if row.law else drafts.changes_since_issue(row)
 
     def take_facts(self, row: Statement, on: date, actor: Actor) -> None:
-        services.take_facts(row, actor)
+        if row.law:
+            services.take_facts(row, actor)
+        else:
+            outward.remake(row, actor)
 
     def refresh_url(self, row: Model, dispatch: Dispatch) -> str:
         return reverse("redraft_section", args=[vars(row)["incident_id"], row.pk])
@@ -101,21 +105,27 @@ class Statements(PaperKind):
 
     def dated_page(self, row: Statement, options: Options) -> str:
         """A press release repeats its date in a section."""
-        behind = {section.key: section for section in behind_the_facts(row)}
         sections = [copy(section) for section in row.sections.all()]
         for section in sections:
-            if section.key == DATE_SECTION and DATE_SECTION in behind:
-                section.text = refreshed(section, vars(behind[DATE_SECTION])["now"])
+            if section.key == ANNOUNCED and section.text == section.drafted:
+                section.text = announced_on(row.paper_day)
         return finished_page(row, sections)
 
     def require_ready(self, row: Any, options: Options, on: date, actor: Actor) -> None:
         services.require_ready(row, on, actor)
 
+    def bundle(self, row: Statement) -> list[Statement]:
+        return companions.bundle_of(row)
+
+    def to_submit(self, row: Statement) -> list[Statement]:
+        papers = companions.bundle_of(row)
+        return papers if len({paper.account_version_id for paper in papers}) == 1 else [row]
+
+    def issued_lead(self, row: Statement) -> Dispatch | None:
+        return companions.issued_lead(row)
+
     def cautions(self, row: Any) -> Iterator[str]:
         yield from cautions_of(row)
-        uses_summary = row.kind in (*FOR_OUTSIDE, StatementKind.COUNCIL_REPORT)
-        if uses_summary and any(is_bare(public_words(incident)) for incident in incidents_of(row)):
-            yield "事故の対外的な概要が定型文のままです。何があったかが伝わる文になっているか、確認してください。"
         if row.kind == StatementKind.NOTICE and (count := notice_recipients(row)[2]):
             yield f"この通知の対象は{count:,}人です。実際に送付した人数は、発出のときに記録します。"
 
@@ -123,7 +133,9 @@ class Statements(PaperKind):
         return known_day(row.incident).start or date.min
 
     def layout_use(self, row: Statement, options: Options) -> LayoutUse | None:
-        return typed_texts.layout_use(row)
+        if row.status != PaperStatus.DRAFT:
+            return None
+        return typed_texts.layout_use(row) if row.law else drafts.layout_use(row)
 
     def may_go_first(self, row: Any) -> bool:
         """A 確報 that has left can only be approved afterwards."""
@@ -154,7 +166,7 @@ class Statements(PaperKind):
         if dispatch.options.get("posts"):
             return "送付を登録すると、この続報の全文を公表ページに掲載します。"
         if dispatch.options.get("publishes") and published_with(row):
-            return "送付日を公表日として、対外的な概要を公表ページにも掲載します。掲載は取り消せません。"
+            return "送付日を公表日として、対外説明の概要を公表ページにも掲載します。掲載は取り消せません。"
         if dispatch.replaces_id:
             return replacement_note(row)
         if row.kind in LEAK_REPORTS and not dispatch.sent_on:
@@ -167,7 +179,8 @@ class Statements(PaperKind):
         return ""
 
     def draft_correction(self, row: Any, sentence: str, on: date, actor: Actor) -> Any:
-        return services.draft_correction(row, sentence, on, actor)
+        correct = services.draft_correction if row.law else outward.draft_correction
+        return correct(row, sentence, on, actor)
 
     def marks(self, keys: Collection[int]) -> dict[int, str]:
         cancelled = Statement.objects.filter(pk__in=keys, incident__status=IncidentStatus.CANCELLED)
@@ -208,9 +221,6 @@ def _note_telling(row: Any, dispatch: Dispatch, actor: Actor, action: str) -> No
     if (reach := (row.coverage or {}).get("reach")) in WRITTEN_TO_BEFORE:
         given["name"] = Reach(reach).label
     telling = telling or contact_for(row, day) or Telling(**given, **RECIPIENTS[row.kind])
-    if dispatch.way not in ("", telling.means):  # the line for outsiders names the means
-        telling.public_text = ""
-        telling.is_worded = False
     telling.store_as(actor, action="edit_tellings", told_on=PartialDate.of(day), means=dispatch.way or telling.means)
     if dispatch.options.get("telling") != telling.pk:
         dispatch.options = {**dispatch.options, "telling": telling.pk}

@@ -4,6 +4,7 @@ from django.core.exceptions import ValidationError
 from django.utils import timezone
 
 from incidents.audiences.messages import logs_of
+from incidents.audiences.sequels import sequel_readers
 from incidents.duties.groups import Groups
 from incidents.duties.standing import duties_of
 from incidents.models import Certainty, Incident, Reach, Statement
@@ -33,7 +34,7 @@ def notice_recipients(statement: Statement) -> tuple[Groups, str, int | None]:
 def _sequel_readers(incident: Incident) -> int:
     """Count those to whom a further letter is news; 0 where a notice was not counted."""
     log = logs_of((incident.pk,))[incident.pk]
-    sizes = [size for _, size in log.sequel_readers(log.present_account(incident))]
+    sizes = [size for _, size in sequel_readers(log, incident)]
     return sum(sizes) if all(sizes) else 0
 
 

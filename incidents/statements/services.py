@@ -23,15 +23,16 @@ from incidents.models import (
     StatementStatus,
 )
 from incidents.models.statements import PROMPT_MARK, SEQUEL_MARK, WORDING_EDITION
+from incidents.outward import drafts
+from incidents.outward.composition import ANNOUNCED, announced_on, is_part
 from incidents.publication.postings import PAPER_CORRECTED
 from incidents.publication.services.postings import take_down_outdated
 from incidents.publication.services.publishing import require_not_held
 from incidents.statements import form_items
-from incidents.statements.changes import DATE_SECTION, changes_of, facts_day, head_facts
+from incidents.statements.changes import changes_of, facts_day, has_left, head_facts
 from incidents.statements.checks import (
     WrongPaperDay,
     behind_the_facts,
-    drafted_from,
     drafted_now,
     has_letterhead,
     later_sections,
@@ -44,16 +45,14 @@ from incidents.statements.checks import (
     section_of,
     sections_to_edit,
     undecided_heads,
-    wording_of,
 )
 from incidents.statements.contacts import without_leavers
 from incidents.statements.coverage import addressed_by
-from incidents.statements.facts import facts_of
 from incidents.statements.files import NOTICE, STATEMENT
 from incidents.statements.joint_releases import incidents_of
-from incidents.statements.joint_sections import layout_key
 from incidents.statements.merging import refreshed
 from incidents.statements.notice_keys import give_key
+from incidents.statements.paper_names import require_no_names
 from incidents.statements.report_contacts import departure_options
 from incidents.statements.sheets import code_of
 from nerima_core.common.wareki import format_date
@@ -93,22 +92,24 @@ class SectionRefused(DomainError):
     """作れない節: what the facts give does not fit into a section."""
 
     def __init__(self, section: StatementSection, refusal: ValidationError) -> None:
-        super().__init__(f"「{section}」を事故の内容から作成できません。{''.join(refusal.messages)}")
+        super().__init__(f"「{section}」を作成できません。{''.join(refusal.messages)}")
 
 
 def compose_statement(
     incident: Incident, *, kind: str, law: str, paper_day: date, others: Iterable[Incident] = ()
 ) -> Statement:
-    """Unsaved, with the title and issuer that the facts give. Raises NoLayout."""
+    """Unsaved, with the title and issuer that the facts or the account give. Raises NoLayout, AccountNotReady."""
     row = Statement(incident=incident, kind=kind, law=law, paper_day=paper_day, has_particulars=True)
     row.wording_edition = WORDING_EDITION
-    head = {
-        fact.name: fact.value for fact in head_facts(row, [facts_of(one, paper_day) for one in (incident, *others)])
-    }
+    if law:
+        head = {fact.name: fact.value for fact in head_facts(row)}
+    else:
+        row.account_version = drafts.version_for(incident, kind)
+        head = drafts.head_of(row, drafts.subjects_of(row, [incident, *others]))
     row.title, row.issuer = head["title"], head["issuer"]
-    if not others and sequels.is_sequel(row):
+    if sequels.is_interim(row):
         row.title = sequels.sequel_title(row.title)
-        row.is_interim_report = kind == StatementKind.PROMPT
+        row.is_interim_report = True
     if has_letterhead(row):
         row.seal, row.receipt_number = NO_SEAL, incident.receipt_number
     return row
@@ -144,19 +145,19 @@ def draft_statement(
         require_known(one, paper_day)
     row = compose_statement(**given, others=incidents[1:])
     row.token, row.is_voluntary = token, is_voluntary
-    wording, facts = wording_of(row), [facts_of(one, paper_day) for one in incidents]
-    if wording.get("letterhead"):
+    sections = sections_to_edit(row) if law else drafts.new_sections(row, drafts.subjects_of(row, incidents))
+    if has_letterhead(row):
         row.receipt_number = receipt_number_of(incident, actor, "draft_statement")
     give_key(row)
     row.full_clean()
     row.save_as(actor, action="draft_statement")
     for other in incidents[1:]:
-        JointIncident(statement=row, incident=other).save_as(actor, action="draft_statement")
-    for place, one in enumerate(drafted_from(facts, row, wording)):
-        section = section_of(row, one)
+        joint = JointIncident(statement=row, incident=other, account_version=drafts.version_for(other, kind))
+        joint.save_as(actor, action="draft_statement")
+    for place, section in enumerate(sections):
+        section.statement = row  # it has its key only now
         section.position = place
-        _check_section(section)
-        section.save_as(actor, action="draft_statement")
+        save_section(section, actor, "draft_statement")
     approvals.note_facts(row.PAPER_KIND, row, actor=actor, action="draft_statement")
     return row
 
@@ -183,6 +184,7 @@ def edit_statement(
     """
     row = _locked(statement, actor, "edit_statement")
     row.check_lock(lock)
+    _require_account_kept(row, title, words)
     if paper_day != row.paper_day:
         for incident in incidents_of(row):
             require_known(incident, paper_day)
@@ -206,15 +208,40 @@ def edit_statement(
             section.is_asked, section.follow_up_on = is_open
             (section.heading, section.text), section.position = given, place
             section.store_as(actor, action="edit_statement")
+    redate(row, actor, "edit_statement")
     approvals.void(Statement.PAPER_KIND, row, actor=actor, action="edit_statement")
     if is_current:  # the issuer of the new day is no changed fact
         approvals.note_facts(row.PAPER_KIND, row, actor=actor, action="edit_statement")
     return row
 
 
+def _require_account_kept(row: Statement, title: str, words: Mapping[str, Words]) -> None:
+    """A name that is taken out of a release must be gone from the public page too, so only a letter rewords a part."""
+    if row.law or row.kind == StatementKind.NOTICE:
+        return
+    parts = [section for section in drafts.standing_sections(row) if is_part(section.key) and section.key in words]
+    if title != row.title or any(words[section.key].text != section.text for section in parts):
+        raise DomainError("この書類では、対外説明の文は言い換えられません。対外説明を改めて、確定してください。")
+
+
+def redate(row: Statement, actor: Actor, action: str) -> None:
+    """A release repeats its date in a section."""
+    for section in row.sections.filter(key=ANNOUNCED, is_removed=False):
+        if section.text == section.drafted != (day := announced_on(row.paper_day)):
+            section.store_as(actor, action=action, text=day, drafted=day)
+
+
+def take_versions(row: Statement, actor: Actor, action: str) -> None:
+    """Let an outward draft name the present versions. The caller saves `row`. Raises AccountNotReady."""
+    row.account_version = drafts.version_for(row.incident, row.kind)
+    for joint in row.joint.select_related("incident"):
+        if (version := drafts.version_for(joint.incident, row.kind)).pk != joint.account_version_id:
+            joint.store_as(actor, action=action, account_version=version)
+
+
 @transaction.atomic
 def redraft_section(statement: Statement, *, key: str, actor: Actor) -> Statement:
-    """事故の内容から再作成: the text of one section anew; what was typed there stays in the history.
+    """事故の内容から再作成: the text of one section of a report anew; what was typed there stays in the history.
 
     Raises NoLongerDraft, NoSuchSection, SectionRefused.
     """
@@ -227,8 +254,7 @@ def redraft_section(statement: Statement, *, key: str, actor: Actor) -> Statemen
     row.save_as(actor, action="redraft_section")
     approvals.void(Statement.PAPER_KIND, row, actor=actor, action="redraft_section")
     section.text = section.drafted = now.text
-    _check_section(section)
-    section.save_as(actor, action="redraft_section")
+    save_section(section, actor, "redraft_section")
     return row
 
 
@@ -243,7 +269,7 @@ def refresh_statement(statement: Statement, *, on: date, actor: Actor) -> Statem
 
 
 def take_facts(statement: Statement, actor: Actor) -> None:
-    """For `refresh_dispatch`. Raises NoLongerDraft, OtherLayout, SectionRefused."""
+    """For `refresh_dispatch`, of a report. Raises NoLongerDraft, OtherLayout, SectionRefused."""
     row = _locked(statement, actor, "redraft_section")
     dispatch = _dispatch(row)
     day = facts_day(row, dispatch)
@@ -259,16 +285,10 @@ def take_facts(statement: Statement, actor: Actor) -> None:
             setattr(row, fact.name, renewed.replace(PROMPT_MARK + SEQUEL_MARK, SEQUEL_MARK))
     row.check_lock(row.lock)  # whoever has the sheet open sees that it changed
     row.store_as(actor, action="refresh_dispatch")
-    take_sections(row, actor, "refresh_dispatch")
-
-
-def take_sections(row: Statement, actor: Actor, action: str, only: str = "") -> None:
-    """Merge the present facts into the sections of a locked draft, or `only` into those of one key."""
-    for section in (part for part in behind_the_facts(row) if only in ("", layout_key(part.key))):
+    for section in behind_the_facts(row):
         now = vars(section)["now"]
         section.text, section.drafted = refreshed(section, now), now
-        _check_section(section)
-        section.save_as(actor, action=action)
+        save_section(section, actor, "refresh_dispatch")
 
 
 def set_day(row: Statement, day: date) -> None:
@@ -301,21 +321,23 @@ def issue_statement(
     reach: str = "",
     publishes: bool = False,
     posts: bool = False,
+    names_checked: bool = False,
 ) -> Statement:
     """書類の発出: the sheet as it stands is kept as PDF and never changes again; `on` is today.
 
     `records_telling`: the recipient of a 速報, 確報 or 本人通知 is listed once it is sent. A 本人通知 goes to `persons`
     of the group `reach`. Raises NoLongerDraft, StaleEdit, WrongPaperDay, NotOwed, NotJoinable, Incomplete, Unfilled,
-    PartsMissing, NamesStaff, FactsChanged, HeadsUndecided, NotApproved, MissingGlyphs, and ValidationError for an
-    impossible day or more `persons` than the group has.
+    PartsMissing, NamesStaff, LooksLikeName, AccountNotReady, FactsChanged, HeadsUndecided, NotApproved, MissingGlyphs,
+    and ValidationError for an impossible day or more `persons` than the group has.
     """
     row = _locked(statement, actor, "issue_statement")
     row.check_lock(lock)
-    _require_fit(row, on)
+    _require_fit(row, on, names_checked=names_checked, is_new=particulars.sent_on is None)
+    if row.account_version_id and not has_left(row, _dispatch(row)):  # a later version may read the same
+        take_versions(row, actor, "issue_statement")
     _require_nothing_later(row, particulars.sent_on, on)
     if row.kind == StatementKind.NOTICE:
         row.coverage = addressed_by(row, persons, reach)
-    drafted_day = row.paper_day
     issued_on = particulars.sent_on or on
     departure = departure_options(row, particulars)
     with issues.issue(row.PAPER_KIND, row, on=on, actor=actor, particulars=particulars) as dispatch:
@@ -324,8 +346,7 @@ def issue_statement(
             dispatch.options["publishes"] = True
         if posts:  # its sending then puts it on the public page
             dispatch.options["posts"] = True
-        if row.paper_day != drafted_day:
-            take_sections(row, actor, "issue_statement", only=DATE_SECTION)
+        redate(row, actor, "issue_statement")
         for section in (part for part in row.sections.all() if part.is_left_out and not part.is_removed):
             section.store_as(actor, action="issue_statement", is_removed=True)
         row.status, row.issued_on = StatementStatus.ISSUED, issued_on
@@ -349,12 +370,13 @@ def _require_nothing_later(row: Statement, left_on: date | None, on: date) -> No
 
 
 def require_ready(statement: Statement, on: date, actor: Actor) -> None:
-    """Raise as `issue_statement` would today, or on the later day that the paper bears."""
+    """Raise as `issue_statement` would today, or on the later day that the paper bears. Names are confirmed then."""
     day = max(on, statement.paper_day)
-    _require_fit(_locked(statement, actor, "issue_statement"), day)
+    _require_fit(_locked(statement, actor, "issue_statement"), day, names_checked=True, is_new=True)
 
 
-def _require_fit(row: Statement, on: date) -> None:
+def _require_fit(row: Statement, on: date, *, names_checked: bool, is_new: bool) -> None:
+    """A paper that has left already is recorded even while the account is 要見直し."""
     require_not_held(row)
     row.is_voluntary = require_owed(row.incident, row.kind, row.law, is_voluntary=row.is_voluntary)
     incidents = incidents_of(row)
@@ -363,12 +385,16 @@ def _require_fit(row: Statement, on: date) -> None:
         require_known(incident, row.paper_day)
     if row.paper_day > on:
         raise WrongPaperDay(f"発出日（{format_date(on)}）まで")
+    if is_new and not row.law:
+        drafts.require_current(row)
     require_fit(row)
+    require_no_names(row, names_checked=names_checked)
     if refusal := undecided_heads(row, on):
         raise refusal
     if found := _changes(row, facts_day(row, _dispatch(row))):
         raise FactsChanged(found)
-    require_same_figures(row)
+    if row.law:
+        require_same_figures(row)
 
 
 @transaction.atomic
@@ -378,8 +404,8 @@ def drop_statement(statement: Statement, *, reason: str, actor: Actor) -> Statem
     return issues.drop(row, actor=actor, action="drop_statement", reason=reason)
 
 
-def draft_correction(old: Statement, sentence: str, on: date, actor: Actor) -> Statement:
-    """For `correct_dispatch`: a paper of today with the words of `old`. Raises DomainError, OtherLayout."""
+def begin_correction(old: Statement, on: date, actor: Actor) -> Statement:
+    """A paper of today like `old`, without sections. Raises DomainError, OtherLayout."""
     if old.incident.status == IncidentStatus.CANCELLED:
         require_owed(old.incident, old.kind, old.law)
     elif old.incident.status != IncidentStatus.OPEN:
@@ -398,13 +424,18 @@ def draft_correction(old: Statement, sentence: str, on: date, actor: Actor) -> S
     row.store_as(actor, action="draft_statement")
     for other in incidents_of(old)[1:]:
         JointIncident(statement=row, incident=other).save_as(actor, action="draft_statement")
-    opening = [StatementSection(key="replaces", text=sentence)]
-    changed = sequels.sequel_text(row, incidents_of(old), is_correction=True)
-    opening += [section_of(row, section) for section in later_sections(row, changed)]
+    return row
+
+
+def draft_correction(old: Statement, sentence: str, on: date, actor: Actor) -> Statement:
+    """For `correct_dispatch`: a report with the words of `old`."""
+    row = begin_correction(old, on, actor)
+    opening = [StatementSection(key=drafts.REPLACES, text=sentence)]
+    opening += [section_of(row, section) for section in later_sections(sequels.sequel_text(row, old.incident))]
     copied = old.sections.filter(is_removed=False).exclude(key__in=[section.key for section in opening])
     for place, section in enumerate([*opening, *copied]):
         words = {name: getattr(section, name) for name in _COPIED}
-        if row.law and section.key == "contact":
+        if section.key == "contact":
             words["text"] = without_leavers(section.text)
         StatementSection(statement=row, position=place, **words).save_as(actor, action="draft_statement")
     inherit_facts(Statement.PAPER_KIND, old, row, actor)
@@ -420,11 +451,13 @@ def inherit_facts(kind: str, old: Model, new: Model, actor: Actor) -> None:
         dispatch.save_as(actor, action="correct_dispatch")
 
 
-def _check_section(section: StatementSection) -> None:
+def save_section(section: StatementSection, actor: Actor, action: str) -> None:
+    """Raises SectionRefused."""
     try:
         section.full_clean()
     except ValidationError as refusal:
         raise SectionRefused(section, refusal) from refusal
+    section.save_as(actor, action=action)
 
 
 def _locked(statement: Statement, actor: Actor, action: str) -> Statement:

@@ -1,61 +1,16 @@
-"""The lines that papers print for the contacts (報告・通知先): their fields, or a line that the office ticks."""
+"""The lines that a report to the Commission prints for the contacts with the persons."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from copy import copy
 
-from incidents.audiences.messages import COMMISSION
 from incidents.duties.standing import duties_of
-from incidents.models import ActorKind, Audience, Means, Reach, Telling
-from incidents.models.tellings import WRITTEN_TO_BEFORE, ReportKind
+from incidents.models import Audience, Reach, Telling
+from incidents.models.tellings import WRITTEN_TO_BEFORE
 from incidents.statements.facts import Facts
 from incidents.timeline import printed_rows
 from incidents.timeline.printed_rows import Entry
 from nerima_core.common.wareki import PartialDate
 from nerima_core.dispatches.models import Way
-
-_ADDRESSEES: dict[str, str] = {Audience.PERSONS: "対象の方", Audience.OTHER: "関係者"}
-_BY_MEANS: dict[str, str] = {
-    Means.LETTER: "{}に文書で",
-    Means.VISIT: "{}を訪問して",
-    Means.PHONE: "{}に電話で",
-    Means.MAIL: "{}に電子メールで",
-    Means.MEETING: "{}に会議で",
-    Means.WEB: "{}にホームページで",
-    Means.FORM: "{}に報告フォームで",
-}
-
-
-def offered_line(telling: Telling, others: Iterable[Telling] = ()) -> str:
-    """Return what the office may tick for outsiders. The department's own words may identify somebody.
-
-    `others` are the contacts that are offered with it.
-    """
-    addressee = _ADDRESSEES.get(telling.audience, telling.get_audience_display())
-    if telling.is_commission:
-        addressee = COMMISSION
-    if telling.persons:
-        addressee += f"（{telling.persons:,}名）"
-    if telling.reach == Reach.UNDELIVERED:
-        return f"{addressee}への通知が不達"
-    maker = f"{telling.get_made_by_display()}が、" if telling.made_by not in ("", ActorKind.WARD) else ""
-    return maker + _BY_MEANS.get(telling.means, "{}に").format(addressee) + _deed(telling, others)
-
-
-def _deed(telling: Telling, others: Iterable[Telling]) -> str:
-    if telling.report_kind == ReportKind.PROMPT and any(_is_earlier_report(other, telling) for other in others):
-        return "追加の報告を提出"
-    if telling.report_kind:
-        return f"{telling.get_report_kind_display()}を提出"
-    # Never 通知: the line outlasts an added item, after which these persons no longer count as notified.
-    # The line of a letter that was issued here has its group as its name.
-    is_repeat = any(telling.reach == reach or telling.name == reach.label for reach in WRITTEN_TO_BEFORE)
-    return "再度連絡" if is_repeat else "連絡"
-
-
-def _is_earlier_report(other: Telling, report: Telling) -> bool:
-    if not other.report_kind or other.incident_id != report.incident_id:
-        return False
-    return bool(other.told_on.end and report.told_on.start and other.told_on.end < report.told_on.start)
 
 
 def reported_lines(facts: Facts) -> list[str]:

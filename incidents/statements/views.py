@@ -1,57 +1,62 @@
 """事故の書類のページ: drafted, read, edited, issued, compared; and their panel on the page of the case."""
 
+from copy import copy
 from datetime import date
 from typing import Any
 
 from django import forms
 from django.contrib import messages
+from django.db import transaction
 from django.db.models import prefetch_related_objects
 from django.http import Http404, HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, redirect, render
-from django.urls import reverse
+from django.shortcuts import redirect, render
 from django.utils.decorators import method_decorator
 from django.utils.functional import cached_property
 from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_GET
 
+from incidents.account.standing import AccountNotReady
+from incidents.account.versions import OUTWARD_KINDS
 from incidents.cases.step_parts import paper_url
-from incidents.cases.views.answering import LIST_PAGE, IncidentFormView, find_incident
+from incidents.cases.views.answering import IncidentFormView, find_incident
 from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, StatementKind, StatementStatus
+from incidents.outward import drafts
+from incidents.outward.views import WritePaperView
 from incidents.publication.postings import is_postable_sequel, possible_names
 from incidents.publication.services.publishing import published_with
-from incidents.publication.wording import FOR_OUTSIDE, is_bare, public_words
 from incidents.statements import completeness, departures, form_items, services
 from incidents.statements.cautions import cautions_of
 from incidents.statements.changes import changes_of, has_left
 from incidents.statements.checks import (
     NotJoinable,
+    finished_page,
     has_letterhead,
     missing_parts,
-    needs_wording,
     sections_to_edit,
     undecided_heads,
 )
 from incidents.statements.comparison import compare
 from incidents.statements.completion import complete_statement, rewrite_statement, unlisted_measures
+from incidents.statements.editors import DraftEditor, StatementView, find_statement
 from incidents.statements.forms import CompleteStatementForm, DraftStatementForm, StatementForm
 from incidents.statements.issue_form import IssueForm
 from incidents.statements.joint_releases import incidents_of, readable
 from incidents.statements.left_report_form import LeftReportForm
 from incidents.statements.paper_kind import CANCELLED, STATEMENTS
+from incidents.statements.report_previews import completed
 from incidents.statements.sheets import code_of
 from nerima_core.common.explicit_answers import yes_or_no
 from nerima_core.common.repeated_reads import shares_reads
 from nerima_core.common.views import go_to
+from nerima_core.dispatches.desk import CHANGE
 from nerima_core.dispatches.forms import ISSUING, LEFT
-from nerima_core.dispatches.models import Mode, approval_mode
-from nerima_core.dispatches.numbers import show_last_number
+from nerima_core.dispatches.models import Mode
 from nerima_core.dispatches.services.approvals import Standing
 from nerima_core.dispatches.steps import SUBMIT
 from nerima_core.dispatches.views.mixins import IssueMixin, SubmitMixin
-from nerima_core.history.casekeys import CaseKeyErased
 from nerima_core.organization import rules
 from nerima_core.organization.municipality import organ_name
-from nerima_core.web.editing import ActionView, ServiceFormView, ServiceView
+from nerima_core.web.editing import ActionView, ServiceFormView
 from nerima_core.web.forms import ReasonForm
 from nerima_core.web.obstacles import Obstacle
 from nerima_core.web.refusals import refuse_output
@@ -59,10 +64,6 @@ from nerima_core.web.sheets import sheet_html, sheet_pdf
 from nerima_core.web.word import sheet_word
 
 _ACTIONS = ["complete_statement", "edit_statement", "redraft_section", "issue_statement", "drop_statement"]
-_PAST_DAY = (
-    "過去の日付にはできません。既に送付した書類は、日付を戻して保存し、"
-    "事故のページの「既に報告した」または「既に送付した書類を登録」で、送付した日を入力してください。"
-)
 _LEFT_REPORT = (
     "つぎの画面で内容を確認して登録すると、報告済みになります。内容は、事故の記録から作成します。"
     "報告した後に人数、項目または原因が変わっている場合は、登録の後に「書類を作成」から続報を作成してください。"
@@ -94,7 +95,7 @@ class DraftStatementView(IncidentFormView):
     service = services.draft_statement
     heading = "書類の作成"
     submit_label = "下書き作成"
-    success_message = "事故の内容から下書きを作成しました。"
+    success_message = "下書きを作成しました。"
     error_fields = {NotJoinable: "others"}
     is_left = False
 
@@ -125,11 +126,20 @@ class DraftStatementView(IncidentFormView):
             return super().perform(form)
         return departures.begin_left_report(self.object, on=self.today, actor=self.user, **form.arguments())
 
+    def form_valid(self, form: Any) -> HttpResponse:
+        """A paper for outsiders begins with the account."""
+        kind = form.cleaned_data.get("kind")
+        try:
+            if kind in OUTWARD_KINDS:
+                drafts.version_for(self.object, kind)
+        except AccountNotReady as refusal:
+            messages.warning(self.request, f"{refusal}書類は、その後に作成します。")
+            return go_to(self.request, refusal.url)
+        return super().form_valid(form)
+
     def get_next_url(self, result: Any) -> Any:
-        """Its further steps are at the desk, which first asks for the wording of a paper for outside."""
-        if self.is_left:
-            return paper_url(result.incident, result)
-        return paper_url(result.incident, result) if needs_wording(result) or "lead_on" in self.request.POST else result
+        """Its further steps are at the desk."""
+        return paper_url(result.incident, result) if self.is_left or "lead_on" in self.request.POST else result
 
 
 @require_GET
@@ -138,7 +148,7 @@ class DraftStatementView(IncidentFormView):
 def view_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     """書類: the sheet as it prints, what it lacks, and which sections no longer agree with the facts."""
     try:
-        statement = _find(request, "view_statement", pk, number)
+        statement = find_statement(request, "view_statement", pk, number)
     except Http404:  # the notice of a joint release has the URL under its first incident, for every department
         joint = Statement.objects.issued().filter(pk=number, incident=pk).values("joint__incident")
         if own := rules.permitted(Incident.objects.filter(pk__in=joint), request.user, "view_statement").first():
@@ -159,6 +169,8 @@ def view_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
         "is_leak_report": statement.kind in LEAK_REPORTS,
         "mark": CANCELLED if statement.incident.status == IncidentStatus.CANCELLED else "",
         "cautions": cautions_of(statement),
+        "versions": drafts.versions_of(statement) if visible == incidents else [],
+        "former_words": drafts.former_words(statement) if is_draft else [],
         "unlisted": unlisted_measures(statement.sections.all()) if visible == incidents else [],
         "behind": STATEMENTS.changes_since_issue(statement) if visible == incidents and not is_draft else [],
     }
@@ -169,7 +181,7 @@ def view_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
 @_unkept
 def print_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     """書類の印刷: of an issued one the PDF that went out."""
-    statement = _find(request, "print_statement", pk, number)
+    statement = find_statement(request, "print_statement", pk, number)
     if statement.file_id:
         return go_to(request, "download_file", pk=statement.file_id)
     return _refusal(request, statement) or sheet_pdf(request, code_of(statement), statement, f"statement-{number}")
@@ -179,7 +191,7 @@ def print_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
 @_unkept
 def export_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     """The paper as a Word file."""
-    statement = _find(request, "export_statement", pk, number)
+    statement = find_statement(request, "export_statement", pk, number)
     author = organ_name(form_items.sender(statement))
     name = statement.kind_name
     return _refusal(request, statement) or sheet_word(code_of(statement), statement, name, author=author)
@@ -193,7 +205,7 @@ def _refusal(request: HttpRequest, statement: Statement) -> HttpResponse | None:
 @shares_reads
 def copy_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     """Each item of a 速報 or 確報 as plain text, to be copied into the Commission's web form."""
-    statement = _find(request, "copy_statement", pk, number)
+    statement = find_statement(request, "copy_statement", pk, number)
     if statement.kind not in LEAK_REPORTS:
         raise Http404
     is_draft = statement.status == StatementStatus.DRAFT
@@ -213,56 +225,43 @@ def copy_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     return render(request, "incidents/copy_statement.html", context)
 
 
-class StatementView(ServiceView):
-    """About the statement of the URL; the permission is asked about its case."""
+class ReportEditor(DraftEditor):
+    """Its route opens any other paper in that paper's one form."""
 
-    list_page = LIST_PAGE
-
-    def get_object(self) -> Statement:
-        return _find(self.request, self.url_name, **self.kwargs)
-
-
-class WordedStatementView(StatementView, ServiceFormView):
-    """Its page leads first to the desk, while nobody has said what happened."""
-
-    @cached_property
-    def paper_cautions(self) -> list[str]:
-        return cautions_of(self.object)
-
-    def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        row = self.object
-        is_draft = row.kind in (*FOR_OUTSIDE, StatementKind.COUNCIL_REPORT) and row.status == StatementStatus.DRAFT
-        if is_draft and is_bare(public_words(row.incident)) and not Standing.of(STATEMENTS, row).dispatch.approval:
-            return go_to(request, paper_url(row.incident, row))
-        return super().get(request, *args, **kwargs)
+    def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> Any:
+        if Statement.objects.filter(pk=kwargs["number"], law="").exists():
+            return WritePaperView.as_view()(request, *args, **kwargs)
+        return super().dispatch(request, *args, **kwargs)
 
 
-class EditStatementView(StatementView, ServiceFormView):
+class EditStatementView(ReportEditor):
     form_class = StatementForm
     heading = "書類の編集"
+    template_name = "incidents/draft_editor.html"
 
     def form_options(self) -> dict[str, Any]:
         return {"sections": sections_to_edit(self.object), "has_letterhead": has_letterhead(self.object)}
 
-    def get_form(self, form_class: Any = None) -> Any:
-        form = super().get_form(form_class)
-        show_last_number(form, "number", STATEMENTS, self.object)
-        return form
-
     def validate(self, form: Any) -> bool:
-        """A past date would give way to the day of issue unnoticed."""
-        if form.is_valid() and approval_mode() == Mode.IN_APPLICATION:
-            day = form.cleaned_data["paper_day"]
-            if day < self.today and day != self.object.paper_day:
-                form.add_error("paper_day", _PAST_DAY)
+        self.refuse_past_day(form)
         return bool(form.is_valid())
+
+    def preview(self, form: Any) -> str:
+        typed = form.cleaned_data if form.is_bound else {}
+        row, sections = copy(self.object), [copy(section) for section in sections_to_edit(self.object)]
+        for name in typed.keys() & {"title", "issuer", "number", "seal"}:
+            setattr(row, name, typed[name])
+        for section in sections:
+            section.heading = typed.get(f"heading_{section.key}", section.heading)
+            section.text = typed.get(f"text_{section.key}", section.text)
+        return finished_page(row, sections)
 
     def perform(self, form: Any) -> Statement:
         return rewrite_statement(self.object, on=self.today, actor=self.user, **form.arguments())
 
 
 @method_decorator(shares_reads, name="get")
-class CompleteStatementView(SubmitMixin, WordedStatementView):
+class CompleteStatementView(SubmitMixin, ReportEditor):
     paper_kind = Statement.PAPER_KIND
     form_class = CompleteStatementForm
     form_takes = {"statement": "object", "actor": "user"}
@@ -272,22 +271,8 @@ class CompleteStatementView(SubmitMixin, WordedStatementView):
     success_message = ""
     template_name = "incidents/complete_statement.html"
 
-    def get_form(self, form_class: type[CompleteStatementForm] | None = None) -> CompleteStatementForm:
-        form: CompleteStatementForm = super().get_form(form_class)
-        show_last_number(form, "number", STATEMENTS, self.object)
-        return form
-
-    @cached_property
-    def standing(self) -> Standing | None:
-        return Standing.of(STATEMENTS, self.object) if self.object.pk else None
-
-    @property
-    def has_left(self) -> bool:
-        return self.standing is not None and has_left(self.object, self.standing.dispatch)
-
-    def page_context(self, form: Any) -> dict[str, Any]:
-        fragment = sheet_html(code_of(self.object), self.object)
-        return {"statement": self.object, "fragment": fragment, "standing": self.standing}
+    def preview(self, form: Any) -> str:
+        return finished_page(*completed(self.object, form.arguments() if form.is_bound else {"texts": form.proposed}))
 
     def get_back_url(self) -> str:
         return self.object.incident.get_absolute_url()
@@ -296,18 +281,22 @@ class CompleteStatementView(SubmitMixin, WordedStatementView):
         if missing := missing_parts(result):
             parts = "、".join(f"{part.label}（{part.words}）" for part in missing)
             messages.warning(self.request, f"保存しました。発出するには、つぎの項目の入力が必要です：{parts}")
-        is_submitted = SUBMIT in self.request.POST and not missing and result.kind != StatementKind.PROMPT
-        route = "complete_statement" if missing else "issue_statement"
-        return self.get_back_url() if is_submitted else reverse(route, args=[result.incident_id, result.pk])
+        return self.url_after_writing(result)
 
 
 class RedraftSectionView(StatementView, ActionView):
     service = services.refresh_statement
-    success_message = "事故の最新の内容を反映しました。本文を確認してください。変更前の文は履歴に残ります。"
+    success_message = "最新の内容を反映しました。本文を確認してください。変更前の文は履歴に残ります。"
+
+    def get_next_url(self, result: Statement) -> Any:
+        """What the office had written is shown beside the form, to be copied."""
+        if result.law:
+            return result
+        return paper_url(result.incident, result) + (f"&{CHANGE}=1" if drafts.former_words(result) else "")
 
 
 @method_decorator(shares_reads, name="get")
-class IssueStatementView(IssueMixin, WordedStatementView):
+class IssueStatementView(IssueMixin, StatementView, ServiceFormView):
     paper_kind = Statement.PAPER_KIND
     form_class = IssueForm
     form_takes = {"statement": "object"}
@@ -322,30 +311,44 @@ class IssueStatementView(IssueMixin, WordedStatementView):
         form = super().get_form(form_class)
         if not self.standing.may_issue:
             return form
+        if self._unready_account:  # only a paper that has left gets this far, and it publishes nothing by itself
+            return form
         if published_with(self.object):
             # A page that was opened before 直ちに公表 was decided has not said so, and publishes nothing.
             form.fields["publishes"] = forms.BooleanField(widget=forms.HiddenInput, required=False, initial=True)
             if self.has_left:
                 form.fields[
                     "sent_on"
-                ].help_text += "この日を公表日として、対外的な概要を公表ページにも掲載します。掲載は取り消せません。"
+                ].help_text += "この日を公表日として、対外説明の概要を公表ページにも掲載します。掲載は取り消せません。"
         if is_postable_sequel(self.object, self.today):
             form.fields["posts"] = self._posting_question()
             form.fields["posts"].required = SUBMIT not in form.data
             form.needed = form.needed | {"posts"}
         return form
 
+    @cached_property
+    def _unready_account(self) -> str:
+        """Why nothing new can be issued."""
+        try:
+            if not self.object.law and self.object.status == StatementStatus.DRAFT:
+                drafts.require_current(self.object)
+        except AccountNotReady as refusal:
+            return str(refusal)
+        return ""
+
     def opens_as_left(self) -> bool:
         return super().opens_as_left() or has_left(self.object, self.standing.dispatch)
 
     def perform(self, form: Any) -> Any:
-        """Where the facts of the typed day were others, the text is composed anew and shown before it is kept."""
+        """Where the facts of the typed day were others, a report is composed anew and shown before it is kept."""
         day = self.particulars.sent_on
         if not (self.has_left and day and self._needs_facts_of(day)):
             return super().perform(form)
-        self.is_recomposed = True
+        self.is_recomposed = bool(self.object.law)
         way = self.particulars.way
-        return departures.note_departure(self.object, sent_on=day, means=way, on=self.today, actor=self.user)
+        with transaction.atomic():
+            draft = departures.note_departure(self.object, sent_on=day, means=way, on=self.today, actor=self.user)
+            return draft if self.is_recomposed else super().perform(form)
 
     def _needs_facts_of(self, day: date) -> bool:
         """An approval that was given here, and that the paper needs, is not voided on the way."""
@@ -390,6 +393,8 @@ class IssueStatementView(IssueMixin, WordedStatementView):
             "missing": missing_parts(statement) if statement.status == StatementStatus.DRAFT else [],
             "may": {"edit_statement"},
             "is_leak_report": statement.kind in LEAK_REPORTS,
+            "unready_account": "" if self.has_left else self._unready_account,
+            "former_words": drafts.former_words(statement) if statement.status == StatementStatus.DRAFT else [],
             "undecided": str(undecided_heads(statement, self.today) or ""),
         }
 
@@ -418,14 +423,3 @@ def compare_statements(request: HttpRequest, pk: int) -> HttpResponse:
         "sections": compare(one, other) if one and other else [],
     }
     return render(request, "incidents/compare_statements.html", context)
-
-
-def _find(request: HttpRequest, action: str, pk: int, number: int) -> Statement:
-    incident = find_incident(request, action, pk)
-    rows = readable(incident, request.user).with_dispatch().select_related("file", "key").prefetch_related("sections")
-    statement = get_object_or_404(rows, pk=number)
-    if statement.is_destroyed:
-        raise CaseKeyErased
-    if statement.incident_id == incident.pk:
-        statement.incident = incident
-    return statement

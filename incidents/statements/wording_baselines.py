@@ -20,7 +20,8 @@ from incidents.statements.checks import behind_the_facts
 from incidents.statements.joint_releases import incidents_of
 from incidents.statements.merging import CONFLICT, merged
 from nerima_core.dispatches import kinds
-from nerima_core.dispatches.models import Dispatch
+from nerima_core.dispatches.models import SUBMITTED, Dispatch
+from nerima_core.dispatches.services.approvals import note_facts
 from nerima_core.dispatches.services.rows import of_draft
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
@@ -30,18 +31,19 @@ from nerima_core.history.writing import SYSTEM
 def adopt_wording() -> None:
     """Make today's draft the baseline of each section whose facts have not changed.
 
-    A draft that somebody may have approved or sent keeps its text. Any other takes today's wording.
+    A draft that somebody may have approved or sent keeps its text. Any other report takes today's wording,
+    and any other outward paper is to be made anew from an account.
     """
     drafts = Statement.objects.filter(status=StatementStatus.DRAFT, wording_edition__lt=WORDING_EDITION)
     for draft in drafts.filter(key__erased_at=None):
-        try:
-            has_same_facts = _has_same_facts(draft)  # first, because it reads when a section was last written
-            _keep_remarks(draft)
-            sections = behind_the_facts(draft) if has_same_facts else []
-        except DomainError:  # it has no layout, which its own page says
-            sections = []
         dispatch = of_draft(kinds.get(Statement.PAPER_KIND), draft)
         keeps_text = is_fixed(dispatch) or has_left(draft, dispatch)
+        try:
+            sections = behind_the_facts(draft) if draft.law and _has_same_facts(draft) else []
+            if not draft.law and keeps_text and (dispatch.approval in SUBMITTED or _has_same_facts(draft)):
+                note_facts(draft.PAPER_KIND, draft, actor=SYSTEM, action="refresh_dispatch")
+        except DomainError:  # it has no layout, which its own page says
+            sections = []
         for section in sections:
             now = vars(section)["now"]
             text = merged(section.drafted, section.text, now)
@@ -53,13 +55,6 @@ def adopt_wording() -> None:
         draft.save_as(SYSTEM, action="redraft_section", reason=REASON)
 
 
-def _keep_remarks(draft: Statement) -> None:
-    """A letter's その他 was drafted from the incident's. Now it is the letter's own, so the text counts as typed."""
-    for section in draft.sections.filter(key="other", statement__kind=StatementKind.NOTICE).exclude(drafted=""):
-        section.drafted = ""
-        section.save_as(SYSTEM, action="redraft_section", reason=REASON)
-
-
 def _has_same_facts(draft: Statement) -> bool:
     moment = _last_compared(draft)
     if moment is None:
@@ -67,12 +62,7 @@ def _has_same_facts(draft: Statement) -> bool:
     incidents = incidents_of(draft)
     since = {"incident__in": incidents, "history_date__gt": moment}
     measures = Measure.history.filter(**since).exclude(action="report_measure")
-    if draft.kind == StatementKind.NOTICE:  # a letter stays true beside a further measure, and prints no timeline
-        written = [measures.exclude(history_type="+")]
-    elif draft.kind == StatementKind.PRESS_RELEASE and draft.incident.has_private_note:
-        written = [measures, TimelineEvent.history.filter(**since).exclude(history_type="+", public_text="")]
-    else:
-        written = [measures, TimelineEvent.history.filter(**since)]
+    written = [measures] if draft.kind == StatementKind.NOTICE else [measures, TimelineEvent.history.filter(**since)]
     if draft.law:
         written.append(Telling.history.filter(**since).exclude(history_user_id=None))  # the conversion has no user
     if any(rows.exists() for rows in written):

@@ -10,6 +10,7 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
+from incidents.account.standing import standing_of
 from incidents.cases.figures import parse
 from incidents.cases.services.reporting import accept_incident
 from incidents.cases.services.rows import count
@@ -49,7 +50,7 @@ from nerima_privacy.bench.timing import statements as asked
 from nerima_privacy.bench.visitors import Visitor
 from tests.dispatches.desk import dispatch_of
 from tests.ending import end_transaction
-from tests.incidents.factories import known, reported
+from tests.incidents.factories import confirmed, known, reported
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory, person
 from tests.printing.papers import fold, pages_of, text_of
@@ -90,9 +91,11 @@ def event(incident, day, text, **given):
 
 
 def drafted(incident=None, kind=StatementKind.COUNCIL_REPORT, law="", day=KNOWN):
-    return services.draft_statement(
-        incident or case(), kind=kind, law=law, paper_day=day, token=uuid.uuid4(), actor=SYSTEM
-    )
+    """An outward paper gets the account that it needs."""
+    incident = incident or case()
+    if not law and incident.status == IncidentStatus.OPEN and not standing_of(incident).is_ready(kind):
+        confirmed(incident)
+    return services.draft_statement(incident, kind=kind, law=law, paper_day=day, token=uuid.uuid4(), actor=SYSTEM)
 
 
 def texts(statement):
@@ -119,6 +122,8 @@ def issued(statement, on=KNOWN, *, means="", facts_checked=False, is_sent=True, 
     """The paper as it left on the day `on`: issued and sent today, or entered as having left before."""
     by = {"on": TODAY, "actor": SYSTEM}
     if facts_checked:
+        if not statement.law and standing_of(incident := Incident.objects.get(pk=statement.incident_id)).needs_review:
+            confirmed(incident)
         services.refresh_statement(statement, **by)
     statement.refresh_from_db()
     if statement.kind == StatementKind.NOTICE:
@@ -137,6 +142,8 @@ def complete(statement, answers_harm=True):
     if answers_harm and lacks_harm(statement):
         statement.incident.store_as(SYSTEM, action="edit_incident", leakage="yes")
         services.redraft_section(statement, key="overview", actor=SYSTEM)
+    if not statement.law:
+        return edited(statement)
     words = {key: text.replace("（記入してください）", "03-0000-0000") for key, text in texts(statement).items()}
     return edited(statement, **{key: "なし" if not text or text == "調査中" else text for key, text in words.items()})
 

@@ -6,8 +6,8 @@ from incidents.audiences.updates import changes_since
 from incidents.publication import postings
 from incidents.publication.forms.postings import NamesForm
 from incidents.publication.services import postings as services
+from incidents.statements.editors import StatementView
 from incidents.statements.sheets import code_of
-from incidents.statements.views import StatementView
 from nerima_core.web.editing import ServiceFormView
 from nerima_core.web.forms import ReasonForm, StepForm
 from nerima_core.web.sheets import sheet_html

@@ -51,7 +51,7 @@ class Client(test.Client):
             position = Link.objects.aggregate(last=Max("sequence", default=0))["last"]
         if user_id is None:
             return {}
-        tokens = {page_tokens.FIELD: page_tokens.new_token(page_tokens.Opening(position, ""))}
+        tokens = {page_tokens.FIELD: page_tokens.sign(page_tokens.new_opening(position), user_id)}
         route = _route(_step_url(url))
         if route and route.name in SHOWN:
             request = SimpleNamespace(user=SimpleNamespace(pk=user_id, trail_position=position))
@@ -100,3 +100,8 @@ def _require_tokens(response):
         names = [page_tokens.FIELD, page_versions.FIELD] if route.name in SHOWN else [page_tokens.FIELD]
         for name in names:
             assert f'name="{name}"' in fields, f"{page} serves a form for {url} without {name}"
+
+
+def token_in(response):
+    """The token of the last form that `response` serves."""
+    return {page_tokens.FIELD: re.findall(f'name="{page_tokens.FIELD}" value="([^"]*)"', response.text)[-1]}

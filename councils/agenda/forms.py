@@ -18,7 +18,7 @@ from nerima_core.common.forms import WardForm
 from nerima_core.common.validators import reason_text
 from nerima_core.common.wareki import format_date
 from nerima_core.organization import modules
-from nerima_core.web.forms import RowForm, StepForm, area, text_box, token_field
+from nerima_core.web.forms import RowForm, StepForm, area, text_box
 
 # A file comes from the list of what waits, 事前一括承認基準の適用 with it.
 _FREE_SUBJECTS = [
@@ -135,7 +135,6 @@ class AddItemForm(ItemForm):
         label="点検または報告を待っているもの", required=False, empty_value=None, help_text="資料も追加します。"
     )
     title = forms.CharField(label="議題", max_length=300, required=False)
-    token = token_field()
     field_order = ("matter", "block", "subject", "amendment", "incident", "title")
     optional_notes = ItemForm.optional_notes | {"title": "上で対象を選択しないときは必須"}
 

@@ -9,7 +9,7 @@ from councils.models import Amendment, Body
 from nerima_core.common.forms import WardForm
 from nerima_core.common.municipality import localize_lazy
 from nerima_core.common.validators import long_text, reason_text
-from nerima_core.web.forms import RowForm, area, day_box, text_box, token_field
+from nerima_core.web.forms import RowForm, area, day_box, text_box
 
 
 class AmendmentForm(RowForm):
@@ -53,7 +53,6 @@ class CreateAmendmentForm(AmendmentForm):
         label="報告・諮問する審議体", queryset=Body.objects.all(), empty_label="選択してください"
     )
     lock = None  # type: ignore[assignment]
-    token = token_field()
     field_order = ("body",)
 
 

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from datetime import date
 from typing import Any
-from uuid import UUID
+from uuid import uuid4
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -12,7 +12,6 @@ from django.utils import timezone
 from councils.amendments.comparing import align
 from councils.models import Amendment, AmendmentStage, Body, ComparedProvision
 from nerima_core.history.errors import DomainError
-from nerima_core.history.once import once, sent_before
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
@@ -28,19 +27,17 @@ class NothingChanges(DomainError):
     default_message = "現行と改正案が同じです。改正する条文を確認してください。"
 
 
-@once()
+@transaction.atomic
 def create_amendment(
-    body: Body, *, values: Mapping[str, Any], old: str, new: str, shorten: bool, token: UUID, actor: Actor,
+    body: Body, *, values: Mapping[str, Any], old: str, new: str, shorten: bool, actor: Actor,
     source_note: str = "",
 ) -> Amendment:  # fmt: skip
-    """条例改正の登録: `values` of EDITABLE, the texts of both sides. The same `token` gives the first back.
+    """条例改正の登録: `values` of EDITABLE, the texts of both sides.
 
-    Raises NothingChanges, AlreadySent, ValidationError.
+    Raises NothingChanges, ValidationError.
     """
     rules.require_action(actor, "create_amendment")
-    if (there := sent_before(Amendment, token, {"body": body, "shortens": shorten, **values})) is not None:
-        return there
-    row = Amendment(body=body, token=token, source_note=source_note, shortens=shorten, **values)
+    row = Amendment(body=body, token=uuid4(), source_note=source_note, shortens=shorten, **values)
     row.store_as(actor, action="create_amendment")
     _compare(row, old, new, actor, "create_amendment")
     return row

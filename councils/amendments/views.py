@@ -92,6 +92,7 @@ class AmendmentFormView(StepView):
 class CreateAmendmentView(AmendmentFormView):
     form_class = CreateAmendmentForm
     service = services.create_amendment
+    creates = True
     heading = "条例改正の登録"
     submit_label = "登録"
     queryset = None

@@ -1,7 +1,6 @@
 """見本の区の審議体: bodies, what is laid down about them, terms and members, from fixtures/demo/<ward>-council.json."""
 
 import json
-import uuid
 from collections.abc import Mapping
 from datetime import date
 from pathlib import Path
@@ -65,7 +64,6 @@ def _load_amendment(item: Mapping[str, Any], sources: Mapping[str, str]) -> None
         old="\n".join(item["old"]),
         new="\n".join(item["new"]),
         shorten=False,
-        token=uuid.uuid5(uuid.NAMESPACE_OID, item["title"]),
         source_note=f"出典：{sources[item['source']]}",
         actor=SYSTEM,
     )
@@ -93,7 +91,6 @@ def _load_follow_up(minutes: Minutes, item: Mapping[str, Any], ward: DemoWard, n
         passage=item["passage"],
         utterance=said,
         department=named[0] if named else None,
-        token=uuid.uuid5(minutes.meeting.token, item["passage"]),
         source_note=note if named else f"{note}。所管課（{item['section']}）は、見本の組織に含まれない",
         actor=SYSTEM,
     )

@@ -8,7 +8,7 @@ from councils.models import FollowUp, FollowUpKind, Meeting
 from nerima_core.common.forms import WardForm
 from nerima_core.common.validators import reason_text
 from nerima_core.organization.models import Department
-from nerima_core.web.forms import RowForm, area, day_box, text_box, token_field
+from nerima_core.web.forms import RowForm, area, day_box, text_box
 
 
 class EditFollowUpForm(RowForm):
@@ -32,7 +32,6 @@ class CreateFollowUpForm(EditFollowUpForm):
     """要対応事項の登録."""
 
     lock = None  # type: ignore[assignment]
-    token = token_field()
 
 
 class AnswerForm(RowForm):

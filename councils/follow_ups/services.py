@@ -1,7 +1,7 @@
 """要対応事項: noted from what was said, answered by the department, told to the council."""
 
 from datetime import date
-from uuid import UUID
+from uuid import uuid4
 
 from django.db import transaction
 from django.utils import timezone
@@ -10,7 +10,6 @@ from councils.meetings import notifications
 from councils.models import AgendaItem, FollowUp, FollowUpStatus, Meeting, Utterance
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.once import once, sent_before
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
@@ -40,13 +39,12 @@ class ToldTooEarly(DomainError):
         super().__init__(f"報告した会議は、この事項が提起された会議（{day}）より後の会議を選択してください。")
 
 
-@once()
+@transaction.atomic
 def create_followup(
     meeting: Meeting,
     *,
     kind: str,
     task: str,
-    token: UUID,
     actor: Actor,
     passage: str = "",
     utterance: Utterance | None = None,
@@ -55,14 +53,11 @@ def create_followup(
     due_on: date | None = None,
     source_note: str = "",
 ) -> FollowUp:
-    """要対応事項の登録; the item is that of the utterance where there is one. The same `token` gives the first back.
+    """要対応事項の登録; the item is that of the utterance where there is one.
 
-    Raises DueBeforeMeeting, PassageNotSaid, AlreadySent, ValidationError.
+    Raises DueBeforeMeeting, PassageNotSaid, ValidationError.
     """
     rules.require(actor, "create_followup", meeting)
-    given = {"meeting": meeting, "kind": kind, "task": task, "passage": passage, "department": department}
-    if (there := sent_before(FollowUp, token, given | {"due_on": due_on})) is not None:
-        return there
     _check(meeting, utterance, passage, due_on)
     row = FollowUp(
         meeting=meeting,
@@ -73,7 +68,7 @@ def create_followup(
         item=item or (utterance.item if utterance else None),
         department=department,
         due_on=due_on,
-        token=token,
+        token=uuid4(),
         source_note=source_note,
     )
     row.store_as(actor, action="create_followup")

@@ -103,6 +103,7 @@ def view_followup(request: HttpRequest, pk: int) -> HttpResponse:
 class CreateFollowupView(MeetingFormView):
     form_class = CreateFollowUpForm
     service = services.create_followup
+    creates = True
     heading = "要対応事項の登録"
     submit_label = "登録"
     opens_result = True

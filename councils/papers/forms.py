@@ -16,7 +16,7 @@ from nerima_core.common.forms import WardForm
 from nerima_core.common.text import row_number
 from nerima_core.common.validators import long_text, text_up_to
 from nerima_core.files.services import content_of
-from nerima_core.web.forms import RowForm, text_box, token_field
+from nerima_core.web.forms import RowForm, text_box
 from oversight.audits.models import AuditPaper
 
 _PDF = {"accept": ".pdf", "data-limit": MOST}
@@ -110,7 +110,6 @@ class AddPaperForm(WardForm):
         help_text="PDFがない場合は、つぎの画面で本文を入力します。",
     )
     on_desk = forms.BooleanField(label="机上配布", required=False)
-    token = token_field()
     optional_notes = {"title": "空欄のときは報告書や議題の件名"}
 
     def __init__(self, *args: Any, meeting: Meeting, **kwargs: Any) -> None:

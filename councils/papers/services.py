@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 from datetime import date
-from uuid import UUID
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -18,7 +17,6 @@ from nerima_core.files import services as files
 from nerima_core.files.models import StoredFile
 from nerima_core.history import side_effects
 from nerima_core.history.errors import DomainError
-from nerima_core.history.once import once
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
@@ -40,7 +38,7 @@ class NotDistributable(DomainError):
         super().__init__(f"配布できません。{''.join(reasons)}")
 
 
-@once()
+@transaction.atomic
 def add_paper(
     item: AgendaItem,
     *,
@@ -56,19 +54,14 @@ def add_paper(
     senders: str = "",
     on_desk: bool = False,
     is_ready: bool = False,
-    token: UUID | None = None,
 ) -> MeetingPaper:
     """資料の追加: under `number`, else the next in the order of submission; independent of the agenda's order.
 
-    The same `token` again gives the first one back.
     `content`: a PDF from elsewhere, kept with the paper or not at all. Raises FileRefused, and ValidationError for a
     資料番号 that the meeting has already.
     """
     meeting = locked_meeting(item.meeting, actor, "add_meeting_paper")
-    if token and (there := MeetingPaper.objects.filter(token=token, meeting=meeting).first()):
-        return there
     row = MeetingPaper(
-        token=token,
         meeting=meeting,
         item=item,
         number=number or (meeting.papers.aggregate(last=Max("number"))["last"] or 0) + 1,

@@ -73,6 +73,7 @@ class NumberFilePapersView(MeetingActionView):
 
 class AddMeetingPaperView(MeetingFormView):
     form_class = AddPaperForm
+    creates = True
     form_takes = {"meeting": "object"}
     heading = "資料の追加"
     submit_label = "追加"

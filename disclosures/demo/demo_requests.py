@@ -7,7 +7,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from datetime import date, timedelta
 from operator import itemgetter
 from typing import Any, TypeVar
-from uuid import UUID, uuid5
 
 from disclosures.cases.services.receiving import Received, receive_request
 from disclosures.deadlines.services.deadlines import recount
@@ -38,7 +37,6 @@ from registry.records.demo.demo import DemoWard
 ACTION = "load_demo"
 WITHDRAWN_AFTER = 5  # days
 LEFT_AT_THE_END = 21  # days of the year without new requests, so that a late one moved to an open day stays in it
-_TOKENS = UUID("0e7d8f0a-31f7-4b3e-9a4f-3f2a9b6d5c10")
 
 Value = TypeVar("Value")
 
@@ -120,7 +118,7 @@ def _load_current(item: Mapping[str, Any], ward: DemoWard, texts: Mapping[str, s
         proofs=[Proof(ProofKind.objects.get(name="個人番号カード"), on)],
         source_note=SAMPLE,
     )  # fmt: skip
-    case = receive_request(received, token=uuid5(_TOKENS, f"{ward.key}/{item['key']}"), on=on, actor=SYSTEM)
+    case = receive_request(received, on=on, actor=SYSTEM)
     if correction := item.get("correction"):
         _write(RequestCorrection, case, correction, sealed=("text",))
         recount(case)

@@ -1,6 +1,5 @@
 """What all steps of an incident are made of: their buttons, their links, and the state of a paper."""
 
-import uuid
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
@@ -157,7 +156,7 @@ class StepParts:
             button = Button(f"{_name_of(drafts[-1])}を確認して発出", url)
             return Step(title, note=f"{note}下書きは作成済みです。", button=button, paper=drafts[-1])
         today = format_date(self.duties.day)
-        fields = {"kind": kind, "law": law, "paper_day": today, "token": uuid.uuid4(), "lead_on": "1"}
+        fields = {"kind": kind, "law": law, "paper_day": today, "lead_on": "1"}
         is_interim = kind == StatementKind.PROMPT and any(row.law == law and row.sent_on for row in self.statements)
         name = _INTERIM if is_interim else PAPERS[kind]
         button = Button(f"{name}を作成", self._url("draft_statement"), post=True, fields=fields)

@@ -1,7 +1,6 @@
 """The form of a report to the Commission at the desk, where it need not be saved yet."""
 
 from typing import cast
-from uuid import UUID
 
 from incidents.models import Statement
 from incidents.statements.checks import has_letterhead
@@ -18,9 +17,7 @@ _HAS_GAPS = "決裁依頼には、全ての項目の入力が必要です。途�
 
 
 class WriteReport(CompleteStatementView):
-    """For a draft, or for one that is not saved yet and then takes `token`."""
-
-    token: UUID
+    """For a draft, or for one that is not saved yet."""
 
     def validate(self, form: CompleteStatementForm) -> bool:
         """A paper that is submitted with gaps is refused whole, so that each is named beside its field."""
@@ -37,4 +34,4 @@ class WriteReport(CompleteStatementView):
     def perform(self, form: CompleteStatementForm) -> Statement:
         if self.object.pk:
             return cast(Statement, super().perform(form))
-        return write_statement(self.object, token=self.token, on=self.today, actor=self.user, **form.arguments())
+        return write_statement(self.object, on=self.today, actor=self.user, **form.arguments())

@@ -4,7 +4,6 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import cached_property
 from typing import Any
-from uuid import UUID, uuid4
 
 from django.db.models import Exists, OuterRef, prefetch_related_objects
 from django.http import HttpResponse
@@ -198,13 +197,9 @@ class IncidentDesk(Desk[Statement]):
             is_to_write = True
         if not is_to_write:
             return self.step_at(reverse("issue_statement", args=[row.incident_id, row.pk]), object=row)
-        try:
-            token = UUID(self.query.get("token", ""))
-        except ValueError:
-            token = uuid4()
-        self.query |= {"token": str(token), CHANGE: "1"}
+        self.query[CHANGE] = "1"
         url = reverse("complete_statement", args=[row.incident_id, row.pk or 0])
-        return self.step_at(url, WriteReport if row.law else WritePaperView, object=row, token=token)
+        return self.step_at(url, WriteReport if row.law else WritePaperView, object=row, creates=not row.pk)
 
     def page_context(self, steps: list[Step], shown: dict[str, Any]) -> dict[str, Any]:
         now, step = current(steps), shown.get("view")

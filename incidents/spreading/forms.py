@@ -13,7 +13,7 @@ from nerima_core.common.municipality import localize_lazy
 from nerima_core.common.validators import long_text
 from nerima_core.common.working_days import rolled
 from nerima_core.organization import modules
-from nerima_core.web.forms import CaseForm, LockedForm, day_box, text_box, token_field
+from nerima_core.web.forms import CaseForm, LockedForm, day_box, text_box
 
 DAYS_TO_ANSWER = 14
 _LONGEST = 200  # characters of a name
@@ -47,7 +47,6 @@ class OpenSpreadForm(CaseForm):
             "課以外の回答は、情報公開課が入力します。"
         ),
     )
-    token = token_field()
 
     def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -78,7 +77,7 @@ class OpenSpreadForm(CaseForm):
             all_partners=given.get("all_partners", False),
             names=given["names"],
         )
-        return {name: given[name] for name in ("title", "text", "due_on", "token")} | {"whom": whom}
+        return {name: given[name] for name in ("title", "text", "due_on")} | {"whom": whom}
 
 
 class AnswerSpreadForm(LockedForm):

@@ -5,7 +5,6 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from itertools import takewhile
-from uuid import UUID
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -32,7 +31,6 @@ from incidents.timeline.services import edit_timeline
 from nerima_core.common.formfields import WholeDateField
 from nerima_core.common.wareki import BLANK, PartialDate, format_date
 from nerima_core.history import side_effects
-from nerima_core.history.once import once
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 from nerima_core.printing.prose.cleaning import BAR
@@ -175,10 +173,10 @@ def complete_statement(
     return refresh_statement(row, on=on, actor=actor)
 
 
-@once()
-def write_statement(unsaved: Statement, *, token: UUID, on: date, actor: Actor, **typed: object) -> Statement:
+@transaction.atomic
+def write_statement(unsaved: Statement, *, on: date, actor: Actor, **typed: object) -> Statement:
     """`draft_statement` and `complete_statement` as one: a refusal leaves no draft."""
-    row = draft_statement(unsaved.incident, kind=unsaved.kind, law=unsaved.law, paper_day=on, token=token, actor=actor)
+    row = draft_statement(unsaved.incident, kind=unsaved.kind, law=unsaved.law, paper_day=on, actor=actor)
     return complete_statement(row, on=on, actor=actor, **typed | {"lock": row.lock})  # type: ignore[arg-type]
 
 

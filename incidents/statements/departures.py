@@ -1,7 +1,6 @@
 """Composes the draft of a paper that has already left as of the day on which it did."""
 
 from datetime import date
-from uuid import UUID
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -28,7 +27,6 @@ def begin_left_report(
     law: str,
     sent_on: date,
     means: str,
-    token: UUID,
     on: date,
     actor: Actor,
 ) -> Statement:
@@ -37,7 +35,7 @@ def begin_left_report(
     _require_possible(incident, sent_on, on)
     draft = incident.statements.filter(kind=kind, law=law, status=StatementStatus.DRAFT).order_by("pk").last()
     if draft is None:
-        draft = services.draft_statement(incident, kind=kind, law=law, paper_day=sent_on, token=token, actor=actor)
+        draft = services.draft_statement(incident, kind=kind, law=law, paper_day=sent_on, actor=actor)
     return note_departure(draft, sent_on=sent_on, means=means, on=on, actor=actor)
 
 

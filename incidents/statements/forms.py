@@ -61,7 +61,7 @@ from nerima_core.organization.modules import is_on
 from nerima_core.printing.letterhead import NO_SEAL, SEALS
 from nerima_core.printing.prose.cleaning import clean
 from nerima_core.printing.prose.filling import TO_FILL, has_blank
-from nerima_core.web.forms import ECHO, CaseForm, area, day_box, text_box, token_field
+from nerima_core.web.forms import ECHO, CaseForm, area, day_box, text_box
 
 _HINTS = {
     Style.TIMELINE: "1行に1つ、「日付｜内容」。日付を空けると上の行と同じ日、「｜」のない行は日の行になります。",
@@ -119,7 +119,6 @@ class DraftStatementForm(CaseForm):
         widget=forms.CheckboxSelectMultiple(attrs={"class": "boxes-v"}),
         help_text="複数の事故を1つのプレスリリースで発表するときに選択します。",
     )
-    token = token_field()
 
     def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

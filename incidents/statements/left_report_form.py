@@ -12,7 +12,7 @@ from nerima_core.common.explicit_answers import question
 from nerima_core.common.leaks import Law
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.forms import left_fields
-from nerima_core.web.forms import StepForm, token_field
+from nerima_core.web.forms import StepForm
 
 
 class LeftReportForm(StepForm):
@@ -25,7 +25,7 @@ class LeftReportForm(StepForm):
             duties = duties_of(incident, on)
             laws = owed_laws_of(incident, duties, kind) or duties.scope.laws
             self.fields["law"] = question("どの法律の報告ですか", [(law, Law(law).label) for law in laws])
-        self.fields |= left_fields(STATEMENTS.ways_of(Statement(kind=kind))) | {"token": token_field()}
+        self.fields |= left_fields(STATEMENTS.ways_of(Statement(kind=kind)))
         for contact in report_contacts().filter(incident=incident):
             if str(contact.pk) == query.get("contact"):
                 self.initial["means"] = contact.means

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from datetime import date
 from typing import NamedTuple
-from uuid import UUID, uuid4
+from uuid import uuid4
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -65,7 +65,6 @@ from nerima_core.files import issued
 from nerima_core.files import services as files
 from nerima_core.history.errors import DomainError
 from nerima_core.history.facts import ChangedFact, FactsChanged, changes
-from nerima_core.history.once import once, sent_before
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.municipality import organ_name
@@ -115,36 +114,32 @@ def compose_statement(
     return row
 
 
-@once()
+@transaction.atomic
 def draft_statement(
     incident: Incident,
     *,
     kind: str,
     law: str,
     paper_day: date,
-    token: UUID,
     actor: Actor,
     others: Iterable[Incident] = (),
     is_voluntary: bool = False,
 ) -> Statement:
-    """書類の下書き from the facts, in the layout of `paper_day`; the same `token` again gives the first one back.
+    """書類の下書き from the facts, in the layout of `paper_day`.
 
     `law`: of a leak report, one that asks for it or was reported under, unless it `is_voluntary`. `others`: further
-    incidents that a press release announces. Raises NotOwed, NotJoinable, WrongPaperDay, NoLayout, SectionRefused,
-    AlreadySent.
+    incidents that a press release announces. Raises NotOwed, NotJoinable, WrongPaperDay, NoLayout, SectionRefused.
     """
     rules.require(actor, "draft_statement", incident)
     given = {"incident": incident, "kind": kind, "law": law, "paper_day": paper_day}
     incidents = list(dict.fromkeys([incident, *others]))
-    if (there := sent_before(Statement, token, given)) is not None:
-        return there
     is_voluntary = require_owed(incident, kind, law, is_voluntary=is_voluntary)
     require_joinable(kind, incidents[1:])
     for one in incidents:
         rules.require(actor, "view_incident", one)
         require_known(one, paper_day)
     row = compose_statement(**given, others=incidents[1:])
-    row.token, row.is_voluntary = token, is_voluntary
+    row.token, row.is_voluntary = uuid4(), is_voluntary
     sections = sections_to_edit(row) if law else drafts.new_sections(row, drafts.subjects_of(row, incidents))
     if has_letterhead(row):
         row.receipt_number = receipt_number_of(incident, actor, "draft_statement")

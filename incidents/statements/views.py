@@ -93,6 +93,7 @@ class DraftStatementView(IncidentFormView):
     form_class = DraftStatementForm
     form_takes = {"incident": "object"}
     service = services.draft_statement
+    creates = True
     heading = "書類の作成"
     submit_label = "下書き作成"
     success_message = "下書きを作成しました。"

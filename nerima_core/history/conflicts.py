@@ -4,14 +4,12 @@ from collections.abc import Callable, Iterable, Mapping
 from copy import copy
 from dataclasses import dataclass
 from typing import Any
-from uuid import uuid4
 
 from django import forms
 from django.core.exceptions import ValidationError
 
 from nerima_core.common.boxes import one_text
 from nerima_core.history.errors import DomainError, StaleEdit
-from nerima_core.history.once import AlreadySent
 
 # (name of a field, its value) → the value as a person reads it
 Shown = Callable[[str, Any], str]
@@ -111,16 +109,9 @@ def _is_same(form: forms.BaseForm, fresh: forms.BaseForm, name: str) -> bool:
 
 
 def tell(form: forms.BaseForm, refusal: DomainError | ValidationError) -> None:
-    """What a service refuses: at its field where the form has it, else above the form.
-
-    A page that was sent before gets a new token: the button, pressed again, makes another row of what is typed.
-    """
+    """What a service refuses: at its field where the form has it, else above the form."""
     if isinstance(refusal, DomainError):
         form.add_error(None, str(refusal))
-        if isinstance(refusal, AlreadySent):
-            again: Any = form.data.copy()  # type: ignore[attr-defined]
-            again["token"] = uuid4()
-            form.data = again
         return
     told = refusal.error_dict if hasattr(refusal, "error_dict") else {"": refusal.error_list}
     for name, words in told.items():

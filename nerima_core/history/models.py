@@ -15,14 +15,12 @@ from nerima_core.history.keyed_texts import KeyedTextField
 from nerima_core.history.links import Link
 from nerima_core.history.rechecks.results import RecheckResult
 from nerima_core.history.signals import rows_written
-from nerima_core.history.submissions import Submission
 from nerima_core.history.writing import Actor, Write, current_write, writing
 
 __all__ = [
     "CaseKey",
     "Link",
     "RecheckResult",
-    "Submission",
     "TrackedModel",
     "TrackedQuerySet",
     "TrackedWrites",

@@ -1,54 +1,73 @@
 """The token that every POST form of a staff page carries: which page it is, and how far the trail was when it opened.
 
-`{% csrf_token %}` adds it (web.templatetags.tokens), so no form has to ask for it. It costs no query, because the
-trail's position is read with the user (nerima_core/notices/auth.py). A signed-in POST without it is refused
-(nerima_core/web/second_presses.py).
+`{% csrf_token %}` adds it (web/templatetags/tokens.py), so no form has to ask for it. It costs no query, because the
+trail's position is read with the user (notices/auth.py). A signed-in POST without it is refused
+(web/second_presses.py). It is signed for its user, because an invented position would reveal earlier texts that they
+never had before them.
 """
 
-import re
 from secrets import token_hex
 from typing import NamedTuple
 
+from django.core.signing import BadSignature, Signer
 from django.http import HttpRequest
 
 from nerima_core.history.writing import current_request_id
 
 FIELD = "page_token"  # static/js/buffer.js expects a field that ends in "token" to differ each time
-_TOKEN = re.compile(r"([0-9]{1,18})\.([0-9a-f]{0,32})\.[0-9a-f]{16}")
 
 
 class Opening(NamedTuple):
-    """The last link of the trail when a form was opened, and the request that served it."""
+    """One showing of a page. A form that comes back with errors is still the same one."""
 
-    position: int
-    request_id: str
+    position: int  # of the trail's last link
+    nonce: str
+    request_id: str = ""  # of the request that served it
+    asked_about: str = ""  # the row beside which the user was told that the button would create another
+
+
+def new_opening(position: int) -> Opening:
+    return Opening(position, token_hex(8), current_request_id())
+
+
+def sign(opening: Opening, user_id: object) -> str:
+    return _signer(user_id).sign_object(opening)
+
+
+def _signer(user_id: object) -> Signer:
+    return Signer(salt=f"{FIELD}:{user_id}")
 
 
 def sent_opening(request: HttpRequest) -> Opening | None:
-    found = _TOKEN.fullmatch(request.POST.get(FIELD, ""))
-    return Opening(int(found[1]), found[2]) if found else None
+    try:
+        return Opening(*_signer(request.user.pk).unsign_object(request.POST.get(FIELD, "")))
+    except BadSignature:
+        return None
 
 
 def issue(request: HttpRequest) -> str:
     """Return the token of the page being rendered; empty where nobody is signed in."""
-    if FIELD not in vars(request):
-        renew(request)
-    return str(vars(request)[FIELD])
-
-
-def renew(request: HttpRequest) -> None:
-    """Make the response count as newly opened, because it shows what was saved meanwhile."""
-    position = getattr(getattr(request, "user", None), "trail_position", "")
-    if position == "":
-        vars(request)[FIELD] = ""
-    else:
-        keep(request, Opening(int(position or 0), current_request_id()))
+    if not hasattr(getattr(request, "user", None), "trail_position"):
+        return ""
+    return sign(_opening_of(request), request.user.pk)
 
 
 def keep(request: HttpRequest, opening: Opening) -> None:
     """Make the response count as opened then. A form that comes back with errors still holds that moment's values."""
-    vars(request)[FIELD] = new_token(opening)
+    vars(request)[FIELD] = opening
 
 
-def new_token(opening: Opening) -> str:
-    return f"{opening.position}.{opening.request_id}.{token_hex(8)}"
+def renew(request: HttpRequest) -> None:
+    """Make the response count as opened now, because it shows what was saved meanwhile."""
+    keep(request, _opening_of(request)._replace(position=_position(request), request_id=current_request_id()))
+
+
+def _opening_of(request: HttpRequest) -> Opening:
+    if FIELD not in vars(request):
+        keep(request, new_opening(_position(request)))
+    opening: Opening = vars(request)[FIELD]
+    return opening
+
+
+def _position(request: HttpRequest) -> int:
+    return getattr(request.user, "trail_position", None) or 0

@@ -118,6 +118,6 @@ def assign(
 def one_at_a_time(department: Department) -> None:
     """起案の順番: let nobody else begin anything of `department` until the transaction ends.
 
-    The second click of two then finds what the first made; rows that point to the department can still be written.
+    The second of two then finds what the first made; rows that point to the department can still be written.
     """
     Department.objects.select_for_update(of=("self",), no_key=True).get(pk=department.pk)

@@ -24,7 +24,6 @@ from nerima_core.common.wareki import format_date
 from nerima_core.history import conflicts, overwrites, page_tokens
 from nerima_core.history.actions import Effect
 from nerima_core.history.errors import DomainError, StaleEdit, StalePage
-from nerima_core.history.once import AlreadySent
 from nerima_core.history.unchanged import held_rows
 from nerima_core.organization.permissions import RULES
 from nerima_core.organization.permissions.grants import EDITS
@@ -34,6 +33,7 @@ from nerima_core.web.base import PageMixin
 from nerima_core.web.forms import StepForm
 from nerima_core.web.new_sections import NewSections
 from nerima_core.web.refusals import refusals_as_message, refusals_in
+from nerima_core.web.second_presses import AlreadyCreated, create_once
 from nerima_core.web.side_effects import side_effects_as_message
 from nerima_core.web.uploads import warn_of_concealed_content
 
@@ -184,6 +184,8 @@ class FormStep(ServiceStep, FormMixin):
     form_takes           the form's own arguments, each with the view's attribute that gives it: {"actor": "user"}
     context_object_name  another name for `object` in the template
     error_fields         the field beside which a kind of DomainError stands; the first that fits holds, "" for none
+    creates              whether the service returns a new row, so that the page asks before it stores a second
+    draft_name           the field that names that row, where it is a 課's draft; a second of that name is asked about
     """
 
     template_name: Any = "web/form.html"
@@ -196,6 +198,8 @@ class FormStep(ServiceStep, FormMixin):
     context_object_name = "object"
     form_takes: Mapping[str, str] = {}
     error_fields: Mapping[type[DomainError], str] = {}
+    creates = False
+    draft_name = ""
 
     differences: list[conflicts.Difference] = []
     stale: StalePage | None = None
@@ -246,7 +250,11 @@ class FormStep(ServiceStep, FormMixin):
             page_versions.guard(self.request, self.get_shown_rows, self.route),
             overwrites.guard(self.request, self.guarded_columns(form)),
         ):
-            result = self.perform(form)
+            if self.creates:
+                path = self.route.path if self.route else ""
+                result = create_once(self.request, partial(self.perform, form), path=path, draft_name=self.draft_name)
+            else:
+                result = self.perform(form)
         if isinstance(form, BaseForm) and form.is_multipart():
             warn_of_concealed_content(self.request)
         return result
@@ -291,7 +299,7 @@ class FormStep(ServiceStep, FormMixin):
                 self.differences = self.compare(form, conflict)
             except tuple(self.error_fields) as refusal:
                 field = next(name for kind, name in self.error_fields.items() if isinstance(refusal, kind))
-                if not field or isinstance(refusal, AlreadySent):  # which needs a new token
+                if not field or isinstance(refusal, AlreadyCreated):  # which is about the whole form
                     raise
                 form.add_error(field, str(refusal))
 

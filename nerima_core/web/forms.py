@@ -3,7 +3,6 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
-from uuid import uuid4
 
 from django import forms
 from django.db.models import Model
@@ -32,11 +31,6 @@ def text_box(label: str, rows: int = 3, **options: Any) -> forms.CharField:
     """A text of several lines, no longer than a reason unless `validators` are given."""
     options.setdefault("validators", [reason_text])
     return forms.CharField(label=label, widget=area(rows), **options)
-
-
-def token_field() -> forms.UUIDField:
-    """Tells one sending of a page from another (`history.once`)."""
-    return forms.UUIDField(widget=forms.HiddenInput, initial=uuid4)
 
 
 class StepForm(WardForm):

@@ -71,9 +71,7 @@ def _packet_lines(count: int, rounds: int) -> Iterator[Line]:
 def _meeting_with_papers(count: int) -> Meeting:
     body = Body.objects.first()
     term = body.terms.first()
-    meeting = create_meeting(
-        body=body, term=term, held_on=date(2022, 12, 1), number=999, token=uuid.uuid4(), actor=SYSTEM
-    )
+    meeting = create_meeting(body=body, term=term, held_on=date(2022, 12, 1), number=999, actor=SYSTEM)
     block = add_block(meeting, kind=BlockKind.REPORT, actor=SYSTEM)
     text = "\n".join(f"（{number}）{LINE}" for number in range(1, 36 * PAGES_OF_PAPER))
     attachment = pdf.render([f'<article class="sheet"><p>別紙{page}</p></article>' for page in range(4)], title="別紙")

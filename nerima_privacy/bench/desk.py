@@ -1,6 +1,5 @@
 """The desk at 決定 and its preview: as many queries with 100 documents as with 2."""
 
-import uuid
 from collections.abc import Callable, Iterator
 from functools import partial
 
@@ -39,7 +38,7 @@ def visit(office: User, documents: int) -> list[Callable[[], object]]:
         person=TEXTS,
         proofs=[Proof(ProofKind.objects.get(name="個人番号カード"), today)],
     )
-    case = receive_request(received, token=uuid.uuid4(), on=today, actor=SYSTEM)
+    case = receive_request(received, on=today, actor=SYSTEM)
     held = [Held("同席者の氏名", "親族の氏名であるため。", grounds_of(case).first())]
     found = [Found(f"測定用の記録{number}", 2, held) for number in range(documents)]
     edit_documents(case, found=found, lock=case.lock, actor=SYSTEM)

@@ -1,6 +1,5 @@
 """画面の速さ: lists against the plain admin and against the bare list; the preview against the record's page."""
 
-import uuid
 from collections.abc import Iterator
 from contextlib import contextmanager
 from functools import partial
@@ -112,7 +111,7 @@ def paper_preview_lines(ward: BenchWard) -> Iterator[Line]:
 def _long_paper(ward: BenchWard) -> Paper:
     """A paper of three pages in the clerk's draft, whose changes against an earlier text are shown."""
     layout = SheetLayout.objects.as_of(timezone.localdate()).get(code="paper-linkage")
-    paper = papers.create_paper(ward.draft.proposal, layout=layout, token=uuid.uuid4(), actor=ward.clerk)
+    paper = papers.create_paper(ward.draft.proposal, layout=layout, actor=ward.clerk)
     keys = [section["key"] for section in layout.wording["sections"]]
     texts = {key: "\n".join(f"({number}) {FILLER[:55]}" for number in range(1, 12)) for key in keys}
     old = {key: text.replace("住所", "所在").replace("(11)", "(12)") for key, text in texts.items()}

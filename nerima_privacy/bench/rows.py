@@ -56,7 +56,7 @@ def prepare(most_rounds: int = 1) -> BenchWard:
     linkage = LinkageVersion.objects.filter(status=Status.DECIDED).select_related("proposal").earliest("pk")
     department = linkage.proposal.department
     clerk = User.objects.get(assignments__role=Role.CLERK, assignments__department=department)
-    proposal = drafting.create_proposal(title="測定用の案件", department=department, token=uuid.uuid4(), actor=clerk)
+    proposal = drafting.create_proposal(title="測定用の案件", department=department, actor=clerk)
     drafts = add_sheets(proposal, kind=LINKAGE, count=1, actor=clerk)
     values = {name: getattr(linkage, name) for name in LINKAGE.editable}
     values["partner_name"] = "測定用の相手方"  # a second one in force with the same partner is refused
@@ -67,9 +67,7 @@ def prepare(most_rounds: int = 1) -> BenchWard:
 def add_sheets(proposal: Proposal, *, kind: RecordKind, count: int, actor: User) -> list[RecordVersion]:
     """`count` more sheets in a draft."""
     return [
-        sheet
-        for _ in range(count)
-        for sheet in drafting.add_records(proposal, kind=kind, activities=[], token=uuid.uuid4(), actor=actor)
+        sheet for _ in range(count) for sheet in drafting.add_records(proposal, kind=kind, activities=[], actor=actor)
     ]
 
 

@@ -26,7 +26,7 @@ class Visitor:
         self.client = Client()
         self.client.force_login(user)
         position = Link.objects.aggregate(last=Max("sequence", default=0))["last"]
-        self.tokens = {page_tokens.FIELD: page_tokens.new_token(page_tokens.Opening(position, ""))}
+        self.tokens = {page_tokens.FIELD: page_tokens.sign(page_tokens.new_opening(position), user.pk)}
         if middleware is not None:
             # Read once, by the handler's first load; the other visitors keep the application's own.
             with override_settings(MIDDLEWARE=middleware):

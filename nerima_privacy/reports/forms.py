@@ -8,7 +8,7 @@ from django import forms
 from nerima_core.common.municipality import localize_lazy
 from nerima_core.common.validators import long_text
 from nerima_core.organization import modules
-from nerima_core.web.forms import CaseForm, LockedForm, area, day_box, text_box, token_field
+from nerima_core.web.forms import CaseForm, LockedForm, area, day_box, text_box
 from nerima_privacy.reports.models import MatterKind
 from nerima_privacy.reports.services.annual import DoesNotAddUp
 from nerima_privacy.reports.texts import BLOCKS, FIGURES, WORDS, shown_text, stored_text
@@ -69,13 +69,10 @@ class MatterForm(CaseForm):
     number = forms.CharField(label="文書番号", required=False, max_length=60)
     needs_answer = forms.BooleanField(label="回答・提出が必要", required=False, initial=True)
     text = forms.CharField(label="内容", required=False, widget=area(5), validators=[long_text])
-    token = token_field()
 
 
 class EditMatterForm(MatterForm, LockedForm):
     """個人情報保護委員会対応の編集."""
-
-    token = None
 
 
 class AnswerMatterForm(LockedForm):

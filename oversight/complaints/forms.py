@@ -9,7 +9,7 @@ from django.utils import timezone
 from nerima_core.common.formfields import WholeDateField
 from nerima_core.common.values.dates import Side
 from nerima_core.organization.models import Department
-from nerima_core.web.forms import CaseForm, area, day_box, token_field
+from nerima_core.web.forms import CaseForm, area, day_box
 from oversight.complaints.models import LONGEST, Channel, Complaint, ComplaintReferral, Result, Topic
 from oversight.complaints.services import FACTS
 
@@ -48,13 +48,11 @@ class _Facts(CaseForm):
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
         values = dict(self.cleaned_data)
-        return {name: values.pop(name) for name in ("token", "lock") if name in values} | {"values": values}
+        return ({"lock": values.pop("lock")} if "lock" in values else {}) | {"values": values}
 
 
 class ReceiveForm(_Person, _Facts):
     """苦情の受付."""
-
-    token = token_field()
 
 
 class EditForm(_Facts):

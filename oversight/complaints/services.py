@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from datetime import date
 from typing import Any
-from uuid import UUID
+from uuid import uuid4
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -18,7 +18,6 @@ from nerima_core.common.wareki import format_date
 from nerima_core.history.casekeys import CaseKey
 from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.links import Link
-from nerima_core.history.once import once, sent_before
 from nerima_core.history.sealed import STAND_IN
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
@@ -39,20 +38,17 @@ from registry.records.surveys.services.campaigns import tell_department
 FACTS = ("received_on", "channel", "topic", "department")
 
 
-@once()
-def receive_complaint(*, values: Mapping[str, Any], token: UUID, on: date, actor: Actor) -> Complaint:
-    """苦情の受付: `values` by FACTS, PERSON and `text`. Raises AlreadySent, ValidationError."""
+@transaction.atomic
+def receive_complaint(*, values: Mapping[str, Any], on: date, actor: Actor) -> Complaint:
+    """苦情の受付: `values` by FACTS, PERSON and `text`. Raises ValidationError."""
     rules.require_action(actor, "receive_complaint")
     Ward.objects.select_for_update().first()  # so that two receipts do not take one number
     facts = {name: values.get(name) for name in FACTS}
     texts = {name: values.get(name, "").strip() for name in (*PERSON, "text")}
-    there: Complaint | None = sent_before(Complaint, token, facts)
-    if there is not None:
-        return there
     _require_past(on, received_on=values["received_on"])
     year = fiscal_year.of(values["received_on"])
     last = Complaint.objects.filter(fiscal_year=year).aggregate(last=Max("serial"))["last"] or 0
-    row = Complaint(**facts, fiscal_year=year, serial=last + 1, key=CaseKey.objects.create(), token=token)
+    row = Complaint(**facts, fiscal_year=year, serial=last + 1, key=CaseKey.objects.create(), token=uuid4())
     row.seal(**texts)
     return row.store_as(actor, action="receive_complaint")
 
@@ -224,14 +220,13 @@ def _locked_referral(referral: ComplaintReferral, actor: Actor, action: str) -> 
 def report_complaint_incident(complaint: Complaint, *, on: date, actor: Actor, **report: Any) -> Incident:
     """事故の報告 from a complaint. An incident's texts are in clear, so none may name the complainant."""
     row = locked(complaint, actor, "report_complaint_incident", ["key"])
-    if (there := row.standing_incident) and there.token != report["token"]:
+    if row.standing_incident:
         raise DomainError("この苦情は、事故として報告済みです。苦情のページから開いてください。")
     for name, text in report["values"].items():
         if text and isinstance(text, str):
             refuse_name(row, name, text)
     incident = report_incident(on=on, actor=actor, **report)
-    if there is None:
-        row.store_as(actor, action="report_complaint_incident", incident=incident, is_no_leak=False)
+    row.store_as(actor, action="report_complaint_incident", incident=incident, is_no_leak=False)
     return incident
 
 

@@ -105,6 +105,7 @@ class ReceiveComplaintView(ComplaintFormView):
     queryset = None
     form_class = forms.ReceiveForm
     service = services.receive_complaint
+    creates = True
     heading = "苦情の受付"
     explanation = "申出者と内容は、暗号化して保存します。保存年限の経過後は、廃棄予定一覧で消去します。"
     submit_label = "受付"
@@ -218,6 +219,7 @@ class ReopenComplaintView(ComplaintFormView):
 class ReportIncidentView(ComplaintFormView):
     form_class = ReportIncidentForm
     service = services.report_complaint_incident
+    creates = True
     template_name = "incidents/report_incident.html"
     heading, submit_label = "苦情からの事故の報告", "報告"
     explanation = "事故の内容は暗号化されず、所管課にも表示されます。申出者の氏名などは、入力しないでください。"

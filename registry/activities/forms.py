@@ -1,6 +1,5 @@
 """業務登録の入力らん, in the order of domain §1.4."""
 
-import uuid
 from datetime import date, timedelta
 from typing import Any
 
@@ -115,10 +114,9 @@ class EditActivityForm(ActivityForm):
 
 
 class CreateActivityForm(ActivityForm):
-    """業務登録の起案: with the department, and the token that makes a double click create one business."""
+    """業務登録の起案: with the department."""
 
     department = forms.ModelChoiceField(label="所管課", queryset=Department.objects.none(), empty_label=None)
-    token = forms.UUIDField(label="送信票", widget=forms.HiddenInput, initial=uuid.uuid4)
 
     field_order = [*EDITABLE[:3], "department"]
 

@@ -2,7 +2,7 @@
 
 from datetime import date
 from typing import Any
-from uuid import UUID
+from uuid import uuid4
 
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
@@ -13,7 +13,6 @@ from nerima_core.common import business_number, persons
 from nerima_core.common.wareki import format_date
 from nerima_core.history import actions
 from nerima_core.history.errors import DomainError
-from nerima_core.history.once import once
 from nerima_core.history.writing import Actor, Write
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
@@ -70,17 +69,14 @@ class AlreadyAbolished(DomainError):
     default_message = "この業務は、既に廃止されています。"
 
 
-@once()
+@transaction.atomic
 def create_activity(
-    *, department: Department, values: dict[str, Any], token: UUID, actor: Actor, source_note: str = ""
+    *, department: Department, values: dict[str, Any], actor: Actor, source_note: str = ""
 ) -> ActivityVersion:
-    """業務登録の起案: a business and its first draft. The same `token` again gives the first one back."""
+    """業務登録の起案: a business and its first draft."""
     rules.require(actor, "create_activity", department)
     one_at_a_time(department)
-    existing = ActivityVersion.objects.filter(activity__token=token).order_by("pk").first()
-    if existing is not None:
-        return existing
-    activity = Activity(token=token)
+    activity = Activity(token=uuid4())
     activity.store_as(actor, action="create_activity")
     version = ActivityVersion(activity=activity, department=department, source_note=source_note)
     fill(version, values)

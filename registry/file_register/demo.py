@@ -4,8 +4,7 @@ A few are written out in the fixture and go through the procedure; the rest of t
 sample businesses and come in as 移行.
 """
 
-import uuid
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from datetime import date
 from typing import Any
 
@@ -30,21 +29,19 @@ def load_files(
     data: Mapping[str, Any],
     departments: Mapping[str, Department],
     activities: Mapping[str, ActivityVersion],
-    token: Callable[[str, Mapping[str, Any]], uuid.UUID],
 ) -> None:
-    """The files of a demo ward, through the same services as everybody's; `token` makes their submission tokens."""
+    """The files of a demo ward, through the same services as everybody's."""
     for item in data.get("files", []):
         used = [activities[key].activity for key in item["activities"]]
-        _load_file(item, departments[item["department"]], used, token("file", item))
+        _load_file(item, departments[item["department"]], used)
 
 
-def _load_file(item: Mapping[str, Any], department: Department, used: list[Activity], token: uuid.UUID) -> None:
+def _load_file(item: Mapping[str, Any], department: Department, used: list[Activity]) -> None:
     starts = date.fromisoformat(item["valid_from"])
     version = services.create_personal_file(
         department=department,
         values=dict(item),
         activities=used,
-        token=token,
         actor=SYSTEM,
         source_note=f"{SAMPLE}：名称を含むすべての項目。{item['note']}",
     )

@@ -9,7 +9,7 @@ from nerima_core.common.forms import WardModelForm
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department, Role, User
 from nerima_core.organization.module_fields import hide_links
-from nerima_core.web.forms import ECHO, area, token_field
+from nerima_core.web.forms import ECHO, area
 from registry.activities.custom_fields.forms import add_custom_fields, custom_names
 from registry.activities.models import Activity, ActivityVersion
 from registry.activities.procedure.forms import add_start, answer_field
@@ -157,13 +157,12 @@ class CreatePersonalFileForm(PersonalFileForm):
     """個人情報ファイルの起案: the fields of the first page."""
 
     department = forms.ModelChoiceField(label="所管課", queryset=Department.objects.none(), empty_label=None)
-    token = token_field()
 
     field_order = ["name", "department", "activities", "held_from"]
 
     def __init__(self, *args: Any, actor: User, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        for name in set(self.fields) - {*self.field_order, "token"}:
+        for name in set(self.fields) - set(self.field_order):
             del self.fields[name]
         self.fields["activities"].unregistered = rules.permitted(
             ActivityVersion.objects.all(), actor, "view_activityversion"

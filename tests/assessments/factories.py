@@ -1,6 +1,5 @@
 """事務 and assessments for tests, each made by the services; every row is written with its history."""
 
-import uuid
 from datetime import date, timedelta
 from typing import Any
 
@@ -40,9 +39,7 @@ def work(
     """A 事務, counted on a day before TODAY where `persons` are given."""
     values = {"name": "予防接種に関する事務", "activity": None, "exemption": "", "held_from": None} | given
     files = values.pop("files", [])
-    row = register_assessed_work(
-        department=department or DepartmentFactory(), values=values, files=files, token=uuid.uuid4(), actor=SYSTEM
-    )
+    row = register_assessed_work(department=department or DepartmentFactory(), values=values, files=files, actor=SYSTEM)
     return counted(row, persons, handlers) if persons is not None else row
 
 

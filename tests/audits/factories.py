@@ -1,6 +1,5 @@
 """Audits and trainings for tests, brought to their state by the services themselves."""
 
-import uuid
 from datetime import date
 from io import BytesIO
 from typing import Any
@@ -54,7 +53,7 @@ def eight_items() -> list[AuditItem]:
 def planned(department: Department | None = None, **values: Any) -> Audit:
     """予定: an audit of 令和6年度 by somebody of another department."""
     given = {"fiscal_year": 2024, "kind": "office", "with_security": False, "planned_on": HELD_ON} | values
-    audit = plan_audit(department=department or DepartmentFactory(), token=uuid.uuid4(), actor=SYSTEM, **given)
+    audit = plan_audit(department=department or DepartmentFactory(), actor=SYSTEM, **given)
     office = DepartmentFactory(name="情報公開課")
     name_auditor(audit, user=None, department=office, name="情報公開課 主査", actor=SYSTEM, on=TODAY)
     return audit
@@ -101,4 +100,4 @@ def trained(department: Department | None, held_on: date = HELD_ON, **values: An
     given = {"title": "課内研修", "kind": TrainingKind.objects.first() or TrainingKindFactory(), "partner": None}
     given |= {"attended": None, "invited": None, "content": "", "measure": None}
     given |= {"department": department, "held_on": held_on} | values
-    return record_training(values=given, material=None, token=uuid.uuid4(), actor=SYSTEM, on=max(held_on, TODAY))
+    return record_training(values=given, material=None, actor=SYSTEM, on=max(held_on, TODAY))

@@ -1,6 +1,5 @@
 """監査の資料: drafted from what the audits found, edited, issued; then it never changes."""
 
-import uuid
 from datetime import date, timedelta
 
 import pytest
@@ -43,7 +42,7 @@ _rows, _ = shared(layouts_and_an_item)
 
 
 def drafted(actor=SYSTEM):
-    return draft_audit_paper(fiscal_year=2024, paper_day=TODAY, token=uuid.uuid4(), actor=actor)
+    return draft_audit_paper(fiscal_year=2024, paper_day=TODAY, actor=actor)
 
 
 def filled(paper, **given):

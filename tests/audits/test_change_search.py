@@ -249,13 +249,13 @@ def test_an_operation_is_told_whole_though_only_one_of_its_rows_has_the_keyword(
 
 
 def test_a_change_that_only_takes_over_a_partners_new_address_shows_that(auditor):
-    partner = create_partner(values={"name": "見本商事", "address": "旧町1"}, token=uuid4(), actor=SYSTEM)
+    partner = create_partner(values={"name": "見本商事", "address": "旧町1"}, actor=SYSTEM)
     record = running(partner_name=partner.name, partner_address=partner.address)
     partner.address = "新町1"
     partner.save_as(SYSTEM, action="edit_partner")
     clerk = person(Role.CLERK, record.owner)
     with in_request():
-        revise_record(record, title="移転", reason="移転のため", token=uuid4(), actor=clerk, starts_on=SOON)
+        revise_record(record, title="移転", reason="移転のため", actor=clerk, starts_on=SOON)
     page = page_of(auditor)
     assert ("".join(page.xpath("//td//del/text()")), "ほか" in cells(page)[0][2]) == ("旧町1", False)
 

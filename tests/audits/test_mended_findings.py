@@ -1,7 +1,6 @@
 """The council's paper on the audits says which findings are mended."""
 
 from datetime import date
-from uuid import uuid4
 
 import pytest
 
@@ -26,7 +25,7 @@ def test_the_paper_has_three_departments_one_mended_finding_and_one_open():
         add_finding(audit, item=None, text=text, due_on=None, actor=SYSTEM, on=TODAY)
     settled(audit)
     mended = reported(AuditFinding.objects.get(text="IDを共用している"))
-    paper = draft_audit_paper(fiscal_year=2024, paper_day=TODAY, token=uuid4(), actor=SYSTEM)
+    paper = draft_audit_paper(fiscal_year=2024, paper_day=TODAY, actor=SYSTEM)
     assert "IDを共用している（改善の報告を確認中）" in paper.results
 
     confirm_improvement(mended, actor=SYSTEM, on=TODAY)

@@ -82,9 +82,7 @@ def plant_provision_without_document(department):
 def plant_unanswered_survey(department):
     """カ: about a use by law that was said to end, so that nothing else is wrong with it."""
     use = in_force(OUT_OF_PURPOSE, department, activity_name="終わった利用", **LAST_YEAR)
-    survey = surveying.open_survey(
-        year=2023, due_on=date(2024, 5, 10), token=token(), actor=SYSTEM, on=date(2024, 4, 10)
-    )
+    survey = surveying.open_survey(year=2023, due_on=date(2024, 5, 10), actor=SYSTEM, on=date(2024, 4, 10))
     said_to_end(use)
     return survey.sheets.get(department=department)
 

@@ -23,7 +23,7 @@ from tests.ending import end_transaction
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory, person
 from tests.printing.papers import text_of
-from tests.records.factories import carry_on, change_of, decided, the_record, token
+from tests.records.factories import carry_on, change_of, decided, the_record
 from tests.registry.factories import registered_activity, submitted_change_of
 from tests.seeds import seed_layouts
 from tests.wards import shared
@@ -40,7 +40,7 @@ def changed_linkage():
     department = first.proposal.department
     clerk, head = person(Role.CLERK, department, name="起案 花子"), person(Role.HEAD, department, name="承認 太郎")
     proposal = amending.revise_record(
-        first, title="照会項目の追加", reason="法改正のため", token=token(), actor=clerk, starts_on=date(2023, 1, 1)
+        first, title="照会項目の追加", reason="法改正のため", actor=clerk, starts_on=date(2023, 1, 1)
     )
     saves = [{"purpose": f"書きかけ{number}"} for number in range(3)]
     for values in [*saves, {"purpose": "改めた目的"}, {"provided_items": ITEMS.replace("項目7", "生年月日")}]:
@@ -83,7 +83,7 @@ def test_in_force_on_a_day_and_entered_by_a_day_are_asked_apart_and_together(ver
 
 def test_the_evidence_of_any_version_holds_the_whole_record(versions, tmp_path):
     values = {"kind": "manager", "on": date(2023, 2, 1), "text": "見本"}
-    entry = add_supervision(versions[1], values=values, token=token(), actor=SYSTEM, upload=picture())
+    entry = add_supervision(versions[1], values=values, actor=SYSTEM, upload=picture())
     end_transaction()
     folder = unpacked(signed_in(Role.AUDITOR).get(history_url(versions[0], "record_evidence")), tmp_path)
     rows = [versions[0].linkage, entry, entry.files.get(), *versions, *(one.proposal for one in versions)]

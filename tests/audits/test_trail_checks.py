@@ -1,6 +1,5 @@
 """履歴の検証: each night and on a press of the button; what is found is told and named, what is whole is anchored."""
 
-import uuid
 from datetime import datetime, timedelta
 from threading import Thread
 
@@ -144,7 +143,7 @@ def test_what_is_issued_bears_the_anchor_of_its_day_at_the_foot():
     seed_layouts(SYSTEM)
     AuditItemFactory()
     settled()
-    paper = draft_audit_paper(fiscal_year=2024, paper_day=TODAY, token=uuid.uuid4(), actor=SYSTEM)
+    paper = draft_audit_paper(fiscal_year=2024, paper_day=TODAY, actor=SYSTEM)
     texts = {name: getattr(paper, name).replace("（記入してください）", "手引") for name in ("overview", "results")}
     said = {name: getattr(paper, name) for name in ("title", "issuer", "paper_day", "lock")}
     paper = edit_audit_paper(paper, actor=SYSTEM, **said | texts)

@@ -2,7 +2,6 @@
 
 from datetime import timedelta
 from functools import partial
-from uuid import uuid4
 
 import pytest
 from django.urls import reverse
@@ -152,7 +151,6 @@ def test_a_change_to_a_closed_year_gives_the_same_tasks_as_comparing_everything(
 
 def receive_through_the_page():
     receipt = {
-        "token": uuid4(),
         "received_on": timezone.localdate(),
         "intake": "post",
         "kind": "disclosure",

@@ -1,6 +1,5 @@
 """Complaints, made by the services."""
 
-import uuid
 from datetime import date
 
 from nerima_core.history.writing import SYSTEM
@@ -14,4 +13,4 @@ def complaint(**values):
     given = (
         {"received_on": DAY, "channel": "phone", "topic": "use", "text": "豊玉花子宛に案内が届いた"} | PERSON | values
     )
-    return receive_complaint(values=given, token=uuid.uuid4(), on=given["received_on"], actor=SYSTEM)
+    return receive_complaint(values=given, on=given["received_on"], actor=SYSTEM)

@@ -1,6 +1,5 @@
 """A complaint from its receipt to its erasure: no text of it is ever stored in clear."""
 
-import uuid
 from datetime import date, timedelta
 
 import pytest
@@ -41,7 +40,7 @@ def post(client, route, *args, **data):
 @pytest.mark.both_engines
 def test_the_office_receives_answers_and_reopens_and_nothing_typed_reaches_the_trail(client):
     client.force_login(person(Role.OFFICE))
-    sent = {"received_on": "R7.6.2", "channel": "phone", "topic": "use", "text": "豊玉の件", "token": uuid.uuid4()}
+    sent = {"received_on": "R7.6.2", "channel": "phone", "topic": "use", "text": "豊玉の件"}
     assert [post(client, "receive_complaint", **sent, **PERSON).status_code for _ in range(2)] == [303, 303]
     assert post(client, "receive_complaint", **sent | {"text": "別の件"}).status_code == 422
     row = Complaint.objects.get()
@@ -213,12 +212,12 @@ def test_a_complaint_of_a_leak_waits_for_the_office_until_it_is_reported_or_dism
     values = {name: getattr(like, name) for name in ("title", "kind", "occurred_on", "summary", "actor")}
     report = {"department": like.department, "figures": [], "actor": office, "on": timezone.localdate()}
     with refused(ValidationError, "言い換えて"):
-        services.report_complaint_incident(row, values=values | {"summary": "豊玉様"}, token=uuid.uuid4(), **report)
-    incident = services.report_complaint_incident(row, values=values, token=uuid.uuid4(), **report)
+        services.report_complaint_incident(row, values=values | {"summary": "豊玉様"}, **report)
+    incident = services.report_complaint_incident(row, values=values, **report)
     assert not waiting()
     assert incident.get_absolute_url() in client.get(row.get_absolute_url()).text
     with refused(DomainError, "報告済み"):
-        services.report_complaint_incident(row, values=values, token=uuid.uuid4(), **report)
+        services.report_complaint_incident(row, values=values, **report)
     cancel_incident(incident, reason="誤り", actor=office)
     assert waiting()
 

@@ -1,6 +1,5 @@
 """Bodies, members and meetings for tests; every row is written as the system, with its history."""
 
-import uuid
 from datetime import date
 from typing import Any
 
@@ -91,7 +90,7 @@ class AppointmentFactory(ReferenceFactory):
 
 def meeting_of(term: Term, held_on: date = HELD_ON, **values: Any) -> Meeting:
     """A meeting of the term, planned by the system."""
-    return create_meeting(body=term.body, term=term, held_on=held_on, token=uuid.uuid4(), actor=SYSTEM, **values)
+    return create_meeting(body=term.body, term=term, held_on=held_on, actor=SYSTEM, **values)
 
 
 def an_amendment(
@@ -103,4 +102,4 @@ def an_amendment(
     given = {name: None if name == "effective_on" else "" for name in EDITABLE}
     given |= {"ordinance": "練馬区個人情報保護条例", "title": "練馬区個人情報保護条例の一部改正について"} | values
     body = Body.objects.first() or BodyRuleFactory().body
-    return create_amendment(body, values=given, old=old, new=new, shorten=False, token=uuid.uuid4(), actor=SYSTEM)
+    return create_amendment(body, values=given, old=old, new=new, shorten=False, actor=SYSTEM)

@@ -30,7 +30,6 @@ from tests.wards import shared
 from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
-TOKEN = str(uuid.uuid4())
 
 
 _rows, meeting = shared(lambda: meeting_of(TermFactory(), number=7))
@@ -156,7 +155,8 @@ def test_a_number_is_corrected_with_a_reason(meeting, secretariat):
 def test_items_that_are_no_files_are_added_edited_and_taken_off(meeting, secretariat):
     block = block_of(meeting, BlockKind.REPORT)
     page = reverse("add_agenda_item", args=[meeting.pk])
-    given = {"block": block.pk, "subject": "audit", "title": "個人情報保護に関する監査について", "token": TOKEN}
+    given = {"block": block.pk, "subject": "audit", "title": "個人情報保護に関する監査について"}
+    given |= secretariat.tokens_for(page)
     assert [secretariat.post(page, given).status_code for _click in range(2)] == [303, 303]
     item = AgendaItem.objects.get()
     edit = reverse("edit_agenda_item", args=[item.pk])
@@ -172,7 +172,7 @@ def test_items_that_are_no_files_are_added_edited_and_taken_off(meeting, secreta
 
 def test_an_audit_among_the_consultations_is_refused_on_the_page(meeting, secretariat):
     block = block_of(meeting, BlockKind.CONSULTATION)
-    given = {"block": block.pk, "subject": "audit", "title": "監査", "token": TOKEN}
+    given = {"block": block.pk, "subject": "audit", "title": "監査"}
     answer = secretariat.post(reverse("add_agenda_item", args=[meeting.pk]), given)
     assert answer.status_code == 422
     assert "「監査」は、諮問の区分に置けません" in answer.content.decode()
@@ -309,7 +309,6 @@ def test_an_amendment_of_the_body_comes_onto_the_agenda_as_such(meeting, secreta
     amendment.save_as(SYSTEM, action="edit_reference", reason="試験のため")
     page = reverse("add_agenda_item", args=[meeting.pk])
     given = {"block": block.pk, "subject": "audit", "title": amendment.title, "amendment": amendment.pk}
-    given |= {"token": TOKEN}
     assert secretariat.post(page, given).status_code == 422
     assert secretariat.post(page, given | {"subject": "amendment"}).status_code == 303
     assert AgendaItem.objects.get().amendment == amendment

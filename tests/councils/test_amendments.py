@@ -46,10 +46,9 @@ def test_provisions_are_paired_and_the_unchanged_ones_shortened():
 def test_an_amendment_is_written_enacted_and_filed_on_its_pages(secretary):
     seed_layouts(SYSTEM)
     body = TermFactory().body
-    form = secretary.get(reverse("create_amendment")).context["form"]
-    given = {
+    given = secretary.tokens_for(reverse("create_amendment")) | {
         "body": body.pk, "ordinance": "練馬区個人情報保護条例", "title": "一部改正について", "old": "第1条　甲とする。",
-        "new": "第1条　甲とする。", "token": str(form["token"].value()),
+        "new": "第1条　甲とする。",
     }  # fmt: skip
     same = secretary.post(reverse("create_amendment"), given)
     assert (same.status_code, "現行と改正案が同じです" in same.content.decode()) == (422, True)

@@ -1,6 +1,5 @@
 """Setting up a body, its categories, and the roster of a meeting that names no term."""
 
-import uuid
 from datetime import date
 
 import pytest
@@ -43,7 +42,7 @@ def test_a_new_body_without_terms_holds_a_meeting_with_the_members_of_its_day(po
     for surname, first, last in [("内田", "R4.4.1", "R6.3.31"), ("廣田", "R4.4.1", "R6.3.31"), ("内田", "R6.4.1", "")]:
         assert post("appoint_member", body=body.pk, surname=surname, starts_on=first, ends_on=last).status_code == 303
     assert "既にいます" in post("appoint_member", body=body.pk, surname="内田", starts_on="R6.5.1").text
-    post("create_meeting", body=body.pk, held_on="R6.5.10", token=uuid.uuid4())
+    post("create_meeting", body=body.pk, held_on="R6.5.10")
     meeting = Meeting.objects.get()
     post("open_meeting", meeting.pk)
     assert [(str(row), row.appointment.starts_on) for row in meeting.attendances.seated()] == [

@@ -1,6 +1,5 @@
 """What the secretariat meets in a year: a new term, an absent chair, a postponement, a new name."""
 
-import uuid
 from datetime import date, time, timedelta
 
 import pytest
@@ -144,7 +143,7 @@ def test_the_page_of_a_waiting_proposal_leads_to_a_meeting_that_may_have_to_be_r
 def test_a_paper_starts_with_what_its_sheets_say(staff):
     def begun(kind, code="", **values):
         proposal = draft(kind, **values)
-        paper = create_paper(proposal, layout=layout(f"paper-{code or kind.code}"), token=uuid.uuid4(), actor=SYSTEM)
+        paper = create_paper(proposal, layout=layout(f"paper-{code or kind.code}"), actor=SYSTEM)
         return the_record(proposal), dict(paper.sections.values_list("key", "text"))
 
     sheet, texts = begun(LINKAGE)
@@ -182,7 +181,7 @@ def test_minutes_without_the_ward_side_ask_for_it_before_they_are_settled(secret
     item.store_as(SYSTEM, action="edit_agenda_item", presenter="税務課")
     minutes = send_minutes(begin_minutes(adjourned(meeting), actor=SYSTEM), actor=SYSTEM)
     shown = secretary.get(minutes.get_absolute_url()).context["form"]
-    hidden = {name: shown[name].value() for name in ("token", "seen")}
+    hidden = {"seen": shown["seen"].value()}
     asked = secretary.post(reverse("save_minutes", args=[minutes.pk]), hidden | {"then": "settle"})
     assert asked["Location"] == reverse("settle_minutes", args=[minutes.pk])
     assert send(secretary, asked["Location"], attending="税務課長").status_code == 303
@@ -199,7 +198,7 @@ def test_the_question_about_the_ward_side_keeps_the_request_for_approval(secreta
 
     def press():
         shown = secretary.get(minutes.get_absolute_url()).context["form"]
-        hidden = {name: shown[name].value() for name in ("token", "seen")}
+        hidden = {"seen": shown["seen"].value()}
         return secretary.post(reverse("save_minutes", args=[minutes.pk]), hidden | {"then": "settle-submit"})
 
     assert send(secretary, press()["Location"], titles="").status_code == 303

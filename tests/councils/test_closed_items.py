@@ -1,7 +1,6 @@
 """What is checked before minutes or a 答申書 are published, and who counts as the 課 that presents a closed item."""
 
 from datetime import date
-from uuid import uuid4
 
 import pytest
 from django.urls import reverse
@@ -141,11 +140,11 @@ def test_a_migration_closes_the_speech_that_was_indexed_for_all_staff(monkeypatc
 def test_the_answer_to_a_request_from_a_closed_item_is_reported_in_closed_session(client):
     seed_layouts(SYSTEM)
     item = closed_item(sitting())
-    asked = create_followup(item.meeting, kind="request", task=SPEECH, item=item, token=uuid4(), actor=SYSTEM)
+    asked = create_followup(item.meeting, kind="request", task=SPEECH, item=item, actor=SYSTEM)
     answer_followup(asked, answer="調査しました。", lock=asked.lock, actor=SYSTEM)
     later = meeting_of(item.meeting.term, held_on=timezone.localdate())
     client.force_login(person(Role.SECRETARIAT))
-    typed = {"matter": f"follow-up-{asked.pk}", "block": "report", "subject": "free", "token": uuid4()}
+    typed = {"matter": f"follow-up-{asked.pk}", "block": "report", "subject": "free"}
     assert client.post(reverse("add_agenda_item", args=[later.pk]), typed).status_code == 303
     report = later.items.get()
     assert (report.is_public, SPEECH in report.title) == (False, False)

@@ -26,7 +26,7 @@ from registry.records.states import Status
 from tests.councils.sittings import adjourned, sitting
 from tests.organization.factories import person
 from tests.printing.papers import pages_of, poppler
-from tests.records.factories import UNDER_THE_ACT, accepted_under_the_act, carry_on, draft, edited, the_record, token
+from tests.records.factories import UNDER_THE_ACT, accepted_under_the_act, carry_on, draft, edited, the_record
 from tests.records.paper_factories import paper_draft
 from tests.reverses.running import clock
 from tests.seeds import seed_layouts
@@ -80,9 +80,7 @@ def test_the_second_packet_has_the_reason_and_the_marks_and_the_first_stays(meet
 
     record = the_record(proposal)
     clerk = person(Role.CLERK, proposal.department)
-    change = revise_record(
-        record, title="項目の追加", reason=REASON, token=token(), actor=clerk, starts_on=date(2027, 4, 1)
-    )
+    change = revise_record(record, title="項目の追加", reason=REASON, actor=clerk, starts_on=date(2027, 4, 1))
     edited(the_record(change), purpose="調査の対象者と世帯を特定するため")
     later = sitting(members=0, held_on=date(2024, 3, 1), term=meeting.term)
     listed(later, accepted_under_the_act(change))
@@ -101,7 +99,7 @@ def test_a_change_lists_what_no_sheet_marks_but_not_in_a_paper_of_an_earlier_rel
     values = {"items": "氏名、年齢", "sensitive_data": "no", "number_data": "", "period_from": "R9.4.1"}
     proposal = accepted_under_the_act(draft(OUTSOURCING, **values, period_to="R10.3.31", continues_from=""))
     asked = {"title": "項目の追加", "reason": REASON, "starts_on": date(2027, 4, 1)}
-    change = revise_record(the_record(proposal), **asked, token=token(), actor=person(Role.CLERK, proposal.department))
+    change = revise_record(the_record(proposal), **asked, actor=person(Role.CLERK, proposal.department))
     edited(the_record(change), items="氏名、病歴", sensitive_data="yes", number_data="none")
     paper = listed(meeting, accepted_under_the_act(change)).papers.get()
     lines = [
@@ -120,7 +118,7 @@ def test_a_moved_item_is_listed_and_marked_but_not_in_the_packet_of_a_meeting_of
     before = "児童（氏名、住所、病歴）、保護者（氏名、続柄）"
     proposal = accepted_under_the_act(draft(OUTSOURCING, items=before, **period))
     asked = {"title": "項目の変更", "reason": REASON, "starts_on": date(2027, 4, 1)}
-    change = revise_record(the_record(proposal), **asked, token=token(), actor=person(Role.CLERK, proposal.department))
+    change = revise_record(the_record(proposal), **asked, actor=person(Role.CLERK, proposal.department))
     edited(the_record(change), items="児童（氏名、住所）、保護者（氏名、続柄、病歴）")
     record_outcome(listed(meeting, accepted_under_the_act(change)), result=Result.REPORTED, actor=SYSTEM)
     held = adjourned(meeting)
@@ -139,7 +137,7 @@ def test_a_change_names_the_companies_that_join_or_leave(meeting):
     period = {"period_from": "R9.4.1", "period_to": "R10.3.31", "continues_from": ""}
     proposal = accepted_under_the_act(draft(OUTSOURCING, subcontracts=[staying, leaving], **period))
     asked = {"title": "再委託先の変更", "reason": REASON, "starts_on": date(2027, 4, 1)}
-    change = revise_record(the_record(proposal), **asked, token=token(), actor=person(Role.CLERK, proposal.department))
+    change = revise_record(the_record(proposal), **asked, actor=person(Role.CLERK, proposal.department))
     edited(
         the_record(change),
         subcontracts=[joining, staying | {"permitted_on": "R9.1.15"}],
@@ -185,7 +183,7 @@ def test_the_day_of_a_change_is_not_marked_as_changed(meeting):
     proposal = accepted_under_the_act(draft(OUT_OF_PURPOSE, **UNDER_THE_ACT[OUT_OF_PURPOSE.code]))
     record = the_record(carry_on(proposal, Status.REPORTED))
     clerk = person(Role.CLERK, proposal.department)
-    change = revise_record(record, title="変更", reason=REASON, token=token(), actor=clerk, starts_on=date(2024, 2, 1))
+    change = revise_record(record, title="変更", reason=REASON, actor=clerk, starts_on=date(2024, 2, 1))
     edited(the_record(change), purpose="調査の対象者と世帯を特定するため")
     listed(meeting, accepted_under_the_act(change))
     assert bold_words(packet(meeting), page=3) == "と世帯"

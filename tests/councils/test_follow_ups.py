@@ -1,6 +1,5 @@
 """要対応事項: noted from what was said, answered by the department, told at a later meeting."""
 
-import uuid
 from datetime import timedelta
 
 import pytest
@@ -34,7 +33,7 @@ _rows, meeting = shared(lambda: sitting(members=1))
 
 
 def promised(meeting, **values):
-    given = {"kind": FollowUpKind.PROMISE, "task": "守秘義務の担保", "token": uuid.uuid4(), "actor": SYSTEM}
+    given = {"kind": FollowUpKind.PROMISE, "task": "守秘義務の担保", "actor": SYSTEM}
     return create_followup(meeting, **given | values)
 
 
@@ -51,7 +50,7 @@ def test_a_follow_up_is_taken_from_what_was_said_on_the_page(meeting):
     address = f"{reverse('create_followup', args=[meeting.pk])}?utterance={said.pk}"
     form = client.get(address).context["form"]
     assert form["passage"].value() == said.text
-    given = {"kind": "promise", "passage": said.text, "task": "検討", "token": str(form["token"].value())}
+    given = {"kind": "promise", "passage": said.text, "task": "検討"} | client.tokens_for(address)
     first, again = client.post(address, given), client.post(address, given)
     assert first.headers["Location"] == again.headers["Location"]
     assert client.post(address, given | {"task": "調査"}).status_code == 422
@@ -155,4 +154,4 @@ def test_an_utterance_of_several_paragraphs_is_quoted_as_a_browser_sends_it(meet
     said = add_utterance(minutes, speaker="委員", text="一つめ。\r\n二つめ。", actor=SYSTEM)
     assert said.text == "一つめ。\n二つめ。"
     given = {"kind": "request", "task": "検討する", "passage": "一つめ。\r\n二つめ。", "utterance": said}
-    assert create_followup(meeting, **given, token=uuid.uuid4(), actor=SYSTEM).utterance == said
+    assert create_followup(meeting, **given, actor=SYSTEM).utterance == said

@@ -1,7 +1,6 @@
 """An incident on an agenda makes the office owe its report, which becomes the item's paper as it is issued."""
 
 from datetime import timedelta
-from uuid import uuid4
 
 import pytest
 from django.utils import timezone
@@ -43,9 +42,7 @@ def test_the_office_owes_the_report_until_it_is_issued_and_then_it_is_the_paper(
         assert not source.own_rows().exists()
     item.refresh_from_db()
 
-    report = draft_statement(
-        incident, kind=StatementKind.COUNCIL_REPORT, law="", paper_day=today, token=uuid4(), actor=SYSTEM
-    )
+    report = draft_statement(incident, kind=StatementKind.COUNCIL_REPORT, law="", paper_day=today, actor=SYSTEM)
     for section in report.sections.all():
         section.store_as(SYSTEM, action="edit_statement", text=section.text.replace(TO_FILL, "見本"))
     report = issue_statement(report, lock=report.lock, on=today, actor=SYSTEM)

@@ -1,6 +1,5 @@
 """審議会の一覧: the files of the lists are what the pages show, and neither costs more with more rows."""
 
-import uuid
 from datetime import date, time, timedelta
 
 import pytest
@@ -42,7 +41,7 @@ def more(term, number):
     """A meeting with a member, an item, a task and an amendment."""
     meeting = sitting(members=1, present=0, term=term, held_on=date(2013, 1, 17) + timedelta(days=number))
     told(meeting, title=f"監査{number}")
-    create_followup(meeting, kind="question", task=f"検討{number}", token=uuid.uuid4(), actor=SYSTEM)
+    create_followup(meeting, kind="question", task=f"検討{number}", actor=SYSTEM)
     an_amendment(title=f"改正{number}")
     return meeting
 
@@ -102,7 +101,7 @@ def test_the_form_of_a_new_meeting_says_which_one_would_be_next_and_asks_for_the
     assert "第7期第8回" in form["number"].help_text
     given = {
         "body": meeting.body_id, "term": meeting.term_id, "number": "", "held_on": "R8.12.1", "starts_at": "",
-        "place": "", "is_closed": "on", "closed_ground": "", "token": str(form["token"].value()),
+        "place": "", "is_closed": "on", "closed_ground": "",
     }  # fmt: skip
     refused = client.post(page, given)
     assert (refused.status_code, "その理由が必要です" in refused.content.decode()) == (422, True)

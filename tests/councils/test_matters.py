@@ -72,7 +72,7 @@ def test_the_yearly_report_reaches_the_packet_as_it_was_issued(term, today):
     assert (paper.item.title, paper.is_ready) == (f"{report}について", True)
     assert content_of(paper.file) == visitor.client.get(reverse("print_annual_report", args=[year])).content
     assert tasks(office, "papers_to_report") == tasks(office, "report_to_issue") == []
-    again = {"item": paper.item_id, "matter": f"annual-report-{report.pk}", "token": token()}
+    again = {"item": paper.item_id, "matter": f"annual-report-{report.pk}"}
     assert visitor.client.post(reverse("add_meeting_paper", args=[meeting.pk]), again).status_code == 303
     assert meeting.papers.last().file.digest == paper.file.digest
 
@@ -104,10 +104,10 @@ def test_a_review_waits_for_the_hearing_keeps_its_number_and_follows_the_outcome
 
 def test_an_answer_is_its_own_paper_and_is_reported_by_the_outcome(term, today):
     first = adjourned(sitting(held_on=today - timedelta(days=30), term=term))
-    row = create_followup(first, kind=FollowUpKind.REQUEST, task="件数を示す", token=token(), actor=SYSTEM)
+    row = create_followup(first, kind=FollowUpKind.REQUEST, task="件数を示す", actor=SYSTEM)
     answer_followup(row, answer="12件です。", lock=row.lock, actor=SYSTEM)
     second, secretary = sitting(members=0, held_on=today - timedelta(days=1), term=term), person(Role.SECRETARIAT)
-    values = {"matter": f"follow-up-{row.pk}", "block": "report", "subject": "free", "token": token()}
+    values = {"matter": f"follow-up-{row.pk}", "block": "report", "subject": "free"}
     assert Visitor(secretary).client.post(reverse("add_agenda_item", args=[second.pk]), values).status_code == 303
     assert "12件です。" in second.papers.get().text
     outcome = record_outcome(second.items.get(), result=Result.REPORTED, actor=secretary)
@@ -173,7 +173,7 @@ def test_a_paper_that_was_attached_to_a_typed_item_waits_no_longer(term, today):
     item = add_item(add_block(meeting, kind="report", actor=SYSTEM), title="年度の報告", actor=SYSTEM)
     client = Visitor(person(Role.OFFICE)).client
     for chosen in ({"audit_paper": paper.pk}, {"matter": f"annual-report-{report.pk}"}):
-        given = {"item": item.pk, "token": token(), **chosen}
+        given = {"item": item.pk, **chosen}
         assert client.post(reverse("add_meeting_paper", args=[meeting.pk]), given).status_code == 303
     assert matters.waiting(today) == []
     for laid in meeting.papers.all():

@@ -55,10 +55,9 @@ def page(name, meeting):
 
 def test_a_meeting_is_registered_under_the_next_number_and_a_second_click_lands_on_it(secretary):
     term = TermFactory(number=7)
-    form = secretary.get(reverse("create_meeting")).context["form"]
-    given = {
+    given = secretary.tokens_for(reverse("create_meeting")) | {
         "body": term.body_id, "term": term.pk, "number": "", "held_on": "R8.12.1", "starts_at": "午前10時",
-        "place": "庁議室", "token": str(form["token"].value()),
+        "place": "庁議室",
     }  # fmt: skip
     first = secretary.post(reverse("create_meeting"), given)
     again = secretary.post(reverse("create_meeting"), given)
@@ -71,10 +70,8 @@ def test_a_meeting_is_registered_under_the_next_number_and_a_second_click_lands_
 def test_what_is_wrong_is_said_in_words_and_what_was_typed_stays(secretary):
     term = TermFactory(number=7)
     meeting_of(term)
-    form = secretary.get(reverse("create_meeting")).context["form"]
     given = {
         "body": term.body_id, "term": term.pk, "number": "2", "held_on": "R8.12.1", "place": "庁議室",
-        "token": str(form["token"].value()),
     }  # fmt: skip
     for typed, words in [
         ({"held_on": "平成25年2月30日"}, "2月30日"),

@@ -1,6 +1,5 @@
 """会議要録のページ: written utterance by utterance, checked, settled, published; members are never named."""
 
-import uuid
 from datetime import time
 
 import pytest
@@ -15,6 +14,7 @@ from councils.models import Minutes, MinutesStatus, Utterance
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization import rules
 from nerima_core.organization.models import Role
+from tests.client import token_in
 from tests.councils.factories import AppointmentFactory, MemberFactory, TermFactory
 from tests.councils.sittings import consulted, sitting, told
 from tests.organization.factories import person
@@ -74,7 +74,6 @@ def test_an_utterance_is_added_between_others_once(secretary, meeting):
     first = minutes.utterances.first()
     given = {
         "speaker": "委員", "text": "質問です。\n二つあります。", "item": first.item_id, "remark": "",
-        "token": str(uuid.uuid4()),
     }  # fmt: skip
     added, again = (secretary.post(f"{page('add_utterance', minutes)}?after={first.pk}", given) for _ in range(2))
     assert (added.status_code, again.headers["Location"]) == (303, added.headers["Location"])
@@ -94,7 +93,7 @@ def test_a_member_is_never_named_as_speaker(secretary, meeting):
         f"{surname}花子委員",
         f"{surname}氏",
     ):
-        given = {"speaker": speaker, "text": "意見です。", "token": str(uuid.uuid4())}
+        given = {"speaker": speaker, "text": "意見です。"}
         answer = secretary.post(page("add_utterance", minutes), given)
         assert (answer.status_code, "委員の氏名です" in answer.content.decode()) == (422, True)
         assert "意見です。" in answer.content.decode()
@@ -103,20 +102,21 @@ def test_a_member_is_never_named_as_speaker(secretary, meeting):
 
 def test_the_page_of_an_utterance_brought_back_keeps_the_next_one_and_adds_it_at_the_second_press(secretary, meeting):
     minutes = begin_minutes(meeting, actor=SYSTEM)
-    given = {"speaker": "委員", "text": "一つめの意見です。\r\n続きです。", "token": str(uuid.uuid4())}
+    given = {"speaker": "委員", "text": "一つめの意見です。\r\n続きです。"}
     address = page("add_utterance", minutes)
+    given |= secretary.tokens_for(address)
     assert [secretary.post(address, given).status_code for _click in range(2)] == [303, 303]
     refused = secretary.post(address, given | {"text": "二つめの意見です。"})
     words = refused.content.decode()
     assert (refused.status_code, "保存されています" in words, "二つめの意見です。" in words) == (422, True, True)
-    again = given | {"text": "二つめの意見です。", "token": str(refused.context["form"]["token"].value())}
+    again = given | {"text": "二つめの意見です。"} | token_in(refused)
     assert secretary.post(address, again).status_code == 303
     assert Utterance.objects.filter(text__contains="つめの意見です。").count() == 2
 
 
 def test_open_marks_warn_before_it_is_settled_and_stay_with_a_reason(secretary, meeting):
     minutes = begin_minutes(meeting, actor=SYSTEM)
-    given = {"speaker": "委員", "text": "世帯主の名前と（場所名？）が", "token": str(uuid.uuid4())}
+    given = {"speaker": "委員", "text": "世帯主の名前と（場所名？）が"}
     secretary.post(page("add_utterance", minutes), given)
     assert secretary.post(page("send_minutes", minutes)).status_code == 303
     assert "（場所名？）" in secretary.get(page("settle_minutes", minutes)).content.decode()
@@ -144,7 +144,7 @@ def test_settled_minutes_are_not_written_in_until_they_are_sent_back_with_a_reas
     minutes = begin_minutes(meeting, actor=SYSTEM)
     secretary.post(page("send_minutes", minutes))
     secretary.post(page("settle_minutes", minutes), {"reason": ""})
-    given = {"speaker": "委員", "text": "あとから", "token": uuid.uuid4()}
+    given = {"speaker": "委員", "text": "あとから"}
     assert secretary.post(page("add_utterance", minutes), given).status_code == 409
     assert not minutes.utterances.filter(text="あとから").exists()
     assert "発言内容" in secretary.get(page("view_minutes", minutes)).content.decode()

@@ -1,7 +1,5 @@
 """Whoever has to answer a request of the secretariat gets a notice."""
 
-import uuid
-
 import pytest
 from django.urls import reverse
 
@@ -47,7 +45,7 @@ def test_a_follow_up_goes_to_its_department_once_and_to_the_one_that_takes_it_ov
     clerks = [person(Role.CLERK, department) for department in (first, second)]
     notified()
     given = {"kind": FollowUp._meta.get_field("kind").choices[0][0], "task": "確認" * 100, "actor": secretary}
-    row = create_followup(sitting(members=0), department=first, token=uuid.uuid4(), **given)
+    row = create_followup(sitting(members=0), department=first, **given)
     assert notified() == [(clerks[0].pk, row.get_absolute_url())]
     for department in (first, second):
         row = edit_followup(row, department=department, passage="", due_on=None, lock=row.lock, **given)

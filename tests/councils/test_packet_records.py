@@ -15,7 +15,7 @@ from registry.records.states import Status
 from tests.councils.sittings import consulted, sitting
 from tests.organization.factories import person
 from tests.printing.papers import pages_of
-from tests.records.factories import accepted, add_sheet, carry_on, token
+from tests.records.factories import accepted, add_sheet, carry_on
 from tests.records.paper_factories import layout, paper_draft
 from tests.seeds import seed_layouts
 from tests.wards import shared
@@ -57,7 +57,7 @@ def test_records_alone_are_distributed_but_not_while_a_paper_is_awaited_or_has_n
     supplements.request_paper(proposal, due_on=timezone.localdate(), actor=SYSTEM)
     with pytest.raises(NotDistributable, match="依頼した資料が提出されていません"):
         require_distributable(meeting)
-    supplements.supplement_paper(proposal, layout=layout(), token=token(), actor=SYSTEM)
+    supplements.supplement_paper(proposal, layout=layout(), actor=SYSTEM)
     supplements.cancel_paper_request(proposal, actor=SYSTEM)
     with pytest.raises(NotDistributable, match="資料番号がありません"):
         require_distributable(meeting)

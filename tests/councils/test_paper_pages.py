@@ -193,7 +193,7 @@ def test_nothing_is_distributed_while_a_paper_is_missing_or_a_draft(secretary, m
 def test_a_number_twice_is_refused_and_a_branch_is_not(secretary, meeting):
     item = told(meeting)
     add_paper(item, title="一つめ", number=54, actor=SYSTEM)
-    given = {"item": item.pk, "title": "二つめ", "number": "54", "branch": "", "token": str(uuid.uuid4())}
+    given = {"item": item.pk, "title": "二つめ", "number": "54", "branch": ""}
     refused = secretary.post(page("add_meeting_paper", meeting), given)
     assert (refused.status_code, "既に使われています" in refused.content.decode()) == (422, True)
     with_pdf = given | {"file": SimpleUploadedFile("監査.pdf", sheet_of("監査の結果"))}
@@ -206,7 +206,7 @@ def test_a_number_twice_is_refused_and_a_branch_is_not(secretary, meeting):
 def test_a_pdf_goes_in_as_a_paper_and_what_is_none_is_refused(secretary, meeting):
     item = told(meeting)
     good = SimpleUploadedFile("監査.pdf", sheet_of("監査の結果"))
-    given = {"item": item.pk, "title": "監査", "number": "", "branch": "", "token": str(uuid.uuid4())}
+    given = {"item": item.pk, "title": "監査", "number": "", "branch": ""}
     bad = secretary.post(page("add_meeting_paper", meeting), given | {"file": SimpleUploadedFile("x.pdf", b"MZ")})
     assert bad.status_code == 422
     assert not MeetingPaper.objects.exists()
@@ -218,7 +218,7 @@ def test_a_pdf_goes_in_as_a_paper_and_what_is_none_is_refused(secretary, meeting
 def test_the_report_on_an_incident_is_laid_before_the_meeting_as_it_was_issued(secretary, meeting):
     item = told(meeting, "通知の誤送付について")
     report = issued_report(sheet_of("通知の誤送付の報告"))
-    given = {"item": item.pk, "number": "", "branch": "", "report": report.pk, "token": str(uuid.uuid4())}
+    given = {"item": item.pk, "number": "", "branch": "", "report": report.pk}
     assert [matter.row for matter in matters.waiting(report.issued_on)] == [report]
     two = given | {"file": SimpleUploadedFile("監査.pdf", sheet_of("監査の結果"))}
     assert secretary.post(page("add_meeting_paper", meeting), two).status_code == 422
@@ -236,7 +236,7 @@ def test_the_paper_about_audits_is_laid_before_the_meeting_as_it_was_issued(secr
         fiscal_year=2024, paper_day=day, issued_on=day, title="監査について", file=file, status="issued",
         token=uuid.uuid4(),
     ).save_as(SYSTEM, action="issue_audit_paper")  # fmt: skip
-    given = {"item": item.pk, "number": "", "branch": "", "audit_paper": paper.pk, "token": str(uuid.uuid4())}
+    given = {"item": item.pk, "number": "", "branch": "", "audit_paper": paper.pk}
     assert secretary.post(page("add_meeting_paper", meeting), given | {"report": report.pk}).status_code == 422
     assert secretary.post(page("add_meeting_paper", meeting), given).status_code == 303
     laid = MeetingPaper.objects.get()
@@ -247,7 +247,7 @@ def test_a_report_that_is_still_a_draft_is_not_offered(secretary, meeting):
     told(meeting)
     form = secretary.get(page("add_meeting_paper", meeting)).context["form"]
     assert "report" not in form.fields
-    untitled = {"item": meeting.items.get().pk, "number": "", "branch": "", "token": str(uuid.uuid4())}
+    untitled = {"item": meeting.items.get().pk, "number": "", "branch": ""}
     assert secretary.post(page("add_meeting_paper", meeting), untitled).status_code == 303
     assert meeting.papers.get().title == meeting.items.get().title
 

@@ -1,6 +1,5 @@
 """No decision without quorum at its time; what is not reached goes on; a written meeting counts its replies."""
 
-import uuid
 from datetime import datetime, time, timedelta
 
 import pytest
@@ -168,7 +167,6 @@ def test_a_written_meeting_goes_from_its_notice_to_its_public_minutes(ward, clie
         "body": held.body_id,
         "term": held.term_id,
         "held_on": "R4.3.10",
-        "token": uuid.uuid4(),
         "is_written": "on",
     }
     for due, status in [("", 422), ("R4.3.11", 422), ("R4.3.8", 303)]:

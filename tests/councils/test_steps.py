@@ -1,6 +1,5 @@
 """The steps of a meeting offer what its services accept, and say what a waiting one needs."""
 
-import uuid
 from datetime import date, time, timedelta
 
 import pytest
@@ -49,7 +48,7 @@ def shown(client, meeting):
 def test_a_coming_meeting_is_led_from_its_notice_to_its_packet(secretary):
     seed_layouts(SYSTEM)
     meeting = meeting_of(TermFactory(), held_on=timezone.localdate() + timedelta(days=7))
-    given = {"block": "consultation", "subject": "free", "title": "制度の在り方", "token": uuid.uuid4()}
+    given = {"block": "consultation", "subject": "free", "title": "制度の在り方"}
     secretary.post(f"{reverse('add_agenda_item', args=[meeting.pk])}?numbered=1", given)
     assert meeting.items.get().consultation.number == 1
     assert shown(secretary, meeting)["primary"].button.label == "時刻と場所を入力"
@@ -72,14 +71,14 @@ def test_a_coming_meeting_is_led_from_its_notice_to_its_packet(secretary):
     step = shown(secretary, meeting)["primary"]
     assert (step.note, step.button.label) == ("資料がありません：制度の在り方", "資料を追加")
     add_paper(meeting.items.get(), title="制度の在り方", text="１ 概要", is_ready=True, actor=SYSTEM)
-    oral = {"block": "other", "subject": "free", "title": "次回の日程", "token": uuid.uuid4()}
+    oral = {"block": "other", "subject": "free", "title": "次回の日程"}
     secretary.post(reverse("add_agenda_item", args=[meeting.pk]), oral)
     page = secretary.get(meeting.get_absolute_url())
     assert "次回の日程" in page.text
     assert "未提出" not in page.text
     assert "未入力です：次回の日程" not in page.text
     report = {"block": "report", "subject": "free", "title": "法改正の動向", "presenter": "情報公開課"}
-    secretary.post(reverse("add_agenda_item", args=[meeting.pk]), report | {"token": uuid.uuid4()})
+    secretary.post(reverse("add_agenda_item", args=[meeting.pk]), report)
     page = secretary.get(meeting.get_absolute_url())
     assert "法改正の動向（口頭のみの場合は不要です）" in page.text
     assert "資料のない報告が1件あります。" in page.text
@@ -133,7 +132,7 @@ def test_a_new_meeting_gets_the_term_of_its_day(secretary):
     dated = TermFactory(body=undated.body, number=9, starts_on=date(2020, 4, 1), ends_on=date(2022, 3, 31))
 
     def create(day):
-        given = {"body": undated.body_id, "held_on": day, "token": uuid.uuid4()}
+        given = {"body": undated.body_id, "held_on": day}
         return secretary.post(reverse("create_meeting"), given)
 
     assert [create(day).status_code for day in ("H25.1.17", "R3.5.1")] == [303, 303]

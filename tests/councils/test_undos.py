@@ -1,6 +1,5 @@
 """A step of a proposal or of a meeting is undone; both agree afterwards, and whoever was told of it is told again."""
 
-import uuid
 from datetime import date, time, timedelta
 
 import pytest
@@ -340,7 +339,7 @@ def test_postponing_asks_the_members_again_and_tells_the_departments(ward):
 
 def test_a_dropped_follow_up_is_asked_of_its_department_again(ward):
     meeting, proposal, clerk, _, secretary = ward
-    given = {"kind": "request", "task": "確認", "department": proposal.department, "token": uuid.uuid4()}
+    given = {"kind": "request", "task": "確認", "department": proposal.department}
     row = drop_followup(create_followup(meeting, actor=SYSTEM, **given), reason=REASON, actor=SYSTEM)
     row = reopen_followup(row, reason=REASON, actor=secretary)
     assert (row.status, row.drop_reason, "回答してください" in last_notice(clerk)) == ("open", "", True)

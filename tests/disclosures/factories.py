@@ -1,6 +1,5 @@
 """Requests for tests, each received as the office receives it; every row is written with its history."""
 
-import uuid
 from datetime import date
 from typing import Any
 
@@ -86,4 +85,4 @@ def received(
 ) -> DisclosureRequest:
     """A request as it was received on that day."""
     terms(given.get("kind", RequestKind.DISCLOSURE))
-    return receive_request(ticket(received_on, **given), token=uuid.uuid4(), on=on or received_on, actor=actor)
+    return receive_request(ticket(received_on, **given), on=on or received_on, actor=actor)

@@ -1,6 +1,5 @@
 """Requests of the demo ward with everything that a letter can tell of, all of it 見本."""
 
-import uuid
 from datetime import date, timedelta
 from io import BytesIO
 
@@ -73,7 +72,7 @@ def asked(kind=RequestKind.DISCLOSURE, day=RECEIVED_ON, **given):
     )
     person = {"postcode": "176-0000"} | given.pop("person", {})
     received = ticket(day, RequestKind(kind), values=values | given.pop("values", {}), person=person, **given)
-    case = receive_request(received, token=uuid.uuid4(), on=day, actor=SYSTEM)
+    case = receive_request(received, on=day, actor=SYSTEM)
     department = Department.objects.get(name="健康推進課")
     row(Referral, case, department=department, asked_on=day, due_on=day + timedelta(days=7))
     return case

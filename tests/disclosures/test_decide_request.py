@@ -1,6 +1,5 @@
 """開示等請求の決定: what may be decided when, in which words, and what follows for the request."""
 
-import uuid
 from datetime import date, timedelta
 
 import pytest
@@ -54,7 +53,7 @@ def old_request(kind=RequestKind.DISCLOSURE):
         TermPolicy, kind=kind, regime=Regime.ORDINANCE, days=15, article="条例", basis="条例", valid_to=date(2023, 4, 1)
     )
     asked_for = ticket(BEFORE_THE_ACT, kind=kind)
-    return receive_request(asked_for, token=uuid.uuid4(), on=BEFORE_THE_ACT, actor=SYSTEM)
+    return receive_request(asked_for, on=BEFORE_THE_ACT, actor=SYSTEM)
 
 
 def test_a_request_is_decided_once_everything_has_its_result(case):

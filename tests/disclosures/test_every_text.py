@@ -65,7 +65,6 @@ ELSEWHERE = {
     "history.CaseKey": "no text",
     "history.Link": "a copy of the history rows",
     "history.RecheckResult": "keys of rows and names of tables",
-    "history.Submission": "a digest under the key",
     "files.KeptPaper": "named by number and kind; the PDF is encrypted under the key",
     "files.StoredFile": "the same",
     "notices.Notice": "names a request by its number",

@@ -15,6 +15,7 @@ from disclosures.models import DisclosureRequest, Proves
 from nerima_core.common.wareki import format_date
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
+from tests.client import token_in
 from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import PERSON, SUBJECT, proof_kind, received, requester_kind, terms
 from tests.disclosures.standing import again
@@ -49,7 +50,7 @@ def typed(office, **given):
     shown.pop("proofs")
     shown.pop("is_late_checked")
     shown.pop("is_same", None)
-    return shown | filled | given
+    return shown | filled | given | office.tokens_for(reverse(URL))
 
 
 def text_of(answer):
@@ -86,7 +87,7 @@ def test_the_same_page_with_another_request_asks_and_then_receives_both(office):
         asked = office.post(given["page"], other)
         assert (asked.status_code, DisclosureRequest.objects.count()) == (422, 1)
         assert all(words in asked.text for words in ("この画面からは、既に", other["name"], other["subject"]))
-    assert office.post(given["page"], second | {"token": asked.context["form"]["token"].value()}).status_code == 303
+    assert office.post(given["page"], second | token_in(asked)).status_code == 303
     cases = DisclosureRequest.objects.order_by("serial")
     assert [(one.opened("subject"), bool(one.due_on)) for one in cases] == [
         ("一件目の記録", True),
@@ -142,10 +143,9 @@ def test_the_same_person_again_is_one_requester_and_a_look(office):
     first = received()
     url = reverse("repeat_request", args=[first.pk])
     shown = office.post(url)
-    form = shown.context["form"]
     assert PERSON["name"] in text_of(shown)
     assert first.looks.at_names().get().purpose == "同じ請求者の別の請求の受付"
-    sent = typed(office, token=str(form["token"].value()), visit="other")
+    sent = typed(office, visit="other")
     assert office.post(url, sent).status_code == 303
     assert DisclosureRequest.objects.exclude(pk=first.pk).get().requester == first.requester
 

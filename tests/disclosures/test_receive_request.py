@@ -1,6 +1,5 @@
 """請求の受付: a number, a deadline, and nothing in the database that names who asks."""
 
-import uuid
 from datetime import date, timedelta
 
 import pytest
@@ -97,14 +96,6 @@ def test_a_destroyed_key_leaves_number_and_days():
     assert (case.number, case.received_on) == ("令和6年度第1号", RECEIVED_ON)
 
 
-def test_the_same_page_sent_twice_is_one_request():
-    terms()
-    token = uuid.uuid4()
-    first, again = (receive_request(ticket(), token=token, on=RECEIVED_ON, actor=SYSTEM) for _ in range(2))
-    assert first == again
-    assert DisclosureRequest.objects.count() == 1
-
-
 def test_one_person_files_many_requests():
     first = received()
     second = received(same_as=first)
@@ -126,7 +117,7 @@ def test_what_cannot_be_is_refused_at_its_box_and_nothing_is_kept():
     for given, field in cases:
         with rolled_back(field):
             with pytest.raises(ValidationError) as refusal:
-                receive_request(ticket(**given), token=uuid.uuid4(), on=RECEIVED_ON, actor=SYSTEM)
+                receive_request(ticket(**given), on=RECEIVED_ON, actor=SYSTEM)
             assert field in refusal.value.message_dict
             assert not DisclosureRequest.objects.exists()
 
@@ -139,7 +130,7 @@ def test_a_kind_of_person_that_the_day_does_not_know_is_refused():
     )  # fmt: skip
     day = date(2023, 3, 31)
     with pytest.raises(ValidationError, match="この区分で請求できません"):
-        receive_request(ticket(day, values={"requester_kind": agent}), token=uuid.uuid4(), on=day, actor=SYSTEM)
+        receive_request(ticket(day, values={"requester_kind": agent}), on=day, actor=SYSTEM)
 
 
 def test_a_representative_shows_the_authority_at_the_counter_and_may_send_it_later_by_post():
@@ -169,8 +160,8 @@ def test_a_correction_too_long_after_the_disclosure_is_told_and_taken_only_knowi
     late = {"disclosed_on": RECEIVED_ON - timedelta(days=94)}  # the ninetieth day is a Thursday
     asked = ticket(kind=RequestKind.CORRECTION, values=late)
     with pytest.raises(TooLongAfterDisclosure, match="90日以内"):
-        receive_request(asked, token=uuid.uuid4(), on=RECEIVED_ON, actor=SYSTEM)
-    taken = receive_request(asked, token=uuid.uuid4(), on=RECEIVED_ON, actor=SYSTEM, is_late_checked=True)
+        receive_request(asked, on=RECEIVED_ON, actor=SYSTEM)
+    taken = receive_request(asked, on=RECEIVED_ON, actor=SYSTEM, is_late_checked=True)
     assert taken.disclosed_on == late["disclosed_on"]
 
 

@@ -44,7 +44,7 @@ from tests.home.dashboards import days_left, tasks
 from tests.organization.factories import DepartmentFactory, person
 from tests.organization.one_officer import assert_approved_on_paper, choose_one_officer
 from tests.printing.papers import fold, text_of
-from tests.records.factories import carry_on, change_of, draft, section, the_record, token
+from tests.records.factories import carry_on, change_of, draft, section, the_record
 from tests.records.paper_factories import TEXTS, paper_draft
 from tests.seeds import seed_layouts
 from tests.wards import shared
@@ -370,9 +370,7 @@ def test_what_a_copied_file_still_attaches_outlasts_the_first_one(clerk, head, f
     proposal = carry_on(proposal, Status.DECIDED)
     number_proposal(proposal, document_number="", retention=five, lock=proposal.lock, actor=SYSTEM)
     user = person(Role.CLERK, proposal.department)
-    copied = copy_proposal(
-        proposal, title="つぎの契約", department=proposal.department, as_change=False, token=token(), actor=user
-    )
+    copied = copy_proposal(proposal, title="つぎの契約", department=proposal.department, as_change=False, actor=user)
     decide(confirmed_list(ON, clerk), head)
     assert content_of(StoredFile.objects.get()) == CONTENTS[0]
     copied = withdraw_proposal(copied, reason="中止のため", actor=user)

@@ -1,7 +1,5 @@
 """監査と研修 in every state that a page shows."""
 
-import uuid
-
 from django.utils import timezone
 
 from nerima_core.common import fiscal_year
@@ -38,7 +36,7 @@ def audits():
             actor=person("shuno-tanto"), on=today,
         )  # fmt: skip
     confirm_improvement(done, actor=office, on=today)
-    paper = draft_audit_paper(fiscal_year=year, paper_day=today, token=uuid.uuid4(), actor=office)
+    paper = draft_audit_paper(fiscal_year=year, paper_day=today, actor=office)
     steps = ["view_audit", "edit_audit", "name_auditor", "answer_audit", "attach_audit_evidence", "add_finding"]
     return [
         Page("audit_list", "kokai-tanto"),
@@ -80,9 +78,7 @@ def trainings():
     today, clerk = timezone.localdate(), person("shuno-tanto")
     values = {"title": "課内研修", "kind": TrainingKind.objects.get(name="課内"), "held_on": today, "partner": None}
     values |= {"department": clerk.assignments.get().department, "attended": 18, "invited": 20, "content": ""}
-    training = record_training(
-        values=values | {"measure": None}, material=picture(), token=uuid.uuid4(), actor=clerk, on=today
-    )
+    training = record_training(values=values | {"measure": None}, material=picture(), actor=clerk, on=today)
     return [
         Page("training_list", "kansa"),
         Page("record_training", "shuno-tanto"),
@@ -112,7 +108,7 @@ def _held(clerk, year, today, office):
     """An audit of today of the department of `clerk`, with every item answered."""
     audit = plan_audit(
         fiscal_year=year, department=person(clerk).assignments.get().department, kind="mutual", with_security=True,
-        planned_on=today, token=uuid.uuid4(), actor=office,
+        planned_on=today, actor=office,
     )  # fmt: skip
     name_auditor(audit, user=person("zeimu-tanto"), department=None, name="", actor=office, on=today)
     answers = {item: Said("met", "登録票を確認した。") for item in AuditItem.objects.as_of(today)}

@@ -1,6 +1,5 @@
 """Every page of the council and of the incidents, in a state in which somebody can open it."""
 
-import uuid
 from datetime import date
 
 from django.utils import timezone
@@ -108,7 +107,7 @@ def _ways_back(term):
     held, cancelled = sitting(term=term, members=2), cancel_meeting(meeting_of(term), reason="台風", actor=SYSTEM)
     written = meeting_of(term, today, replies_due_on=today)
     call_members(written, actor=SYSTEM)
-    owed = create_followup(held, kind="request", task="確認", token=uuid.uuid4(), actor=SYSTEM)
+    owed = create_followup(held, kind="request", task="確認", actor=SYSTEM)
     waiting, gone = accepted(department=department), withdrawn(department=department)
     unmet, met = (accepted(department=department, partner_name=name) for name in ("見本甲", "見本乙"))
     for proposal in (unmet, met):
@@ -141,9 +140,7 @@ def incidents():
     planned = {"text": "送付前に2人で確かめる", "by_whom": "健康推進課長", "due_on": today}
     measure = edit_measures(incident, values=planned, on=today, actor=SYSTEM)
     owed = answered(known("R6.5.10", figures="101名分", has_my_number=True), date(2024, 5, 10), rule43_4="yes")
-    report = draft_statement(
-        owed, kind="leak-report-prompt", law="act", paper_day=date(2024, 5, 13), token=uuid.uuid4(), actor=SYSTEM
-    )
+    report = draft_statement(owed, kind="leak-report-prompt", law="act", paper_day=date(2024, 5, 13), actor=SYSTEM)
     waits, published = Incident.objects.filter(publication=""), Incident.objects.get(publication="at_once")
     waits = waits.exclude(pk__in=[incident.pk, closed.pk]).last()
     decide_publication(
@@ -251,9 +248,7 @@ def _spreads(incident, department):
 def a_draft():
     """書類: a case of the office with a press release whose facts have changed since."""
     incident = accept_incident(reported(Department.objects.get(name="健康推進課")), actor=SYSTEM)
-    draft = draft_statement(
-        incident, kind="press-release", law="", paper_day=date(2024, 5, 20), token=uuid.uuid4(), actor=SYSTEM
-    )
+    draft = draft_statement(incident, kind="press-release", law="", paper_day=date(2024, 5, 20), actor=SYSTEM)
     TimelineEvent(incident=incident, day="令和6年5月10日", text="判明").save_as(SYSTEM, action="edit_incident")
     return incident, draft
 

@@ -1,7 +1,5 @@
 """Files for the tests of the pages: written through the services, as far as the test wants them."""
 
-import uuid
-
 from django.utils import timezone
 
 from nerima_core.organization.models import Department, User
@@ -59,10 +57,8 @@ def collection_draft(names=tuple(COLLECTION_SHEETS), **values):
     """The first sheet of a draft of 収納課, one sheet for each business; `values` are saved on all of them."""
     clerk = person("shuno-tanto")
     department = Department.objects.get(name="収納課")
-    proposal = drafting.create_proposal(title=COLLECTION_TITLE, department=department, token=uuid.uuid4(), actor=clerk)
-    records = drafting.add_records(
-        proposal, kind=LINKAGE, activities=businesses(names), token=uuid.uuid4(), actor=clerk
-    )
+    proposal = drafting.create_proposal(title=COLLECTION_TITLE, department=department, actor=clerk)
+    records = drafting.add_records(proposal, kind=LINKAGE, activities=businesses(names), actor=clerk)
     if values:
         for record in records:
             drafting.edit_record(record, values=values, lock=record.lock, actor=clerk)
@@ -73,17 +69,17 @@ def use_draft():
     """An empty 目的外利用記録票 of 学校教育支援センター."""
     clerk = person("shien-tanto")
     department = Department.objects.get(name="学校教育支援センター")
-    proposal = drafting.create_proposal(title=SCHOOL_TITLE, department=department, token=uuid.uuid4(), actor=clerk)
+    proposal = drafting.create_proposal(title=SCHOOL_TITLE, department=department, actor=clerk)
     chosen = businesses(["児童生徒指導上の課題対応に関する業務"])
-    return drafting.add_records(proposal, kind=OUT_OF_PURPOSE, activities=chosen, token=uuid.uuid4(), actor=clerk)[0]
+    return drafting.add_records(proposal, kind=OUT_OF_PURPOSE, activities=chosen, actor=clerk)[0]
 
 
 def checklist_draft():
     """The checklist of a paper that points to one, in a draft of 収納課 that also shows its changes."""
     clerk, proposal = person("shuno-tanto"), collection_draft().proposal
     layout = SheetLayout.objects.get(code="paper-linkage-sheet")
-    first = papers.create_paper(proposal, layout=layout, token=uuid.uuid4(), actor=clerk)
-    copy = papers.create_paper(proposal, layout=layout, copy_of=first, token=uuid.uuid4(), actor=clerk)
+    first = papers.create_paper(proposal, layout=layout, actor=clerk)
+    copy = papers.create_paper(proposal, layout=layout, copy_of=first, actor=clerk)
     return copy.checklists.get()
 
 
@@ -91,14 +87,14 @@ def outsourcing_change():
     """A draft of 税務課 that changes its outsourcing once more."""
     record = OutsourcingVersion.objects.get(proposal__papers__layout_code="paper-outsourcing-change")
     clerk, title = person("zeimu-tanto"), record.proposal.title
-    return amending.revise_record(record, title=title, reason="業務の追加", token=uuid.uuid4(), actor=clerk)
+    return amending.revise_record(record, title=title, reason="業務の追加", actor=clerk)
 
 
 def paper_of_a_change():
     """The paper of that draft: it begins with the words of the last change, and shows what differs from them."""
     clerk, old = person("zeimu-tanto"), Paper.objects.get(layout_code="paper-outsourcing-change")
     layout = SheetLayout.objects.get(code=old.layout_code, valid_to=None)
-    return papers.create_paper(outsourcing_change(), layout=layout, copy_of=old, token=uuid.uuid4(), actor=clerk)
+    return papers.create_paper(outsourcing_change(), layout=layout, copy_of=old, actor=clerk)
 
 
 def send_to_the_office(record, section="shuno"):
@@ -134,7 +130,6 @@ def activity_draft(name, state="draft"):
             "responsible": "区民部収納課長",
             "item_kinds": ["family_register"],
         },
-        token=uuid.uuid4(),
         actor=clerk,
     )
     return registry.submit_activity(version, actor=clerk) if state == "submitted" else version
@@ -144,11 +139,9 @@ def sheet_draft(kind, **values):
     """A sheet of any kind in a draft of 収納課."""
     clerk = person("shuno-tanto")
     department = Department.objects.get(name="収納課")
-    proposal = drafting.create_proposal(
-        title=f"見本：{kind.label}", department=department, token=uuid.uuid4(), actor=clerk
-    )
+    proposal = drafting.create_proposal(title=f"見本：{kind.label}", department=department, actor=clerk)
     (record,) = drafting.add_records(
-        proposal, kind=kind, activities=businesses(["軽自動車税に関する業務"]), token=uuid.uuid4(), actor=clerk
+        proposal, kind=kind, activities=businesses(["軽自動車税に関する業務"]), actor=clerk
     )
     return drafting.edit_record(record, values=values, lock=record.lock, actor=clerk) if values else record
 
@@ -177,9 +170,9 @@ def outsourcing_in_force():
     """An outsourcing of 税務課 that was reported to the council, with the work of 資料３ and its paper (見本)."""
     clerk, department = person("zeimu-tanto"), Department.objects.get(name="税務課")
     title = "見本：軽自動車税に関する業務に係る外部委託について"
-    proposal = drafting.create_proposal(title=title, department=department, token=uuid.uuid4(), actor=clerk)
+    proposal = drafting.create_proposal(title=title, department=department, actor=clerk)
     (record,) = drafting.add_records(
-        proposal, kind=OUTSOURCING, activities=businesses(["軽自動車税に関する業務"]), token=uuid.uuid4(), actor=clerk
+        proposal, kind=OUTSOURCING, activities=businesses(["軽自動車税に関する業務"]), actor=clerk
     )
     # The demo ward's own outsourcing has another 件名: two in force for the same pair are refused.
     values = OUTSOURCING_VALUES | {"subject": "軽自動車税窓口事務委託", "work": WINDOW_WORK}

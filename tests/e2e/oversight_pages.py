@@ -1,7 +1,5 @@
 """The pages of the rotation, a visit, a contractor's files, notices and complaints."""
 
-import uuid
-
 from django.utils import timezone
 
 from nerima_core.common import fiscal_year
@@ -66,7 +64,7 @@ def _contractor(today):
     record = OutsourcingVersion.objects.as_of(today).earliest("pk")
     checks = [{"item": "秘密を保持する", "result": "unmet", "note": "誓約書がない。"}]
     values = {"kind": "report", "on": today, "text": "報告書を確認した。", "checks": checks}
-    entry = add_supervision(record, values=values, token=uuid.uuid4(), actor=SYSTEM, upload=picture())
+    entry = add_supervision(record, values=values, actor=SYSTEM, upload=picture())
     return [
         Page("supervision", OFFICE, [OUTSOURCING, record.pk]),
         Page("add_supervision", OFFICE, [OUTSOURCING, record.pk], query="?kind=inspection"),

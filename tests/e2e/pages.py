@@ -4,7 +4,6 @@ The names come from the resolver (tests/web/test_demo_ward_pages.py compares): a
 with a reason.
 """
 
-import uuid
 from datetime import date, timedelta
 from io import BytesIO
 
@@ -594,12 +593,12 @@ def asked():
     sent = Proposal.objects.get(pk=record.proposal_id)
     department, it = Participant(Party.DEPARTMENT), Participant(Party.IT)
     question = {"text": "送受信の回線は、どの区間が専用ですか。", "actor": person("kokai-tanto")}
-    thread = ask_inquiry(sent, asked=department, token=uuid.uuid4(), **question)
-    to_it = ask_inquiry(sent, asked=it, token=uuid.uuid4(), **question)
+    thread = ask_inquiry(sent, asked=department, **question)
+    to_it = ask_inquiry(sent, asked=it, **question)
     clerk = sent.department.assignments.filter(role="clerk").first().user
     done = answer_inquiry(
-        ask_inquiry(sent, asked=department, token=uuid.uuid4(), **question),
-        text="庁内の区間です。", token=uuid.uuid4(), actor=clerk,
+        ask_inquiry(sent, asked=department, **question),
+        text="庁内の区間です。", actor=clerk,
     )  # fmt: skip
     return [
         Page("ask_inquiry", "kokai-tanto", [sent.pk]),
@@ -677,7 +676,7 @@ def in_force():
 def supervised(record):
     """監督の記録 of a linkage in force."""
     values = {"kind": "log_check", "on": timezone.localdate(), "by_whom": "係長", "text": "不審な操作はない。"}
-    entry = add_supervision(record, values=values, token=uuid.uuid4(), actor=SYSTEM)
+    entry = add_supervision(record, values=values, actor=SYSTEM)
     return [
         Page("supervision", "kansa", [LINKAGE, record.pk]),
         Page("supervision", "kokai-tanto", [LINKAGE, record.pk]),
@@ -692,9 +691,7 @@ def endings():
     """終了 and 前回の案件から: what follows on a record in force and on an earlier file."""
     decided = LinkageVersion.objects.get(status="decided")
     clerk, business = person("hoiku-tanto"), decided.activity.versions.get(valid_from__isnull=False)
-    filed = record_ends.end_record(
-        decided, title="終了", ends_on=date(2099, 3, 31), reason="委託の終了", token=uuid.uuid4(), actor=clerk
-    )
+    filed = record_ends.end_record(decided, title="終了", ends_on=date(2099, 3, 31), reason="委託の終了", actor=clerk)
     (end,) = filed.records()
     return [
         Page("end_record", "hoiku-tanto", [LINKAGE, decided.pk]),
@@ -708,7 +705,7 @@ def endings():
 def surveys():
     """状況調査: one that is over and one under way, at the office and in a department."""
     past, day = Survey.objects.get(), timezone.localdate()
-    under_way = surveying.open_survey(year=2022, due_on=day, token=uuid.uuid4(), actor=SYSTEM, on=day)
+    under_way = surveying.open_survey(year=2022, due_on=day, actor=SYSTEM, on=day)
     sheet, answered = under_way.sheets.get(), past.sheets.get(department__name="健康推進課")
     of_the_survey = ["view_survey", "refresh_survey", "remind_survey", "close_survey", "move_survey_due"]
     return [

@@ -1,7 +1,5 @@
 """Bad input: the longest titles, words without end, emoji, letters from right to left, 300 sheets in one file."""
 
-import uuid
-
 import pytest
 from django.db import transaction
 
@@ -53,7 +51,7 @@ def record(ward):
     """The first of 300 sheets in one file, with a purpose of 10,000 characters in one word."""
     clerk, department = person("shuno-tanto"), Department.objects.get(name="収納課")
     with transaction.atomic():
-        proposal = drafting.create_proposal(title=TITLE, department=department, token=uuid.uuid4(), actor=clerk)
+        proposal = drafting.create_proposal(title=TITLE, department=department, actor=clerk)
         first, *_ = add_sheets(proposal, kind=LINKAGE, count=300, actor=clerk)
         first.purpose, first.partner_name = "X" * 10_000, "A" * 150
         return first.save_as(clerk, action="edit_record")

@@ -82,8 +82,8 @@ class Editor:
 
 
 def record_draft(kind, department):
-    proposal = drafting.create_proposal(title="見本", department=department, token=records.token(), actor=SYSTEM)
-    return drafting.add_records(proposal, kind=kind, activities=[], token=records.token(), actor=SYSTEM)[0]
+    proposal = drafting.create_proposal(title="見本", department=department, actor=SYSTEM)
+    return drafting.add_records(proposal, kind=kind, activities=[], actor=SYSTEM)[0]
 
 
 def save_record(draft, form):

@@ -56,7 +56,6 @@ def file_draft(department: Department | None = None, activities: Any = (), **val
         department=department or DepartmentFactory(),
         values=VALUES | values,
         activities=activities,
-        token=token(),
         actor=SYSTEM,
     )
 

@@ -8,7 +8,7 @@ from nerima_core.organization.models import Role, Ward
 from nerima_core.organization.rules import NotPermitted
 from registry.file_register.models import PersonalFile
 from registry.file_register.services import create_personal_file
-from tests.file_register.factories import VALUES, policy, token
+from tests.file_register.factories import VALUES, policy
 from tests.organization.factories import DepartmentFactory, person
 from tests.records.cast import all_but
 from tests.registry.factories import registered_activity
@@ -22,13 +22,13 @@ SHORT = {name: VALUES[name] for name in ("name", "purpose", "items", "scope")}
 _rows, ward = shared(lambda: SmallWard(with_layouts=True))
 
 
-def call(department, actor, its_token=None, **more):
-    return create_personal_file(department=department, values=SHORT, token=its_token or token(), actor=actor, **more)
+def call(department, actor, **more):
+    return create_personal_file(department=department, values=SHORT, actor=actor, **more)
 
 
 def sent(department, **changed):
     asked = {"name": VALUES["name"], "keeping": "computer", "persons": "1,234人", "activities": ""}
-    return asked | {"department": department.pk, "token": token()} | changed
+    return asked | {"department": department.pk} | changed
 
 
 def test_makes_a_draft_with_its_businesses_and_one_history_row_each(ward):
@@ -36,12 +36,6 @@ def test_makes_a_draft_with_its_businesses_and_one_history_row_each(ward):
     version = call(ward.department, ward.people["担当"], activities=[business])
     assert (version.status, version.department, version.activities) == ("draft", ward.department, [business])
     assert [row.action for row in version.history.all()] == ["create_personal_file"]
-
-
-def test_of_the_same_token_gives_the_first_one_back(ward):
-    clerk, its_token = ward.people["担当"], token()
-    assert call(ward.department, clerk, its_token) == call(ward.department, clerk, its_token)
-    assert PersonalFile.objects.count() == 1
 
 
 @pytest.mark.parametrize(("organ", "expected"), [("区長", "練馬区長"), ("教育委員会", "練馬区教育委員会")])

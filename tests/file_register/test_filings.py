@@ -22,7 +22,7 @@ from registry.activities.procedure import filings
 from registry.file_register import services as files
 from registry.file_register.models import PersonalFileVersion
 from tests.dispatches.desk import browser
-from tests.file_register.factories import VALUES, counted, published, registered_file, submitted_file, token
+from tests.file_register.factories import VALUES, counted, published, registered_file, submitted_file
 from tests.home.dashboards import groups, tasks
 from tests.organization.factories import DepartmentFactory, person
 from tests.organization.one_officer import choose_one_officer
@@ -36,7 +36,7 @@ REASON = {"reason": "見本の理由"}
 
 
 def file_with(activity, **values):
-    given = {"values": VALUES | values, "activities": [activity.activity], "token": token(), "actor": SYSTEM}
+    given = {"values": VALUES | values, "activities": [activity.activity], "actor": SYSTEM}
     return counted(files.create_personal_file(department=activity.department, **given), "12,000人")
 
 

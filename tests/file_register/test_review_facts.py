@@ -114,7 +114,7 @@ def test_so_does_a_record(office):
     assert f"{format_date(later)}から、{OUTSOURCING.label_of('items')}が変わります" in words
     assert (links, scheduled(office, links[0])[1]) == ([change.get_absolute_url()], [url])
     last, clerk = later + timedelta(days=9), person(Role.CLERK, proposal.department)
-    end = end_record(change, ends_on=last, title="終了", reason="終了のため", token=made.token(), actor=clerk)
+    end = end_record(change, ends_on=last, title="終了", reason="終了のため", actor=clerk)
     assert "終了" not in scheduled(office, url)[0]
     made.accepted_under_the_act(end, Route.NOTIFICATION)
     assert f"{format_date(last)}までです" in scheduled(office, url)[0]

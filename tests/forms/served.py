@@ -92,3 +92,10 @@ def form_at(visitor, url, label=""):
     if label:
         return next(one for one in served if one.label == label)
     return next(one for one in served if "btn-p" in one.button.classes or one.button.get("name") == "_save")
+
+
+def came_back(served, response):
+    """Return the same form on the page of a refusal."""
+    page = Page(served.page.url, response)
+    button = page.root.xpath("//main//*[@name='_save'] | //main//form//button[contains(@class, 'btn-p')]")[0]
+    return Served(served.visitor, page, button)

@@ -14,9 +14,9 @@ from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from tests.councils.test_points import POINT, reported_filing
 from tests.disclosures.factories import ground, reference
-from tests.forms.served import Served, form_at
+from tests.forms.served import came_back, form_at
 from tests.organization.factories import person
-from tests.visiting import Page, Visitor
+from tests.visiting import Visitor
 from tests.wards import shared
 from tests.writes import nothing_written, rolled_back
 
@@ -30,13 +30,6 @@ _rows, item = shared(lambda: consult_on_point(reported_filing(), point=POINT, ac
 def two_tabs(role, url, label=""):
     visitor = Visitor(person(role))
     return form_at(visitor, url, label), form_at(visitor, url, label)
-
-
-def came_back(served, response):
-    """Return the same form on the page of a refusal."""
-    page = Page(served.page.url, response)
-    button = page.root.xpath("//main//*[@name='_save'] | //main//form//button[contains(@class, 'btn-p')]")[0]
-    return Served(served.visitor, page, button)
 
 
 def test_an_older_tab_of_the_admin_does_not_enable_a_leaver_again():

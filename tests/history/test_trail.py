@@ -26,7 +26,6 @@ EXEMPT = {
     "history.Link": "the chain over the trail: it holds each history row, and refuses changes as the trail does",
     "history.CaseKey": "its history would keep the very key that erasure must destroy",
     "history.RecheckResult": "derived from the registers each night",
-    "history.Submission": "a digest of what a page sent; the row that it made has its own history",
     "notices.Job": "says of itself who began what and when it ended; what its work writes has its own history",
     "notices.Notice": "a line to one person about something that has its own history",
     "notices.Reminder": "only keeps a notice from being sent twice",

@@ -8,7 +8,6 @@ import re
 from collections import deque
 from copy import deepcopy
 from urllib.parse import parse_qsl, urldefrag, urljoin, urlsplit
-from uuid import uuid4
 
 import pytest
 from django.urls import Resolver404, resolve
@@ -167,7 +166,7 @@ ONE_OF_EACH = [
 def test_in_a_town_with_one_of_each_thing_and_modules_off(off, monkeypatch):
     monkeypatch.setattr(timezone, "now", clock(DAY))
     w, built = build_ward(), {records.business}  # the proposal's activity serves the records too
-    w.partner = create_partner(values={"name": "見本印刷株式会社"}, token=uuid4(), actor=w.clerk)
+    w.partner = create_partner(values={"name": "見本印刷株式会社"}, actor=w.clerk)
     for start in (start for last in ONE_OF_EACH for start in last.path):
         if start not in built:
             build(start, w)

@@ -55,7 +55,7 @@ def test_a_database_on_a_full_disk_still_reads_and_says_why_it_does_not_write(of
         cursor.execute("PRAGMA max_page_count = 1")  # no page more than it has
         try:
             for number in range(100):
-                form = {"name": f"{number}" + "長" * 190, "token": f"{number:032x}", "lock": 0}
+                form = {"name": f"{number}" + "長" * 190, "lock": 0}
                 answer = office.post(reverse("create_partner"), form)
                 if answer.status_code != 303:
                     break

@@ -2,7 +2,6 @@
 
 import sqlite3
 import time
-import uuid
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
@@ -57,7 +56,7 @@ def test_of_sixteen_people_who_save_at_once_nobody_hears_that_it_is_locked():
 
     def save(writer):
         try:
-            forms = [{"name": f"相手方{writer}-{turn}", "token": uuid.uuid4(), "lock": 0} for turn in range(TIMES)]
+            forms = [{"name": f"相手方{writer}-{turn}", "lock": 0} for turn in range(TIMES)]
             return [clients[writer].post(reverse("create_partner"), form).status_code for form in forms]
         finally:
             connection.close()

@@ -1,6 +1,5 @@
 """What was decided, promised or answered waits for somebody until it is done."""
 
-import uuid
 from datetime import date, timedelta
 
 import pytest
@@ -25,7 +24,7 @@ from tests.disclosures.factories import RECEIVED_ON, received
 from tests.home.dashboards import days_left, tasks
 from tests.organization.factories import DepartmentFactory, person
 from tests.records import survey_factories as surveys
-from tests.records.factories import LINKAGE_VALUES, carry_on, proposal_in, the_record, token
+from tests.records.factories import LINKAGE_VALUES, carry_on, proposal_in, the_record
 from tests.registry.factories import registered_activity
 from tests.seeds import seed_layouts
 
@@ -49,7 +48,7 @@ def test_an_end_answered_in_the_survey_is_the_departments_task_until_the_record_
     form = f"{reverse('end_record', args=[kind, record.pk])}?ends_on={last}"
     assert form in client.get(task.url).text
     assert client.get(form).context["form"].initial["ends_on"] == last
-    proposal = end_record(record, title="終了", ends_on=last, reason="事業の終了", token=token(), actor=clerk)
+    proposal = end_record(record, title="終了", ends_on=last, reason="事業の終了", actor=clerk)
     assert "手続中" in tasks(clerk, "misfits")[0].detail
     carry_on(proposal, Status.REPORTED)
     assert tasks(clerk, "misfits") == []
@@ -85,8 +84,8 @@ def test_a_promise_to_the_council_waits_for_its_department_and_then_for_the_repo
     meeting, department, today = sitting(members=1), DepartmentFactory(), timezone.localdate()
     clerk, secretary, due_on = person(Role.CLERK, department), person(Role.SECRETARIAT), today + timedelta(days=9)
     given = {"kind": "promise", "due_on": due_on, "actor": SYSTEM}
-    row = create_followup(meeting, task="課の約束", department=department, token=uuid.uuid4(), **given)
-    create_followup(meeting, task="事務局の約束", token=uuid.uuid4(), **given)
+    row = create_followup(meeting, task="課の約束", department=department, **given)
+    create_followup(meeting, task="事務局の約束", **given)
     for user, titles in ((clerk, ["課の約束"]), (secretary, ["事務局の約束"]), (person(Role.CLERK), [])):
         assert [(task.title, days_left(task)) for task in tasks(user, "follow_ups")] == [(one, 9) for one in titles]
     watched = [tasks(secretary, "watched_follow_ups", day)[0] for day in (today, due_on + timedelta(days=1))]

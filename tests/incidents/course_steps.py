@@ -4,7 +4,6 @@ from datetime import date, timedelta
 from typing import NamedTuple
 from unittest.mock import patch
 from urllib.parse import parse_qs, urlsplit
-from uuid import uuid4
 
 import pytest
 from django.db import transaction
@@ -206,7 +205,7 @@ class IncidentSteps(Sending, Course):
     @step(weight=2, kind=KINDS, law=["act", "mynumber"], voluntary=NO_YES)
     def draft_statement(self, case, kind, law, voluntary):
         given = {"kind": kind, "law": law if kind in LEAK_REPORTS else "", "is_voluntary": voluntary}
-        statements.draft_statement(case, paper_day=self.today, token=uuid4(), actor=SYSTEM, **given)
+        statements.draft_statement(case, paper_day=self.today, actor=SYSTEM, **given)
 
     @step(statements_of, is_draft, weight=0.5)
     def edit_statement(self, paper):

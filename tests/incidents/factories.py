@@ -54,7 +54,6 @@ def reported(department: Department | None = None, figures: str = "2名分", **v
         department=department or DepartmentFactory(),
         values=given,
         figures=parse(figures),
-        token=uuid.uuid4(),
         on=timezone.localdate(),
         actor=SYSTEM,
     )
@@ -145,5 +144,5 @@ def spread(incident: Incident | None = None, on: date | None = None, **given: An
     """An inquiry about an accepted case, to all departments unless `given` says otherwise; due in a week."""
     on = on or timezone.localdate()
     asked = {"title": "誤送付についての横展開の照会", "text": "同様の事態がないかを確認してください。"}
-    asked |= {"due_on": on + timedelta(days=7), "whom": Whom(all_departments=True), "token": uuid.uuid4()} | given
+    asked |= {"due_on": on + timedelta(days=7), "whom": Whom(all_departments=True)} | given
     return open_spread(incident or known(), actor=SYSTEM, on=on, **asked)

@@ -1,6 +1,5 @@
 """横展開への回答: who answers what, what was found becomes a case, and nobody sees the case of another."""
 
-import uuid
 from datetime import date, timedelta
 
 import pytest
@@ -20,7 +19,6 @@ from incidents.spreading.services.spread_answers import (
 )
 from incidents.spreading.services.spreading import close_spread, reopen_spread
 from nerima_core.history.errors import DomainError, StaleEdit
-from nerima_core.history.once import AlreadySent
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
@@ -72,7 +70,7 @@ def report(row, **changed):
     kind = IncidentKind.objects.first() or IncidentKindFactory()
     values = {"title": "同様の誤送付", "kind": kind, "occurred_on": "R6.5.1", "summary": "別人に送付"}
     given = {"department": row.department or DepartmentFactory(name="学務課"), "values": values}
-    given |= {"figures": parse("1名分"), "token": uuid.uuid4(), "on": LATER, "actor": SYSTEM}
+    given |= {"figures": parse("1名分"), "on": LATER, "actor": SYSTEM}
     return report_found(row, **given | changed)
 
 
@@ -166,14 +164,11 @@ def test_what_was_found_becomes_a_case_of_the_department_tied_to_the_answer(aske
     assert list(incident.found_by.all()) == [row]
 
 
-def test_a_second_click_reports_no_second_case_and_neither_does_somebody_else(asked):
-    row, token = answer(asked, "found", "1件"), uuid.uuid4()
-    first, second = (report(row, token=token) for _click in range(2))
-    assert first == second
+def test_what_was_found_is_reported_once(asked):
+    row = answer(asked, "found", "1件")
+    report(row)
     with pytest.raises(AlreadyReported):
         report(row)
-    with pytest.raises(AlreadySent):
-        report(row, token=token, figures=parse("5名分"))
     assert Incident.objects.count() == 2  # the one asked about, and the one found
 
 

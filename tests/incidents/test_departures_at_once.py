@@ -1,7 +1,5 @@
 """Several people enter the same report that has already left."""
 
-import uuid
-
 import pytest
 
 from incidents.models import Statement
@@ -25,5 +23,5 @@ def test_they_get_one_draft():
         "on": TODAY,
         "actor": SYSTEM,
     }
-    results = all_at_once(lambda number: begin_left_report(incident, token=uuid.uuid4(), **given))
+    results = all_at_once(lambda number: begin_left_report(incident, **given))
     assert set(results) == {Statement.objects.get()}

@@ -23,7 +23,6 @@ from tests.incidents.test_desk import TODAY, leak
 from tests.incidents.test_entered_statements import WORDED, called
 from tests.incidents.test_statements import complete, event, issued
 from tests.organization.factories import person
-from tests.records.factories import token
 from tests.seeds import seed_layouts
 from tests.visiting import Visitor
 
@@ -50,9 +49,7 @@ def test_a_judgement_names_the_article_that_changed():
 def test_saving_a_paper_is_one_line():
     seed_layouts(SYSTEM)
     incident = leak()
-    paper = draft_statement(
-        incident, kind=StatementKind.PROMPT, law="act", paper_day=TODAY, token=token(), actor=SYSTEM
-    )
+    paper = draft_statement(incident, kind=StatementKind.PROMPT, law="act", paper_day=TODAY, actor=SYSTEM)
     office = Visitor(person(Role.OFFICE))
     form = office.open(reverse("complete_statement", args=[incident.pk, paper.pk]))
     office.press(form, form.primary()[0], {"text_cause": "宛先の確認を怠った。"})
@@ -73,7 +70,7 @@ def test_each_click_on_a_release_is_told_by_what_it_did():
     added = [Line(PartialDate.of(TODAY - timedelta(days=1)), "", "窓口を設けました。")]
     with request_id("write"):
         unsaved = Statement(incident=incident, kind=StatementKind.PRESS_RELEASE)
-        paper = write_statement(unsaved, token=token(), choices=replace(choices, responses=added), **typed)
+        paper = write_statement(unsaved, choices=replace(choices, responses=added), **typed)
     *later, first = own_lines(office, incident)
     assert first.action_label == "書類の作成"
     assert {line.action_label for line in later} == {"書類の編集", "経緯の編集"}

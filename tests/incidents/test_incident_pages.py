@@ -17,6 +17,7 @@ from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from nerima_core.organization.rules import NotPermitted
+from tests.client import token_in
 from tests.incidents.factories import IncidentKindFactory, edited, reported
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, DivisionFactory, OrganFactory, person
@@ -34,7 +35,7 @@ def typed(client, **given):
     kind = IncidentKindFactory(name="誤送付")
     facts = {"title": "通知の誤送付", "kind": kind.pk, "occurred_on": "R6.5.10", "summary": "別人の通知を同封し、送付"}
     facts |= {"persons": "2", "persons_certainty": "exact", "actor": "ward", "noticed_on": str(timezone.localdate())}
-    return boxes(client, reverse("report_incident")) | facts | given
+    return boxes(client, reverse("report_incident")) | facts | given | client.tokens_for(reverse("report_incident"))
 
 
 def test_a_department_reports_with_the_required_boxes_and_a_second_click_makes_no_second_case():
@@ -68,7 +69,7 @@ def test_the_page_of_a_report_sent_again_with_another_case_keeps_it_and_sends_it
         assert (refused.status_code, "既に「通知の誤送付」が保存されています" in words) == (422, True)
         assert all(text in words for text in other.values())
     assert Incident.objects.count() == 1
-    again = given | {"title": "鍵の紛失", "token": refused.context["form"]["token"].value()}
+    again = given | {"title": "鍵の紛失"} | token_in(refused)
     assert clerk.post(url, again).status_code == 303
     assert list(Incident.objects.order_by("pk").values_list("title", flat=True)) == ["通知の誤送付", "鍵の紛失"]
 

@@ -1,7 +1,5 @@
 """One press release for several incidents."""
 
-import uuid
-
 import pytest
 from django.urls import reverse
 from django.utils import timezone
@@ -45,7 +43,7 @@ def issued(statement, actor=SYSTEM):
 def test_a_release_tells_of_all_its_incidents_and_each_department_reads_it_once_it_is_out(cases):
     first, second = cases
     office, clerk = signed_in(Role.OFFICE), signed_in(Role.CLERK, second.department)
-    typed = {"kind": StatementKind.NOTICE, "paper_day": "R6.5.20", "others": [second.pk], "token": uuid.uuid4()}
+    typed = {"kind": StatementKind.NOTICE, "paper_day": "R6.5.20", "others": [second.pk]}
     url = reverse("draft_statement", args=[first.pk])
     assert "プレスリリースだけ" in office.post(url, typed).content.decode()
     assert office.post(url, typed | {"kind": StatementKind.PRESS_RELEASE}).status_code == 303
@@ -72,7 +70,7 @@ def test_a_release_tells_of_all_its_incidents_and_each_department_reads_it_once_
 
 def test_a_draft_follows_the_facts_of_every_incident(cases):
     first, second = cases
-    given = {"kind": StatementKind.PRESS_RELEASE, "law": "", "paper_day": TODAY, "token": uuid.uuid4()}
+    given = {"kind": StatementKind.PRESS_RELEASE, "law": "", "paper_day": TODAY}
     release = services.draft_statement(first, others=[second], actor=SYSTEM, **given)
     edited(second, summary="名簿は見つかった。")
     assert [section.key for section in behind_the_facts(release)] == ["case-2", "persons-2"]

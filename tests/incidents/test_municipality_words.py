@@ -1,7 +1,6 @@
 """The pages and papers of incidents speak of the municipality that is set up."""
 
 import re
-import uuid
 from datetime import date
 
 import pytest
@@ -27,7 +26,7 @@ def test_no_page_or_paper_of_a_city_speaks_of_a_ward():
     office.force_login(person(Role.OFFICE, section, name="見本 担当"))
     given = {"law": "", "paper_day": date(2024, 5, 20), "actor": SYSTEM}
     papers = [
-        draft_statement(case, kind=kind, token=uuid.uuid4(), **given).get_absolute_url()
+        draft_statement(case, kind=kind, **given).get_absolute_url()
         for kind in (StatementKind.PRESS_RELEASE, StatementKind.COUNCIL_REPORT, StatementKind.NOTICE)
     ]
     of_case = ("view_incident", "edit_incident", "answer_duties", "exempt_notice", "decide_publication", "open_spread")

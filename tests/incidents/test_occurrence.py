@@ -1,7 +1,5 @@
 """発生日: a range or 不明, from the text to the fiscal year in which the incident is counted."""
 
-import uuid
-
 import pytest
 from django.urls import reverse
 
@@ -53,7 +51,7 @@ def test_a_department_reports_an_incident_of_unknown_date_and_number():
     typed = {"department": section.pk, "title": "名簿の紛失", "kind": IncidentKindFactory().pk, "summary": "紛失"}
     typed |= {"occurred_on": "不明", "noticed_on": "R4.2.1", "actor": "recipient", "persons_certainty": "unknown"}
     typed |= {"count_1_kind": "other", "count_1_value": "2", "count_1_unit": "箱"}
-    typed["token"] = uuid.uuid4()
+    typed |= clerk.tokens_for(reverse("report_incident"))
     assert [clerk.post(reverse("report_incident"), typed).status_code for _ in range(2)] == [303, 303]
     case = Incident.objects.get()
     page = clerk.get(tab_url(case, "facts")).content.decode()

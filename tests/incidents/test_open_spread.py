@@ -1,6 +1,5 @@
 """横展開の照会: whom it reaches, what it tells them, and how it is reminded of, closed and given more time."""
 
-import uuid
 from datetime import date, timedelta
 from unittest.mock import patch
 
@@ -47,7 +46,7 @@ REASON = "夏季休業のため"
 
 def given(**changed):
     asked = {"title": "照会", "text": "確かめてください。", "due_on": DUE, "whom": Whom(all_departments=True)}
-    return asked | {"token": uuid.uuid4(), "actor": changed.get("actor") or person(Role.OFFICE), "on": TODAY} | changed
+    return asked | {"actor": changed.get("actor") or person(Role.OFFICE), "on": TODAY} | changed
 
 
 def names(whom, on=TODAY):
@@ -100,9 +99,7 @@ def test_a_name_that_two_departments_bear_is_refused_with_their_whole_names_and_
 
 
 def test_a_partner_is_tied_to_the_register_by_its_name_and_those_of_the_outsourcings_in_force_are_asked_together():
-    partner = create_partner(
-        values={"name": "見本データ株式会社", "address": "東京都"}, token=uuid.uuid4(), actor=SYSTEM
-    )
+    partner = create_partner(values={"name": "見本データ株式会社", "address": "東京都"}, actor=SYSTEM)
     assert names(Whom(all_partners=True)) == []
     (typed,) = addressees(Whom(names=["見本データ株式会社"]), Incident(), TODAY)
     assert (typed.partner, typed.department) == (partner, None)

@@ -30,7 +30,7 @@ def edit(office, incident, **typed):
 
 
 def add_partner(office, name):
-    return office.post(reverse("create_partner"), {"name": name, "token": uuid.uuid4(), "lock": 0}).status_code
+    return office.post(reverse("create_partner"), {"name": name, "lock": 0}).status_code
 
 
 def test_names_that_look_alike_are_one_partner(office):

@@ -1,6 +1,5 @@
 """A release and a letter read like a municipality's own, and print only what the fields say."""
 
-import uuid
 from datetime import date, timedelta
 
 import pytest
@@ -122,7 +121,7 @@ def test_names_are_asked_about_only_where_there_are_some(people):
 def joint_release():
     first = leak(cause="確認不足", **WORDED)
     second = leak(cause="盗難", **WORDED | {"public_title": "名簿の盗難", "public_summary": "名簿が盗まれました。"})
-    given = {"kind": RELEASE, "law": "", "paper_day": TODAY, "token": uuid.uuid4()}
+    given = {"kind": RELEASE, "law": "", "paper_day": TODAY}
     return draft_statement(first, others=[second], actor=SYSTEM, **given)
 
 

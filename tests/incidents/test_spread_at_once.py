@@ -1,14 +1,13 @@
-"""横展開, sixteen at once: one inquiry, one answer that the others are shown, one case."""
+"""横展開, sixteen at once: one answer that the others are shown, one case."""
 
-import uuid
 from datetime import date
 
 import pytest
 
 from incidents.cases.figures import parse
-from incidents.models import Incident, IncidentKind, Spread, SpreadAnswer
+from incidents.models import Incident, IncidentKind, SpreadAnswer
 from incidents.spreading.addressees import Whom
-from incidents.spreading.services.spread_answers import answer_spread, report_found
+from incidents.spreading.services.spread_answers import AlreadyReported, answer_spread, report_found
 from nerima_core.history.errors import StaleEdit
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Department
@@ -19,13 +18,6 @@ from tests.records.test_at_once import WRITERS, all_at_once
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.both_engines]
 
 TODAY = date(2024, 6, 3)
-
-
-def test_sixteen_clicks_with_one_token_ask_once():
-    incident, key = known(), uuid.uuid4()
-    results = all_at_once(lambda number: spread(incident, on=TODAY, token=key, whom=Whom(names=["第一小学校"])))
-    assert {type(result) for result in results} == {Spread}
-    assert (Spread.objects.count(), SpreadAnswer.objects.count()) == (1, 1)
 
 
 def test_of_sixteen_answers_to_one_question_one_is_saved():
@@ -42,7 +34,7 @@ def test_of_sixteen_answers_to_one_question_one_is_saved():
 def test_sixteen_clicks_report_what_was_found_once():
     row = spread(known(), on=TODAY, whom=Whom(names=["第一小学校"])).answers.get()
     row = answer_spread(row, reply="found", note="1件", lock=0, actor=SYSTEM, on=TODAY)
-    department, kind, key = DepartmentFactory().pk, IncidentKind.objects.get().pk, uuid.uuid4()
+    department, kind = DepartmentFactory().pk, IncidentKind.objects.get().pk
 
     def click(number):
         facts = {"title": "同様の誤送付", "occurred_on": "R6.5.1", "summary": "別人に送付"}
@@ -51,10 +43,9 @@ def test_sixteen_clicks_report_what_was_found_once():
             department=Department.objects.get(pk=department),
             values=facts | {"kind": IncidentKind.objects.get(pk=kind)},
             figures=parse("1名分"),
-            token=key,
             on=TODAY,
             actor=SYSTEM,
         )
 
-    assert {type(result) for result in all_at_once(click)} == {Incident}
+    assert {type(result) for result in all_at_once(click)} == {Incident, AlreadyReported}
     assert Incident.objects.count() == 2

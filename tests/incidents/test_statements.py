@@ -1,7 +1,6 @@
 """事故の書類: drafted from the facts, edited, issued once and for all, dropped with a reason, compared."""
 
 import re
-import uuid
 from datetime import date, timedelta
 from functools import partial
 
@@ -41,7 +40,6 @@ from nerima_core.dispatches.services.issues import Particulars
 from nerima_core.files.services import content_of
 from nerima_core.history.errors import IssuedIsFrozen, ReasonRequired, StaleEdit
 from nerima_core.history.facts import FactsChanged
-from nerima_core.history.once import AlreadySent
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
@@ -95,7 +93,7 @@ def drafted(incident=None, kind=StatementKind.COUNCIL_REPORT, law="", day=KNOWN)
     incident = incident or case()
     if not law and incident.status == IncidentStatus.OPEN and not standing_of(incident).is_ready(kind):
         confirmed(incident)
-    return services.draft_statement(incident, kind=kind, law=law, paper_day=day, token=uuid.uuid4(), actor=SYSTEM)
+    return services.draft_statement(incident, kind=kind, law=law, paper_day=day, actor=SYSTEM)
 
 
 def texts(statement):
@@ -182,16 +180,6 @@ def test_a_council_report_is_drafted_from_the_facts(incident):
     assert told["after"] == "二人で確認する"
 
 
-def test_a_second_click_makes_no_second_draft(incident):
-    token = uuid.uuid4()
-    made = [
-        services.draft_statement(incident, kind="press-release", law="", paper_day=KNOWN, token=token, actor=SYSTEM)
-        for _click in range(2)
-    ]
-    assert made[0] == made[1]
-    assert Statement.objects.count() == 1
-
-
 @pytest.mark.both_engines
 def test_the_prompt_report_has_the_nine_items_in_their_order(incident):
     statement = drafted(incident, kind=StatementKind.PROMPT, law="act")
@@ -272,8 +260,7 @@ def boxes(client, statement):
 
 def test_the_office_drafts_edits_and_issues_on_the_pages(office, incident):
     draft_page = reverse("draft_statement", args=[incident.pk])
-    form = office.get(draft_page).context["form"]
-    given = {"kind": "leak-report-prompt", "law": "", "paper_day": "R6.5.12", "token": form["token"].value()}
+    given = {"kind": "leak-report-prompt", "law": "", "paper_day": "R6.5.12"}
     stopped = office.post(draft_page, given)
     assert (stopped.status_code, "根拠となる法律" in stopped.content.decode()) == (422, True)
     answer = office.post(draft_page, given | {"law": "act"})
@@ -345,15 +332,6 @@ def test_a_day_with_a_layout_of_other_sections_is_refused_and_drops_none():
         services.edit_statement(statement, paper_day=date(2022, 1, 24), actor=SYSTEM, **given)
     moved = services.edit_statement(statement, paper_day=date(2013, 1, 18), actor=SYSTEM, **given)
     assert (moved.paper_day, texts(moved)) == (date(2013, 1, 18), before)
-
-
-def test_the_page_of_a_draft_sent_again_for_another_paper_does_not_lose_it(incident):
-    token = uuid.uuid4()
-    given = {"law": "", "paper_day": KNOWN, "token": token, "actor": SYSTEM}
-    first = services.draft_statement(incident, kind=StatementKind.COUNCIL_REPORT, **given)
-    assert services.draft_statement(incident, kind=StatementKind.COUNCIL_REPORT, **given) == first
-    with pytest.raises(AlreadySent):
-        services.draft_statement(incident, kind=StatementKind.NOTICE, **given)
 
 
 def test_a_course_of_events_too_long_for_a_section_is_named(incident):

@@ -89,7 +89,7 @@ def test_a_return_and_a_registration_reach_the_department_and_whoever_submitted_
 def test_a_file_that_takes_a_step_with_its_activity_is_no_second_notice(section):
     clerk, officer = person(Role.CLERK, section), person(Role.OFFICE)
     lead = activity_draft(section, name="収納")
-    given = {"department": section, "values": VALUES, "activities": [lead.activity], "token": uuid4()}
+    given = {"department": section, "values": VALUES, "activities": [lead.activity]}
     file = create_personal_file(**given, actor=clerk)
     for step in (partial(filings.send_back, reason="不備"), partial(filings.register, on=date(2025, 4, 1))):
         filings.submit(lead, actor=clerk)
@@ -116,7 +116,7 @@ def test_a_department_hears_of_its_self_check_but_not_its_member_who_asked_for_i
 def test_a_department_hears_of_its_audit_but_not_its_member_who_planned_it(section):
     head, planner = person(Role.HEAD, section), person(Role.OFFICE, section)
     AssignmentFactory(user=planner, department=section, role=Role.CLERK)
-    planned = {"fiscal_year": 2026, "kind": "office", "with_security": False, "token": uuid4()}
+    planned = {"fiscal_year": 2026, "kind": "office", "with_security": False}
     audit = plan_audit(department=section, planned_on=date(2026, 9, 1), actor=planner, **planned)
     drop_audit(audit, reason="延期", actor=planner)
     assert heard(head) == [f"{audit}が計画されました。予定日：令和8年9月1日", f"{audit}は、取りやめになりました。"]

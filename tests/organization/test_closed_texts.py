@@ -2,7 +2,6 @@
 
 import logging
 import re
-import uuid
 import zipfile
 from collections import Counter
 from io import BytesIO
@@ -111,7 +110,6 @@ def plant_in_councils(own, asked):
         passage=WORDS["closed_passage"],
         utterance=say(minutes, "closed_passage", item),
         department=asked,
-        token=uuid.uuid4(),
         actor=SYSTEM,
     )
     publish_minutes(settled(minutes), actor=SYSTEM)
@@ -142,7 +140,7 @@ def plant_in_audits(own, asked, auditor):
     finding = add_finding(audit, item=item, text=WORDS["audit_finding"], due_on=None, **by)
     move_finding_due(finding, due_on=today, reason="期限を定めるため", **by)
     withdraw_finding(add_finding(audit, item=None, text="誤記", due_on=None, **by), reason="誤記のため", **by)
-    draft_audit_paper(fiscal_year=year, paper_day=today, token=uuid.uuid4(), actor=SYSTEM)
+    draft_audit_paper(fiscal_year=year, paper_day=today, actor=SYSTEM)
 
 
 def plant_elsewhere(own):

@@ -1,7 +1,6 @@
 """Striking out, and the small undos. That each leads back to what users saw is run in tests/reverses."""
 
 from datetime import date
-from uuid import uuid4
 
 import pytest
 from django.db import connection
@@ -65,7 +64,7 @@ def signed_in(user):
 
 
 def a_partner(name="見本商事"):
-    return create_partner(values={"name": name}, token=uuid4(), actor=SYSTEM)
+    return create_partner(values={"name": name}, actor=SYSTEM)
 
 
 @pytest.mark.both_engines
@@ -231,7 +230,7 @@ def test_an_imported_meeting_goes_with_its_settled_minutes_and_can_be_imported_a
     seed_layouts(SYSTEM)
     seventh_term()
     minutes = settle_minutes(send_minutes(taken_over(), actor=SYSTEM), reason="原文のまま", actor=SYSTEM)
-    owed = create_followup(minutes.meeting, kind="request", task="確認", token=uuid4(), actor=SYSTEM)
+    owed = create_followup(minutes.meeting, kind="request", task="確認", actor=SYSTEM)
     end_transaction()
     assert all(model.objects.exists() for model in (Consultation, KeptPaper, SearchDocument))
     with refused(DomainError, "要対応事項1件"):
@@ -288,7 +287,7 @@ def test_an_edited_layout_does_not_become_a_default_again():
 def test_only_the_side_that_asked_reopens_an_inquiry():
     proposal, office = submitted(), person(Role.OFFICE)
     clerk = person(Role.CLERK, proposal.department)
-    inquiry = ask_inquiry(proposal, asked=Participant(Party.DEPARTMENT), text="見本", token=uuid4(), actor=office)
+    inquiry = ask_inquiry(proposal, asked=Participant(Party.DEPARTMENT), text="見本", actor=office)
     close_inquiry(inquiry, actor=office)
     url = reverse("reopen_inquiry", args=[inquiry.pk])
     assert url not in signed_in(clerk).get(inquiry.get_absolute_url()).text

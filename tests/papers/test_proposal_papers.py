@@ -14,7 +14,7 @@ from registry.records.papers.services.papers import create_paper
 from tests.papers.declarations import Fields, Variant, sheet_of
 from tests.papers.markers import check
 from tests.papers.rows import stored
-from tests.records.factories import draft, token
+from tests.records.factories import draft
 from tests.records.paper_factories import layout
 from tests.seeds import seed_layouts
 from tests.wards import shared
@@ -31,7 +31,7 @@ _rows, rows = shared(build)
 
 
 def with_paper(code, rows):
-    paper = create_paper(rows["proposal"], layout=layout(code), token=token(), actor=SYSTEM)
+    paper = create_paper(rows["proposal"], layout=layout(code), actor=SYSTEM)
     return {"paper": paper} | {f"section {section.key}": section for section in paper.sections.all()}
 
 

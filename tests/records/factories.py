@@ -124,7 +124,7 @@ def provider_of(proposal: Proposal) -> Department:
 def draft(kind: RecordKind = LINKAGE, *, department: Department | None = None, **values: Any) -> Proposal:
     """下書き with one complete sheet; `values` differ from VALUES."""
     department = department or section("収納課")
-    proposal = drafting.create_proposal(title="収納課の案件", department=department, token=token(), actor=SYSTEM)
+    proposal = drafting.create_proposal(title="収納課の案件", department=department, actor=SYSTEM)
     add_sheet(proposal, kind, **values)
     return proposal
 
@@ -133,7 +133,7 @@ def add_sheet(proposal: Proposal, kind: RecordKind, **values: Any) -> RecordVers
     """One more complete sheet in a draft."""
     if "preapproved" in (VALUES[kind.code] | values).get("grounds", ()):
         ensure_criteria()
-    (record,) = drafting.add_records(proposal, kind=kind, activities=[], token=token(), actor=SYSTEM)
+    (record,) = drafting.add_records(proposal, kind=kind, activities=[], actor=SYSTEM)
     filled = VALUES[kind.code] | values
     if kind is OUT_OF_PURPOSE and "providing_department" not in filled:
         filled["providing_department"] = section("区立中学校")
@@ -201,7 +201,7 @@ def migrated(kind: RecordKind = LINKAGE, *, department: Department | None = None
         given |= {"providing_business": Business(None, "見本の提供業務"), "providing_department": section("区立中学校")}
     else:
         given["partner_name"] = "見本印刷株式会社"
-    return migrating.migrate_record(kind=kind, values=given | values, token=token(), actor=SYSTEM).proposal
+    return migrating.migrate_record(kind=kind, values=given | values, actor=SYSTEM).proposal
 
 
 def carry_on(proposal: Proposal, status: Status) -> Proposal:
@@ -235,7 +235,7 @@ def carry_on(proposal: Proposal, status: Status) -> Proposal:
 def change_of(record: RecordVersion, **values: Any) -> Proposal:
     """A 変更 of a record in force, as a draft of its own with complete values."""
     clerk = person(Role.CLERK, record.proposal.department)
-    proposal = amending.revise_record(record, title="変更の案件", reason="相手方の変更", token=token(), actor=clerk)
+    proposal = amending.revise_record(record, title="変更の案件", reason="相手方の変更", actor=clerk)
     (version,) = proposal.records()
     drafting.edit_record(version, values=values, lock=version.lock, actor=SYSTEM)
     return proposal

@@ -6,7 +6,7 @@ from nerima_core.history.writing import SYSTEM
 from nerima_core.printing.models import SheetLayout
 from registry.records.papers.services import papers
 from registry.records.papers.services.papers import PaperEntry
-from tests.records.factories import draft, token
+from tests.records.factories import draft
 from tests.seeds import seed_layouts
 
 TEXTS = {
@@ -30,7 +30,7 @@ def layout(code="paper-linkage"):
 def paper_draft(proposal=None, *, code="paper-linkage", texts=TEXTS, **entry):
     """A paper in a draft, written whole."""
     proposal = proposal or draft()
-    paper = papers.create_paper(proposal, layout=layout(code), token=token(), actor=SYSTEM)
+    paper = papers.create_paper(proposal, layout=layout(code), actor=SYSTEM)
     given = PaperEntry(title="預金照会に係る\n電子計算組織の結合について", texts=texts, **entry)
     return papers.edit_paper(paper, layout=layout(code), entry=given, lock=paper.lock, actor=SYSTEM)
 

@@ -11,7 +11,7 @@ from registry.records.states import Status
 from registry.records.surveys.services import answering, surveying
 from registry.records.surveys.services.answering import Answer
 from tests.organization.factories import person
-from tests.records.factories import UNDER_THE_ACT, accepted_under_the_act, carry_on, draft, section, submitted, token
+from tests.records.factories import UNDER_THE_ACT, accepted_under_the_act, carry_on, draft, section, submitted
 
 YEAR = 2022
 OPENED_ON = date(2023, 4, 3)
@@ -53,7 +53,7 @@ def policy(percent: int = 50) -> SurveyPolicy:
 
 def opened(year: int = YEAR, *, on: date = OPENED_ON, due_on: date = DUE_ON) -> Survey:
     """A survey under way."""
-    return surveying.open_survey(year=year, due_on=due_on, token=token(), actor=SYSTEM, on=on)
+    return surveying.open_survey(year=year, due_on=due_on, actor=SYSTEM, on=on)
 
 
 def survey_of_one(**values: Any) -> tuple[SurveySheet, SurveyRow, User]:

@@ -4,30 +4,27 @@ import pytest
 from django.urls import reverse
 
 from nerima_core.organization.models import Role
-from registry.records.models import Linkage
 from registry.records.proposals.presenting import sheet_fragment
 from registry.records.proposals.services.drafting import (
-    AlreadyRemoved,
     add_records,
     create_proposal,
     edit_record,
-    remove_record,
 )
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
 from tests.client import Client
 from tests.organization.factories import person
-from tests.records.factories import LINKAGE_VALUES, draft, section, token
+from tests.records.factories import LINKAGE_VALUES, draft, section
 from tests.records.test_interview import TYPED, answer_all
 from tests.registry.factories import registered_activity
 from tests.wards import shared
-from tests.writes import refused, trail_breaks
+from tests.writes import trail_breaks
 
 pytestmark = pytest.mark.django_db
 BUSINESSES = ["特別区民税・都民税に関する業務", "軽自動車税に関する業務", "国民健康保険に関する業務"]
 
 
 def call(proposal, actor, **changed):
-    return add_records(proposal, **{"kind": LINKAGE, "activities": [], "token": token(), "actor": actor} | changed)
+    return add_records(proposal, **{"kind": LINKAGE, "activities": [], "actor": actor} | changed)
 
 
 def build_collection():
@@ -35,7 +32,7 @@ def build_collection():
     department = section("収納課")
     clerk = person(Role.CLERK, department)
     activities = [registered_activity(department, name=name) for name in BUSINESSES]
-    proposal = create_proposal(title="収納課の案件", department=department, token=token(), actor=clerk)
+    proposal = create_proposal(title="収納課の案件", department=department, actor=clerk)
     return proposal, clerk, activities
 
 
@@ -66,28 +63,6 @@ class TestAnEmptyDraft:
         (use,) = call(proposal, clerk, kind=OUT_OF_PURPOSE)
         assert (use.purpose, use.position) == ("", 2)
 
-    def test_the_same_token_again_adds_nothing(self, collection):
-        proposal, clerk, activities = collection
-        key = token()
-        first = call(proposal, clerk, activities=activities, token=key)
-        assert call(proposal, clerk, activities=activities, token=key) == first
-        assert Linkage.objects.count() == len(proposal.records()) == 3
-
-    def test_the_same_token_with_another_business_adds_the_sheet_of_that_business_only(self, collection):
-        proposal, clerk, activities = collection
-        key = token()
-        call(proposal, clerk, activities=activities[:1], token=key)
-        call(proposal, clerk, activities=activities[1:], token=key)
-        assert [record.activity_name for record in proposal.records()] == BUSINESSES
-
-    def test_the_same_token_after_the_sheet_was_taken_out_says_so(self, collection):
-        proposal, clerk, activities = collection
-        key = token()
-        (record,) = call(proposal, clerk, activities=activities[:1], token=key)
-        remove_record(record, actor=clerk)
-        with refused(AlreadyRemoved):
-            call(proposal, clerk, activities=activities[:1], token=key)
-
     def test_adds_all_three_or_none(self, collection):
         proposal, clerk, activities = collection
         with trail_breaks(after=5):
@@ -98,7 +73,7 @@ class TestAnEmptyDraft:
         proposal, clerk, activities = collection
         client = Client()
         client.force_login(clerk)
-        chosen = {"kind": kind.code, "activities": [activity.pk for activity in activities], "token": token()}
+        chosen = {"kind": kind.code, "activities": [activity.pk for activity in activities]}
         added = client.post(reverse("add_record", args=[proposal.pk]), chosen)
         first = proposal.records()[0]
         assert added.headers["Location"].startswith(f"/records/{kind.code}/{first.pk}/questions/")

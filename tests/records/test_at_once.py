@@ -7,12 +7,9 @@ import pytest
 from django.db import connection, connections
 
 from nerima_core.history.errors import StaleEdit
-from nerima_core.history.once import AlreadySent
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role, User
 from nerima_core.organization.rules import NotPermitted
-from registry.activities.models import Activity, ActivityVersion
-from registry.activities.services import create_activity
 from registry.records.interview.cells import question_of
 from registry.records.interview.services import answer_questions
 from registry.records.models import LinkageVersion, OutsourcingVersion, Proposal
@@ -20,7 +17,7 @@ from registry.records.proposals.services.drafting import add_records, create_pro
 from registry.records.proposals.services.settling import accept_proposal, decide_proposal
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING
 from tests.organization.factories import person
-from tests.records.factories import COUNCIL_DATE, accepted, add_sheet, draft, section, submitted, the_record, token
+from tests.records.factories import COUNCIL_DATE, accepted, add_sheet, draft, section, submitted, the_record
 from tests.registry.factories import registered_activity
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.both_engines]
@@ -50,8 +47,8 @@ def test_sixteen_clerks_write_a_file_each_and_none_is_told_to_wait():
 
     def write(number):
         clerk = User.objects.get(pk=clerks[number])
-        proposal = create_proposal(title=f"案件{number}", department=department, token=token(), actor=clerk)
-        add_records(proposal, kind=LINKAGE, activities=[], token=token(), actor=clerk)
+        proposal = create_proposal(title=f"案件{number}", department=department, actor=clerk)
+        add_records(proposal, kind=LINKAGE, activities=[], actor=clerk)
         return proposal
 
     results = all_at_once(write)
@@ -60,30 +57,6 @@ def test_sixteen_clerks_write_a_file_each_and_none_is_told_to_wait():
     names = {row.pk: row.actor_name for row in Proposal.history.all()}
     assert len(set(names.values())) == WRITERS  # each in their own name
     assert LinkageVersion.objects.count() == WRITERS
-
-
-def test_sixteen_clicks_with_one_token_make_one_file():
-    department, key = section("収納課"), token()
-    clerk = person(Role.CLERK, department).pk
-
-    def click(number):
-        actor = User.objects.get(pk=clerk)
-        return create_proposal(title="預金調査", department=department, token=key, actor=actor)
-
-    results = all_at_once(click)
-    assert Proposal.objects.count() == 1
-    assert [result for result in results if not isinstance(result, Proposal)] == []
-
-
-def test_sixteen_clicks_with_one_token_register_one_business():
-    department, key = section("収納課"), token()
-
-    def click(number):
-        return create_activity(department=department, values={"name": "見本の業務"}, token=key, actor=SYSTEM)
-
-    results = all_at_once(click)
-    assert Activity.objects.count() == 1
-    assert [result for result in results if not isinstance(result, ActivityVersion)] == []
 
 
 def test_of_sixteen_edits_of_one_sheet_one_is_saved_and_the_others_see_both_versions():
@@ -146,10 +119,3 @@ def test_of_sixteen_files_about_one_business_and_one_partner_one_is_decided():
     results = all_at_once(decide)
     assert sorted(type(result).__name__ for result in results) == ["Proposal"] + ["SamePairInForce"] * (WRITERS - 1)
     assert OutsourcingVersion.objects.filter(valid_from__isnull=False).count() == 1
-
-
-def test_of_one_page_sent_at_once_with_other_words_each_but_the_first_is_asked():
-    same = {"department": section("収納課"), "token": token(), "actor": SYSTEM}
-    results = all_at_once(lambda number: create_activity(values={"name": f"見本{number}"}, **same))
-    assert sum(isinstance(one, AlreadySent) for one in results) == WRITERS - 1
-    assert ActivityVersion.objects.get() in results

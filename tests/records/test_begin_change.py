@@ -19,7 +19,7 @@ from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION
 from registry.records.states import Route, Status
 from tests.organization.factories import person
 from tests.records.cells import send_cell
-from tests.records.factories import accepted_under_the_act, change_of, edited, proposal_in, the_record, token
+from tests.records.factories import accepted_under_the_act, change_of, edited, proposal_in, the_record
 from tests.seeds import seed_layouts
 from tests.wards import shared
 from tests.writes import nothing_written, refused, rolled_back
@@ -35,7 +35,7 @@ def coming(**values):
 
 
 def begin(record, starts_on):
-    return amending.revise_record(record, title="変更", reason="理由", token=token(), actor=SYSTEM, starts_on=starts_on)
+    return amending.revise_record(record, title="変更", reason="理由", actor=SYSTEM, starts_on=starts_on)
 
 
 @pytest.mark.parametrize("kind", [LINKAGE, OUTSOURCING, PROVISION])
@@ -44,7 +44,7 @@ def test_a_change_begins_on_its_day_and_not_without_a_cell(client, kind):
     client.force_login(person(Role.CLERK, record.proposal.department))
     url = reverse("revise_record", args=[kind, record.pk])
     with nothing_written():
-        assert client.post(url, {"title": "変更", "reason": "理由", "token": token()})["Location"] == url
+        assert client.post(url, {"title": "変更", "reason": "理由"})["Location"] == url
         early = send_cell(client, record, "purpose", purpose="別の目的", starts_on="R3.4.1", reason="理由")
     assert "より後の日" in early.context["form"].errors["starts_on"][0]
     send_cell(client, record, "purpose", purpose="別の目的", starts_on=format_date(SOON), reason="理由")
@@ -78,9 +78,7 @@ def test_a_change_from_the_first_day_supersedes_a_record_that_has_not_begun(clie
     with nothing_written():
         assert reverse("revise_record", args=[OUTSOURCING, record.pk]) in client.get(record.get_absolute_url()).text
     with refused(ChangeTooEarly, "より後の日"):
-        amending.revise_record(
-            record, title="変更", reason="理由", token=token(), actor=clerk, starts_on=first.valid_from
-        )
+        amending.revise_record(record, title="変更", reason="理由", actor=clerk, starts_on=first.valid_from)
 
     proposal = accepted_under_the_act(change_of(record, partner_name="見本商事"), Route.NOTIFICATION)
     change = the_record(proposal)

@@ -64,8 +64,7 @@ def build():
     own, other = made.section("収納課"), made.section("保育課")
     activity = registered_activity(own, name="収納の業務", number_as_printed="9004-06")
     old, new = (
-        partners.create_partner(values={"name": name, "address": f"{name}の住所"}, token=made.token(), actor=SYSTEM)
-        for name in (OLD, NEW)
+        partners.create_partner(values={"name": name, "address": f"{name}の住所"}, actor=SYSTEM) for name in (OLD, NEW)
     )
     values = {name: made.OUTSOURCING_VALUES[name] for name in ("work", "items", "protection")}
     values |= {"partner_name": OLD, "partner_address": old.address, "responsible": own.head_title}
@@ -302,9 +301,7 @@ def test_a_sheet_in_force_stays_as_it_was_and_keeps_its_task_until_it_is_changed
     client.force_login(ward.clerk)
     page = client.get(sheet.get_absolute_url()).text
     assert (f"現在：{NEW}" in page, reverse("refresh_record", args=[OUTSOURCING, sheet.pk]) in page) == (True, False)
-    change = amending.revise_record(
-        sheet, title="変更", reason=WHY, token=made.token(), actor=ward.clerk, starts_on=MAY
-    )
+    change = amending.revise_record(sheet, title="変更", reason=WHY, actor=ward.clerk, starts_on=MAY)
     assert made.the_record(change).partner == ward.new
     accept(ward, change)
     assert tasks(ward.clerk, MAY) == {}

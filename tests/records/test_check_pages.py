@@ -13,7 +13,7 @@ from registry.records.proposals.services import drafting, steps
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING
 from tests.organization.factories import person
 from tests.records.cast import all_but, somebody
-from tests.records.factories import SUBMITTED_ON, add_sheet, draft, section, submitted, token
+from tests.records.factories import SUBMITTED_ON, add_sheet, draft, section, submitted
 from tests.records.paper_factories import layout, paper_draft, paper_with_layouts
 from tests.wards import shared
 
@@ -202,7 +202,7 @@ def test_a_further_sheet_asks_only_what_its_contradictions_need(client, clerk, p
 def test_a_file_without_a_sheet_is_led_to_add_one(client):
     department = section("収納課")
     clerk = person(Role.CLERK, department)
-    proposal = drafting.create_proposal(title="空の案件", department=department, token=token(), actor=clerk)
+    proposal = drafting.create_proposal(title="空の案件", department=department, actor=clerk)
     client.force_login(clerk)
     assert reverse("add_record", args=[proposal.pk]) in page_of(client, proposal).text
 

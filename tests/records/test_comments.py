@@ -26,7 +26,6 @@ from tests.records.factories import (
     provider_of,
     submitted,
     the_record,
-    token,
 )
 from tests.records.paper_factories import paper_draft
 from tests.wards import shared
@@ -157,9 +156,7 @@ class TestOnWhatFollowsADecision:
 
     def test_the_end_of_a_record_is_commented_on_by_its_day_and_its_reason(self, record):
         clerk, head = person(Role.CLERK, record.proposal.department), person(Role.HEAD, record.proposal.department)
-        file = record_ends.end_record(
-            record, title="終了", ends_on=record.valid_from, reason="事業の終了", token=token(), actor=clerk
-        )
+        file = record_ends.end_record(record, title="終了", ends_on=record.valid_from, reason="事業の終了", actor=clerk)
         steps.request_approval(file, actor=clerk)
         comment(file, head, "最後に使う日です。", "ends_on")
         steps.send_back_proposal(file, reason=REASON, actor=head)

@@ -106,12 +106,12 @@ def accept(proposal):
 
 
 def supervise(record, **values):
-    return add_supervision(record, values={"on": VISITED} | values, token=made.token(), actor=SYSTEM)
+    return add_supervision(record, values={"on": VISITED} | values, actor=SYSTEM)
 
 
 def change(ward, day=APRIL, record=None, **values):
     proposal = amending.revise_record(
-        record or ward.record, title="変更", reason="見本", token=made.token(), actor=ward.clerk, starts_on=day
+        record or ward.record, title="変更", reason="見本", actor=ward.clerk, starts_on=day
     )
     period = {"period_to": "令和9年3月31日"} if day >= APRIL else {}
     return made.edited(made.the_record(proposal), **period | values)
@@ -322,9 +322,7 @@ def test_a_leak_of_last_years_company_names_that_company_everywhere(ward, is_sug
     assert (is_listed(ward.record), is_listed(sheet)) == ({True}, {False})
     if is_suggested:
         incident = answered(accept_incident(incident, actor=SYSTEM), JUNE, rule43_4="yes")
-        report = draft_statement(
-            incident, kind=StatementKind.PROMPT, law="act", token=made.token(), paper_day=JUNE, actor=SYSTEM
-        )
+        report = draft_statement(incident, kind=StatementKind.PROMPT, law="act", paper_day=JUNE, actor=SYSTEM)
         assert OLD in texts(report)["contractor"]
     else:
         submit(ward.clerk, reverse("edit_incident", args=[incident.pk]), contract_version=str(sheet.pk))

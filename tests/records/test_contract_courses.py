@@ -59,7 +59,7 @@ def one_off(ward, subject, **values):
 
 
 def partner(name, **values):
-    return create_partner(values={"name": name} | values, token=made.token(), actor=SYSTEM)
+    return create_partner(values={"name": name} | values, actor=SYSTEM)
 
 
 def sign(ward, record, day):

@@ -22,7 +22,7 @@ from registry.records.papers.sheets import CHECKLIST, checklist_context, checkli
 from registry.records.sheets.kinds import OUTSOURCING
 from tests.audits.factories import picture
 from tests.organization.factories import person
-from tests.records.factories import decided, section, the_record, token
+from tests.records.factories import decided, section, the_record
 from tests.records.paper_factories import paper_draft
 from tests.seeds import seed_layouts
 from tests.wards import shared
@@ -46,7 +46,7 @@ def test_an_inspection_keeps_its_checks_and_files_for_its_department(client, rec
     before_choosing, clauses, _ = client.get(url).context["form"].groups.values()
     assert (len(before_choosing), len(clauses)) == (4, 10)
     first, second, *_ = clauses
-    sent = {"kind": "inspection", "on": "R6.6.3", "by_whom": "係長", "text": "作業場所", "token": token()}
+    sent = {"kind": "inspection", "on": "R6.6.3", "by_whom": "係長", "text": "作業場所"}
     sent |= {first: "met", second: "unmet"}
     assert list(client.post(url, sent).context["form"].errors) == [f"{second}_note"]
     sent[f"{second}_note"] = "持出し簿がない"
@@ -75,7 +75,7 @@ def test_an_inspection_keeps_its_checks_and_files_for_its_department(client, rec
 def test_each_figure_is_its_list_after_a_renaming(client, records, django_assert_num_queries):
     for record, more in zip(records, ({"kind": "inspection"}, {"replaces_visit": True}, {}), strict=True):
         values = {"kind": "report", "on": date(2024, 6, 3), "by_whom": "係長", "text": "確認"} | more
-        add_supervision(record, values=values, token=token(), actor=SYSTEM)
+        add_supervision(record, values=values, actor=SYSTEM)
     old = records[0].proposal.department
     (new,) = reorganize(
         [old], [NewDepartment("納税課", old.parent, "課長")], on=date(2024, 10, 1), actor=SYSTEM, reason="改称"

@@ -9,7 +9,7 @@ from nerima_core.history.errors import ReasonRequired
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
-from registry.records.models import Attachment, Confirmation, Paper, Proposal
+from registry.records.models import Attachment, Confirmation
 from registry.records.proposals.services import copying
 from registry.records.proposals.services.copying import NothingToChange
 from registry.records.proposals.services.drafting import remove_record
@@ -27,7 +27,6 @@ from tests.records.factories import (
     in_each_state,
     proposal_in,
     section,
-    token,
 )
 from tests.records.paper_factories import paper_draft, texts_of
 from tests.seeds import seed_layouts
@@ -54,7 +53,7 @@ _rows, earlier = shared(build_earlier)
 
 def call(proposal, actor=None, **changed):
     actor = actor or person(Role.CLERK, proposal.department)
-    given = {"title": "ことしの案件", "department": proposal.department, "as_change": False, "token": token()}
+    given = {"title": "ことしの案件", "department": proposal.department, "as_change": False}
     return copying.copy_proposal(proposal, actor=actor, **given | changed)
 
 
@@ -139,12 +138,6 @@ def test_sheets_taken_out_are_left_behind():
     assert [type(record) for record in call(proposal, clerk).records()] == [LINKAGE.model]
 
 
-def test_the_same_token_gives_the_first_copy_back(earlier):
-    clerk, key = person(Role.CLERK, earlier.department), token()
-    assert call(earlier, clerk, token=key) == call(earlier, clerk, token=key)
-    assert (Proposal.objects.count(), Paper.objects.count()) == (2, 2)
-
-
 def test_works_from_every_state():
     proposal = draft()
     clerk = person(Role.CLERK, proposal.department)
@@ -184,7 +177,7 @@ def test_the_page_says_what_is_copied_and_keeps_what_was_typed(earlier):
     page = client.get(url).content.decode()
     for words in ("記録票 4枚の内容", "添付資料（ファイルは複写せず", "審議会の日付、諮問番号、決定、報告"):
         assert words in page
-    data = {"title": "残る件名", "department": earlier.department.pk, "as_change": "change", "token": token()}
+    data = {"title": "残る件名", "department": earlier.department.pk, "as_change": "change"}
     answer = client.post(url, data)
     assert answer.status_code == 422
     assert "変更の理由を入力してください" in answer.content.decode()

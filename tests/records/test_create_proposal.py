@@ -2,21 +2,19 @@
 
 import pytest
 
-from nerima_core.history.once import AlreadySent
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
-from registry.records.models import Proposal
-from registry.records.proposals.services.drafting import create_proposal, edit_proposal
+from registry.records.proposals.services.drafting import create_proposal
 from tests.organization.factories import person
 from tests.records.cast import all_but, somebody
-from tests.records.factories import section, token
+from tests.records.factories import section
 from tests.writes import refused, rolled_back, trail_breaks
 
 pytestmark = pytest.mark.django_db
 
 
 def call(department, actor, **changed):
-    arguments = {"title": "預金調査の案件", "department": department, "token": token(), "actor": actor}
+    arguments = {"title": "預金調査の案件", "department": department, "actor": actor}
     return create_proposal(**arguments | changed)
 
 
@@ -27,18 +25,6 @@ def test_is_a_draft_of_the_department_and_knows_who_wrote_it(role):
     proposal = call(department, writer)
     assert (proposal.status, proposal.written_by, proposal.form_date) == ("draft", writer, None)
     assert [row.action for row in proposal.history.all()] == ["create_proposal"]
-
-
-def test_the_same_token_again_gives_the_first_one_back():
-    department = section("収納課")
-    clerk, key = person(Role.CLERK, department), token()
-    first = call(department, clerk, token=key)
-    assert call(department, clerk, token=key) == first
-    edit_proposal(first, title="預金調査（第二次）の案件", filing_reason="", lock=first.lock, actor=clerk)
-    assert call(department, clerk, token=key) == first
-    with pytest.raises(AlreadySent, match="既に「預金調査（第二次）の案件」が保存されています"):
-        call(department, clerk, token=key, title="二度目")
-    assert Proposal.objects.count() == 1
 
 
 def test_is_denied_to_everybody_else():

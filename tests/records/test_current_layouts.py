@@ -16,7 +16,7 @@ from registry.records.proposals.presenting import sheet_fragment
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING
 from registry.records.states import Route
 from tests.organization.factories import DepartmentFactory
-from tests.records.factories import accepted, accepted_under_the_act, draft, the_record, token
+from tests.records.factories import accepted, accepted_under_the_act, draft, the_record
 from tests.records.paper_factories import layout, texts_of
 
 OURS = ("paper-", "checklist-", "activity", "survey-sheet", "agenda", "convocation", "disposal", "audit-paper")
@@ -47,7 +47,7 @@ def test_a_copy_of_an_old_paper_cites_the_act_and_a_clinics_its_own_chapter():
     def write(day, **options):
         proposal = draft(OUTSOURCING, department=options.pop("department", None))
         of_day = SheetLayout.objects.as_of(day).get(code="paper-outsourcing")
-        paper = create_paper(proposal, layout=of_day, made_on=day, token=token(), actor=SYSTEM, **options)
+        paper = create_paper(proposal, layout=of_day, made_on=day, actor=SYSTEM, **options)
         return paper, sheets.render_fragment(sheets.get(PAPER), paper_values(paper) | {"baseline": None}, of_day)
 
     old, before = write(date(2023, 3, 31))

@@ -19,7 +19,6 @@ from tests.records.factories import (
     carry_on,
     draft,
     the_record,
-    token,
 )
 from tests.wards import shared
 from tests.writes import refused, trail_breaks
@@ -56,8 +55,8 @@ class TestAnAcceptedLinkage:
 
 def test_one_consultation_decides_every_sheet_of_the_file():
     proposal = draft()
-    add_records(proposal, kind=LINKAGE, activities=[], token=token(), actor=SYSTEM)
-    add_records(proposal, kind=LINKAGE, activities=[], token=token(), actor=SYSTEM)
+    add_records(proposal, kind=LINKAGE, activities=[], actor=SYSTEM)
+    add_records(proposal, kind=LINKAGE, activities=[], actor=SYSTEM)
     for position, record in enumerate(proposal.records()):
         edit_record(record, values={"activity_name": f"第{position}の業務"}, lock=record.lock, actor=SYSTEM)
     call(carry_on(proposal, "accepted"), person(Role.OFFICE))

@@ -21,7 +21,7 @@ from registry.records.sheets import buffering
 from tests.client import Client
 from tests.organization.factories import DepartmentFactory, DivisionFactory, UserFactory, person
 from tests.records.factories import LINKAGE as KIND
-from tests.records.factories import add_sheet, decided, draft, submitted, the_record, token
+from tests.records.factories import add_sheet, decided, draft, submitted, the_record
 from tests.registry.factories import registered_activity, submitted_activity, submitted_change_of
 
 pytestmark = pytest.mark.django_db
@@ -52,7 +52,7 @@ def test_the_printed_name_stays_and_the_clerk_of_today_sees_and_continues_the_ol
     clerk = person(Role.CLERK, collection)
     assert collection.full_name == "区民部 収納課"
     assert rules.may_on(clerk, "view_proposal", old.proposal)
-    proposal = amending.revise_record(old, title="変更", reason="相手方の変更", token=token(), actor=clerk)
+    proposal = amending.revise_record(old, title="変更", reason="相手方の変更", actor=clerk)
     change = the_record(proposal)
     assert (proposal.department, change.department_name) == (collection, "区民部 収納課")
     old.refresh_from_db()
@@ -82,7 +82,7 @@ def test_after_a_split_a_change_is_filed_by_the_department_of_who_files_it(tax):
     parts = [NewDepartment(name, tax.parent) for name in ("収納課", "納税課")]
     _, second = reorganize([tax], parts, on=ON, actor=SYSTEM, reason=REASON)
     clerk = person(Role.CLERK, second)
-    proposal = amending.revise_record(old, title="変更", reason="変更", token=token(), actor=clerk)
+    proposal = amending.revise_record(old, title="変更", reason="変更", actor=clerk)
     assert proposal.department == second
 
 
@@ -116,7 +116,7 @@ def test_a_version_that_starts_later_changes_its_department_in_place(tax):
 
 def test_the_draft_of_who_left_is_the_successors_to_submit_and_says_who_wrote_it(tax):
     leaving, coming, today = person(Role.HEAD, tax), UserFactory(), timezone.localdate()
-    proposal = drafting.create_proposal(title="引き継ぐ案件", department=tax, token=token(), actor=leaving)
+    proposal = drafting.create_proposal(title="引き継ぐ案件", department=tax, actor=leaving)
     add_sheet(proposal, KIND)
     hand_over(leaving, successor=coming, on=today, actor=SYSTEM, reason="異動")
     coming = User.objects.get(pk=coming.pk)
@@ -128,9 +128,7 @@ def test_the_draft_of_who_left_is_the_successors_to_submit_and_says_who_wrote_it
 
 
 def test_a_head_who_took_nothing_over_does_not_submit_anothers_draft(tax):
-    proposal = drafting.create_proposal(
-        title="別の人の案件", department=tax, token=token(), actor=person(Role.HEAD, tax)
-    )
+    proposal = drafting.create_proposal(title="別の人の案件", department=tax, actor=person(Role.HEAD, tax))
     with pytest.raises(WrittenByAnother):
         steps.submit_proposal(proposal, actor=person(Role.HEAD, tax))
 
@@ -149,7 +147,7 @@ def test_what_was_typed_and_not_saved_is_found_by_the_successor_and_gone_with_th
 
 def test_the_hand_over_shows_the_drafts_and_what_was_not_saved(tax):
     leaving = person(Role.CLERK, tax)
-    drafting.create_proposal(title="下書きの件名", department=tax, token=token(), actor=leaving)
+    drafting.create_proposal(title="下書きの件名", department=tax, actor=leaving)
     client = Client()
     client.force_login(person(Role.ADMIN))
     data = {"user": leaving.pk, "on": "R9.4.1", "reason": "異動", "step": "preview"}

@@ -166,7 +166,7 @@ def test_a_sheet_that_was_filed_with_it_counts_until_it_ends(client):
     record, today = accept(proposal).records()[0], timezone.localdate()
     assert missing() == []
     clerk = person(Role.CLERK, pair["department"])
-    accept(end_record(linkage, ends_on=today, title="終了", reason="停止のため", token=made.token(), actor=clerk))
+    accept(end_record(linkage, ends_on=today, title="終了", reason="停止のため", actor=clerk))
     assert (missing(), missing(today + timedelta(days=1))) == ([], [record])
 
 

@@ -14,7 +14,7 @@ from registry.records.papers.services.papers import PaperEntry
 from registry.records.proposals.services import drafting
 from registry.records.proposals.services.authorship import others_wrote
 from tests.organization.factories import person
-from tests.records.factories import draft, in_each_state, section, token
+from tests.records.factories import draft, in_each_state, section
 from tests.records.paper_factories import TEXTS, layout, paper_draft, texts_of
 from tests.wards import shared
 from tests.writes import refused, trail_breaks
@@ -37,18 +37,11 @@ def measures_of(paper):
 
 def test_a_new_paper_begins_with_what_the_layout_and_the_file_know():
     proposal = draft()
-    paper = papers.create_paper(proposal, layout=layout(), token=token(), actor=clerk_of(paper_draft(proposal)))
+    paper = papers.create_paper(proposal, layout=layout(), actor=clerk_of(paper_draft(proposal)))
     texts = texts_of(paper)
     assert paper.title == proposal.title
     assert texts["department"].endswith("収納課")
     assert "練馬区情報セキュリティポリシーを順守し" in texts["protection"]
-
-
-def test_a_double_click_creates_one_paper():
-    proposal, same = draft(), token()
-    first, second = (papers.create_paper(proposal, layout=layout(), token=same, actor=SYSTEM) for _ in range(2))
-    assert first == second
-    assert Paper.objects.count() == 1
 
 
 class TestAWrittenPaper:
@@ -87,7 +80,7 @@ class TestAWrittenPaper:
 
     def test_a_copy_shows_what_differs_from_the_paper_it_began_with(self, paper):
         old = paper
-        copy = papers.create_paper(draft(), layout=layout(), copy_of=old, token=token(), actor=SYSTEM)
+        copy = papers.create_paper(draft(), layout=layout(), copy_of=old, actor=SYSTEM)
         assert (copy.marks_changes, copy.title) == (True, old.title)
         assert texts_of(copy) == texts_of(old)
         assert dict(copy.sections.values_list("key", "baseline_text")) == texts_of(old)
@@ -109,7 +102,7 @@ class TestAWrittenPaper:
     @pytest.mark.parametrize(
         "write",
         [
-            lambda paper, actor: papers.create_paper(paper.proposal, layout=layout(), token=token(), actor=actor),
+            lambda paper, actor: papers.create_paper(paper.proposal, layout=layout(), actor=actor),
             lambda paper, actor: edited(paper, actor=actor),
             lambda paper, actor: papers.remove_paper(paper, actor=actor),
         ],
@@ -153,9 +146,9 @@ def test_a_file_of_another_department_lends_no_attachment():
 def test_a_head_submits_directly_only_what_nobody_else_wrote_a_paper_into():
     department = section("収納課")
     head, clerk = person(Role.HEAD, department), person(Role.CLERK, department)
-    proposal = drafting.create_proposal(title="案件", department=department, token=token(), actor=head)
+    proposal = drafting.create_proposal(title="案件", department=department, actor=head)
     assert not others_wrote(proposal, head.writer_ids_today)
-    papers.create_paper(proposal, layout=layout(), token=token(), actor=clerk)
+    papers.create_paper(proposal, layout=layout(), actor=clerk)
     assert others_wrote(proposal, head.writer_ids_today)
 
 
@@ -201,7 +194,7 @@ def test_a_line_that_is_reworded_keeps_what_is_attached_to_it():
 def test_a_reworded_line_leaves_the_attachment_of_another_paper_as_it_is():
     first = paper_draft(texts={"attachments": "・システム構成図"})
     with_content(first, "システム構成図")
-    copy = papers.create_paper(draft(), layout=layout(), copy_of=first, token=token(), actor=SYSTEM)
+    copy = papers.create_paper(draft(), layout=layout(), copy_of=first, actor=SYSTEM)
     shared = first.attachments.in_use().get().attachment
     PaperAttachment(paper=copy, attachment=shared, position=1).save_as(SYSTEM, action="create_paper")
     reworded(copy, "・システム構成図（変更後）")
@@ -212,7 +205,7 @@ def test_a_reworded_line_leaves_the_attachment_of_another_paper_as_it_is():
 def test_what_a_copied_paper_shares_can_be_made_its_own_and_then_be_changed():
     first = paper_draft(texts={"attachments": "・仕様書"})
     with_content(first, "仕様書", "平成24年度の仕様書")
-    copy = papers.create_paper(draft(), layout=layout(), copy_of=first, token=token(), actor=SYSTEM)
+    copy = papers.create_paper(draft(), layout=layout(), copy_of=first, actor=SYSTEM)
     row = PaperAttachment(paper=copy, attachment=first.attachments.in_use().get().attachment, position=1)
     row.save_as(SYSTEM, action="create_paper")
     own = paper_parts.own_attachment(row, actor=SYSTEM)

@@ -25,7 +25,6 @@ from tests.records.factories import (
     carry_on,
     draft,
     section,
-    token,
 )
 from tests.registry.factories import registered_activity
 from tests.seeds import seed_layouts
@@ -63,7 +62,6 @@ def call(version, actor, **changed):
         "title": "終わる業務の廃止に伴う記録の終了",
         "ends_on": LAST_DAY,
         "reason": "業務の廃止",
-        "token": token(),
         "actor": actor,
     }
     return record_ends.end_activity_records(version, **given | changed)
@@ -96,7 +94,7 @@ def test_the_office_prepares_the_file_for_the_department_which_is_told_and_carri
 def test_a_record_with_a_change_under_way_keeps_all_of_them_out(business):
     clerk = person(Role.CLERK, business.department)
     (linkage, *_) = record_ends.records_of_activity(business, timezone.localdate(), actor=SYSTEM)
-    record_ends.end_record(linkage, title="先の終了", ends_on=LAST_DAY, reason=REASON, token=token(), actor=clerk)
+    record_ends.end_record(linkage, title="先の終了", ends_on=LAST_DAY, reason=REASON, actor=clerk)
     with refused(ChangeUnderWay):
         call(business, clerk)
 
@@ -120,11 +118,6 @@ def test_a_clerk_ends_no_record_that_another_department_filed_for_the_business(b
     assert len(record_ends.records_of_activity(business, today, actor=person(Role.OFFICE))) == 5
     with refused(NotPermitted):
         call(business, clerk, records=foreign.records())
-
-
-def test_the_same_token_gives_the_first_file_back(business):
-    clerk, key = person(Role.CLERK, business.department), token()
-    assert call(business, clerk, token=key) == call(business, clerk, token=key)
 
 
 def test_is_denied_to_everybody_else(business):
@@ -157,7 +150,6 @@ def test_the_page_of_the_abolition_offers_it_and_leads_to_one_file(business):
         "records": records,
         "ends_on": "令和81年3月31日",
         "reason": "廃止",
-        "token": token(),
     }
     assert office.post(url, data | {"ends_on": "あした"}).status_code == 422
     assert office.post(url, data | {"records": ["linkage:0"]}).status_code == 422

@@ -9,7 +9,7 @@ from django.urls import reverse
 from nerima_core.history.errors import ReasonRequired, StaleEdit
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
-from registry.records.models import Precedent, Proposal
+from registry.records.models import Precedent
 from registry.records.proposals.presenting import sheet_fragment
 from registry.records.proposals.services import drafting, settling, steps
 from registry.records.proposals.services.drafting import remove_record
@@ -26,7 +26,7 @@ from registry.records.states import Route, Status
 from tests.client import Client
 from tests.organization.factories import person
 from tests.records.cast import REASON
-from tests.records.factories import COUNCIL_DATE, NUMBER, change_of, draft, proposal_in, the_record, token
+from tests.records.factories import COUNCIL_DATE, NUMBER, change_of, draft, proposal_in, the_record
 from tests.wards import shared
 from tests.writes import refused, trail_breaks
 
@@ -57,7 +57,7 @@ def correct(record, **values):
 
 def end(record, actor=None, **changed):
     actor = actor or person(Role.CLERK, record.proposal.department)
-    call = {"title": "終了の案件", "ends_on": LAST_DAY, "reason": REASON, "token": token(), "actor": actor}
+    call = {"title": "終了の案件", "ends_on": LAST_DAY, "reason": REASON, "actor": actor}
     return record_ends.end_record(record, **call | changed)
 
 
@@ -177,7 +177,7 @@ def test_only_what_is_in_force_ends_and_only_once(running):
     with refused(Ended):
         end(record, clerk)
     with refused(Ended):
-        amending.revise_record(record, title="変更", reason=REASON, token=token(), actor=clerk)
+        amending.revise_record(record, title="変更", reason=REASON, actor=clerk)
 
 
 def test_what_is_not_yet_in_force_cannot_end():
@@ -193,13 +193,6 @@ def test_a_change_under_way_keeps_the_end_out(running):
     change_of(record, changed_on="令和4年8月1日")
     with refused(ChangeUnderWay):
         end(record, clerk)
-
-
-def test_the_same_token_gives_the_first_file_back(running):
-    record = running[LINKAGE.code]
-    clerk, key = person(Role.CLERK, record.proposal.department), token()
-    assert end(record, clerk, token=key) == end(record, clerk, token=key)
-    assert Proposal.objects.filter(department=record.proposal.department).count() == 2
 
 
 def test_needs_a_reason(running):
@@ -287,11 +280,11 @@ def test_a_clerk_files_the_end_from_the_records_page_and_mends_its_day(kind, run
     client = signed_in(person(Role.CLERK, record.proposal.department))
     url = reverse("end_record", args=[kind, record.pk])
     assert url in client.get(record.get_absolute_url()).content.decode()
-    answer = client.post(url, {"title": "終了", "ends_on": "令和3年1月1日", "reason": "残る理由", "token": token()})
+    answer = client.post(url, {"title": "終了", "ends_on": "令和3年1月1日", "reason": "残る理由"})
     assert answer.status_code == 422
     assert "以後の日にしてください" in answer.content.decode()
     assert "残る理由" in answer.content.decode()
-    done = client.post(url, {"title": "終了", "ends_on": "令和70年1月1日", "reason": REASON, "token": token()})
+    done = client.post(url, {"title": "終了", "ends_on": "令和70年1月1日", "reason": REASON})
     shown = client.get(done.headers["Location"]).content.decode()
     assert "終了する日" in shown
     assert "令和70年1月1日" in shown

@@ -28,7 +28,6 @@ from tests.records.factories import (
     in_each_state,
     migrated,
     the_record,
-    token,
 )
 from tests.records.paper_factories import TEXTS, layout, paper_draft, texts_of
 from tests.records.survey_factories import opened, record_in_force, submitted_sheet
@@ -156,7 +155,7 @@ def mend_paper(paper, *, actor=None, evidence="", **texts):
 
 def copy_of(paper, **texts):
     """A paper under way that began as a copy of this one, with other words under some headings."""
-    copy = papers.create_paper(draft(), layout=layout(), token=token(), actor=SYSTEM, copy_of=paper)
+    copy = papers.create_paper(draft(), layout=layout(), actor=SYSTEM, copy_of=paper)
     entry = papers.PaperEntry(title=copy.title, texts=texts, marks_changes=True)
     return papers.edit_paper(copy, layout=layout(), entry=entry, lock=copy.lock, actor=SYSTEM)
 

@@ -2,7 +2,6 @@
 
 import ast
 import re
-import uuid
 from datetime import date
 from functools import partial
 from typing import Any, NamedTuple
@@ -285,9 +284,7 @@ def attempts(proposal, record, actor):
         "edit_proposal": lambda: drafting.edit_proposal(
             proposal, title="別の件名", filing_reason="", lock=proposal.lock, actor=actor
         ),
-        "add_record": lambda: drafting.add_records(
-            proposal, kind=KINDS["linkage"], activities=[], token=uuid.uuid4(), actor=actor
-        ),
+        "add_record": lambda: drafting.add_records(proposal, kind=KINDS["linkage"], activities=[], actor=actor),
         "edit_record": lambda: drafting.edit_record(
             record, values={"purpose": "直した目的"}, lock=record.lock, actor=actor
         ),
@@ -313,15 +310,12 @@ def attempts(proposal, record, actor):
         "reopen_proposal": lambda: steps.reopen_proposal(proposal, reason=REASON, actor=actor),
         "undo_withdrawal": lambda: undoing.undo_withdrawal(proposal, reason=REASON, actor=actor),
         "withdraw_proposal": lambda: steps.withdraw_proposal(proposal, reason=REASON, actor=actor),
-        "revise_record": lambda: amending.revise_record(
-            record, title="変更", reason=REASON, token=uuid.uuid4(), actor=actor
-        ),
+        "revise_record": lambda: amending.revise_record(record, title="変更", reason=REASON, actor=actor),
         "end_record": lambda: record_ends.end_record(
             record,
             title="終了",
             ends_on=record.valid_from or COUNCIL_DATE,
             reason=REASON,
-            token=uuid.uuid4(),
             actor=actor,
         ),
         "complete_record": lambda: completing.complete_record(
@@ -367,7 +361,7 @@ def attempts_on_papers(paper):
     checklist = Checklist.objects.get(paper__proposal=paper.proposal)
     kind, asked = layout(paper.layout_code), layout(checklist.layout_code)
     return {
-        "create_paper": lambda actor: papers.create_paper(paper.proposal, layout=kind, token=uuid.uuid4(), actor=actor),
+        "create_paper": lambda actor: papers.create_paper(paper.proposal, layout=kind, actor=actor),
         "edit_paper": lambda actor: papers.edit_paper(
             paper, layout=kind, entry=PaperEntry(title="別の標題"), lock=paper.lock, actor=actor
         ),
@@ -407,7 +401,7 @@ def answer_comments(proposal, *, actor):
 
 def attempts_beside(proposal):
     """Each verb of BESIDE as a call that takes the actor. Its values only have to bring it to the permission check."""
-    record, paper, token = the_record(proposal), proposal.papers.first(), uuid.uuid4()
+    record, paper = the_record(proposal), proposal.papers.first()
     department, stale = proposal.department, {"lock": -1}
     calls = [
         partial(clauses.attach_clauses, record, upload=Upload("a.pdf", b"")),
@@ -418,20 +412,20 @@ def attempts_beside(proposal):
         partial(checks.take_back_answer, proposal, rule="K5", **stale),
         partial(comments.comment_on_proposal, proposal, part=record, places=[], texts={}),
         partial(templates.keep_templates, record, templates={}),
-        partial(copying.copy_proposal, proposal, title="", department=department, as_change=False, token=token),
+        partial(copying.copy_proposal, proposal, title="", department=department, as_change=False),
         partial(documents.number_proposal, proposal, document_number="", retention=None, **stale),
-        partial(linking.start_registration, proposal, department=department, values=ACTIVITY, token=token),
+        partial(linking.start_registration, proposal, department=department, values=ACTIVITY),
         partial(linking.link_activity, proposal, sheet="", activity=""),
         partial(late_reasons.explain_late_filing, proposal, late_reason=""),
         partial(supplements.request_paper, proposal, due_on=COUNCIL_DATE),
         partial(supplements.cancel_paper_request, proposal),
-        partial(supplements.supplement_paper, proposal, layout=layout(), token=token),
+        partial(supplements.supplement_paper, proposal, layout=layout()),
         partial(supplements.submit_papers, proposal),
         partial(conditions.fulfil_conditions, proposal, met_on=COUNCIL_DATE, report=""),
         partial(conditions.undo_fulfilment, proposal, reason=REASON),
         partial(contracts.record_contract, record, values={}, **stale),
         partial(data_categories.confirm_data_categories, record, sensitive_data="", number_data="", **stale),
-        partial(supervision.add_supervision, record, values={"on": date.max}, token=token),
+        partial(supervision.add_supervision, record, values={"on": date.max}),
         partial(endings.answer_ending, record, note="", day=COUNCIL_DATE),
         partial(reversals.undo_contract, record, names=[], reason=REASON),
         partial(reversals.undo_ending_answer, record, reason=REASON),

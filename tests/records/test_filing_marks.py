@@ -61,7 +61,7 @@ def test_a_change_counts_from_its_own_day_and_an_end_never_does():
         change = made.carry_on(made.change_of(record, changed_on=day), "accepted")
         assert is_late(change) == expected
         steps.withdraw_proposal(change, reason=REASON, actor=person(Role.OFFICE))
-    given = {"title": "終了", "ends_on": date(2021, 9, 30), "reason": REASON, "token": made.token()}
+    given = {"title": "終了", "ends_on": date(2021, 9, 30), "reason": REASON}
     assert not is_late(made.carry_on(record_ends.end_record(record, actor=SYSTEM, **given), "accepted"))
     renewal = made.change_of(the_record(made.migrated(OUTSOURCING)), purpose="契約の更新")
     assert late_filing(renewal, renewal.records()) is None

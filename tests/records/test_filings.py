@@ -160,9 +160,7 @@ def test_a_comment_on_a_removed_sheet_or_an_edited_title_holds_nothing_up():
 def test_an_end_is_checked_and_answered_on_the_same_page():
     record = contract()
     actor = person(Role.CLERK, record.proposal.department)
-    proposal = record_ends.end_record(
-        record, title="終了", ends_on=SOON, reason="廃止", token=made.token(), actor=actor
-    )
+    proposal = record_ends.end_record(record, title="終了", ends_on=SOON, reason="廃止", actor=actor)
     give_back(proposal, {made.the_record(proposal): ["reason"]})
     clerk = Visitor(actor)
     press(clerk, press(clerk, resume(clerk, proposal), "変更：終了の理由"), "保存", reason="事業の廃止")

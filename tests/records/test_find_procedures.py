@@ -1,6 +1,5 @@
 """必要な手続を調べる: from a few answers to one proposal, and to the other registers' procedures."""
 
-import uuid
 from datetime import date
 from urllib.parse import urlencode
 
@@ -28,7 +27,7 @@ from tests.registry.factories import registered_activity, withdrawn_activity
 
 pytestmark = pytest.mark.django_db
 NEW = {"activity": "new", "activity_name": "納付案内に関する業務", "makes_file": "no", "uses_numbers": "no"}
-START = {"title": "納付案内の委託", "token": uuid.UUID(int=1)}
+START = {"title": "納付案内の委託"}
 
 
 @pytest.fixture
@@ -45,7 +44,7 @@ def result(**answers):
 def test_the_answers_make_one_proposal_with_what_the_registers_know(client, department):
     own = registered_activity(department=department, name="収納に関する業務")
     other = registered_activity(department=section("税務課"), name="課税に関する業務")
-    create_partner(values={"name": "見本株式会社", "address": "見本町1"}, token=uuid.uuid4(), actor=SYSTEM)
+    create_partner(values={"name": "見本株式会社", "address": "見本町1"}, actor=SYSTEM)
     answers = {"activity": own.pk, "providing_activity": other.pk, "partner_name": "見本㈱"}
     url = result(**NEW | answers, kind=["out-of-purpose", "linkage", "outsourcing"])
     assert "外部委託記録票" in client.get(url).text
@@ -70,12 +69,12 @@ def test_a_business_and_a_partner_may_both_be_new(client, department):
 
 
 def test_a_result_page_loaded_again_creates_no_second_proposal(client, department):
-    url = result(**NEW, kind="linkage").replace("answered=1", f"answered={uuid.uuid4()}")
+    url = result(**NEW, kind="linkage")
     for _ in range(2):
         page = client.get(url)
-        answer = client.post(url, START | {"token": page.context["form"]["token"].value()})
+        answer = client.post(url, START)
     assert "同じ業務の下書きの案件があります" in page.text
-    assert answer["Location"] == Proposal.objects.get().get_absolute_url()
+    assert f"同じ名称の下書き「{Proposal.objects.get().title}」が既にあります" in answer.text
 
 
 def test_the_other_procedures_open_with_the_business(client, department):

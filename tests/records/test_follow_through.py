@@ -44,7 +44,7 @@ def test_a_failed_check_is_a_task_until_that_item_is_met(ward, client):
     def check(item, result):
         checks = [{"item": item, "result": result, "note": "説明"}]
         values = {"kind": "report", "on": TODAY, "text": "確認", "checks": checks}
-        add_supervision(record, values=values, token=made.token(), actor=ward.clerk)
+        add_supervision(record, values=values, actor=ward.clerk)
         return codes(ward).count("unmet-checks")
 
     plans.change(ward, record, MARCH, purpose="三月の目的")

@@ -37,7 +37,6 @@ from tests.records.factories import (
     section,
     submitted,
     the_record,
-    token,
 )
 from tests.registry.factories import registered_activity
 from tests.wards import shared
@@ -53,8 +52,8 @@ _rows, drafts = shared(drafts_of_each_kind)
 
 @pytest.mark.parametrize("kind", NEW, ids=lambda kind: kind.code)
 def test_an_empty_sheet_names_all_that_is_needed(kind):
-    proposal = drafting.create_proposal(title="案件", department=section("税務課"), token=token(), actor=SYSTEM)
-    (record,) = drafting.add_records(proposal, kind=kind, activities=[], token=token(), actor=SYSTEM)
+    proposal = drafting.create_proposal(title="案件", department=section("税務課"), actor=SYSTEM)
+    (record,) = drafting.add_records(proposal, kind=kind, activities=[], actor=SYSTEM)
     given = {"department_name", "responsible"}
     assert set(missing_fields(record)) == (set(kind.required) - given) | {"period_from", "period_to"}
 

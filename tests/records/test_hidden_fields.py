@@ -19,8 +19,8 @@ HIDDEN = [
 ]
 
 
-def test_the_forms_with_a_count_of_saves_or_a_token_are_found():
-    assert {name for _, name in HIDDEN} == {"lock", "token"}
+def test_the_forms_with_a_count_of_saves_are_found():
+    assert {name for _, name in HIDDEN} == {"lock"}
 
 
 @pytest.mark.parametrize(("form", "name"), HIDDEN, ids=lambda value: getattr(value, "__name__", value))

@@ -17,7 +17,7 @@ from registry.records.states import Status
 from tests.client import Client
 from tests.organization.factories import person
 from tests.records.cast import REASON, everybody
-from tests.records.factories import draft, in_each_state, provider_of, submitted, the_record, token
+from tests.records.factories import draft, in_each_state, provider_of, submitted, the_record
 from tests.records.paper_factories import paper_draft
 from tests.wards import shared
 
@@ -27,9 +27,7 @@ DEPARTMENT, OFFICE, IT = (Participant(party) for party in (Party.DEPARTMENT, Par
 
 
 def ask(proposal, actor, asked=DEPARTMENT, text="口座の有無は、どの範囲ですか。", **values):
-    return inquiries.ask_inquiry(
-        proposal, asked=asked, text=text, actor=actor, token=values.pop("token", token()), **values
-    )
+    return inquiries.ask_inquiry(proposal, asked=asked, text=text, actor=actor, **values)
 
 
 def told(user):
@@ -67,7 +65,7 @@ class TestOnASubmittedUse:
         assert line[0].startswith("照会があります：案件「収納課の案件」")
         assert line[1] == inquiry.get_absolute_url()
         assert told(stranger) == told(office) == []
-        inquiry = inquiries.answer_inquiry(inquiry, text="課税年度の分です。", token=token(), actor=clerk)
+        inquiry = inquiries.answer_inquiry(inquiry, text="課税年度の分です。", actor=clerk)
         assert (inquiry.state, inquiry.waits_for) == ("answered", "")
         assert told(office)[0][0].startswith("照会に回答がありました")
         assert [(entry.kind, entry.text) for entry in inquiry.entries.all()] == [
@@ -84,31 +82,17 @@ class TestOnASubmittedUse:
 
     def test_the_asker_asks_again_and_ends_it_and_then_a_new_question_is_needed(self, file, office):
         clerk = person(Role.CLERK, file.department)
-        inquiry = inquiries.answer_inquiry(ask(file, office), text="はい", token=token(), actor=clerk)
-        inquiry = inquiries.ask_again(inquiry, text="何年分ですか。", token=token(), actor=person(Role.OFFICE))
+        inquiry = inquiries.answer_inquiry(ask(file, office), text="はい", actor=clerk)
+        inquiry = inquiries.ask_again(inquiry, text="何年分ですか。", actor=person(Role.OFFICE))
         assert inquiry.waits_for == "department"
         for step in (
             lambda: inquiries.close_inquiry(inquiry, actor=clerk),
-            lambda: inquiries.ask_again(inquiry, text="なぜ", token=token(), actor=clerk),
+            lambda: inquiries.ask_again(inquiry, text="なぜ", actor=clerk),
         ):
             assert outcome(step) is NotTheAsker
         assert inquiries.close_inquiry(inquiry, actor=person(Role.OFFICE)).state == "closed"
-        assert (
-            outcome(lambda: inquiries.answer_inquiry(inquiry, text="遅れて", token=token(), actor=clerk))
-            is NotPermitted
-        )
-        assert outcome(lambda: inquiries.ask_again(inquiry, text="また", token=token(), actor=office)) is InquiryClosed
-
-    @pytest.mark.both_engines
-    def test_a_second_click_writes_nothing_more(self, file, office):
-        first, second = token(), token()
-        inquiry = ask(file, office, token=first)
-        assert ask(file, office, token=first) == inquiry
-        clerk = person(Role.CLERK, file.department)
-        for _ in range(2):
-            inquiries.answer_inquiry(inquiry, text="はい", token=second, actor=clerk)
-        assert (Inquiry.objects.count(), InquiryEntry.objects.count()) == (1, 2)
-        assert len(told(office)) == 1
+        assert outcome(lambda: inquiries.answer_inquiry(inquiry, text="遅れて", actor=clerk)) is NotPermitted
+        assert outcome(lambda: inquiries.ask_again(inquiry, text="また", actor=office)) is InquiryClosed
 
     def test_each_role_asks_exactly_whom_it_may(self, file):
         provider = Participant(Party.PROVIDER, provider_of(file))
@@ -177,7 +161,7 @@ class TestOnASubmittedUse:
 
     def test_what_was_typed_stays_when_the_file_came_back_meanwhile(self, signed_in, file, office):
         client, address = signed_in(office), reverse("ask_inquiry", args=[file.pk])
-        typed = {"asked": "department", "about": "", "text": "範囲は。", "token": token()}
+        typed = {"asked": "department", "about": "", "text": "範囲は。"}
         steps.return_proposal(file, reason=REASON, actor=office)
         answer = client.post(address, typed)
         assert (answer.status_code, "範囲は。" in answer.text, "「照会」はできません" in answer.text) == (
@@ -236,7 +220,6 @@ def test_the_pages_lead_from_the_question_to_its_end(signed_in, layouts):
     assert [code for code, _ in form.fields["asked"].choices] == ["department", "it"]
     typed = {
         "asked": "department", "about": f"paper/{paper.pk}/items", "text": "範囲は。",
-        "token": form["token"].value(),
     }  # fmt: skip
     refused = office.post(address, typed | {"asked": ""})
     assert (refused.status_code, "範囲は。" in refused.text) == (422, True)
@@ -249,16 +232,16 @@ def test_the_pages_lead_from_the_question_to_its_end(signed_in, layouts):
     accept = reverse("accept_proposal", args=[proposal.pk])
     assert "回答のない照会が1件あります" in office.get(accept).text
     reply = reverse("answer_inquiry", args=[inquiry.pk])
-    typed = {"text": "課税年度の分です。", "token": clerk.get(reply).context["form"]["token"].value()}
+    typed = {"text": "課税年度の分です。"}
     assert clerk.post(reply, typed | {"text": ""}).status_code == 422
     assert clerk.post(reply, typed).status_code == 303
-    late = clerk.post(reply, {"text": "もう一人の回答", "token": token()})
+    late = clerk.post(reply, {"text": "もう一人の回答"})
     assert (late.status_code, "もう一人の回答" in late.text) == (422, True)
     assert "回答のない照会" not in office.get(accept).text
     again = reverse("ask_again", args=[inquiry.pk])
     assert again in office.get(inquiry.get_absolute_url()).text
     assert again not in clerk.get(inquiry.get_absolute_url()).text
-    assert office.post(again, {"text": "何年分ですか。", "token": token()}).status_code == 303
+    assert office.post(again, {"text": "何年分ですか。"}).status_code == 303
     assert office.post(reverse("close_inquiry", args=[inquiry.pk])).status_code == 303
     inquiry.refresh_from_db()
     assert (inquiry.state, inquiry.entries.count()) == ("closed", 3)

@@ -17,7 +17,7 @@ from registry.records.contracts.services.supervision import add_supervision
 from registry.records.models import OutsourcingVersion
 from registry.records.sheets.kinds import OUTSOURCING
 from tests.organization.factories import person
-from tests.records.factories import carry_on, change_of, decided, migrated, the_record, token
+from tests.records.factories import carry_on, change_of, decided, migrated, the_record
 from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
@@ -30,7 +30,7 @@ def due(day=None):
 
 def visit(record, on, kind="inspection"):
     values = {"kind": kind, "on": on, "by_whom": "係長", "text": "問題なし"}
-    add_supervision(record, values=values, token=token(), actor=SYSTEM)
+    add_supervision(record, values=values, actor=SYSTEM)
 
 
 class TestADecidedOutsourcing:

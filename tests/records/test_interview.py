@@ -1,7 +1,5 @@
 """Filing by questions: each kind reaches 回答の確認 without a warning, and choices write and settle what they say."""
 
-import uuid
-
 import pytest
 from django.urls import reverse
 from django.utils import timezone
@@ -99,9 +97,9 @@ def start(client, *kinds, makes_file="no", **typed):
         department=department, name="収納に関する業務", number_as_printed="0901-01", items="氏名、住所、生年月日、病歴"
     )
     other = registered_activity(department=section("税務課"), name="課税に関する業務", number_as_printed="0902-01")
-    url = reverse("find_procedures", query={"started": uuid.uuid4(), "kind": kinds})
+    url = reverse("find_procedures", query={"started": 1, "kind": kinds})
     data = {"activity": own.pk, "providing_activity": other.pk, "purpose": "案内のため。", "makes_file": makes_file}
-    data |= typed
+    data |= typed | client.tokens_for(url)
     client.post(url, data)
     return client.get(client.post(url, data)["Location"])  # as after the browser's Back
 
@@ -182,7 +180,7 @@ def test_a_choice_replaces_only_its_own_sentence_and_the_head_sees_them_all(clie
     assert "以前の内容が残っていないか" in client.get(page["Location"]).text
 
     layout = next(one for one in offered(timezone.localdate()) if one.code == "paper-linkage")
-    paper = create_paper(record.proposal, layout=layout, token=uuid.uuid4(), actor=SYSTEM)
+    paper = create_paper(record.proposal, layout=layout, actor=SYSTEM)
     assert "LGWANにより送受信する。" in paper.sections.get(key="protection").text
     steps.request_approval(record.proposal, actor=clerk)
     late = send(client, record, "connection", **CONNECTION, linkage_form="遅れた入力")

@@ -1,7 +1,6 @@
 """What becomes of an answer: the checks that it leaves open, the procedures that it calls for, its cell and code."""
 
 import copy
-import uuid
 
 import pytest
 from django.urls import reverse
@@ -144,7 +143,7 @@ def test_the_missing_sheet_is_offered_and_asks_only_what_is_new(client, first, c
     resume = client.post(form.action, dict(form.form_values()))["Location"]
     page = client.get(client.get(resume)["Location"])
     with nothing_written():
-        client.post(form.action, dict(form.form_values()) | {"token": uuid.uuid4()})
+        client.post(form.action, dict(form.form_values()))
     last, asked = answer_all(client, page)
     assert asked.pop() == "restriction"  # 追加の確認 closes the interview, and shows its answer
     assert ({*asked}, last.context["obstacle"], last.context["checks"].open) == (left, None, [])
@@ -185,7 +184,7 @@ def test_what_the_guide_was_told_is_answered_on_the_sheets(client):
     clerk_of(client, section("収納課"))
     told = {"activity": "new", "activity_name": "見本", "makes_file": "no", "uses_numbers": "yes", "persons": "1000"}
     told |= {"answered": "1", "kind": ["outsourcing", "out-of-purpose"], "connects": "yes", "uses_cloud": "no"}
-    client.post(reverse("find_procedures", query=told), {"title": "見本", "token": uuid.uuid4()})
+    client.post(reverse("find_procedures", query=told), {"title": "見本"})
     outsourcing, linkage, use = Proposal.objects.get().records()
     said = [script.questions()[key].words(one) for key, one in [("handover", outsourcing), ("cloud", linkage)]]
     assert (said, "回線を通じて" in outsourcing.protection) == (["回線・クラウド", "保存しない"], True)

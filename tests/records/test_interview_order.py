@@ -105,7 +105,7 @@ def test_a_sheet_that_is_added_by_hand_is_offered_the_partner_and_the_first_day(
     contract = start(client, "outsourcing").context["asked"].record
     send(client, contract, "partner", **PARTNER)
     proposal = contract.proposal
-    (linkage,) = add_records(proposal, kind=LINKAGE, activities=[], token=made.token(), actor=proposal.written_by)
+    (linkage,) = add_records(proposal, kind=LINKAGE, activities=[], actor=proposal.written_by)
     form = client.get(address(linkage, "partner")).context["form"]
     offered = [form[name].value() for name in ("partner_name", "linked_on", "linked_until")]
     assert offered == ["見本株式会社", "R29.4.1", ""]

@@ -1,6 +1,5 @@
 """Migrated records on their pages: typed in, completed, changed, and overdue for nothing."""
 
-import uuid
 from datetime import date, timedelta
 
 import pytest
@@ -38,13 +37,13 @@ def test_the_office_types_in_a_record_of_each_kind_once(client, section):
     client.force_login(person(Role.OFFICE))
     for kind in KINDS.values():
         url = reverse("migrate_record", args=[kind])
-        typed = {"business": own.activity_id, "department": section.pk, "start": "H30.4.1", "token": uuid.uuid4()}
+        typed = {"business": own.activity_id, "department": section.pk, "start": "H30.4.1"}
         typed |= {"providing_business": other.activity_id, "partner_name": "見本社", "consultation_number": "第21号"}
         refused = client.post(url, typed)
         assert (refused.status_code, len(refused.context["form"].errors)) == (422, 1)
         typed["purpose"] = "見本の目的"
         assert client.post(url, typed)["Location"] == client.post(url, typed)["Location"]
-        assert "既に登録されています" in client.post(url, typed | {"token": uuid.uuid4()}).text
+        assert "既に登録されています" in client.post(url, typed).text
         record = kind.model.objects.get()
         assert (record.valid_from, record.consultation_number) == (date(2018, 4, 1), "21")
         assert "移行した記録票です。未記入の項目：" in client.get(record.get_absolute_url()).text
@@ -101,9 +100,7 @@ def test_two_that_stood_side_by_side_are_changed_and_ended_like_any_other(sectio
     one, other = (the_record(migrated(department=section, business=business, purpose=words)) for words in "甲乙")
     lacking = {name: LINKAGE_VALUES[name] for name in ("provided_items", "received_items", "responsible")}
     carry_on(change_of(one, changed_on="R4.6.1", **lacking), "decided")
-    end = record_ends.end_record(
-        other, title="終了", ends_on=date(2022, 9, 30), reason="事業の終了", token=uuid.uuid4(), actor=SYSTEM
-    )
+    end = record_ends.end_record(other, title="終了", ends_on=date(2022, 9, 30), reason="事業の終了", actor=SYSTEM)
     carry_on(end, "reported")
     assert list(LINKAGE.model.objects.order_by("pk").values_list("status", "valid_to")) == [
         ("migrated", date(2022, 6, 1)),

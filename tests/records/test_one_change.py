@@ -1,7 +1,6 @@
 """A change says what changed, and from when, and nothing else."""
 
 from datetime import date, timedelta
-from uuid import uuid4
 
 import pytest
 from django.urls import reverse
@@ -172,7 +171,7 @@ def test_an_added_item_that_the_activity_lacks_is_a_finding():
 
 def test_a_move_is_asked_of_the_other_sheets_at_once_and_of_the_register_of_partners_from_its_day(monkeypatch):
     values = {"name": "見本商事", "address": "見本市旧町1"}
-    partner = create_partner(values=values, token=uuid4(), actor=SYSTEM)
+    partner = create_partner(values=values, actor=SYSTEM)
     record = running(LINKAGE, partner_name=partner.name, partner_address=partner.address)
     named = {"partner_name": partner.name, "partner_address": partner.address}
     other = running(LINKAGE, department=made.section("税務課"), **named)
@@ -294,7 +293,7 @@ def test_a_consent_s_day_is_labelled_on_the_sheets_submitted_since_the_layout_ha
 
 def ended(record):
     last_day = SOON + timedelta(days=200)
-    proposal = end_record(record, title="終了", ends_on=last_day, reason="廃止のため", token=uuid4(), actor=SYSTEM)
+    proposal = end_record(record, title="終了", ends_on=last_day, reason="廃止のため", actor=SYSTEM)
     return made.the_record(proposal)
 
 

@@ -33,7 +33,7 @@ from tests.home.dashboards import groups
 from tests.organization.factories import person
 from tests.records import factories as made
 from tests.records.contracts import LAST, NEXT, TODAY, approve_as_shown, contract, requested
-from tests.records.factories import section, the_record, token
+from tests.records.factories import section, the_record
 from tests.records.test_comments import signed_in
 from tests.registry.factories import registered_activity, submitted_activity
 from tests.wards import shared
@@ -50,9 +50,7 @@ def build():
     version = registered_activity(old, number_as_printed=NUMBER)
     business = Business(version.activity_id, version.name, NUMBER)
     giver, record = person(Role.CLERK, old), the_record(made.migrated(department=old, business=business))
-    end = record_ends.end_record(
-        record, title="終了", ends_on=TODAY - timedelta(days=10), reason=REASON, token=token(), actor=giver
-    )
+    end = record_ends.end_record(record, title="終了", ends_on=TODAY - timedelta(days=10), reason=REASON, actor=giver)
     return SimpleNamespace(
         old=old,
         new=new,
@@ -157,7 +155,7 @@ def test_an_undone_transfer_gives_back_what_was_revived_or_given_up_meanwhile(wa
     lasting = the_record(made.migrated(department=ward.old, business=ward.business, partner_name="別の相手方"))
     transfer = move(ward)
     undoing.undo_acceptance(ward.end, reason=REASON, actor=ward.office)
-    change = amending.revise_record(lasting, title="変更", reason=REASON, token=token(), actor=ward.taker)
+    change = amending.revise_record(lasting, title="変更", reason=REASON, actor=ward.taker)
     steps.withdraw_proposal(change, reason=REASON, actor=ward.taker)
     undo_activity_transfer(transfer, **WHY)
     assert {owner(ward.ended), fresh(ward.end).owner, fresh(change).owner} == {ward.old}

@@ -25,7 +25,7 @@ from registry.records.papers.sheets import PAPER
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING
 from tests.organization.factories import person
 from tests.printing.papers import fold, pages_of, text_of
-from tests.records.factories import SUBMITTED_ON, add_sheet, draft, section, token
+from tests.records.factories import SUBMITTED_ON, add_sheet, draft, section
 from tests.records.paper_factories import TEXTS, layout, paper_draft, texts_of
 from tests.wards import shared
 
@@ -216,7 +216,7 @@ def partner():
         {"title": "個人情報保護方針", "established_on": "平成13年4月1日", "revised_on": "令和3年4月1日"},
         {"title": "情報セキュリティ方針", "established_on": "", "revised_on": ""},
     ]
-    return create_partner(values={"name": NTT, "policies": policies}, token=token(), actor=SYSTEM)
+    return create_partner(values={"name": NTT, "policies": policies}, actor=SYSTEM)
 
 
 def test_the_policies_of_the_partners_of_the_file_are_offered_with_their_days(partner):

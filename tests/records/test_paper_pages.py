@@ -55,11 +55,7 @@ def address(name, row, query=""):
 
 
 def test_a_clerk_chooses_a_kind_and_gets_its_headings(client, clerk, paper):
-    page = client.get(address("create_paper", paper.proposal))
-    form = page.context["form"]
-    answer = client.post(
-        address("create_paper", paper.proposal), {"layout": "paper-linkage", "token": form["token"].value()}
-    )
+    answer = client.post(address("create_paper", paper.proposal), {"layout": "paper-linkage"})
     created = Paper.objects.exclude(pk=paper.pk).get()
     assert (answer.status_code, answer["Location"]) == (303, address("edit_paper", created))
     assert "7 個人情報の保護" in client.get(answer["Location"]).text
@@ -74,7 +70,7 @@ def test_a_ward_is_offered_its_own_kinds_and_those_of_no_ward(client, clerk, pap
 
 def test_only_a_paper_of_the_same_kind_and_of_ones_own_department_is_copied(client, clerk, paper):
     other = paper_draft(draft())
-    url, sent = address("create_paper", paper.proposal), {"token": "6d9f0f6c-5b53-4c1e-9a6e-2f1f4f4f4c1b"}
+    url, sent = address("create_paper", paper.proposal), {}
     for layout_code, source in (("paper-outsourcing", paper.pk), ("paper-linkage", other.pk)):
         answer = client.post(url, sent | {"layout": layout_code, "copy_of": source})
         assert (answer.status_code, list(answer.context["form"].errors)) == (422, ["copy_of"])

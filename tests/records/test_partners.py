@@ -14,24 +14,20 @@ from registry.records.contracts.services.partners import create_partner, edit_pa
 from registry.records.models import Partner
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING
 from tests.organization.factories import person
-from tests.records.factories import decided, draft, the_record, token
+from tests.records.factories import decided, draft, the_record
 
 pytestmark = pytest.mark.django_db
 DAY = date(2022, 10, 1)
 
 
 def made(**values):
-    return create_partner(
-        values={"name": "見本データ株式会社", "address": "東京都"} | values, token=token(), actor=SYSTEM
-    )
+    return create_partner(values={"name": "見本データ株式会社", "address": "東京都"} | values, actor=SYSTEM)
 
 
-def test_a_second_click_makes_no_second_partner_and_a_name_stands_once():
-    key = token()
-    first = create_partner(values={"name": "甲社"}, token=key, actor=person(Role.CLERK))
-    assert create_partner(values={"name": "甲社"}, token=key, actor=SYSTEM) == first
+def test_a_name_stands_once():
+    create_partner(values={"name": "甲社"}, actor=person(Role.CLERK))
     with pytest.raises(ValidationError, match="台帳にあります"):
-        create_partner(values={"name": "甲社"}, token=token(), actor=SYSTEM)
+        create_partner(values={"name": "甲社"}, actor=SYSTEM)
 
 
 def test_a_new_name_leaves_the_old_one_with_its_day_and_the_records_as_they_are():
@@ -86,7 +82,7 @@ def test_pages_list_show_and_edit(client):
     assert record.get_absolute_url() in page.text
     assert "プライバシーマーク" in page.text
     typed = {
-        "name": "改名株式会社", "token": partner.token, "lock": 0,
+        "name": "改名株式会社", "lock": 0,
         "policies.title": ["個人情報保護方針"], "policies.established_on": ["H17.4.1"], "policies.revised_on": [""],
     }  # fmt: skip
     assert client.post(reverse("edit_partner", args=[partner.pk]), typed).status_code == 303
@@ -101,11 +97,10 @@ def test_pages_list_show_and_edit(client):
 
 def test_a_partner_is_registered_on_its_page(client):
     client.force_login(person(Role.HEAD))
-    page = client.get(reverse("create_partner"))
-    typed = {"name": "乙社", "token": page.context["form"]["token"].value(), "lock": 0}
+    typed = {"name": "乙社", "lock": 0}
     assert client.post(reverse("create_partner"), typed).status_code == 303
     assert Partner.objects.get().name == "乙社"
-    assert client.post(reverse("create_partner"), typed | {"token": token(), "name": "乙社"}).status_code == 422
+    assert client.post(reverse("create_partner"), typed).status_code == 422
 
 
 def test_an_empty_register_of_partners_says_that_sheets_do_not_fill_it(client):

@@ -30,7 +30,7 @@ OLD, NEW = "見本印刷株式会社", "見本ソリューションズ株式会�
 
 
 def partner(name):
-    return partners.create_partner(values={"name": name}, token=made.token(), actor=SYSTEM)
+    return partners.create_partner(values={"name": name}, actor=SYSTEM)
 
 
 def build():

@@ -1,7 +1,5 @@
 """案件のページ: who sees which file, and how a draft begins."""
 
-import uuid
-
 import pytest
 from django.urls import reverse
 
@@ -81,13 +79,13 @@ class TestADraft:
 
     def test_a_form_sent_again_after_its_sheet_was_taken_out_says_so_and_can_be_sent_anew(self, client, proposal):
         clerk = person(Role.CLERK, proposal.department)
-        form = {"kind": LINKAGE.code, "token": uuid.UUID(int=1)}
+        client.force_login(clerk)
+        form = {"kind": LINKAGE.code} | client.tokens_for(reverse("add_record", args=[proposal.pk]))
         send(client, clerk, "add_record", proposal.pk, **form)
         drafting.remove_record(proposal.records()[-1], actor=clerk)
         answer = send(client, clerk, "add_record", proposal.pk, **form)
-        assert answer.status_code == 422
-        assert "削除されています" in answer.text
-        form["token"] = answer.context["form"]["token"].value()
+        assert "画面を開き直してから" in client.get(answer["Location"], follow=True).text
+        form = {"kind": LINKAGE.code}
         assert send(client, clerk, "add_record", proposal.pk, **form).status_code == 303
         assert len(proposal.records()) == 2
 
@@ -145,7 +143,9 @@ def test_a_missing_number_is_a_warning_until_the_record_takes_effect(client):
 def test_a_file_is_created_once_for_a_double_click(client):
     department = section("収納課")
     clerk = person(Role.CLERK, department)
-    typed = {"title": "財産調査システムの結合", "department": department.pk, "token": uuid.UUID(int=1)}
+    typed = {"title": "財産調査システムの結合", "department": department.pk}
+    client.force_login(clerk)
+    typed |= client.tokens_for(reverse("create_proposal"))
     first = send(client, clerk, "create_proposal", **typed)
     second = send(client, clerk, "create_proposal", **typed)
     assert Proposal.objects.count() == 1
@@ -154,7 +154,7 @@ def test_a_file_is_created_once_for_a_double_click(client):
 
 def test_a_clerk_cannot_file_for_another_department(client):
     clerk = person(Role.CLERK)
-    typed = {"title": "他課の案件", "department": section("収納課").pk, "token": uuid.UUID(int=1)}
+    typed = {"title": "他課の案件", "department": section("収納課").pk}
     answer = send(client, clerk, "create_proposal", **typed)
     assert answer.status_code == 422
     assert "他課の案件" in answer.text
@@ -174,7 +174,9 @@ def test_each_chosen_business_gets_a_sheet_in_one_step(client):
     activities = [registered_activity(department=department, name=name).pk for name in names]
     proposal = draft(department=department)
     clerk = person(Role.CLERK, department)
-    form = {"kind": LINKAGE.code, "activities": activities, "token": uuid.UUID(int=1)}
+    form = {"kind": LINKAGE.code, "activities": activities}
+    client.force_login(clerk)
+    form |= client.tokens_for(reverse("add_record", args=[proposal.pk]))
     for _ in range(2):
         assert send(client, clerk, "add_record", proposal.pk, **form).status_code == 303
     added = LinkageVersion.objects.filter(proposal=proposal).exclude(activity=None)

@@ -26,7 +26,7 @@ def drafted(client, kind, **values):
 @pytest.mark.parametrize(("first", "companion"), [("linkage", "outsourcing"), ("outsourcing", "linkage")])
 def test_a_linkage_and_its_contract_are_offered_together_without_unfolding(client, first, companion):
     clerk_of(client, made.section("収納課"))
-    page = client.get(reverse("find_procedures"), {"kind": first, "started": made.token()})
+    page = client.get(reverse("find_procedures"), {"kind": first, "started": 1})
     ticks = "//input[@name='further_kinds'][not(ancestor::details)]/@value"
     assert html.fromstring(page.text).xpath(ticks) == [companion]
 

@@ -1,7 +1,6 @@
 """記録票のページ: the record as it stands, its PDF, its changes and corrections."""
 
 import subprocess
-import uuid
 from datetime import date
 
 import pytest
@@ -85,7 +84,7 @@ class TestADecidedLinkage:
         old = record
         clerk = person(Role.CLERK, old.proposal.department)
         client.force_login(clerk)
-        typed = CHANGE | {"lock": old.lock, "token": uuid.UUID(int=3)}
+        typed = CHANGE | {"lock": old.lock}
         for _ in range(2):
             assert client.post(question_url(old, field="purpose"), typed).status_code == 303
         assert Proposal.objects.count() == 2
@@ -97,7 +96,7 @@ class TestADecidedLinkage:
         old = record
         change_of(old)
         client.force_login(person(Role.CLERK, old.proposal.department))
-        typed = CHANGE | {"lock": old.lock, "token": uuid.UUID(int=4)}
+        typed = CHANGE | {"lock": old.lock}
         answer = client.post(question_url(old, field="purpose"), typed)
         assert answer.status_code == 422
         assert "手続中の変更があります" in answer.text

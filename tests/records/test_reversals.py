@@ -145,7 +145,7 @@ def test_a_migration_is_undone_only_after_what_rests_on_it_and_a_struck_entry_ca
         reversals.undo_migration(record, reason=REASON, actor=office)
     steps.withdraw_proposal(change, reason=REASON, actor=clerk_of(record))
     values = {"kind": "manager", "on": timezone.localdate(), "text": "常駐"}
-    entry = supervision.add_supervision(record, values=values, token=made.token(), actor=SYSTEM)
+    entry = supervision.add_supervision(record, values=values, actor=SYSTEM)
     with refused(reversals.NotReversible, "監督の記録"):
         reversals.undo_migration(record, reason=REASON, actor=office)
     supervision.correct_supervision(entry, values={}, is_struck=True, reason=REASON, lock=0, actor=office)

@@ -6,7 +6,7 @@ import pytest
 
 from nerima_core.history.errors import ReasonRequired
 from nerima_core.organization.models import Role
-from registry.records.models import LinkageVersion, OutOfPurposeUseVersion, Proposal
+from registry.records.models import LinkageVersion, OutOfPurposeUseVersion
 from registry.records.proposals.services.drafting import edit_record
 from registry.records.proposals.services.errors import AlreadyChanged, ChangeUnderWay, RecordIncomplete
 from registry.records.proposals.services.settling import decide_proposal
@@ -25,7 +25,6 @@ from tests.records.factories import (
     decided,
     reported,
     the_record,
-    token,
 )
 from tests.wards import shared
 from tests.writes import refused, trail_breaks
@@ -34,7 +33,7 @@ pytestmark = pytest.mark.django_db
 
 
 def call(proposal, actor, **changed):
-    arguments = {"title": "変更の案件", "reason": REASON, "token": token(), "actor": actor}
+    arguments = {"title": "変更の案件", "reason": REASON, "actor": actor}
     return revise_record(the_record(proposal), **arguments | changed)
 
 
@@ -83,11 +82,6 @@ class TestOfADecidedLinkage:
         again = the_record(change_of(first))
         assert again.changed_on.is_blank
         assert (again.change_council_date.is_blank, again.change_consultation_number) == (True, "")
-
-    def test_the_same_token_again_gives_the_first_file_back(self, proposal):
-        clerk, key = person(Role.CLERK, proposal.department), token()
-        assert call(proposal, clerk, token=key) == call(proposal, clerk, token=key)
-        assert Proposal.objects.count() == 2
 
     def test_one_change_at_a_time(self, proposal):
         clerk = person(Role.CLERK, proposal.department)

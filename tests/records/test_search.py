@@ -189,7 +189,7 @@ def test_a_file_is_found_by_its_title_its_department_and_the_words_of_its_papers
 
 def test_the_first_words_of_a_paper_are_found_before_anybody_saves_it():
     proposal = draft()
-    papers.create_paper(proposal, layout=layout(), token=proposal.token, actor=SYSTEM)
+    papers.create_paper(proposal, layout=layout(), actor=SYSTEM)
     assert found("電算結合記録票（案）", kinds=["proposal"]) == [("proposal", proposal.pk)]
 
 

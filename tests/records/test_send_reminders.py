@@ -1,7 +1,6 @@
 """期間の終わり: 「事業は継続しますか」 some days before, once for each record and time, until it is answered."""
 
 from datetime import date, timedelta
-from uuid import uuid4
 
 import pytest
 from django.core.exceptions import ValidationError
@@ -206,7 +205,7 @@ def test_the_pages_ask_lead_to_the_change_and_take_the_answer(client, department
 def test_a_record_whose_end_is_filed_is_asked_about_again_only_when_the_end_is_withdrawn(outsourced, clerk):
     day = before(30)
     filed = end_record(
-        outsourced, title="終了", ends_on=before(10), reason="事業の廃止", token=uuid4(), actor=clerk
+        outsourced, title="終了", ends_on=before(10), reason="事業の廃止", actor=clerk
     )  # fmt: skip
     assert outsourced not in ending(OUTSOURCING, day, 90)
     assert send_reminders(day) == 0

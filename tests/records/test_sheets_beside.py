@@ -24,7 +24,6 @@ from tests.records.factories import (
     edited,
     section,
     the_record,
-    token,
 )
 from tests.registry.factories import registered_activity
 from tests.writes import trail_breaks
@@ -167,7 +166,7 @@ def test_a_choice_does_not_replace_what_was_typed_on_another_sheet(client):
 
 def test_a_correction_names_the_change_under_way_that_it_is_carried_into(client):
     record = the_record(decided())
-    revise_record(record, title="見本の変更", reason="見本", token=token(), actor=SYSTEM)
+    revise_record(record, title="見本の変更", reason="見本", actor=SYSTEM)
     client.force_login(person(Role.OFFICE))
     url = reverse("correct_record", args=[LINKAGE, record.pk])
     said = send(client, url, partner_address="見本市1-2-3", reason="誤記のため")

@@ -135,7 +135,7 @@ def test_file_and_records_follow_their_activity_and_the_totals_stay(ward):
     assert (now(ward.file).section_name, now(ward.file).valid_from) == (first.full_name, APRIL)
     judged = duties.with_facts(ward.file.file.versions.as_of(TODAY), TODAY).get()
     assert duties.judged(judged, day=TODAY)[1].kind == duties.DutyKind.CORRECT
-    end = {"title": "終了", "ends_on": TODAY, "reason": "終了", "token": made.token()}
+    end = {"title": "終了", "ends_on": TODAY, "reason": "終了"}
     with pytest.raises(rules.NotPermitted):
         end_record(ward.outsourcing, actor=fresh(ward.neighbour), **end)
     assert end_record(ward.outsourcing, actor=fresh(ward.taker), **end).department == first

@@ -27,7 +27,6 @@ from tests.records.factories import (
     provider_of,
     submitted,
     the_record,
-    token,
 )
 from tests.records.paper_factories import paper_draft
 from tests.visiting import Visitor
@@ -258,7 +257,7 @@ def test_a_write_to_any_part_of_a_file_outdates_the_page_of_its_step(client):
     seen = version_on(client.get(reverse("request_approval", args=[proposal.pk])))
     for number, write in enumerate(
         [
-            partial(drafting.add_records, proposal, kind=OUT_OF_PURPOSE, activities=[], token=token()),
+            partial(drafting.add_records, proposal, kind=OUT_OF_PURPOSE, activities=[]),
             partial(drafting.edit_record, record, values={"purpose": "目的"}, lock=record.lock),
             partial(drafting.remove_record, record),
             partial(drafting.edit_proposal, proposal, title="別の件名", filing_reason="", lock=proposal.lock),

@@ -8,7 +8,7 @@ from registry.records.proposals.services.errors import RecordIncomplete, Written
 from registry.records.proposals.services.steps import submit_proposal
 from registry.records.sheets.kinds import LINKAGE
 from tests.organization.factories import person
-from tests.records.factories import LINKAGE_VALUES, SUBMITTED_ON, section, the_record, token
+from tests.records.factories import LINKAGE_VALUES, SUBMITTED_ON, section, the_record
 from tests.writes import refused, trail_breaks
 
 pytestmark = pytest.mark.django_db
@@ -20,8 +20,8 @@ def call(proposal, actor):
 
 def written_by(writer, department, **values):
     """A draft that `writer` wrote, complete unless `values` say otherwise."""
-    proposal = create_proposal(title="課長の案件", department=department, token=token(), actor=writer)
-    (record,) = add_records(proposal, kind=LINKAGE, activities=[], token=token(), actor=writer)
+    proposal = create_proposal(title="課長の案件", department=department, actor=writer)
+    (record,) = add_records(proposal, kind=LINKAGE, activities=[], actor=writer)
     edit_record(record, values=LINKAGE_VALUES | values, lock=record.lock, actor=writer)
     return proposal
 

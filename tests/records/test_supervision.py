@@ -35,7 +35,6 @@ from tests.records.factories import (
     draft,
     proposal_in,
     the_record,
-    token,
 )
 from tests.wards import shared
 from tests.writes import rolled_back
@@ -52,7 +51,7 @@ def clerk(linkage):
 
 
 def add(record, actor, **values):
-    return add_supervision(record, values=LOG | values, token=values.pop("token", token()), actor=actor)
+    return add_supervision(record, values=LOG | values, actor=actor)
 
 
 def correct(entry, actor, reason=REASON, lock=None, is_struck=False, **values):
@@ -67,11 +66,6 @@ class TestOfADecidedLinkage:
         entry = add(linkage, clerk)
         assert (entry.linkage, entry.outsourcing, str(entry), entry.on) == (linkage.linkage, None, "ログ点検", DAY)
         assert entry.history.get().action == "add_supervision"
-
-    def test_a_second_click_adds_one(self, linkage, clerk):
-        key = token()
-        assert add(linkage, clerk, token=key) == add(linkage, clerk, token=key)
-        assert SupervisionEntry.objects.count() == 1
 
     def test_each_kind_has_what_it_asks_and_nothing_else(self, linkage, clerk):
         for values, field in [
@@ -178,7 +172,7 @@ class TestOfADecidedLinkage:
         client.force_login(clerk)
         listing = reverse("supervision", args=[LINKAGE, linkage.pk])
         address = reverse("add_supervision", args=[LINKAGE, linkage.pk])
-        typed = {"kind": "log_check", "on": "R5.5.1", "text": "不審な操作はない。", "token": token()}
+        typed = {"kind": "log_check", "on": "R5.5.1", "text": "不審な操作はない。"}
         refused = client.post(address, typed)
         assert (refused.status_code, "不審な操作はない。" in refused.text) == (422, True)
         assert "点検者を入力してください" in refused.text

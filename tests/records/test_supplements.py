@@ -15,7 +15,7 @@ from registry.records.models import Attachment, Paper
 from registry.records.papers.services import papers, supplements
 from registry.records.states import Status
 from tests.organization.factories import person
-from tests.records.factories import accepted, carry_on, token
+from tests.records.factories import accepted, carry_on
 from tests.records.paper_factories import TEXTS, layout, paper_draft
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
@@ -43,7 +43,7 @@ def test_a_department_writes_a_paper_from_the_request_until_it_submits(client):
     assert "構成図も" in client.get(proposal.get_absolute_url()).text
     with pytest.raises(supplements.NoPaperToSubmit):
         supplements.submit_papers(proposal, actor=clerk)
-    client.post(reverse("supplement_paper", args=[proposal.pk]), {"layout": "paper-linkage", "token": token()})
+    client.post(reverse("supplement_paper", args=[proposal.pk]), {"layout": "paper-linkage"})
     paper = Paper.objects.get()
     assert (paper.is_supplement, paper.made_on) == (True, today)
     with pytest.raises(supplements.PaperUnfinished, match=r"現行処理.*「\(1\)」までを削除"):
@@ -58,7 +58,7 @@ def test_a_supplement_takes_a_wording_that_is_newer_than_the_submission():
     proposal, current = accepted(), layout()
     current.wording["subtitle"], current.revised_at = "（改めた副題）", timezone.now()
     current.save_as(SYSTEM, action="edit_reference", reason="試験のため")
-    paper = supplements.supplement_paper(proposal, layout=current, token=token(), actor=SYSTEM)
+    paper = supplements.supplement_paper(proposal, layout=current, actor=SYSTEM)
     assert "（改めた副題）" in sheet_html("paper", paper)
 
 
@@ -67,7 +67,7 @@ def test_only_what_was_added_after_the_acceptance_is_edited_and_only_until_the_d
     proposal = carry_on(approved.proposal, Status.ACCEPTED)
     secretary, clerk = person(Role.SECRETARIAT), person(Role.CLERK, proposal.department)
     supplements.request_paper(proposal, due_on=timezone.localdate(), actor=secretary)
-    added = supplements.supplement_paper(proposal, layout=layout(), token=token(), actor=secretary)
+    added = supplements.supplement_paper(proposal, layout=layout(), actor=secretary)
     write(added, secretary, attachments="・システム構成図\n・契約書の写し")
     shared, own = (Attachment.objects.get(name=name) for name in ("システム構成図", "契約書の写し"))
     asked = [("edit_paper", added), ("edit_attachment", own), ("edit_paper", approved), ("edit_attachment", shared)]

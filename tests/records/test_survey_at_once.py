@@ -1,15 +1,15 @@
 """状況調査と前回の案件, sixteen at once: one survey, one copy, and no answer lost."""
 
 import pytest
+from django.core.exceptions import ValidationError
 
 from nerima_core.organization.models import Role, User
-from registry.records.models import Proposal, Survey, SurveyRow, SurveySheet
-from registry.records.proposals.services import copying
+from registry.records.models import Survey, SurveyRow, SurveySheet
 from registry.records.sheets.kinds import OUT_OF_PURPOSE
 from registry.records.surveys.services import answering, surveying
 from registry.records.surveys.services.answering import StaleAnswers
 from tests.organization.factories import person
-from tests.records.factories import add_sheet, carry_on, draft, section, token
+from tests.records.factories import add_sheet, carry_on, draft, section
 from tests.records.survey_factories import (
     DUE_ON,
     IN_THE_YEAR,
@@ -26,31 +26,16 @@ from tests.records.test_at_once import WRITERS, all_at_once
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.both_engines]
 
 
-def test_sixteen_clicks_with_one_token_open_one_survey():
+def test_sixteen_clicks_open_one_survey():
     record_in_force()
-    office, key = person(Role.OFFICE).pk, token()
+    office = person(Role.OFFICE).pk
 
     def click(number):
         actor = User.objects.get(pk=office)
-        return surveying.open_survey(year=YEAR, due_on=DUE_ON, token=key, actor=actor, on=OPENED_ON)
+        return surveying.open_survey(year=YEAR, due_on=DUE_ON, actor=actor, on=OPENED_ON)
 
-    assert {type(result) for result in all_at_once(click)} == {Survey}
+    assert {type(result) for result in all_at_once(click)} == {Survey, ValidationError}
     assert (Survey.objects.count(), SurveyRow.objects.count()) == (1, 1)
-
-
-def test_sixteen_clicks_with_one_token_make_one_copy():
-    earlier, key = draft(), token()
-    clerk = person(Role.CLERK, earlier.department).pk
-
-    def click(number):
-        actor = User.objects.get(pk=clerk)
-        return copying.copy_proposal(
-            earlier, title="写し", department=earlier.department, as_change=False, token=key, actor=actor
-        )
-
-    assert {type(result) for result in all_at_once(click)} == {Proposal}
-    assert Proposal.objects.count() == 2
-    assert len(Proposal.objects.latest("pk").records()) == 1
 
 
 @pytest.mark.sweep

@@ -20,7 +20,7 @@ from tests.client import Client
 from tests.markup import unindented
 from tests.organization.factories import person
 from tests.printing.papers import text_of
-from tests.records.factories import section, token
+from tests.records.factories import section
 from tests.records.survey_factories import (
     YEAR,
     answer,
@@ -292,10 +292,10 @@ class TestTheOpening:
 
     def test_the_office_opens_a_survey_and_is_told_that_a_year_has_one_already(self):
         office = signed_in(person(Role.OFFICE))
-        data = {"year": YEAR, "due_on": "令和20年5月8日", "token": token()}
+        data = {"year": YEAR, "due_on": "令和20年5月8日"}
         assert office.post(reverse("open_survey"), data).status_code == 303
         assert "1課に通知しました" in page(office, "survey_list") or Survey.objects.get().sheets.count() == 1
-        again = office.post(reverse("open_survey"), data | {"token": token()})
+        again = office.post(reverse("open_survey"), data)
         assert again.status_code == 422
         assert "令和4年度の状況調査は、既にあります" in again.content.decode()
 
@@ -309,9 +309,7 @@ class TestTheOpening:
             ({"year": "abc"}, "年度は、選択肢の中から選択してください"),
         ]:
             with rolled_back(data):
-                refused = office.post(
-                    reverse("open_survey"), {"year": YEAR, "due_on": "令和20年5月8日", "token": token()} | data
-                )
+                refused = office.post(reverse("open_survey"), {"year": YEAR, "due_on": "令和20年5月8日"} | data)
                 assert refused.status_code == 422
                 assert words in refused.content.decode()
                 assert not Survey.objects.exists()

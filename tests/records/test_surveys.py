@@ -30,7 +30,7 @@ from registry.records.surveys.services.campaigns import DuePassed, NobodyToRemin
 from registry.records.surveys.services.surveying import NothingToAsk, YearNotBegun
 from tests.organization.factories import person
 from tests.records.cast import all_but, somebody
-from tests.records.factories import carry_on, change_of, section, submitted, token
+from tests.records.factories import carry_on, change_of, section, submitted
 from tests.records.survey_factories import (
     CONSENT,
     DUE_ON,
@@ -169,13 +169,11 @@ class TestARecordInForce:
         assert {notice.url for notice in told} == {sheet.get_absolute_url()}
         assert "回答期限は令和5年5月8日です" in told[0].text
 
-    def test_a_year_has_one_survey_and_the_same_token_gives_it_back(self):
-        key = token()
+    def test_a_year_has_one_survey(self):
         call = {"year": YEAR, "due_on": DUE_ON, "actor": SYSTEM, "on": OPENED_ON}
-        survey = surveying.open_survey(token=key, **call)
-        assert surveying.open_survey(token=key, **call) == survey
+        surveying.open_survey(**call)
         with pytest.raises(ValidationError):
-            surveying.open_survey(token=token(), **call)
+            surveying.open_survey(**call)
         assert SurveyRow.objects.count() == 1
 
     def test_a_due_day_before_the_opening_and_a_year_to_come_are_refused(self):
@@ -194,7 +192,7 @@ class TestARecordInForce:
                     with pytest.raises(NotPermitted):
                         step(survey, **call)
                 with pytest.raises(NotPermitted):
-                    surveying.open_survey(year=YEAR, due_on=DUE_ON, token=token(), **call)
+                    surveying.open_survey(year=YEAR, due_on=DUE_ON, **call)
 
     def test_only_the_office_moves_the_day_and_takes_the_closing_back(self, record):
         survey = opened()

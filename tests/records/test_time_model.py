@@ -18,7 +18,7 @@ from registry.records.sheets.kinds import OUT_OF_PURPOSE
 from registry.records.sheets.values import linkage_values
 from tests.organization.factories import DepartmentFactory, person
 from tests.records.cast import REASON
-from tests.records.factories import accepted, carry_on, change_of, decided, draft, submitted, the_record, token
+from tests.records.factories import accepted, carry_on, change_of, decided, draft, submitted, the_record
 from tests.wards import shared
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
@@ -107,7 +107,7 @@ class TestADecidedLinkage:
         new = DepartmentFactory(name="納税課")
         succeed([record.proposal.department], [new], on=timezone.localdate(), actor=SYSTEM, reason="組織改正による統合")
         clerk = person(Role.CLERK, new)
-        change = revise_record(record, title="変更", reason=REASON, token=token(), actor=clerk)
+        change = revise_record(record, title="変更", reason=REASON, actor=clerk)
         assert the_record(change).replaces == record
 
 
@@ -134,5 +134,5 @@ def test_after_a_merger_the_successors_clerk_carries_on_and_the_printed_names_st
     edited = edit_record(record, values={"purpose": "引き継いだ目的"}, lock=record.lock, actor=clerk)
     assert linkage_values(edited)["department"] == "区民部　収納課"
     assert proposal.department == old
-    follow_up = create_proposal(title="承継後の案件", department=new, token=token(), actor=clerk)
+    follow_up = create_proposal(title="承継後の案件", department=new, actor=clerk)
     assert follow_up.department == new

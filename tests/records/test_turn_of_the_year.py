@@ -61,7 +61,7 @@ def renewed(ward, record):
 
 
 def end(ward, record, day):
-    return end_record(record, title="終了", ends_on=day, reason="直営", token=made.token(), actor=ward.clerk)
+    return end_record(record, title="終了", ends_on=day, reason="直営", actor=ward.clerk)
 
 
 def settle(proposal):

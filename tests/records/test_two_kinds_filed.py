@@ -28,7 +28,7 @@ pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
 
 
 def first_texts(record, code="paper-linkage"):
-    return texts_of(create_paper(record.proposal, layout=layout(code), token=made.token(), actor=SYSTEM))
+    return texts_of(create_paper(record.proposal, layout=layout(code), actor=SYSTEM))
 
 
 @pytest.mark.parametrize(
@@ -96,7 +96,7 @@ def test_the_contractor_handles_what_is_received_and_the_title_keeps_both_kinds(
 def test_the_offered_title_follows_the_sheets(client):
     proposal = start(client, "linkage").context["proposal"]
     other = registered_activity(proposal.department, name="還付に関する業務")
-    (added,) = drafting.add_records(proposal, kind=LINKAGE, activities=[other], token=made.token(), actor=SYSTEM)
+    (added,) = drafting.add_records(proposal, kind=LINKAGE, activities=[other], actor=SYSTEM)
     assert Proposal.objects.get().title == "収納に関する業務ほか1業務に係る電算結合"
     drafting.remove_record(added, actor=proposal.written_by)
     assert Proposal.objects.get().title == "収納に関する業務に係る電算結合"

@@ -199,7 +199,7 @@ def test_a_proposal_is_not_withdrawn_from_under_a_change_of_its_record(cast):
 
 def test_an_end_is_not_withdrawn_once_another_record_has_taken_the_place(cast):
     record = the_record(proposal_in("notified", department=cast[0]))
-    end = end_record(record, title="終了", ends_on=date(2077, 3, 31), reason=REASON, token=token(), actor=SYSTEM)
+    end = end_record(record, title="終了", ends_on=date(2077, 3, 31), reason=REASON, actor=SYSTEM)
     factories.accepted_under_the_act(end)
     coming(cast[0])
     with refused(SamePairInForce):
@@ -215,7 +215,7 @@ def test_an_undone_migration_does_not_come_back_as_a_draft(cast):
 
 def test_a_record_that_was_migrated_beside_another_does_not_keep_its_end_from_being_undone(cast):
     record = the_record(proposal_in("notified", department=cast[0]))
-    end = end_record(record, title="終了", ends_on=date(2024, 3, 31), reason=REASON, token=token(), actor=SYSTEM)
+    end = end_record(record, title="終了", ends_on=date(2024, 3, 31), reason=REASON, actor=SYSTEM)
     factories.migrated(
         department=cast[0], business=Business(None, record.activity_name), partner_name=record.partner_name
     )

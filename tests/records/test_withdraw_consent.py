@@ -76,7 +76,7 @@ def test_the_use_ends_on_the_day_and_goes_on_after_the_undo_and_the_same_people_
     with refused(consents.AlreadyWithdrawn):
         withdraw(use, people["提供課"], date(2024, 5, 1))
     with refused(Ended):
-        amending.revise_record(use, title="変更", reason=REASON, token=made.token(), actor=people["担当"])
+        amending.revise_record(use, title="変更", reason=REASON, actor=people["担当"])
     use = consents.undo_consent_withdrawal(use, reason="別の記録票のため", actor=people["情報公開課"])
     assert (use.valid_to, use.consent_ends_on, use.consent_end_reason) == (None, None, "")
     assert told() == {people[who].pk for who in ("担当", "課長", "提供課")}

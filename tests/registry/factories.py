@@ -37,7 +37,6 @@ def activity_draft(department: Department | None = None, **values: Any) -> Activ
     return services.create_activity(
         department=department or DepartmentFactory(),
         values=VALUES | values,
-        token=token(),
         actor=SYSTEM,
     )
 

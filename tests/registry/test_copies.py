@@ -37,7 +37,7 @@ from registry.file_register.models import PersonalFileVersion, PublicEntry, Publ
 from registry.records.contracts.services.partners import create_partner, edit_partner
 from registry.records.contracts.services.successions import succeed_partner
 from tests.ending import end_transaction
-from tests.file_register.factories import change_of, changed_file, counted, policy, published, registered_file, token
+from tests.file_register.factories import change_of, changed_file, counted, policy, published, registered_file
 from tests.home.dashboards import groups, tasks
 from tests.organization.factories import DepartmentFactory, DivisionFactory, person
 from tests.registry import factories as made
@@ -261,9 +261,7 @@ def test_without_a_policy_the_counter_follows_the_settings_that_it_was_copied_fr
 
 
 def test_a_partners_whole_name_among_the_recipients_follows_it(ward):
-    old, heir = (
-        create_partner(values={"name": name}, token=token(), actor=SYSTEM) for name in ("株式会社見本", "承継会")
-    )
+    old, heir = (create_partner(values={"name": name}, actor=SYSTEM) for name in ("株式会社見本", "承継会"))
     listed = file_of(ward, "提供簿", recipients="東京都、㈱見本（毎月）")
     both = file_of(ward, "両方簿", recipients="株式会社見本、承継会")
     file_of(ward, "別の簿", recipients="株式会社見本商事、株式会社見本の支店")

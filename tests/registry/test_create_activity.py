@@ -9,7 +9,7 @@ from registry.activities.models import Activity, ActivityVersion
 from registry.activities.services import create_activity
 from tests.organization.factories import DepartmentFactory, person
 from tests.records.cast import all_but
-from tests.registry.factories import VALUES, form_data, token
+from tests.registry.factories import VALUES, form_data
 from tests.registry.small_ward import SmallWard
 from tests.wards import shared
 from tests.writes import refused, rolled_back, trail_breaks
@@ -19,20 +19,14 @@ URL = "/activities/new/"
 _rows, ward = shared(SmallWard)
 
 
-def call(department, actor, its_token=None):
-    return create_activity(department=department, values=VALUES, token=its_token or token(), actor=actor)
+def call(department, actor):
+    return create_activity(department=department, values=VALUES, actor=actor)
 
 
 def test_makes_a_draft_with_one_history_row(ward):
     version = call(ward.department, ward.people["担当"])
     assert (version.status, version.department, version.name) == ("draft", ward.department, VALUES["name"])
     assert [row.action for row in version.history.all()] == ["create_activity"]
-
-
-def test_of_the_same_token_gives_the_first_one_back(ward):
-    clerk, its_token = ward.people["担当"], token()
-    assert call(ward.department, clerk, its_token) == call(ward.department, clerk, its_token)
-    assert Activity.objects.count() == 1
 
 
 def test_is_denied_to_everybody_else(ward):
@@ -61,7 +55,7 @@ def test_page_keeps_the_number_as_it_was_typed(ward):
     client = ward.client("担当")
     for number in ["1309-14", "（1309-14）", "１３０９－１４", "1 3 0 9 _ 1 4"]:
         with rolled_back(number):
-            sent = form_data(number_as_printed=number, department=ward.department.pk, token=token())
+            sent = form_data(number_as_printed=number, department=ward.department.pk)
             answer = client.post(URL, sent)
             version = ActivityVersion.objects.get()
             assert answer.status_code == 303
@@ -71,7 +65,8 @@ def test_page_keeps_the_number_as_it_was_typed(ward):
 
 
 def test_page_sent_twice_makes_one_business_and_lands_on_it_twice(ward):
-    client, sent = ward.client("担当"), form_data(department=ward.department.pk, token=token())
+    client, sent = ward.client("担当"), form_data(department=ward.department.pk)
+    sent |= client.tokens_for(URL)
     assert client.post(URL, sent)["Location"] == client.post(URL, sent)["Location"]
     assert Activity.objects.count() == 1
 
@@ -86,7 +81,7 @@ def test_page_keeps_wrong_input_and_says_what_is_wrong_beside_the_field(ward):
         ("name", "業" * 201, "業務の名称は200文字以内で入力してください（現在201文字です）。"),
     ]:
         with rolled_back((field, typed)):
-            answer = client.post(URL, form_data(department=ward.department.pk, token=token()) | {field: typed})
+            answer = client.post(URL, form_data(department=ward.department.pk) | {field: typed})
             page = answer.content.decode()
             assert answer.status_code == 422
             assert message in " ".join(answer.context["form"].errors[field])
@@ -97,7 +92,7 @@ def test_page_keeps_wrong_input_and_says_what_is_wrong_beside_the_field(ward):
 
 def test_page_refuses_the_department_of_others(ward):
     other = DepartmentFactory(name="収納課")
-    answer = ward.client("担当").post(URL, form_data(department=other.pk, token=token()))
+    answer = ward.client("担当").post(URL, form_data(department=other.pk))
     assert answer.status_code == 422
     assert answer.context["form"].errors["department"] == ["所管課は、選択肢の中から選択してください。"]
 

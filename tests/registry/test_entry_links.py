@@ -72,7 +72,7 @@ def changing(ward, row):
 def ending(ward, row):
     options = {"reason": WHY, "actor": ward.clerk}
     if hasattr(row, "proposal"):
-        return made.the_record(end_record(row, title="終了", ends_on=MARCH, token=made.token(), **options))
+        return made.the_record(end_record(row, title="終了", ends_on=MARCH, **options))
     request = file_services.request_file_abolition if hasattr(row, "file") else services.request_activity_abolition
     return request(row, on=MARCH, **options)
 

@@ -202,7 +202,7 @@ def test_a_provision_that_was_filed_twice_is_warned_of_and_counted_once(ward):
     assert warned_of(ward.office, "accept_proposal", proposal) == [first.get_absolute_url()]
     settling.accept_proposal(proposal, actor=SYSTEM, routes={made.the_record(proposal): Route.REPORT})
     double = made.the_record(settling.report_proposal(proposal, on=TODAY, actor=SYSTEM))
-    survey = open_survey(year=2023, due_on=TODAY, token=made.token(), actor=ward.office, on=TODAY)
+    survey = open_survey(year=2023, due_on=TODAY, actor=ward.office, on=TODAY)
     close_survey(survey, actor=ward.office, on=TODAY)
     send(*ask(ward.office, double, "重複して登録"))
     assert counts("provision", date(2024, 3, 31)) == [(1, 1, 0)]

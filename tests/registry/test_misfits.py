@@ -134,7 +134,7 @@ def abolish(ward, on=ABOLISHED):
 
 
 def end(record, on):
-    values = {"title": "終了", "ends_on": on, "reason": REASON, "token": made.token()}
+    values = {"title": "終了", "ends_on": on, "reason": REASON}
     return record_ends.end_record(record, **values, actor=SYSTEM)
 
 

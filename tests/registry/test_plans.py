@@ -2,7 +2,6 @@
 
 from datetime import date, timedelta
 from types import SimpleNamespace
-from uuid import uuid4
 
 import pytest
 from django.core.exceptions import ValidationError
@@ -89,7 +88,7 @@ def on(day, row):
 
 
 def draft_change(ward, record, day, **values):
-    proposal = revise_record(record, title="変更", reason=WHY, token=uuid4(), actor=ward.clerk, starts_on=day)
+    proposal = revise_record(record, title="変更", reason=WHY, actor=ward.clerk, starts_on=day)
     return made.edited(made.the_record(proposal), **values)
 
 
@@ -113,7 +112,7 @@ def end(ward, row, day, route=Route.NOTIFICATION):
         return services.abolish_activity(row, on=day, reason=WHY, actor=ward.office)
     if hasattr(row, "file"):
         return file_services.abolish_personal_file(row, on=day, reason=WHY, actor=ward.office)
-    proposal = end_record(row, title="終了", ends_on=day - DAY, reason=WHY, token=made.token(), actor=ward.clerk)
+    proposal = end_record(row, title="終了", ends_on=day - DAY, reason=WHY, actor=ward.clerk)
     return made.the_record(made.accepted_under_the_act(proposal, route))
 
 
@@ -316,7 +315,6 @@ def coming_activity(ward):
     file = file_services.create_personal_file(
         department=ward.department,
         values=files.VALUES,
-        token=files.token(),
         actor=SYSTEM,
         activities=[lead.activity],
     )

@@ -103,7 +103,7 @@ def test_a_file_that_was_abolished_first_counts_only_if_it_ended_on_the_same_day
 
 def test_of_an_end_that_the_undo_takes_back_only_the_certificate_is_listed(ward):
     version = abolish_activity(ward.version, on=ON, **WHY)
-    ends = {"records": [ward.record], "title": "終了", "ends_on": LAST, "reason": "廃止", "token": made.token()}
+    ends = {"records": [ward.record], "title": "終了", "ends_on": LAST, "reason": "廃止"}
     notified(record_ends.end_activity_records(version, **ends, actor=ward.office))
     assert listed(ward.office, "undo_activity_abolition", version.pk) == ("", set())
     undo = certify(ward.record)

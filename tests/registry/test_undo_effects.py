@@ -22,7 +22,7 @@ from tests.audits.sheet_history.pages import history_of
 from tests.file_register.factories import file_draft
 from tests.organization.factories import person
 from tests.records import factories as records
-from tests.registry.factories import STARTS, VALUES, registered_activity, submitted_change_of, token
+from tests.registry.factories import STARTS, VALUES, registered_activity, submitted_change_of
 from tests.writes import refused, rolled_back
 
 pytestmark = pytest.mark.django_db
@@ -115,7 +115,7 @@ def test_collecting_forms_are_corrected_on_both_sides_of_a_reorganisation(busine
 def test_sheets_that_waited_for_the_registration_wait_again(department):
     proposal = records.draft(department=department, activity_name=VALUES["name"])
     draft = linking.start_registration(
-        proposal, department=department, values=VALUES | {"number_as_printed": NUMBER}, token=token(),
+        proposal, department=department, values=VALUES | {"number_as_printed": NUMBER},
         actor=person(Role.CLERK, department),
     )  # fmt: skip
     records.carry_on(proposal, Status.ACCEPTED)
@@ -146,7 +146,7 @@ def ending(business, department):
     record = records.the_record(records.decided(LINKAGE, department=department, activity_number=NUMBER))
     proposal = end_activity_records(
         business, records=[record], title="終了の案件", ends_on=ENDED - timedelta(days=1), reason="廃止のため",
-        token=token(), actor=person(Role.OFFICE),
+        actor=person(Role.OFFICE),
     )  # fmt: skip
     return record, proposal
 

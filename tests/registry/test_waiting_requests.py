@@ -128,7 +128,7 @@ class Entry:
     def file_end(self):
         options = {"reason": WHY, "actor": self.ward.clerk if self.awaits_head else self.ward.head}
         if self.code in KINDS:
-            return self.submit(end_record(self.row, title="終了", ends_on=MARCH - DAY, token=made.token(), **options))
+            return self.submit(end_record(self.row, title="終了", ends_on=MARCH - DAY, **options))
         request = file_services.request_file_abolition if self.code == "file" else services.request_activity_abolition
         return partial(self.register, request(self.row, on=MARCH, **options))
 

@@ -1,6 +1,5 @@
 """Reports and what they rest on, made by the services themselves."""
 
-import uuid
 from datetime import date
 from typing import Any
 
@@ -51,4 +50,4 @@ def declared(**years: int | None) -> None:
 def matter(received_on: date = TODAY, on: date = TODAY, actor: Actor = SYSTEM, **given: Any) -> CommissionMatter:
     """What the Commission asked for."""
     values = {"kind": MatterKind.MATERIALS, "subject": "見本：資料の提出の求め", "received_on": received_on} | given
-    return record_matter(values=values, token=uuid.uuid4(), on=on, actor=actor)
+    return record_matter(values=values, on=on, actor=actor)

@@ -1,6 +1,5 @@
 """Rows of the safeguards, each made by its service. Without a day they are of today's year."""
 
-import uuid
 from datetime import timedelta
 
 from django.utils import timezone
@@ -30,7 +29,7 @@ def plan(on=None, **values):
 def designate(department, *numbers, lines=(), actor=SYSTEM, **defaults):
     lines = lines or [Line(f"{at}行目", {"number": one, "name": f"見本 {one}"}) for at, one in enumerate(numbers, 1)]
     defaults = {"department": department, "kind": "handler", "work_name": WORK, "valid_from": april()} | defaults
-    return roster.designate_staff(lines=lines, defaults=defaults, token=uuid.uuid4(), actor=actor)
+    return roster.designate_staff(lines=lines, defaults=defaults, actor=actor)
 
 
 def course(plan, **values):
@@ -40,9 +39,7 @@ def course(plan, **values):
 
 def attend(course, *numbers, is_excused=False, actor=SYSTEM):
     on = timezone.localdate()
-    return courses.record_attendance(
-        ticks={course: numbers}, attended_on=on, is_excused=is_excused, token=uuid.uuid4(), actor=actor, on=on
-    )
+    return courses.record_attendance(ticks={course: numbers}, attended_on=on, is_excused=is_excused, actor=actor, on=on)
 
 
 def answered(plan, department, unmet=0, approved=True, on=None):
@@ -63,4 +60,4 @@ def review(system, last_day, first_day=None, **values):
     on = timezone.localdate()
     days = {"first_day": first_day or last_day.replace(day=1), "last_day": last_day, "reviewed_on": on}
     values = days | {"reviewer": "見本Ａ", "method": "突合", "anomalies": "", "action_taken": ""} | values
-    return logs.record_log_review(system, values=values, token=uuid.uuid4(), actor=SYSTEM, on=on)
+    return logs.record_log_review(system, values=values, actor=SYSTEM, on=on)

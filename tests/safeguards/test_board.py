@@ -1,7 +1,6 @@
 """The board, the draft and the command say the same as the lists that they open."""
 
 import json
-import uuid
 from datetime import date
 from io import StringIO
 
@@ -223,7 +222,7 @@ def test_the_papers_hold_the_evidence_of_whom_the_reader_may_see(ward):
     VisitFinding(matter=visit, department=ward.tax, text="入退室の記録").save_as(SYSTEM, action="add_visit_finding")
     checks = [{"item": "無断で再委託しない", "result": "unmet", "note": ""}]
     values = {"kind": "inspection", "on": TODAY, "by_whom": "係長", "text": "作業場所を確認", "checks": checks}
-    add_supervision(contract(ward.tax, "見本の委託"), values=values, token=uuid.uuid4(), actor=SYSTEM)
+    add_supervision(contract(ward.tax, "見本の委託"), values=values, actor=SYSTEM)
     whole, own = printed(ward.office, "print_safeguard_evidence"), printed(ward.clerk, "print_safeguard_evidence")
     assert [one for one in ("概要", "見本0012", "見本0021", "記録簿を作成する", "突合") if one not in whole] == []
     for words in ("年度内に解除した指定", "名簿から外れた職員の受講", "入退室の記録", "否無断で再委託しない"):

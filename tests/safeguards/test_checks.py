@@ -1,6 +1,5 @@
 """Self-checks with their remedies, and log reviews."""
 
-import uuid
 from datetime import date
 
 from django.core.exceptions import ValidationError
@@ -111,7 +110,7 @@ def test_a_review_opens_filled_in_and_its_anomaly_starts_one_incident(ward):
     client = signed_in(ward.clerk)
     url = next(task.url for task in groups(ward.clerk, only="safeguards")[0].rows if "10月分" in task.title)
     sent = {name: value for name, value in client.get(url).context["form"].initial.items() if value}
-    sent |= {"method": "突合", "token": uuid.uuid4()}
+    sent |= {"method": "突合"}
     for wrong in ({"anomalies": "異常なし"}, {"anomalies": "深夜の照会"}, {"last_day": "12/20"}, {"first_day": "11/5"}):
         answer = {"has_anomalies": str("anomalies" in wrong)}
         assert client.post(url, sent | answer | wrong).status_code == 422, wrong
@@ -124,11 +123,11 @@ def test_a_review_opens_filled_in_and_its_anomaly_starts_one_incident(ward):
     like = reported()
     values = {name: getattr(like, name) for name in ("title", "kind", "occurred_on", "summary", "actor")}
     report = {"department": ward.late, "values": values, "figures": [], "actor": ward.clerk, "on": TODAY}
-    incident = logs.report_log_incident(review, token=uuid.uuid4(), **report)
+    incident = logs.report_log_incident(review, **report)
     assert incident.get_absolute_url() in client.get(review.get_absolute_url()).text
     assert tasks(ward.office, "log_anomalies") == []
     with refused(DomainError, "報告済み"):
-        logs.report_log_incident(review, token=uuid.uuid4(), **report)
+        logs.report_log_incident(review, **report)
 
 
 def test_an_anomaly_waits_for_the_office_and_the_head_and_its_department_cannot_make_it_vanish(ward):

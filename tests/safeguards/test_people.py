@@ -1,6 +1,5 @@
 """The roster and attendance: tables as offices write them, moves, and the ways back."""
 
-import uuid
 from datetime import date, timedelta
 
 import pytest
@@ -45,7 +44,7 @@ def test_a_file_keeps_number_name_and_post_and_says_what_it_left(ward):
          ["2", "〃", "a7", "見本", "Ｂ", "", "", "給与事務"]],
         "名簿",
     )  # fmt: skip
-    client, sent = signed_in(ward.office), {"kind": "handler", "valid_from": "12/1", "token": uuid.uuid4()}
+    client, sent = signed_in(ward.office), {"kind": "handler", "valid_from": "12/1"}
 
     def send(name, content):
         before = Designation.objects.count()
@@ -56,7 +55,7 @@ def test_a_file_keeps_number_name_and_post_and_says_what_it_left(ward):
 
     page = send("名簿.xlsx", table)
     assert all(words in page for words in ("2件を登録しました", "「生年月日」は、保存していません", "「給与事務」は、"))
-    rows = Designation.objects.filter(token=sent["token"])
+    rows = Designation.objects.filter(token=Designation.objects.latest("pk").token)
     assert [(one.number, one.name, one.post, bool(one.work)) for one in rows] == [
         ("0021", "見本 0021", "主任", True),
         ("a7", "見本 Ｂ", "", False),
@@ -71,11 +70,12 @@ def test_a_roster_loses_its_marks_and_total_and_asks_about_a_doubtful_name(ward)
     table = imports.read_lines("a.csv", text.encode(), imports.ROSTER)
     assert [line.cells["name"] for line in table.rows] == ["見本 一子", "長谷川 二郎", "見本 ?郎"]
     assert [note[:7] for note in table.notes] == ["5行目は、合計"]
-    client, url, token = signed_in(ward.office), reverse("designate_staff"), uuid.uuid4()
+    client, url = signed_in(ward.office), reverse("designate_staff")
+    entered = Designation.objects.filter(number__in=["31", "32", "33"])
 
     def previewed():
         sent = {"kind": "manager", "department": ward.clerk.assignments.get().department_id, "valid_from": "12/1"}
-        page = client.post(url, sent | {"token": token, "file": SimpleUploadedFile("a.csv", text.encode())})
+        page = client.post(url, sent | {"file": SimpleUploadedFile("a.csv", text.encode())})
         return form_of(page)
 
     def form_of(page):
@@ -83,17 +83,16 @@ def test_a_roster_loses_its_marks_and_total_and_asks_about_a_doubtful_name(ward)
 
     asked = client.post(url, previewed())
     assert (asked.status_code, "4行目：「見本 ?郎」：文字化け" in asked.text) == (422, True)
-    assert not Designation.objects.filter(token=token).exists()
+    assert not entered.exists()
     assert client.post(url, form_of(asked) | {"confirmed_names": "見本 ?郎"}).status_code == 303
-    assert Designation.objects.filter(token=token).count() == 3
-    token = uuid.uuid4()
+    assert entered.count() == 3
     assert client.post(url, previewed()).status_code == 303  # a name on the roster is not asked about again
 
 
 def test_a_staff_number_that_became_a_date_is_asked_about(ward):
     file = SimpleUploadedFile("a.csv", "職員番号,氏名\n21-Jul,見本 一子".encode())
     sent = {"kind": "manager", "department": ward.clerk.assignments.get().department_id, "valid_from": "12/1"}
-    page = signed_in(ward.office).post(reverse("designate_staff"), sent | {"token": uuid.uuid4(), "file": file})
+    page = signed_in(ward.office).post(reverse("designate_staff"), sent | {"file": file})
     assert "2行目：「21-Jul」：表計算ソフト" in page.text
 
 
@@ -259,7 +258,7 @@ def test_attendance_is_never_guessed(ward):
 
 def test_a_department_ticks_its_own_absentees(ward):
     client, name = signed_in(ward.clerk), f"course_{ward.course.pk}"
-    url, sent = reverse("record_attendance"), {"attended_on": "12/10", "token": uuid.uuid4()}
+    url, sent = reverse("record_attendance"), {"attended_on": "12/10"}
     assert [number for number, _ in client.get(url).context["form"].fields[name].choices] == ["0021", "0022"]
     assert [client.post(url, sent | {name: one}).status_code for one in ([], "0012", "0021", "0021")] == [
         422,

@@ -1,7 +1,6 @@
 """For each task source, how its task is made and who has it (`driving.Case`); or why it cannot be driven."""
 
 from datetime import date, timedelta
-from uuid import uuid4
 
 from django.urls import reverse
 
@@ -93,7 +92,7 @@ SINCE, YESTERDAY = date(2024, 4, 1), DAY - timedelta(days=1)
 @start(proposals.submitted)
 def inquired(w):
     asked = inquiries.Participant(Party.DEPARTMENT)
-    inquiries.ask_inquiry(w.proposal, asked=asked, text="件数は。", token=made.token(), actor=w.office)
+    inquiries.ask_inquiry(w.proposal, asked=asked, text="件数は。", actor=w.office)
 
 
 @start(nothing)
@@ -317,7 +316,7 @@ def closed_with_a_measure(w):
 
 @start(incidents.answered)
 def closed_with_a_draft(w):
-    given = {"kind": StatementKind.PRESS_RELEASE, "law": "", "paper_day": DAY, "token": uuid4()}
+    given = {"kind": StatementKind.PRESS_RELEASE, "law": "", "paper_day": DAY}
     draft_statement(w.incident, actor=w.office, **given)
     close_incident(w.incident, on=DAY, actor=w.office)
 

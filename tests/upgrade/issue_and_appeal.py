@@ -1,6 +1,5 @@
 """Issued papers and an open appeal for a demo ward: 1f4fe232 ran it as a script, and `samples.py` takes its steps."""
 
-import uuid
 from datetime import date, timedelta
 
 from django.db import transaction
@@ -39,7 +38,7 @@ def issue_statements():
     days = {"leak-report-prompt": date(2024, 5, 13), "leak-report-final": TODAY, "incident-notice": TODAY}
     for number, (kind, day) in enumerate(days.items(), start=1):
         law = "act" if kind.startswith("leak") else ""
-        row = draft_statement(incident, kind=kind, law=law, paper_day=day, token=uuid.uuid4(), actor=SYSTEM)
+        row = draft_statement(incident, kind=kind, law=law, paper_day=day, actor=SYSTEM)
         row.number = f"見本第{number}号"
         row.save_as(SYSTEM, action="edit_statement")
         for section in row.sections.all():

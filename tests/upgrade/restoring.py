@@ -21,6 +21,7 @@ from tests.upgrade import contents, finishing, kept_pdfs
 
 DERIVED = ("search_", "audits_indexedchange")  # an upgrade may build these tables again from the others
 CONVERTED = "records_editbuffer"  # its rows are encrypted into another table, and `finishing` looks for their texts
+RETIRED = {"history_submission"}  # digests of pages that no later release accepts
 
 
 def contents_file(backup):
@@ -37,6 +38,8 @@ def losses(before, after, edited):
     """The tables, columns, rows and values that are gone; `edited` holds (table, key) of rows that may differ."""
     for name, then in before.items():
         now = after.get(name)
+        if name in RETIRED:
+            continue
         if now is None:
             yield f"{name}: table dropped"
             continue

@@ -1,7 +1,5 @@
 """What `keep` adds to the small ward before the backup: the demo's samples, and issued papers of each kind."""
 
-import uuid
-
 from django.db import transaction
 
 from nerima_core.common import fiscal_year
@@ -17,7 +15,7 @@ from tests.upgrade.issue_and_appeal import TODAY
 
 
 def issue_audit_report():
-    paper = draft_audit_paper(fiscal_year=fiscal_year.of(TODAY), paper_day=TODAY, token=uuid.uuid4(), actor=SYSTEM)
+    paper = draft_audit_paper(fiscal_year=fiscal_year.of(TODAY), paper_day=TODAY, actor=SYSTEM)
     texts = {name: getattr(paper, name).replace(TO_FILL, "見本") for name in ("overview", "results")}
     head = {"title": f"{paper.title}（見本）", "issuer": paper.issuer, "paper_day": TODAY}
     paper = edit_audit_paper(paper, **head, **texts, lock=paper.lock, actor=SYSTEM)

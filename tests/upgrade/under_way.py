@@ -2,7 +2,6 @@
 
 import json
 import re
-import uuid
 from datetime import date, time, timedelta
 from io import BytesIO
 
@@ -145,7 +144,7 @@ def interview_halfway(title="口座振替の電算結合（見本）"):
     clerk = user("shuno-tanto")
     activity = ActivityVersion.objects.as_of(TODAY).filter(department=department()).earliest("pk")
     plan = Plan(department(), [LINKAGE], activity, activity.name)
-    proposal = start_interview(plan, title=title, purpose="口座振替のため。（見本）", token=uuid.uuid4(), actor=clerk)
+    proposal = start_interview(plan, title=title, purpose="口座振替のため。（見本）", actor=clerk)
     typed = {"partner_name": "見本株式会社", "provided_items": "氏名、口座番号", "received_items": "振替の結果"}
     typed["linked_on"] = SOON
     for page in pages_of(proposal.records()[0])[1:4]:
@@ -162,7 +161,7 @@ def interview_halfway(title="口座振替の電算結合（見本）"):
 
 def drafted_activity(name, **values):
     values = VALUES | {"name": name, "responsible": "収納課長"} | values
-    return create_activity(department=department(), values=values, token=uuid.uuid4(), actor=user("shuno-tanto"))
+    return create_activity(department=department(), values=values, actor=user("shuno-tanto"))
 
 
 def submitted_activity(name="納付の相談に関する業務（見本）"):
@@ -176,7 +175,7 @@ def incident(title, figures, values=None, **replies):
 
 def prompt_report_in_draft():
     case = incident("督促状の誤送付（見本）", "150名分", rule43_4="yes")
-    given = {"kind": "leak-report-prompt", "law": "act", "paper_day": TODAY, "token": uuid.uuid4()}
+    given = {"kind": "leak-report-prompt", "law": "act", "paper_day": TODAY}
     return draft_statement(case, **given, actor=user("kokai-tanto"))
 
 
@@ -194,8 +193,8 @@ def approved_by_one_officer():
     choose_one_officer()
     officer = user("kokai-tanto")
     approval = PaperApproval(TODAY, "収納課長")
-    proposal = create_proposal(title="電算結合（見本）", department=department(), token=uuid.uuid4(), actor=officer)
-    (record,) = add_records(proposal, kind=LINKAGE, activities=[], token=uuid.uuid4(), actor=officer)
+    proposal = create_proposal(title="電算結合（見本）", department=department(), actor=officer)
+    (record,) = add_records(proposal, kind=LINKAGE, activities=[], actor=officer)
     own = {"linked_on": SOON, "partner_name": "見本銀行", "partner_address": "練馬区見本町一丁目1番1号"}
     edit_record(record, values=LINKAGE_VALUES | own, lock=record.lock, actor=officer)
     submit_proposal(proposal, actor=officer, on_paper=approval)
@@ -214,15 +213,15 @@ def accepted(proposal):
 
 
 def record_in_force(kind, **values):
-    proposal = create_proposal(title="収納課の案件（見本）", department=department(), token=uuid.uuid4(), actor=SYSTEM)
-    (record,) = add_records(proposal, kind=kind, activities=[], token=uuid.uuid4(), actor=SYSTEM)
+    proposal = create_proposal(title="収納課の案件（見本）", department=department(), actor=SYSTEM)
+    (record,) = add_records(proposal, kind=kind, activities=[], actor=SYSTEM)
     records.edited(record, **records.VALUES[kind.code] | values)
     return records.the_record(records.accepted_under_the_act(proposal, Route.NOTIFICATION))
 
 
 def accepted_change():
     record = record_in_force(LINKAGE, partner_name="見本信用金庫", linked_on="令和5年6月1日")
-    given = {"title": "電算結合の変更（見本）", "reason": "項目を加えるため（見本）", "token": uuid.uuid4()}
+    given = {"title": "電算結合の変更（見本）", "reason": "項目を加えるため（見本）"}
     proposal = revise_record(record, **given, starts_on=LATER, actor=user("shuno-tanto"))
     records.edited(records.the_record(proposal), provided_items="氏名、住所、生年月日")
     return accepted(proposal)
@@ -230,14 +229,14 @@ def accepted_change():
 
 def accepted_end():
     record = record_in_force(OUTSOURCING, partner_name="見本印刷株式会社", continues_from="令和5年6月1日")
-    given = {"title": "外部委託の終了（見本）", "reason": "直営に戻すため（見本）", "token": uuid.uuid4()}
+    given = {"title": "外部委託の終了（見本）", "reason": "直営に戻すため（見本）"}
     accepted(end_record(record, **given, ends_on=LATER - timedelta(days=1), actor=user("shuno-tanto")))
     return record
 
 
 def activity_in_force(name):
     values = VALUES | {"name": name, "responsible": "収納課長"}
-    draft = create_activity(department=department(), values=values, token=uuid.uuid4(), actor=SYSTEM)
+    draft = create_activity(department=department(), values=values, actor=SYSTEM)
     return register_activity(submit_activity(draft, actor=SYSTEM), on=ago(60), actor=SYSTEM)
 
 
@@ -334,7 +333,6 @@ def drafted_contract_change(record, day, **values):
         title="外部委託の変更（見本）",
         reason="契約を改めるため（見本）",
         starts_on=day,
-        token=uuid.uuid4(),
         actor=user("shuno-tanto"),
     )
     records.edited(records.the_record(proposal), **values)
@@ -346,7 +344,7 @@ def changed_contract(record, day, **values):
 
 
 def partner(name):
-    return create_partner(values={"name": name}, token=uuid.uuid4(), actor=user("kokai-tanto"))
+    return create_partner(values={"name": name}, actor=user("kokai-tanto"))
 
 
 def contract_with(name, **values):
@@ -392,7 +390,7 @@ def company_changed_after_inspection():
     pledge = {"kind": "pledge", "on": ago(120), "count": 3, "text": "従事者から受領した。（見本）"}
     inspection = {"kind": "inspection", "on": ago(90), "by_whom": "収納課", "text": "作業場（見本）", "checks": [fault]}
     for values in (pledge, inspection):
-        add_supervision(record, values=values, token=uuid.uuid4(), actor=user("shuno-tanto"))
+        add_supervision(record, values=values, actor=user("shuno-tanto"))
     company = partner("見本メーリング株式会社")
     return changed_contract(record, ago(30), partner=company, partner_name=company.name)
 
@@ -477,10 +475,8 @@ def visited_before_its_cause():
 
 
 def drafted_linkage(partner_name):
-    proposal = create_proposal(
-        title=f"{partner_name}との電算結合（見本）", department=department(), token=uuid.uuid4(), actor=SYSTEM
-    )
-    (record,) = add_records(proposal, kind=LINKAGE, activities=[], token=uuid.uuid4(), actor=SYSTEM)
+    proposal = create_proposal(title=f"{partner_name}との電算結合（見本）", department=department(), actor=SYSTEM)
+    (record,) = add_records(proposal, kind=LINKAGE, activities=[], actor=SYSTEM)
     values = {"linked_on": SOON, "partner_name": partner_name, "provided_items": "氏名、住所、電話番号"}
     records.edited(record, **LINKAGE_VALUES | values)
     return proposal
@@ -520,7 +516,7 @@ def returned_activity():
 def unsaved_paper():
     proposal = drafted_linkage("見本ネット銀行")
     layout = SheetLayout.objects.as_of(TODAY).get(code="paper-linkage")
-    paper = create_paper(proposal, layout=layout, token=uuid.uuid4(), actor=user("shuno-tanto"))
+    paper = create_paper(proposal, layout=layout, actor=user("shuno-tanto"))
     client, _ = finishing.signed_in("shuno-tanto")
     page = html.fromstring(client.get(reverse("edit_paper", args=[paper.pk])).text)
     (form,) = page.xpath("//form[@data-autosave-url]")
@@ -534,13 +530,11 @@ def contract_with_linkage():
     """Both sheets were filed in one 案件, with the same partner and 業務, for the present fiscal year."""
     activity = activity_in_force("口座の照会に関する業務（見本）")
     company = partner("見本照会サービス株式会社")
-    proposal = create_proposal(
-        title="口座照会の委託と電算結合（見本）", department=department(), token=uuid.uuid4(), actor=SYSTEM
-    )
+    proposal = create_proposal(title="口座照会の委託と電算結合（見本）", department=department(), actor=SYSTEM)
     period = {"continues_from": "", "period_from": "令和8年4月1日", "period_to": "令和9年3月31日"}
     own = {OUTSOURCING: period, LINKAGE: {"linked_on": "令和8年4月1日", "linked_until": "令和9年3月31日"}}
     for kind, values in own.items():
-        (record,) = add_records(proposal, kind=kind, activities=[activity], token=uuid.uuid4(), actor=SYSTEM)
+        (record,) = add_records(proposal, kind=kind, activities=[activity], actor=SYSTEM)
         named = {"activity_name": activity.name, "department_name": "区民部　収納課"}
         named |= {"partner": company, "partner_name": company.name}
         records.edited(record, **records.VALUES[kind.code] | records.CONFIRMED | named | values)
@@ -571,7 +565,7 @@ def completed_statement(kind, law="", number=None, title=APOLOGIZED):
     """Its words are those that were composed. Only what the paper cannot leave without is typed, or left open."""
     officer = user("kokai-tanto")
     case = Incident.objects.get(title=title)
-    row = draft_statement(case, kind=kind, law=law, paper_day=TODAY, token=uuid.uuid4(), actor=officer)
+    row = draft_statement(case, kind=kind, law=law, paper_day=TODAY, actor=officer)
     words = {}
     follow_ups = {}
     for section in row.sections.all():

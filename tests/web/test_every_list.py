@@ -1,7 +1,6 @@
 """すべての一覧: none asks more of the database for a page of many rows than for a page of one."""
 
 import re
-import uuid
 from pathlib import Path
 
 import pytest
@@ -110,7 +109,7 @@ def one_more(office, number):
     access_changes.record(AccessChangeKind.PASSWORD, person(Role.CLERK, department), actor=SYSTEM, reason="失念")
     check = TrailCheck(begun_at=timezone.now(), ended_at=timezone.now(), is_full=True, links=number, fault_count=1)
     check.save_as(SYSTEM, action="check_trail")
-    create_partner(values={"name": f"{number}社"}, token=uuid.uuid4(), actor=SYSTEM)
+    create_partner(values={"name": f"{number}社"}, actor=SYSTEM)
     carry_on(submitted(PROVISION), "reported")
     publish_minutes(settled(sitting()), actor=SYSTEM)
     office.get(received().get_absolute_url())  # is written down as a look

@@ -1,7 +1,6 @@
 """A small municipality adds a 課 in the form that needs it."""
 
 from datetime import date
-from uuid import uuid4
 
 import pytest
 from django.urls import reverse
@@ -28,7 +27,7 @@ def officer(client):
 
 
 def send(client, **typed):
-    return client.post(reverse("create_proposal"), {"title": "委託", "token": uuid4()} | typed)
+    return client.post(reverse("create_proposal"), {"title": "委託"} | typed)
 
 
 def test_every_form_with_a_department_offers_it_but_not_to_who_keeps_no_chart(client, officer):

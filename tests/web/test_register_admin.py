@@ -1,6 +1,5 @@
 """A register's admin prints, exports and leads to the import as its staff pages do."""
 
-import uuid
 from datetime import date
 
 import pytest
@@ -31,7 +30,7 @@ pytestmark = pytest.mark.django_db
 
 
 def statement(incident, kind):
-    return draft_statement(incident, kind=kind, law="", paper_day=date(2024, 5, 20), token=uuid.uuid4(), actor=SYSTEM)
+    return draft_statement(incident, kind=kind, law="", paper_day=date(2024, 5, 20), actor=SYSTEM)
 
 
 def one_of_each():

@@ -1,7 +1,5 @@
 """次第を作る: blocks, items and 諮問番号."""
 
-from uuid import UUID
-
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 from django.db.models import Max, QuerySet
@@ -30,7 +28,6 @@ from councils.models import (
 from incidents.models import Incident
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError, ReasonRequired, StaleEdit
-from nerima_core.history.once import once
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 from registry.records.models import Proposal
@@ -135,7 +132,7 @@ def remove_block(block: AgendaBlock, *, actor: Actor) -> AgendaBlock:
     return block.save_as(actor, action="edit_agenda_block")
 
 
-@once()
+@transaction.atomic
 def add_item(
     block: AgendaBlock,
     *,
@@ -147,18 +144,15 @@ def add_item(
     amendment: Amendment | None = None,
     is_public: bool = True,
     closed_ground: str = "",
-    token: UUID | None = None,
     incident: Incident | None = None,
     point: str = "",
     is_oral: bool = False,
 ) -> AgendaItem:
-    """議題の追加, at the end of its block; the same `token` again gives the first one back.
+    """議題の追加, at the end of its block.
 
     Raises Misplaced, ValidationError.
     """
-    meeting = locked_meeting(block.meeting, actor, "add_agenda_item")
-    if token and (there := AgendaItem.objects.filter(token=token, meeting=meeting).first()):
-        return there
+    locked_meeting(block.meeting, actor, "add_agenda_item")
     return _add_item(
         block,
         actor,
@@ -173,7 +167,6 @@ def add_item(
         is_oral=is_oral,
         is_public=is_public,
         closed_ground=closed_ground,
-        token=token,
     )
 
 

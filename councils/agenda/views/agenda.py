@@ -111,6 +111,7 @@ class AddAgendaItemView(AgendaFormView):
     """What is no file."""
 
     form_class = AddItemForm
+    creates = True
     heading = "議題の追加"
     submit_label = "追加"
 

@@ -19,7 +19,7 @@ from nerima_core.common import wareki
 from nerima_core.common.formfields import ClockField
 from nerima_core.common.forms import WardForm
 from nerima_core.common.validators import long_text, reason_text
-from nerima_core.web.forms import area, day_box, text_box, token_field
+from nerima_core.web.forms import area, day_box, text_box
 
 COUNT = {"class": "num-in", "inputmode": "numeric"}
 MOST = 999
@@ -89,7 +89,6 @@ class CreateMeetingForm(OpennessForm):
     starts_at = ClockField(label="開会の時刻", required=False)
     place = forms.CharField(label="場所", required=False, max_length=200)
     papers_due_on = day_box("資料の提出期限", required=False, help_text="期限カレンダーに表示します。")
-    token = token_field()
     field_order = ("body", "term", "number", "held_on", "starts_at", "place", "papers_due_on", *_WRITTEN)
     lacks_body = False
 

@@ -5,7 +5,7 @@ from contextlib import suppress
 from copy import copy
 from datetime import date, time
 from typing import Any
-from uuid import UUID
+from uuid import uuid4
 
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
@@ -29,7 +29,6 @@ from councils.models.meetings import WRITTEN
 from nerima_core.common.wareki import format_date
 from nerima_core.history import side_effects
 from nerima_core.history.errors import DomainError
-from nerima_core.history.once import once, sent_before
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 
@@ -107,7 +106,7 @@ class FormIsFixed(DomainError):
     )
 
 
-@once()
+@transaction.atomic
 def create_meeting(
     *,
     body: Body,
@@ -119,23 +118,18 @@ def create_meeting(
     papers_due_on: date | None = None,
     is_public: bool = True,
     closed_ground: str = "",
-    token: UUID,
     actor: Actor,
     source_note: str = "",
     replies_due_on: date | None = None,
 ) -> Meeting:
     """会議の登録: counted within what the body's rule says (`number`: else the next one).
 
-    The same `token` again gives the first meeting back. With `replies_due_on` it is held in writing.
-    Raises NoBodyRule, TermNeeded, AlreadySent, ValidationError (a number twice, a day outside the 期, 非公開 without
-    ground).
+    With `replies_due_on` it is held in writing.
+    Raises NoBodyRule, TermNeeded, ValidationError (a number twice, a day outside the 期, 非公開 without ground).
     """
     rules.require_action(actor, "create_meeting")
     if replies_due_on is not None:
         starts_at, place = None, WRITTEN
-    given = {"held_on": held_on, "starts_at": starts_at, "place": place, "is_public": is_public}
-    if (existing := sent_before(Meeting, token, given)) is not None:
-        return existing
     series = series_of(rule_of(body, held_on).session_restart, held_on, term)
     meeting = Meeting(
         body=body,
@@ -149,7 +143,7 @@ def create_meeting(
         replies_due_on=replies_due_on,
         is_public=is_public,
         closed_ground=closed_ground,
-        token=token,
+        token=uuid4(),
         source_note=source_note,
     )
     return save_meeting(meeting, actor, "create_meeting")

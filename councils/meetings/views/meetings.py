@@ -101,6 +101,7 @@ class MeetingListView(ListView):
 class CreateMeetingView(ServiceFormView):
     form_class = CreateMeetingForm
     service = services.create_meeting
+    creates = True
     heading = "会議の登録"
     template_name = "councils/create_meeting.html"
     list_page = ("審議会の会議", "meeting_list")

@@ -14,7 +14,7 @@ from nerima_core.common.forms import WardForm
 from nerima_core.common.municipality import localize_lazy
 from nerima_core.common.validators import long_text, reason_text
 from nerima_core.files.kinds import MEGABYTE
-from nerima_core.web.forms import RowForm, area, text_box, token_field
+from nerima_core.web.forms import RowForm, area, text_box
 
 SPEAKERS = ["委員", "会長", "副会長"]
 _NOWHERE = "nowhere"
@@ -38,7 +38,6 @@ class AddUtteranceForm(RowForm):
     remark = forms.CharField(
         label="注記（印刷しない）", required=False, max_length=300, help_text="言い間違いなど、本文を修正せずに残す事項"
     )
-    token = token_field()
 
     def __init__(self, *args: Any, minutes: Minutes, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

@@ -1,7 +1,6 @@
 """The form of the page on which the whole 会議要録 is edited."""
 
 import hashlib
-import uuid
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
@@ -51,7 +50,6 @@ class MinutesEditorForm(SpeakerFieldsForm):
         validators=[text_up_to(MAX_TRANSCRIPT)],
         help_text="議題の件名だけの行で、議題ごとに振り分けます。件名の行がなければ、末尾に入ります。",
     )
-    token = forms.UUIDField(widget=forms.HiddenInput, initial=uuid.uuid4)
     shown = forms.CharField(widget=forms.HiddenInput, max_length=64)
     seen = forms.CharField(widget=forms.HiddenInput)  # the digest of the whole minutes
 
@@ -257,7 +255,6 @@ class MinutesEditorForm(SpeakerFieldsForm):
             "edited": edited,
             "removed": removed,
             "pasted": self.pasted.speeches,
-            "token": given["token"],
         }
 
 

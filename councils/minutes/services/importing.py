@@ -1,7 +1,6 @@
 """会議要録の取込み: an existing 要録 becomes a meeting with its roster, agenda, papers, outcomes and utterances."""
 
 import re
-import uuid
 from collections import defaultdict
 
 from django.core.exceptions import ValidationError
@@ -37,7 +36,6 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 
-_TOKENS = uuid.UUID("0a6f3a34-5f0b-4f5a-8f8e-3f5a6e5d2c11")
 _LABELS = {"title": "標題・議題・職名", "text": "発言・資料の本文", "number": "番号"}  # fields of several models
 _ON_DESK = "机上配布された資料"
 
@@ -160,7 +158,6 @@ def _write_meeting(plan: Plan, stored: StoredFile | None, note: str, actor: Acto
         place=text.place,
         is_public=not text.closed_ground,
         closed_ground=text.closed_ground,
-        token=uuid.uuid5(_TOKENS, stored.digest) if stored else uuid.uuid4(),
         actor=actor,
         source_note=note,
     )

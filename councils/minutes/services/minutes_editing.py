@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping, Sequence
 from typing import Any
-from uuid import UUID
 
 from django.db import transaction
 
@@ -15,7 +14,6 @@ from councils.minutes.transcript import Speech
 from councils.models import Minutes, Utterance
 from councils.models.minutes import LineKind
 from nerima_core.history.errors import StaleEdit
-from nerima_core.history.once import once
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 
@@ -29,15 +27,14 @@ def save_minutes(
     edited: Mapping[Utterance, Mapping[str, Any]] | None = None,
     removed: Sequence[Utterance] = (),
     pasted: Sequence[Speech] = (),
-    token: UUID | None = None,
     ward_side: Sequence[str] | None = None,
     explainers: Mapping[int, str] | None = None,
 ) -> list[Utterance]:
     """All of it or nothing; returns the utterances that were added. The rows carry the locks that they were read with.
 
-    Each speech of `pasted` goes to its item. The same `token` again adds nothing.
+    Each speech of `pasted` goes to its item.
     `ward_side` and `explainers` go into the meeting's record.
-    Raises StaleEdit, AlreadySent, MemberNamed, ValidationError.
+    Raises StaleEdit, MemberNamed, ValidationError.
     """
     lock_meeting(minutes.meeting)  # The meeting is always locked before its minutes.
     stored = locked(minutes)
@@ -55,25 +52,20 @@ def save_minutes(
     for row, values in (edited or {}).items():
         edit_utterance(row, lock=row.lock, actor=actor, **values)
     redraft_lines(minutes, actor)
-    is_repeated = bool(pasted and token) and Utterance.objects.filter(token=token).exists()
-    added = _insert(minutes, pasted, token, actor) if pasted else []
+    added = _insert(minutes, pasted, actor) if pasted else []
     for row in Utterance.objects.filter(minutes=minutes, pk__in=[one.pk for one in removed]):
         remove_utterance(row, actor=actor)
     if added:
         redraft_lines(minutes, actor)
-    return [] if is_repeated else added
+    return added
 
 
-@once()
-def _insert(minutes: Minutes, pasted: Sequence[Speech], token: UUID | None, actor: Actor) -> list[Utterance]:
-    if token is not None and (first := Utterance.objects.filter(token=token).first()):
-        return [first]
+def _insert(minutes: Minutes, pasted: Sequence[Speech], actor: Actor) -> list[Utterance]:
     rows = list(minutes.utterances.filter(is_removed=False))
     added = [
         Utterance(minutes=minutes, speaker=speech.speaker, text=speech.text, item=speech.item, remark=speech.remark)
         for speech in pasted
     ]
-    added[0].token = token
     for speech, row in zip(pasted, added, strict=True):
         rows.insert(_place_for(speech, rows), row)
     for position, row in enumerate(rows):

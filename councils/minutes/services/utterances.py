@@ -1,7 +1,5 @@
 """発言を書く: added, edited, moved and taken out while the 要録 is not settled."""
 
-from uuid import UUID
-
 from django.db import transaction
 from django.db.models import Max
 
@@ -10,7 +8,6 @@ from councils.minutes.services.minutes import locked
 from councils.models import AgendaItem, Meeting, Minutes, Utterance
 from nerima_core.common.text import name_key
 from nerima_core.history.errors import DomainError
-from nerima_core.history.once import once, sent_before
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 
@@ -38,7 +35,7 @@ class SpeakerCheck:
         return label not in self.titles and any(name_key(surname) in name_key(label) for surname in surnames)
 
 
-@once()
+@transaction.atomic
 def add_utterance(
     minutes: Minutes,
     *,
@@ -48,23 +45,18 @@ def add_utterance(
     item: AgendaItem | None = None,
     remark: str = "",
     after: Utterance | None = None,
-    token: UUID | None = None,
 ) -> Utterance:
-    """発言の追加, behind `after`, else at the end. The same `token` again gives the first back.
+    """発言の追加, behind `after`, else at the end.
 
-    Raises MemberNamed, AlreadySent, ValidationError.
+    Raises MemberNamed, ValidationError.
     """
     minutes = locked_minutes(minutes, actor, "add_utterance")
-    given = {"minutes": minutes, "speaker": _label(speaker), "text": _lines(text), "item": item, "remark": remark}
-    if token is not None and (there := sent_before(Utterance, token, given)) is not None:
-        return there
     last = minutes.utterances.aggregate(last=Max("position"))["last"]
     position = 0 if last is None else last + 1
     if after is not None:
         position = after.position + 1
         _make_room(minutes, position, actor, "add_utterance")
     row = Utterance(minutes=minutes, position=position, speaker=speaker, text=text, item=item, remark=remark)
-    row.token = token
     return write_utterance(row, actor, "add_utterance")
 
 

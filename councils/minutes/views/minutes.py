@@ -96,6 +96,7 @@ class AddUtteranceView(MinutesFormView):
     form_class = AddUtteranceForm
     form_takes = {"minutes": "object"}
     service = utterances.add_utterance
+    creates = True
     heading = "発言の追加"
     submit_label = "追加"
 

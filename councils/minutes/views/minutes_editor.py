@@ -1,5 +1,6 @@
 """The page of a 会議要録: one editor for all of it while it is written, and the sheet once it is settled."""
 
+from functools import partial
 from typing import Any
 
 from django.contrib import messages
@@ -32,6 +33,7 @@ from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
 from nerima_core.organization.models import User
 from nerima_core.web.refusals import refusals_as_message, refusals_in
+from nerima_core.web.second_presses import create_once
 from nerima_core.web.sheets import sheet_html
 
 SECTION = "meeting_minutes"
@@ -58,8 +60,9 @@ def save_minutes(request: SignedInRequest, pk: int) -> HttpResponse:
     form = MinutesEditorForm(request.POST, minutes=minutes, page=request.GET.get("page"))
     if form.is_valid():
         with refusals_in(form):
+            save = partial(minutes_editing.save_minutes, minutes, actor=request.user, **form.arguments())
             with overwrites.guard(request, lambda row, name: name == "explainer"):  # the form merges all else
-                added = minutes_editing.save_minutes(minutes, actor=request.user, **form.arguments())
+                added = create_once(request, save) if form.pasted.speeches else save()
             minutes.refresh_from_db()
             return go_to(request, _go_on(request, form, added, has_doubts=_report(request, form, added)))
     return _page(request, minutes, form)

@@ -23,7 +23,7 @@ from nerima_core.common.validators import long_text
 from nerima_core.common.wareki import format_date
 from nerima_core.organization.modules import is_on
 from nerima_core.web.conditional import ConditionalForm
-from nerima_core.web.forms import ReasonForm, day_box, text_box, token_field
+from nerima_core.web.forms import ReasonForm, day_box, text_box
 
 _RESIDENT = {"yes": True, "no": False}
 _CHOOSE = "選択してください"
@@ -153,7 +153,6 @@ class ReceiveRequestForm(PersonFields, RequestForm):
     is_same = forms.ChoiceField(
         label="以前の請求との関係", required=False, choices=_SAME_PERSON, widget=forms.RadioSelect
     )
-    token = token_field()
     field_order = (
         "received_on", "intake", "kind", "requester_kind", "name", "kana", "birth_date", "phone",
         "postcode", "address", "is_resident", "subject", "department", "proofs",
@@ -188,9 +187,11 @@ class ReceiveRequestForm(PersonFields, RequestForm):
             same_as=self._same_as,
             information=given["information"],
         )
-        return {name: given[name] for name in ("token", "is_late_checked")} | {
-            "received": received, "is_same": {"yes": True, "no": False}.get(given["is_same"]),
-        }  # fmt: skip
+        return {
+            "received": received,
+            "is_same": {"yes": True, "no": False}.get(given["is_same"]),
+            "is_late_checked": given["is_late_checked"],
+        }
 
 
 class EditRequestForm(RequestForm):

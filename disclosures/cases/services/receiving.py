@@ -5,7 +5,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import date
 from typing import Any
-from uuid import UUID
+from uuid import uuid4
 
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
@@ -29,7 +29,6 @@ from nerima_core.common import fiscal_year, regime
 from nerima_core.common.wareki import format_date
 from nerima_core.history.casekeys import CaseKey, CaseKeyErased
 from nerima_core.history.errors import DomainError
-from nerima_core.history.once import once
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.strike_outs import strike_out
@@ -67,22 +66,18 @@ class Received:
     information: str = ""  # of a 訂正 or 利用停止: which disclosed data it is about
 
 
-@once()
-def receive_request(
-    received: Received, *, token: UUID, on: date, actor: Actor, is_late_checked: bool = False
-) -> DisclosureRequest:
-    """請求の受付 with the next number of its year. The same `token` again gives the first one back.
+@transaction.atomic
+def receive_request(received: Received, *, on: date, actor: Actor, is_late_checked: bool = False) -> DisclosureRequest:
+    """請求の受付 with the next number of its year.
 
     `on`: today; `is_late_checked`: somebody knows that too many days have passed since the disclosure. Raises
-    AlreadySent, ValidationError, NoTermPolicy, TooLongAfterDisclosure, NotProven.
+    ValidationError, NoTermPolicy, TooLongAfterDisclosure, NotProven.
     """
     rules.require_action(actor, "receive_request")
-    if (there := DisclosureRequest.objects.filter(token=token).first()) is not None:
-        return there
     key = CaseKey.objects.create()
     requester = received.same_as.requester if received.same_as else Requester().save_as(actor, action="receive_request")
     case = DisclosureRequest(
-        kind=received.kind, requester=requester, key=key, token=token, source_note=received.source_note,
+        kind=received.kind, requester=requester, key=key, token=uuid4(), source_note=received.source_note,
         **received.values,
     )  # fmt: skip
     _check_facts(case, on, is_late_checked=is_late_checked)

@@ -28,6 +28,7 @@ _SAVED = "保存しました（{view.title}、{today}）。受付番号は{resul
 
 class ReceiveRequestView(RequestFormView):
     form_class = ReceiveRequestForm
+    creates = True
     heading = "開示等請求の受付"
     submit_label = "受付"
     success_message = "{result.number}として受け付けました。"
@@ -64,7 +65,7 @@ class RepeatRequestView(ReceiveRequestView):
         return find_request(self.request, self.url_name, self.kwargs["pk"])
 
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        if "token" in request.POST:
+        if "received_on" in request.POST:
             return super().post(request, *args, **kwargs)
         shown = look_at_requester(self.object, purpose="同じ請求者の別の請求の受付", actor=self.user) | {
             "requester_kind": self.object.requester_kind,

@@ -5,13 +5,14 @@ from dataclasses import replace
 from datetime import date
 from typing import Any
 
+from django.db import transaction
+
 from disclosures.cases.services.receiving import Received, receive_request
 from disclosures.letters.naming import key_of
 from disclosures.models import DisclosureRequest, RequesterIdentity
 from nerima_core.common import fiscal_year
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.once import once
 
 
 class PerhapsSame(DomainError):
@@ -24,15 +25,13 @@ class PerhapsSame(DomainError):
         )
 
 
-@once()
+@transaction.atomic
 def receive_asking(received: Received, *, is_same: bool | None, **given: Any) -> DisclosureRequest:
     """請求の受付 by a person: `is_same` None lets them say whether it is the same one who asked before.
 
     Raises PerhapsSame, and as `receive_request`.
     """
-    # A page that is sent again would be taken for an earlier request.
-    is_repeated = DisclosureRequest.objects.filter(token=given["token"]).exists()
-    if received.same_as is None and is_same is not False and not is_repeated:
+    if received.same_as is None and is_same is not False:
         earlier = same_person(received.person, received.values["received_on"])
         if earlier is not None and is_same is None:
             raise PerhapsSame(earlier)

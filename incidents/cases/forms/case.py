@@ -24,7 +24,7 @@ from nerima_core.common.wareki import PartialDate, Precision
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department, User
 from nerima_core.web.conditional import AskingRadios, AskingSelect, ConditionalForm, Group
-from nerima_core.web.forms import Section, text_box, token_field
+from nerima_core.web.forms import Section, text_box
 from nerima_core.web.new_sections import may_add
 from registry.records.contracts.forms.companies import COMPANY
 from registry.records.models import OutsourcingVersion
@@ -80,7 +80,6 @@ class ReportIncidentForm(FirstContactForm, IncidentForm, ConditionalForm):
     )
 
     department = forms.ModelChoiceField(label="報告する課", queryset=Department.objects.none(), empty_label=None)
-    token = token_field()
     field_order = (
         "department", "title", "kind", "actor", "department_knew_on", "outsourcing", "occurred_on", "noticed_on",
         "summary", "persons", "persons_certainty", "data_items", *HARMS, *_RADIO_ROWS, "payment_means", "cause",
@@ -165,7 +164,6 @@ class ReportIncidentForm(FirstContactForm, IncidentForm, ConditionalForm):
             "values": self.values(),
             "figures": given["quantities"],
             "handled": given["handled"],
-            "token": given["token"],
             "accept": given.get("accept", False),
             "telling": self.telling(),
         }

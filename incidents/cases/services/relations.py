@@ -43,9 +43,7 @@ def report_related_incident(first: Incident, *, on: date, actor: Actor, **report
         raise ValidationError({"department": message})
     report["values"] = {"finder": first.finder, "media": first.media, **report["values"]}
     incident = report_incident(on=on, actor=actor, **report)
-    if incident.related_to_id is None:
-        incident.store_as(actor, action="report_related_incident", related_to=first)
-    return incident
+    return incident.store_as(actor, action="report_related_incident", related_to=first)
 
 
 @transaction.atomic

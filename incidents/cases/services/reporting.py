@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any
-from uuid import UUID
+from uuid import uuid4
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -30,7 +30,6 @@ from incidents.statements.joint_releases import statements_about
 from incidents.timeline.services import move_days
 from nerima_core.common.wareki import BLANK, PartialDate, format_date
 from nerima_core.history.errors import DomainError, ReasonRequired
-from nerima_core.history.once import once, sent_before
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department
@@ -59,13 +58,12 @@ class StillAsked(DomainError):
     default_message = "横展開の照会が回答待ちです。先に照会を締め切ってから、事故を取り消してください。"
 
 
-@once()
+@transaction.atomic
 def report_incident(
     *,
     department: Department,
     values: Mapping[str, Any],
     figures: Sequence[Figure],
-    token: UUID,
     on: date,
     actor: Actor,
     handled: Sequence[Figure] = (),
@@ -75,18 +73,14 @@ def report_incident(
 ) -> Incident:
     """事故の報告 by a department, which is the first of its 所管; the office is told of its kind and size.
 
-    The same `token` again gives the first one back. `values` of EDITABLE; `figures`: what was affected, `handled`: what
-    was at hand; `on`: today; `accept`: the office that reports takes it over in the same step; `telling`: how the
-    persons were told already, as `edit_tellings` takes it.
-    Raises ValidationError (days in the wrong order or to come), AlreadySent.
+    `values` of EDITABLE; `figures`: what was affected, `handled`: what was at hand; `on`: today; `accept`: the office
+    that reports takes it over in the same step; `telling`: how the persons were told already, as `edit_tellings`
+    takes it. Raises ValidationError (days in the wrong order or to come).
     """
     rules.require(actor, "report_incident", department)
     columns = {"has_private_note": True, **values}
-    incident = Incident(department=department, token=token, filed_on=on, source_note=source_note, **columns)
+    incident = Incident(department=department, token=uuid4(), filed_on=on, source_note=source_note, **columns)
     _fill_in(incident)
-    given = {"department": department, **{name: getattr(incident, name) for name in values}}
-    if (there := sent_before(Incident, token, given)) is not None:
-        return there
     _check(incident, on)
     incident.save_as(actor, action="report_incident")
     name_departments(incident, [Shared(department.name)], actor, "report_incident", own=department)

@@ -148,6 +148,7 @@ def _history(incident: Incident, papers: Sequence[Statement], user: User) -> lis
 class ReportIncidentView(IncidentFormView):
     form_class = ReportIncidentForm
     service = services.report_incident
+    creates = True
     heading = "事故の報告"
     submit_label = "報告"
     queryset = None

@@ -62,6 +62,7 @@ class LinkRelatedIncidentView(LinkIncidentView):
 class ReportRelatedIncidentView(IncidentFormView):
     form_class = RelatedIncidentForm
     service = services.report_related_incident
+    creates = True
     heading = "他の実施機関の事故の登録"
     submit_label = "別の事故として登録"
     template_name = "incidents/report_related_incident.html"

@@ -67,16 +67,14 @@ def enter_spread_answer(
 def report_found(answer: SpreadAnswer, *, actor: Actor, **report: Any) -> Incident:
     """見つかった事故の報告: a new case of the department, tied to the answer; `report` as `report_incident` takes it.
 
-    The same token again gives the first one back. Raises NothingFound, AlreadyReported, AlreadySent, ValidationError.
+    Raises NothingFound, AlreadyReported, ValidationError.
     """
     answer = _locked(answer, actor, "report_found")
     if answer.reply != SpreadReply.FOUND:
         raise NothingFound
-    if answer.has_case and answer.found.token != report["token"]:
+    if answer.has_case:
         raise AlreadyReported
     incident = report_incident(actor=actor, **report)
-    if answer.found_id == incident.pk:
-        return incident
     answer.store_as(actor, action="report_found", found=incident)
     return incident
 

@@ -1,7 +1,7 @@
 """横展開の照会: the office asks others whether the same happened with them, reminds, closes, and gives more time."""
 
 from datetime import date
-from uuid import UUID
+from uuid import uuid4
 
 from django.db import transaction
 
@@ -11,7 +11,6 @@ from incidents.spreading.addressees import Whom, addressees
 from incidents.statements.staff_names import require_no_staff_names
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.once import once, sent_before
 from nerima_core.history.writing import Actor
 from nerima_core.organization import locks
 from nerima_core.web.tasks import open_rows
@@ -31,25 +30,21 @@ class NobodyAsked(DomainError):
     default_message = "照会先がありません。課、相手方を選択するか、照会先の名称を入力してください。"
 
 
-@once()
+@transaction.atomic
 def open_spread(
-    incident: Incident, *, title: str, text: str, due_on: date, whom: Whom, token: UUID, actor: Actor, on: date
+    incident: Incident, *, title: str, text: str, due_on: date, whom: Whom, actor: Actor, on: date
 ) -> Spread:
     """横展開の照会: a row for each that is asked; the people of departments are told that something waits, not what.
 
-    The same `token` again gives the first one back. Raises DuePassed, NobodyAsked, SharedName, NamesStaff,
-    AlreadySent, ValidationError.
+    Raises DuePassed, NobodyAsked, SharedName, NamesStaff, ValidationError.
     """
     incident = locked(incident, actor, "open_spread")
     asked = addressees(whom, incident, on)
-    given = {"incident": incident, "title": title, "text": text, "due_on": due_on}
-    if (there := sent_before(Spread, token, given)) is not None:
-        return there
     require_due(due_on, on)
     if not asked:
         raise NobodyAsked
     require_no_staff_names([("「件名」", title), ("「本文」", text)])
-    spread = Spread(incident=incident, title=title, text=text, opened_on=on, due_on=due_on, token=token)
+    spread = Spread(incident=incident, title=title, text=text, opened_on=on, due_on=due_on, token=uuid4())
     spread.store_as(actor, action="open_spread")
     for place, one in enumerate(asked):
         row = SpreadAnswer(spread=spread, name=one.name, department=one.department, partner=one.partner, position=place)

@@ -92,6 +92,7 @@ class ReportFoundView(AnswerFormView):
     form_class = ReportIncidentForm
     form_takes = {"actor": "user"}
     service = services.report_found
+    creates = True
     template_name = "incidents/report_found.html"
     heading = "見つかった事故の報告"
     submit_label = "報告"

@@ -58,6 +58,7 @@ class OpenSpreadView(IncidentFormView):
     form_class = OpenSpreadForm
     form_takes = {"incident": "object"}
     service = services.open_spread
+    creates = True
     heading = "横展開の照会"
     submit_label = "照会"
 

@@ -2,7 +2,6 @@
 
 from datetime import date, time, timedelta
 from typing import cast
-from uuid import uuid4
 
 from councils.agenda.services import agenda
 from councils.meetings.services import attendance, meetings, outcomes
@@ -69,7 +68,7 @@ def received_request(day: date) -> DisclosureRequest:
         person={"name": "見本　花子", "address": "見本市見本町99番99号"},
         proofs=[Proof(ProofKind.objects.get(name="個人番号カード"), day)],
     )
-    return receiving.receive_request(received, token=uuid4(), on=day, actor=SYSTEM)
+    return receiving.receive_request(received, on=day, actor=SYSTEM)
 
 
 def closed_request(department: Department, day: date) -> DisclosureRequest:
@@ -120,7 +119,7 @@ def accepted_incident(department: Department, day: date, persons: int = 1) -> In
         "recipient": Recipient.OTHER_PERSON,
     }
     incident = reporting.report_incident(
-        department=department, values=values, figures=parse(f"{persons}名分"), token=uuid4(), on=day, actor=SYSTEM
+        department=department, values=values, figures=parse(f"{persons}名分"), on=day, actor=SYSTEM
     )
     return reporting.accept_incident(incident, actor=SYSTEM)
 
@@ -153,7 +152,7 @@ def closed_incident(department: Department, day: date, persons: int = 1) -> Inci
 
 
 def _send_statement(incident: Incident, kind: str, law: str, day: date) -> None:
-    paper = statements.draft_statement(incident, kind=kind, law=law, paper_day=day, token=uuid4(), actor=SYSTEM)
+    paper = statements.draft_statement(incident, kind=kind, law=law, paper_day=day, actor=SYSTEM)
     words = {section.key: statements.Words(section.heading, _filled(section.text)) for section in paper.sections.all()}
     paper = statements.edit_statement(
         paper,
@@ -172,8 +171,8 @@ def _send_statement(incident: Incident, kind: str, law: str, day: date) -> None:
 def reported_proposal(department: Department, day: date) -> Proposal:
     """File an outsourcing that lasts a month, so that the years add nothing to what is in force."""
     activity = ActivityVersion.objects.as_of(day).filter(department=department).earliest("pk")
-    proposal = drafting.create_proposal(title=TEXT, department=department, token=uuid4(), actor=SYSTEM)
-    (record,) = drafting.add_records(proposal, kind=OUTSOURCING, activities=[activity], token=uuid4(), actor=SYSTEM)
+    proposal = drafting.create_proposal(title=TEXT, department=department, actor=SYSTEM)
+    (record,) = drafting.add_records(proposal, kind=OUTSOURCING, activities=[activity], actor=SYSTEM)
     values = {
         **dict.fromkeys(("subject", "purpose", "work", "partner_name"), TEXT),
         "items": "氏名、住所",
@@ -197,7 +196,7 @@ def published_meeting(department: Department, day: date) -> Meeting:
     speeches = list(Utterance.objects.order_by("position").values("speaker", "text"))
     term = Term.objects.filter(body__key="council").earliest("pk")
     meeting = meetings.create_meeting(
-        body=term.body, term=term, held_on=day, starts_at=time(14), place=TEXT, token=uuid4(), actor=SYSTEM
+        body=term.body, term=term, held_on=day, starts_at=time(14), place=TEXT, actor=SYSTEM
     )
     block = agenda.add_block(meeting, kind=BlockKind.REPORT, actor=SYSTEM)
     item = agenda.add_item(block, title=TEXT, presenter=department.name, actor=SYSTEM)
@@ -222,7 +221,6 @@ def finished_audit(department: Department, day: date) -> Audit:
         kind=AuditKind.OFFICE,
         with_security=False,
         planned_on=day,
-        token=uuid4(),
         actor=SYSTEM,
     )
     office = Department.objects.exclude(pk=department.pk).latest("pk")

@@ -6,7 +6,7 @@ from typing import Any
 
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.demo import SAMPLE
-from nerima_privacy.home.demo.scenario import ACTION, Scenario, token
+from nerima_privacy.home.demo.scenario import ACTION, Scenario
 from oversight.assessments.models import AssessedWork, Assessment, AssessmentPolicy, AssessmentStatus, Occasion
 from oversight.assessments.services import assessing, keeping, works
 from registry.activities.demo import MARK
@@ -51,7 +51,6 @@ def _start(scenario: Scenario, item: Mapping[str, Any]) -> None:
         department=scenario.departments[item["department"]],
         values={"name": f"{MARK}{item['name']}", "held_from": scenario.ahead(85)},
         files=[],
-        token=token("assessed-work"),
         actor=SYSTEM,
     )
     _count(work, item, day)

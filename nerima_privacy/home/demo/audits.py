@@ -5,7 +5,7 @@ from datetime import date
 from nerima_core.common import fiscal_year
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.demo import SAMPLE
-from nerima_privacy.home.demo.scenario import ACTION, Scenario, token
+from nerima_privacy.home.demo.scenario import ACTION, Scenario
 from oversight.audits.models import Audit, AuditItem, AuditKind, Reply
 from oversight.audits.services import findings, planning, results
 from registry.activities.demo import MARK
@@ -34,7 +34,6 @@ def _plan(scenario: Scenario, department: str, day: date) -> Audit:
         kind=AuditKind.OFFICE,
         with_security=False,
         planned_on=day,
-        token=token("audit", department),
         actor=SYSTEM,
     )
     audit.name, audit.source_note = f"{MARK}{audit.name}", SAMPLE

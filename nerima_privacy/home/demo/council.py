@@ -27,7 +27,7 @@ from nerima_core.common import fiscal_year
 from nerima_core.history.bulk import create_all_as, save_all_as
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.demo import SAMPLE
-from nerima_privacy.home.demo.scenario import ACTION, Scenario, letter, token
+from nerima_privacy.home.demo.scenario import ACTION, Scenario, letter
 from registry.activities.demo import MARK
 from registry.records.models import Proposal
 
@@ -135,7 +135,6 @@ def _meeting(term: Term, key: str, held_on: date, papers_due_on: date | None) ->
         starts_at=OPENS_AT,
         place="区役所の会議室（見本）",
         papers_due_on=papers_due_on,
-        token=token("meeting", key),
         actor=SYSTEM,
         source_note=SAMPLE,
     )

@@ -86,7 +86,6 @@ def load_open_incidents(scenario: Scenario) -> None:
             department=scenario.departments[item["department"]],
             values=_values(item, scenario.ago(item["days"]), day),
             figures=parse(item["figures"]),
-            token=token("incident", item["values"]["title"]),
             on=day,
             actor=SYSTEM,
             source_note=SAMPLE,

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from nerima_core.common.working_days import rolled
 from nerima_core.history.writing import SYSTEM
-from nerima_privacy.home.demo.scenario import ACTION, Scenario, letter, token
+from nerima_privacy.home.demo.scenario import ACTION, Scenario, letter
 from nerima_privacy.reports.models import MatterKind
 from nerima_privacy.reports.services.matters import record_matter
 from nerima_privacy.reports.visits import services as visits
@@ -42,7 +42,7 @@ def _visit(scenario: Scenario) -> None:
         "received_on": scenario.ago(55),
         "due_on": scenario.ahead(40),
     }
-    matter = record_matter(values=values, token=token("visit"), on=today, actor=SYSTEM)
+    matter = record_matter(values=values, on=today, actor=SYSTEM)
     departments = [scenario.departments[key] for key in ("family-register", "disclosure")]
     visits.edit_visit(
         matter, visited_on=day, is_survey=True, is_inspection=True, departments=departments, lock=0, actor=SYSTEM
@@ -70,7 +70,7 @@ def _complaints(scenario: Scenario) -> None:
     for place, (text, (topic, channel, day)) in enumerate(zip(texts, receipts, strict=True)):
         values = {"received_on": day, "channel": channel, "topic": topic}
         values |= {"department": scenario.departments["tax"], "name": f"見本{letter(place)}", "text": MARK + text}
-        row = complaints.receive_complaint(values=values, token=token("complaint", place), on=day, actor=SYSTEM)
+        row = complaints.receive_complaint(values=values, on=day, actor=SYSTEM)
         due_on = rolled(day + timedelta(days=10))
         referral = complaints.refer_complaint(
             row, department=scenario.departments["tax"], text=MARK + text, due_on=due_on, on=day, actor=SYSTEM

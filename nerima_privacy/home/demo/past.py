@@ -11,7 +11,7 @@ from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role, Ward
 from nerima_core.organization.paper_approvals import PaperApproval
 from nerima_privacy.home.demo.registers import IMPORTED_DAYS_AGO, categories
-from nerima_privacy.home.demo.scenario import ACTION, Scenario, token
+from nerima_privacy.home.demo.scenario import ACTION, Scenario
 from nerima_privacy.home.demo.timeline import Story, Turn
 from registry.activities.demo import MARK
 from registry.activities.models import ActivityVersion
@@ -48,7 +48,6 @@ def _change(scenario: Scenario, item: Mapping[str, Any]) -> Story:
         record,
         title=item.get("title", f"{record.activity_name}に係る電算結合の変更について"),
         reason=item["reason"],
-        token=token("past", record.pk),
         actor=actor,
         starts_on=scenario.before(item["days"] + item.get("days_late", 0)),
     )

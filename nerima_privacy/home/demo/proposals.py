@@ -3,14 +3,13 @@
 from collections.abc import Mapping
 from datetime import date, timedelta
 from typing import Any
-from uuid import UUID
 
 from nerima_core.common.wareki import PartialDate
 from nerima_core.history.writing import SYSTEM, Actor
 from nerima_core.organization.demo import SAMPLE
 from nerima_core.organization.models import Role, User
 from nerima_privacy.home.demo.registers import GROUND_REASON, categories
-from nerima_privacy.home.demo.scenario import ACTION, Scenario, token
+from nerima_privacy.home.demo.scenario import ACTION, Scenario
 from nerima_privacy.home.demo.timeline import Story, Turn
 from registry.activities import services as registry
 from registry.activities.cells.states import SEE_COMMENTS
@@ -42,7 +41,7 @@ def settle_old_proposals(scenario: Scenario) -> None:
         text = f"{MARK}作業場所と書類の保管状況を確認した。"
         values = {"kind": INSPECTION, "on": scenario.ago(45), "by_whom": f"{MARK}所管課の職員", "text": text}
         record = OutsourcingVersion.objects.get(pk=due.record)
-        supervision.add_supervision(record, values=values, token=token("inspection", due.record), actor=SYSTEM)
+        supervision.add_supervision(record, values=values, actor=SYSTEM)
 
 
 def fill_in_first_activity(scenario: Scenario) -> None:
@@ -57,12 +56,8 @@ def stories(scenario: Scenario) -> list[Story]:
 
 def scheduled_proposals(scenario: Scenario) -> list[Proposal]:
     """Return those that are to go on the coming meeting's agenda."""
-    tokens = [_token(item) for item in scenario.data["proposals"] if item["stage"] == "scheduled"]
-    return list(Proposal.objects.filter(token__in=tokens).order_by("pk"))
-
-
-def _token(item: Mapping[str, Any]) -> UUID:
-    return token("proposal", item["title"])
+    titles = [f"{MARK}{item['title']}" for item in scenario.data["proposals"] if item["stage"] == "scheduled"]
+    return list(Proposal.objects.filter(title__in=titles).order_by("pk"))
 
 
 def _file(scenario: Scenario, item: Mapping[str, Any]) -> Story:
@@ -97,15 +92,13 @@ def _return(proposal: Proposal, comments: Mapping[str, str], officer: User) -> N
 
 def _draft(scenario: Scenario, item: Mapping[str, Any], clerk: Actor) -> Proposal:
     activity = scenario.activity(item["business"])
-    key = _token(item)
     proposal = drafting.create_proposal(
         title=f"{MARK}{item['title']}",
         department=activity.department,
-        token=key,
         actor=clerk,
         source_note=ALL_FIELDS_NOTE,
     )
-    (record,) = drafting.add_records(proposal, kind=KINDS[item["kind"]], activities=[activity], token=key, actor=clerk)
+    (record,) = drafting.add_records(proposal, kind=KINDS[item["kind"]], activities=[activity], actor=clerk)
     values = item["values"] | categories(activity) | _values_of_kind(scenario, item)
     chosen = {}
     if item["stage"] != "draft":
@@ -144,7 +137,5 @@ def load_activity(scenario: Scenario) -> None:
     department = scenario.departments[item["department"]]
     values: dict[str, Any] = {name: f"{MARK}{item[name]}" for name in ("name", "purpose", "subjects")}
     values |= {"items": item["items"], "responsible": department.head_title, "item_kinds": ["social_status"]}
-    version = registry.create_activity(
-        department=department, values=values, token=token("activity"), actor=SYSTEM, source_note=ALL_FIELDS_NOTE
-    )
+    version = registry.create_activity(department=department, values=values, actor=SYSTEM, source_note=ALL_FIELDS_NOTE)
     registry.submit_activity(version, actor=SYSTEM)

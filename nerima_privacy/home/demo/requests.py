@@ -38,7 +38,7 @@ from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.demo import SAMPLE
 from nerima_core.organization.models import Role
 from nerima_privacy.home.demo.originals import attach_record
-from nerima_privacy.home.demo.scenario import Scenario, letter, token
+from nerima_privacy.home.demo.scenario import Scenario, letter
 from nerima_privacy.home.demo.timeline import Story, Timeline, Turn
 from registry.activities.demo import MARK
 
@@ -135,7 +135,7 @@ def _receive(item: Mapping[str, Any], name: str, day: date) -> DisclosureRequest
         proofs=[Proof(ProofKind.objects.get(name="個人番号カード"), day)],
         source_note=SAMPLE,
     )
-    return receiving.receive_request(received, token=token("request", item["stage"]), on=day, actor=SYSTEM)
+    return receiving.receive_request(received, on=day, actor=SYSTEM)
 
 
 def _refer(scenario: Scenario, case: DisclosureRequest, item: Mapping[str, Any], day: date) -> None:

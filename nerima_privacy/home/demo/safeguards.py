@@ -7,7 +7,7 @@ from nerima_core.common import fiscal_year
 from nerima_core.common.working_days import rolled
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Department, Role
-from nerima_privacy.home.demo.scenario import ACTION, Scenario, letter, token
+from nerima_privacy.home.demo.scenario import ACTION, Scenario, letter
 from nerima_privacy.home.demo.timeline import Story, Timeline, Turn
 from oversight.safeguards.board import evidence
 from oversight.safeguards.board.scopes import Scope
@@ -61,7 +61,7 @@ def _designate(scenario: Scenario) -> None:
         "work_name": "",
         "valid_from": fiscal_year.first_day(scenario.year),
     }
-    roster.designate_staff(lines=lines, defaults=defaults, token=token("roster"), actor=SYSTEM)
+    roster.designate_staff(lines=lines, defaults=defaults, actor=SYSTEM)
 
 
 def _train(scenario: Scenario, plan: SafeguardPlan) -> None:
@@ -74,7 +74,6 @@ def _train(scenario: Scenario, plan: SafeguardPlan) -> None:
         ticks=ticks,
         attended_on=scenario.ago(14),
         is_excused=False,
-        token=token("course"),
         actor=SYSTEM,
         on=scenario.today,
     )
@@ -115,4 +114,4 @@ def _review_log(system: LoggedSystem, first: date, last: date, day: date) -> Sto
     values = {"first_day": first, "last_day": last, "reviewed_on": day, "reviewer": "見本Ａ"}
     values["method"] = f"{MARK}操作ログと申請書の突合"
     clerk = yield Turn(Role.CLERK, day, system.department)
-    logs.record_log_review(system, values=values, token=token(system, last), actor=clerk, on=day)
+    logs.record_log_review(system, values=values, actor=clerk, on=day)

@@ -4,7 +4,7 @@ from datetime import date
 
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.demo import SAMPLE
-from nerima_privacy.home.demo.scenario import Scenario, token
+from nerima_privacy.home.demo.scenario import Scenario
 from registry.activities.demo import MARK
 from registry.records.models import Survey, SurveySheet
 from registry.records.surveys.services import answering, surveying
@@ -28,8 +28,7 @@ def load_open_survey(scenario: Scenario) -> None:
 
 
 def _open(year: int, on: date, due_on: date) -> Survey:
-    key = token("survey", year)
-    return surveying.open_survey(year=year, due_on=due_on, token=key, actor=SYSTEM, on=on, source_note=SAMPLE)
+    return surveying.open_survey(year=year, due_on=due_on, actor=SYSTEM, on=on, source_note=SAMPLE)
 
 
 def _answer(scenario: Scenario, sheet: SurveySheet, on: date) -> None:

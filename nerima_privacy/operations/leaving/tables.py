@@ -16,7 +16,6 @@ LEFT_OUT = {
     "exchange.ImportRow": "取り込む前の確認の表（ファイルから再作成できます）",
     "history.CaseKey": "開示等請求、苦情などの暗号の鍵",
     "history.RecheckResult": "台帳から毎晩作成する点検の結果",
-    "history.Submission": "二重送信を防ぐための照合用の値",
     "records.EditBuffer": "以前の版の一時保存",
     "search.SearchDocument": "検索のための文書（台帳から再作成できます）",
     "signin.FormBuffer": "入力画面の一時保存",

@@ -3,27 +3,23 @@
 from collections.abc import Mapping
 from datetime import date
 from typing import Any
-from uuid import UUID
+from uuid import uuid4
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from nerima_core.common.wareki import format_date
-from nerima_core.history.once import once, sent_before
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
 from nerima_privacy.reports.models import CommissionMatter
 
 
-@once()
-def record_matter(*, values: Mapping[str, Any], token: UUID, on: date, actor: Actor) -> CommissionMatter:
-    """対応の登録 on the day `on`; the same `token` again gives the first one back. Raises ValidationError."""
+@transaction.atomic
+def record_matter(*, values: Mapping[str, Any], on: date, actor: Actor) -> CommissionMatter:
+    """対応の登録 on the day `on`. Raises ValidationError."""
     rules.require_action(actor, "record_matter")
-    existing: CommissionMatter | None = sent_before(CommissionMatter, token, {"subject": values["subject"]})
-    if existing is not None:
-        return existing
-    matter = CommissionMatter(token=token, **values)
+    matter = CommissionMatter(token=uuid4(), **values)
     _require_past(on, received_on=matter.received_on)
     return matter.store_as(actor, action="record_matter")
 

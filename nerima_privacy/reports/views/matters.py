@@ -72,6 +72,7 @@ class MatterFormView(ServiceFormView):
 class RecordMatterView(MatterFormView):
     form_class = MatterForm
     service = services.record_matter
+    creates = True
     heading = "対応の登録"
     queryset = None
 

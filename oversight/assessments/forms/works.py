@@ -16,7 +16,7 @@ from nerima_core.common.values import listed
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department, User
 from nerima_core.organization.module_fields import hide_links
-from nerima_core.web.forms import CaseForm, LockedForm, area, day_box, text_box, token_field
+from nerima_core.web.forms import CaseForm, LockedForm, area, day_box, text_box
 from oversight.assessments.models import AssessedWork, Exemption
 from oversight.assessments.models.choices import NetworkUse
 from oversight.assessments.services.works import END_FIELDS, PLAN_FIELDS, WORK_FIELDS
@@ -107,7 +107,6 @@ class RegisterWorkForm(FiguresForm, AssessedWorkForm):
     """事務の登録."""
 
     department = forms.ModelChoiceField(label="所管課", queryset=Department.objects.none(), empty_label=None)
-    token = token_field()
     field_order = ("department", "name", "persons", "handlers")
     optional_notes = dict.fromkeys(("persons", "handlers"), "本日時点の数または見込み")
 
@@ -123,7 +122,7 @@ class RegisterWorkForm(FiguresForm, AssessedWorkForm):
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
         given = self.cleaned_data
-        return {name: given[name] for name in ("department", "files", "token")} | {"values": self.values()}
+        return {name: given[name] for name in ("department", "files")} | {"values": self.values()}
 
 
 class EditWorkForm(AssessedWorkForm):

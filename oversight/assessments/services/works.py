@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 from typing import Any
-from uuid import UUID
+from uuid import uuid4
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -12,7 +12,6 @@ from incidents.cases.tying import tied
 from nerima_core.common.wareki import BLANK, format_date
 from nerima_core.exchange.departments import DepartmentBook
 from nerima_core.history.errors import DomainError
-from nerima_core.history.once import once, sent_before
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department
@@ -40,23 +39,20 @@ class HasAssessments(DomainError):
     )
 
 
-@once()
+@transaction.atomic
 def register_assessed_work(
     *,
     department: Department,
     values: Mapping[str, Any],
     files: Sequence[PersonalFile],
-    token: UUID,
     actor: Actor,
 ) -> AssessedWork:
-    """事務の登録 by or for a department: `values` of WORK_FIELDS. The same `token` again gives the first one back.
+    """事務の登録 by or for a department: `values` of WORK_FIELDS.
 
-    Raises NotPermitted, ValidationError, AlreadySent.
+    Raises NotPermitted, ValidationError.
     """
     rules.require(actor, "register_assessed_work", department)
-    if (there := sent_before(AssessedWork, token, values)) is not None:
-        return there
-    work = AssessedWork(token=token, **values)
+    work = AssessedWork(token=uuid4(), **values)
     work.store_as(actor, action="register_assessed_work")
     share = WorkDepartment(work=work, department=department, name=department.name)
     share.store_as(actor, action="register_assessed_work")

@@ -73,6 +73,7 @@ class RegisterAssessedWorkView(WorkFormView):
     form_class = RegisterWorkForm
     form_takes = {"actor": "user"}
     service = services.register_assessed_work
+    creates = True
     heading = "評価の対象の事務の登録"
     submit_label = "登録"
 

@@ -11,7 +11,7 @@ from nerima_core.common.municipality import localize_lazy
 from nerima_core.common.validators import long_text
 from nerima_core.files.forms import CheckedFileField
 from nerima_core.organization.models import Department, User
-from nerima_core.web.forms import CaseForm, LockedForm, day_box, text_box, token_field
+from nerima_core.web.forms import CaseForm, LockedForm, day_box, text_box
 from oversight.audits.forms.boxes import sections_today
 from oversight.audits.keeping import EVIDENCE
 from oversight.audits.models import Audit, AuditItem, AuditKind, Reply
@@ -37,7 +37,6 @@ class PlanAuditForm(EditAuditForm):
     department = forms.ModelChoiceField(
         label="監査対象", queryset=Department.objects.none(), empty_label="選択してください"
     )
-    token = token_field()
     field_order = ("fiscal_year", "department")
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:

@@ -8,7 +8,7 @@ from django.utils import timezone
 from nerima_core.common import fiscal_year
 from nerima_core.common.validators import long_text
 from nerima_core.printing.prose.cleaning import clean
-from nerima_core.web.forms import CaseForm, LockedForm, day_box, text_box, token_field
+from nerima_core.web.forms import CaseForm, LockedForm, day_box, text_box
 from oversight.audits.models import Audit, AuditPaper
 
 _CONVENTIONS = "⑴、ア、・で始まる行は箇条、「｜」は表の区切りです。Wordから貼り付けられます。"
@@ -19,7 +19,6 @@ class DraftPaperForm(CaseForm):
 
     fiscal_year = forms.TypedChoiceField(label="年度", coerce=int)
     paper_day = day_box("書類の日付", help_text="審議会の開催日など。この日に適用される様式で作成します。")
-    token = token_field()
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

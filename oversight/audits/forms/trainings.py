@@ -11,7 +11,7 @@ from nerima_core.common.municipality import localize_lazy
 from nerima_core.files.forms import CheckedFileField
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department, Role, User
-from nerima_core.web.forms import CaseForm, LockedForm, day_box, text_box, token_field
+from nerima_core.web.forms import CaseForm, LockedForm, day_box, text_box
 from oversight.audits.forms.boxes import sections_today
 from oversight.audits.keeping import MATERIAL
 from oversight.audits.models import Training, TrainingKind
@@ -88,8 +88,6 @@ class TrainingForm(CaseForm):
 
 class RecordTrainingForm(TrainingForm):
     """研修の記録."""
-
-    token = token_field()
 
 
 class EditTrainingForm(TrainingForm, LockedForm):

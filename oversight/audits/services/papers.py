@@ -1,7 +1,7 @@
 """監査の資料: drafted from the audits of a year, edited, issued or dropped; what was issued never changes again."""
 
 from datetime import date
-from uuid import UUID, uuid4
+from uuid import uuid4
 
 from django.db import transaction
 from django.utils import timezone
@@ -20,7 +20,6 @@ from nerima_core.files import services as files
 from nerima_core.history.anchors import Anchor
 from nerima_core.history.errors import DomainError
 from nerima_core.history.facts import Fact, Snapshot
-from nerima_core.history.once import once, sent_before
 from nerima_core.history.writing import Actor, SystemActor
 from nerima_core.organization import rules
 from nerima_core.organization.present_names import successor_names
@@ -39,19 +38,17 @@ class NothingAudited(DomainError):
         super().__init__(f"{years.label(year)}には、監査の計画がありません。")
 
 
-@once()
-def draft_audit_paper(*, fiscal_year: int, paper_day: date, token: UUID, actor: Actor) -> AuditPaper:
-    """監査の資料の下書き, in the layout of `paper_day`; the same `token` again gives the first one back.
+@transaction.atomic
+def draft_audit_paper(*, fiscal_year: int, paper_day: date, actor: Actor) -> AuditPaper:
+    """監査の資料の下書き, in the layout of `paper_day`.
 
-    Raises NothingAudited, NoLayout, AlreadySent.
+    Raises NothingAudited, NoLayout.
     """
     rules.require_action(actor, "draft_audit_paper")
     given = {"fiscal_year": fiscal_year, "paper_day": paper_day}
-    if (there := sent_before(AuditPaper, token, given)) is not None:
-        return there
     if not Audit.objects.in_fiscal_year(fiscal_year).exists():
         raise NothingAudited(fiscal_year)
-    paper = AuditPaper(**given, token=token)
+    paper = AuditPaper(**given, token=uuid4())
     layout = sheets.layout_for(sheets.get(CODE), paper, today=paper_day)
     paper.title, paper.issuer = layout.title, _issuer(actor)
     for fact in facts_of(paper):

@@ -1,12 +1,11 @@
 """監査の計画: which departments are audited in a year, on which day, and by whom."""
 
 from datetime import date
-from uuid import UUID
+from uuid import uuid4
 
 from django.db import transaction
 
 from nerima_core.history.errors import DomainError, ReasonRequired
-from nerima_core.history.once import once, sent_before
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department, User
@@ -28,7 +27,7 @@ class GoneAuditor(DomainError):
     default_message = "この監査員は、他の利用者が取り消しました。"
 
 
-@once()
+@transaction.atomic
 def plan_audit(
     *,
     fiscal_year: int,
@@ -36,18 +35,15 @@ def plan_audit(
     kind: str,
     with_security: bool,
     planned_on: date | None,
-    token: UUID,
     actor: Actor,
 ) -> Audit:
-    """監査の計画: one more department in the plan of a year; the same `token` again gives the first one back.
+    """監査の計画: one more department in the plan of a year.
 
-    Raises AlreadySent, ValidationError (a day of another year).
+    Raises ValidationError (a day of another year).
     """
     rules.require_action(actor, "plan_audit")
     given = {"fiscal_year": fiscal_year, "department": department, "kind": kind, "planned_on": planned_on}
-    if (there := sent_before(Audit, token, given)) is not None:
-        return there
-    audit = Audit(**given, with_security=with_security, name=department.full_name, token=token)
+    audit = Audit(**given, with_security=with_security, name=department.full_name, token=uuid4())
     return audit.store_as(actor, action="plan_audit")
 
 

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from datetime import date
 from typing import Any
-from uuid import UUID
+from uuid import uuid4
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -12,7 +12,6 @@ from nerima_core.common.wareki import format_date
 from nerima_core.files import services as files
 from nerima_core.files.forms import Upload
 from nerima_core.history.errors import DomainError, ReasonRequired
-from nerima_core.history.once import once, sent_before
 from nerima_core.history.writing import Actor
 from nerima_core.organization import locks, rules
 from oversight.audits.keeping import MATERIAL
@@ -27,19 +26,15 @@ class TrainingCancelled(DomainError):
     default_message = "この研修の記録は、取り消されています。"
 
 
-@once()
-def record_training(
-    *, values: Mapping[str, Any], material: Upload | None, token: UUID, actor: Actor, on: date
-) -> Training:
-    """研修の記録, `values` of FIELDS; the same `token` again gives the first one back.
+@transaction.atomic
+def record_training(*, values: Mapping[str, Any], material: Upload | None, actor: Actor, on: date) -> Training:
+    """研修の記録, `values` of FIELDS.
 
-    Raises AlreadySent, NotPermitted (for another department), FileRefused, ValidationError (a day to come, more came
-    than were asked).
+    Raises NotPermitted (for another department), FileRefused, ValidationError (a day to come, more came than were
+    asked).
     """
     rules.require_action(actor, "record_training")
-    if (there := sent_before(Training, token, values)) is not None:
-        return there
-    row = Training(**values, token=token)
+    row = Training(**values, token=uuid4())
     return _write(row, material, actor, "record_training", on)
 
 

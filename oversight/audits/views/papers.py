@@ -28,6 +28,7 @@ _ACTIONS = ["edit_audit_paper", "issue_audit_paper", "drop_audit_paper"]
 class DraftAuditPaperView(ServiceFormView):
     form_class = DraftPaperForm
     service = services.draft_audit_paper
+    creates = True
     heading = "監査の資料の作成"
     submit_label = "下書き作成"
     list_page = LIST_PAGE

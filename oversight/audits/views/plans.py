@@ -101,6 +101,7 @@ class AuditListView(ListView):
 class PlanAuditView(ServiceFormView):
     form_class = PlanAuditForm
     service = services.plan_audit
+    creates = True
     heading = "監査の計画"
     submit_label = "登録"
     list_page = LIST_PAGE

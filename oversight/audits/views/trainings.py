@@ -70,6 +70,7 @@ class RecordTrainingView(TrainingFormView):
     form_class = RecordTrainingForm
     form_takes = {"actor": "user"}
     service = services.record_training
+    creates = True
     heading = "研修の記録"
     submit_label = "登録"
     queryset = None

@@ -17,7 +17,7 @@ from nerima_core.common.values.dates import Side
 from nerima_core.exchange.forms import UploadForm
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department, User
-from nerima_core.web.forms import CaseForm, StepForm, day_box, token_field
+from nerima_core.web.forms import CaseForm, StepForm, day_box
 from oversight.assessments.models import AssessedWork
 from oversight.audits.forms.boxes import sections_today
 from oversight.safeguards import imports
@@ -52,7 +52,6 @@ class DesignateForm(CaseForm):
         "所管課、区分、事務、指定日、解除日（この日から解除）の列があれば、その値を優先します。",
     )
     table = forms.CharField(widget=forms.HiddenInput, required=False, max_length=MAX_BYTES)  # that was previewed
-    token = token_field()
     optional_notes = {"work": "事務取扱担当者は必須", "people": "入力またはファイル", "file": "入力またはファイル"}
 
     def __init__(self, *args: Any, actor: User, **kwargs: Any) -> None:
@@ -112,7 +111,7 @@ class DesignateForm(CaseForm):
         typed = [Line(f"{at}行目", cells) for at, cells in enumerate(given["people"], start=1)]
         defaults = {name: given[name] for name in ("department", "kind", "valid_from")}
         defaults["work_name"] = given["work"] or given["work_name"]
-        return {"lines": typed or given["file"].rows, "defaults": defaults, "token": given["token"]}
+        return {"lines": typed or given["file"].rows, "defaults": defaults}
 
 
 class DesignationForm(LastDayForm, RowForm):
@@ -154,7 +153,6 @@ class TickAttendanceForm(StepForm):
 
     attended_on = day_box("受講した日", initial=timezone.localdate, side=Side.PAST)
     is_excused = forms.BooleanField(label="受講ではなく、免除として登録する（休職中など）", required=False)
-    token = token_field()
 
     def __init__(self, *args: Any, trainees: Sequence[Trainee], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

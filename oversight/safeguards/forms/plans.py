@@ -7,7 +7,7 @@ from django import forms
 
 from nerima_core.common.explicit_answers import yes_or_no
 from nerima_core.organization import modules
-from nerima_core.web.forms import StepForm, text_box, token_field
+from nerima_core.web.forms import StepForm, text_box
 from oversight.safeguards.board.rows import Row
 from oversight.safeguards.forms.base import RowForm, lock_field
 from oversight.safeguards.models import LogReview, SafeguardPlan
@@ -57,7 +57,6 @@ class ReviewForm(RowForm):
 class RecordReviewForm(ReviewForm):
     """A new one."""
 
-    token = token_field()
     has_anomalies = yes_or_no("点検の結果", yes="異常あり", no="異常なし")
     optional_notes = ReviewForm.optional_notes | {"anomalies": "異常があった場合は必須"}
 

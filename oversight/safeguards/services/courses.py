@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Mapping
 from datetime import date
 from typing import Any
-from uuid import UUID
+from uuid import uuid4
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -52,10 +52,10 @@ def _write(course: Course, values: Mapping[str, Any], actor: Actor, action: str)
 
 @transaction.atomic
 def record_attendance(
-    *, ticks: Mapping[Course, Iterable[str]], attended_on: date, is_excused: bool, token: UUID, actor: Actor, on: date
+    *, ticks: Mapping[Course, Iterable[str]], attended_on: date, is_excused: bool, actor: Actor, on: date
 ) -> int:
     """受講の登録: the staff numbers that a department ticks, by course. Gives how many were new."""
-    saved = 0
+    saved, token = 0, uuid4()
     for course, numbers in ticks.items():
         sheet = Sheet(course, token, actor, "record_attendance", on)
         for number in numbers:

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from datetime import date
 from typing import Any
-from uuid import UUID
+from uuid import uuid4
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -14,7 +14,6 @@ from incidents.models import Incident, IncidentStatus
 from nerima_core.common.municipality import localize
 from nerima_core.common.text import name_key
 from nerima_core.history.errors import DomainError
-from nerima_core.history.once import once, sent_before
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 from oversight.safeguards.models import LoggedSystem, LogReview
@@ -24,14 +23,11 @@ FIELDS = ("first_day", "last_day", "reviewed_on", "reviewer", "method", "anomali
 _NO_ANOMALY = {name_key(words) for words in ("なし", "無し", "無", "異常なし", "異常無し", "特になし", "問題なし", "-")}
 
 
-@once()
-def record_log_review(
-    system: LoggedSystem, *, values: Mapping[str, Any], token: UUID, actor: Actor, on: date
-) -> LogReview:
-    """ログの点検の記録; the same `token` again gives the first back."""
+@transaction.atomic
+def record_log_review(system: LoggedSystem, *, values: Mapping[str, Any], actor: Actor, on: date) -> LogReview:
+    """ログの点検の記録."""
     system = locked(system, actor, "record_log_review")
-    there = sent_before(LogReview, token, values)
-    return there or _write(LogReview(system=system, token=token), values, actor, "record_log_review", on)
+    return _write(LogReview(system=system, token=uuid4()), values, actor, "record_log_review", on)
 
 
 @transaction.atomic
@@ -99,11 +95,10 @@ def report_log_incident(review: LogReview, *, actor: Actor, on: date, **report: 
     review = locked(review, actor, "report_log_incident")
     if not review.anomalies:
         raise DomainError("この点検には、異常の記録がありません。先に点検の記録を編集してください。")
-    if (there := standing_incident(review)) and there.token != report["token"]:
+    if standing_incident(review):
         raise DomainError("この異常は、事故として報告済みです。点検の記録から開いてください。")
     incident = report_incident(actor=actor, on=on, **report)
-    if there is None:
-        write(review, {"incident": incident, "dismissal_reason": ""}, actor, "report_log_incident")
+    write(review, {"incident": incident, "dismissal_reason": ""}, actor, "report_log_incident")
     return incident
 
 

@@ -6,7 +6,7 @@ from datetime import date
 from functools import cached_property
 from itertools import combinations
 from typing import Any
-from uuid import UUID
+from uuid import uuid4
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -32,20 +32,20 @@ _SINGLE_POSTS = (DesignationKind.MANAGER, *WARD_POSTS)
 
 
 @transaction.atomic
-def designate_staff(*, lines: Sequence[Line], defaults: Mapping[str, Any], token: UUID, actor: Actor) -> Entered:
+def designate_staff(*, lines: Sequence[Line], defaults: Mapping[str, Any], actor: Actor) -> Entered:
     """名簿への登録. `defaults` (department, kind, work_name, valid_from) hold where a row has no such cell.
 
     Who is designated so already is left as they are. Raises ValidationError with the rows at fault.
     """
     rules.require_action(actor, _ACTION)
     User.objects.select_for_update().earliest("pk")  # two tables at once would not see each other's rows
-    reader = _Reader(defaults, token, actor)
+    reader = _Reader(defaults, actor)
     rows = [row for row in each(lines, reader.read) if row]
     bulk.create_all_as(rows, actor, action=_ACTION)
     notes = [f"{len(lines) - len(rows):,}件は、指定済みのため変更していません。"] if len(rows) < len(lines) else []
     if unknown := list(dict.fromkeys(row.work_name for row in rows if row.work_name and row.work is None)):
         notes.append(f"「{'」「'.join(unknown[:5])}」は、特定個人情報保護評価の対象の事務にない名称です。")
-    return Entered(len(rows), [*notes, *overlap_warnings(rows)])
+    return Entered(len(rows), [*notes, *overlap_warnings(rows)], reader.token)
 
 
 def overlap_warnings(rows: Sequence[Designation]) -> list[str]:
@@ -72,8 +72,8 @@ def overlap_warnings(rows: Sequence[Designation]) -> list[str]:
 class _Reader:
     """Makes the designation of each row, and compares it with the stored ones and the rows above."""
 
-    def __init__(self, defaults: Mapping[str, Any], token: UUID, actor: Actor) -> None:
-        self.defaults, self.token = defaults, token
+    def __init__(self, defaults: Mapping[str, Any], actor: Actor) -> None:
+        self.defaults, self.token = defaults, uuid4()
         self.is_office = not isinstance(actor, User) or rules.may_on_all(actor, _ACTION)
         self.permitted = set(rules.permitted(Department.objects.all(), actor, _ACTION).values_list("pk", flat=True))
         self.works = {name_key(work.name): work for work in AssessedWork.objects.standing()}

@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from datetime import date
 from typing import Any, NamedTuple
+from uuid import UUID
 
 from django.core.exceptions import ValidationError
 
@@ -19,6 +20,7 @@ class Entered(NamedTuple):
 
     saved: int
     notes: list[str]
+    token: UUID  # which the saved rows share
 
 
 def locked(row: Any, actor: Actor, action: str) -> Any:

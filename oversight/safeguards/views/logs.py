@@ -117,6 +117,7 @@ class RecordReviewView(SafeguardFormView):
     queryset = LoggedSystem.objects.all()
     form_class = RecordReviewForm
     service = services.record_log_review
+    creates = True
     heading, submit_label = "{object}のログの点検", "登録"
     opens_result = True
 
@@ -161,6 +162,7 @@ class ReportIncidentView(ReviewFormView):
     form_class = ReportIncidentForm
     form_takes = {"actor": "user"}
     service = services.report_log_incident
+    creates = True
     template_name = "incidents/report_incident.html"
     heading, submit_label = "ログの異常からの事故の報告", "報告"
     opens_result, success_message = True, "事故を報告しました。"

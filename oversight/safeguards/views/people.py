@@ -126,8 +126,8 @@ class DesignateView(YearMixin, SafeguardFormView):
         if not (is_fresh or is_asking):
             return super().form_valid(form)
         with refusals_in(form), transaction.atomic():
-            notes = self.perform(form).notes
-            rows = list(Designation.objects.filter(token=form.cleaned_data["token"]).select_related("department"))
+            _, notes, token = self.perform(form)
+            rows = list(Designation.objects.filter(token=token).select_related("department"))
             transaction.set_rollback(True)
         if form.errors:
             return self.form_invalid(form)

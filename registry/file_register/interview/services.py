@@ -3,13 +3,11 @@
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 from typing import Any
-from uuid import UUID, uuid4
 
 from django.db import transaction
 from django.utils import timezone
 
 from nerima_core.common.wareki import BLANK, PartialDate
-from nerima_core.history.once import once
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
@@ -44,15 +42,15 @@ def may_change(actor: Actor, version: Version) -> bool:
     return not version.ends_on and rules.may_on(actor, f"{verb}_{kind_of(version).code}", version)
 
 
-@once()
+@transaction.atomic
 def start_file(
-    *, department: Department, values: Mapping[str, Any], used_by: Sequence[Activity], token: UUID, actor: Actor
+    *, department: Department, values: Mapping[str, Any], used_by: Sequence[Activity], actor: Actor
 ) -> PersonalFileVersion:
-    """A file's draft, with what its first 業務 says where `values` are silent. The same `token` gives it back."""
+    """A file's draft, with what its first 業務 says where `values` are silent."""
     given = _with_kind(values)
     for activity in current(ActivityVersion.objects.filter(activity__in=used_by[:1]), "activity_id"):
         given = facts_of(activity) | {name: value for name, value in given.items() if value not in ("", None)}
-    file = files.create_personal_file(department=department, values=given, activities=used_by, token=token, actor=actor)
+    file = files.create_personal_file(department=department, values=given, activities=used_by, actor=actor)
     _count(file, given.get("persons", ""), actor)
     return file
 
@@ -215,8 +213,6 @@ def _keep(activity: ActivityVersion, keeping: str, actor: Actor) -> None:
     elif is_searchable and not used:
         name = activity.name.removesuffix("業務").removesuffix("事務").removesuffix("に関する")[:190]
         values = {"name": f"{name}ファイル", "keeping": keeping, "held_from": _coming_start(activity)}
-        start_file(
-            department=activity.department, values=values, used_by=[activity.activity], token=uuid4(), actor=actor
-        )
+        start_file(department=activity.department, values=values, used_by=[activity.activity], actor=actor)
     elif is_searchable and own and keeping_of(own[0]) != keeping:
         _save(own[0], {"keeping": keeping}, own[0].lock, actor)

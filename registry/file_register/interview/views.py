@@ -66,6 +66,8 @@ class CreateActivityView(QuestionsView):
     form_class: Any = CreateActivityForm
     form_takes = {"actor": "user"}
     service: Any = create_activity
+    creates = True
+    draft_name = "name"
 
     def get_initial(self) -> dict[str, Any]:
         given = ("name", "department", "activities", "activity")
@@ -82,12 +84,12 @@ class CreateActivityView(QuestionsView):
         if self.kind is FILE:
             form.fields["activity"] = forms.activity_field(self.user)
         self.blocks = forms.ask(form, self.kind.model(), self.kind.pages[0].questions, is_strict=self.is_strict)
-        forms.narrow(form, self.blocks, "department", "token")
+        forms.narrow(form, self.blocks, "department")
         return form
 
     def perform(self, form: BaseForm) -> Version:
         given = form.cleaned_data
-        return self.call_service(department=given["department"], values=given, token=given["token"])
+        return self.call_service(department=given["department"], values=given)
 
     def get_next_url(self, result: Version) -> str:
         return paused(self.request) or Step(result, self.kind.pages[1]).url
@@ -109,7 +111,7 @@ class CreatePersonalFileView(CreateActivityView):
     def perform(self, form: BaseForm) -> Version:
         given = form.cleaned_data
         used_by = [*([given["activity"].activity] if given.get("activity") else []), *given.get("activities", [])]
-        return self.call_service(department=given["department"], values=given, used_by=used_by, token=given["token"])
+        return self.call_service(department=given["department"], values=given, used_by=used_by)
 
 
 class VersionView(QuestionsView):

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 from typing import Any
-from uuid import UUID
+from uuid import uuid4
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -10,7 +10,6 @@ from django.db.models import Q
 from django.utils import timezone
 
 from nerima_core.history.errors import DomainError
-from nerima_core.history.once import once
 from nerima_core.history.writing import Actor, Write
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
@@ -34,27 +33,23 @@ EDITABLE = [
 COPIED = [*EDITABLE, "custom_values"]  # what a version takes from the one before it
 
 
-@once()
+@transaction.atomic
 def create_personal_file(
     *,
     department: Department,
     values: dict[str, Any],
-    token: UUID,
     actor: Actor,
     activities: Iterable[Activity] = (),
     source_note: str = "",
 ) -> PersonalFileVersion:
     """個人情報ファイルの起案: a file and its first draft, for the businesses `activities`.
 
-    Items of the 単票 that `values` leaves out start with what the department and the ward's policy of today say. The
-    same `token` again gives the first one back. It is filed with that business which is not registered yet.
+    Items of the 単票 that `values` leaves out start with what the department and the ward's policy of today say.
+    It is filed with that business which is not registered yet.
     Raises NotPermitted, ValidationError.
     """
     rules.require(actor, "create_personal_file", department)
-    existing = PersonalFileVersion.objects.filter(file__token=token).order_by("pk").first()
-    if existing is not None:
-        return existing
-    file = PersonalFile(token=token)
+    file = PersonalFile(token=uuid4())
     file.store_as(actor, action="create_personal_file")
     filled = starting_values(department, timezone.localdate()) | only_editable(values)
     version = PersonalFileVersion(file=file, department=department, source_note=source_note, **filled)

@@ -7,9 +7,7 @@ import uuid
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from datetime import date
-from functools import partial
 from typing import Any
-from uuid import UUID
 
 from django.db import transaction
 
@@ -45,8 +43,6 @@ class DemoWard:
 
 # What the apps above add to a demo ward (`register_part`).
 _PARTS: list[Callable[[DemoWard], None]] = []
-# Tokens follow from the ward and the key, so that two loadings give the same ones.
-_TOKENS = uuid.UUID("6d9f0f6c-5b53-4c1e-9a6e-2f1f4f4f4c1a")
 
 
 class DatabaseFilled(DomainError):
@@ -75,11 +71,11 @@ def load_ward(ward: str) -> None:
         seed_layouts(SYSTEM)
         departments = load_organization(data)
         activities = {item["key"]: _load_activity(item, departments, data) for item in data["activities"]}
-        load_files(data, departments, activities, partial(_token, data))
+        load_files(data, departments, activities)
         load_criteria(data)
         load_retention(data)
-        load_partners(data, partial(_token, data))
-        known = Known(departments, activities, PaperLoader(ward, data, partial(_token, data)))
+        load_partners(data)
+        known = Known(departments, activities, PaperLoader(ward, data))
         loaded: dict[str, Proposal] = {}
         for item in data["proposals"]:
             loaded[item["key"]] = _load_proposal(item, known, loaded, data)
@@ -87,7 +83,7 @@ def load_ward(ward: str) -> None:
             businesses = load_samples(samples, departments)
             load_sample_files(samples, businesses)
             load_records(samples, businesses)
-            load_survey(samples, departments, partial(_token, data))
+            load_survey(samples, departments)
         for load in _PARTS:
             load(DemoWard(ward, data, departments, loaded))
 
@@ -107,7 +103,6 @@ def _load_activity(
     version = registry.create_activity(
         department=departments[item["department"]],
         values=dict(item),
-        token=_token(data, "activity", item),
         actor=SYSTEM,
         source_note=source_note(item, data["sources"], field_labels(ActivityVersion)),
     )
@@ -147,7 +142,6 @@ def _begin_file(item: Mapping[str, Any], known: Known, data: Mapping[str, Any]) 
     return drafting.create_proposal(
         title=item["title"],
         department=known.departments[item["department"]],
-        token=_token(data, "proposal", item),
         actor=SYSTEM,
         source_note=_note(item, data),
     )
@@ -158,7 +152,6 @@ def _begin_change(item: Mapping[str, Any], changed: RecordVersion, data: Mapping
         changed,
         title=item["title"],
         reason=item["reason"],
-        token=_token(data, "proposal", item),
         actor=SYSTEM,
         source_note=_note(item, data),
     )
@@ -178,7 +171,6 @@ def _add_sheets(
         proposal,
         kind=kind,
         activities=[known.activities[key] for key in item["activities"]],
-        token=_token(data, "records", item),
         actor=SYSTEM,
     )
 
@@ -205,11 +197,11 @@ def load_retention(data: Mapping[str, Any]) -> None:
         documents.add_retention(name=item["name"], years=item["years"], actor=SYSTEM, source_note=note)
 
 
-def load_partners(data: Mapping[str, Any], token: Callable[[str, Mapping[str, Any]], UUID]) -> None:
+def load_partners(data: Mapping[str, Any]) -> None:
     """相手方の台帳: the partners of the papers."""
     for item in data["partners"]:
         note = source_note(item, data["sources"], field_labels(Partner))
-        partners.create_partner(values=item, token=token("partner", item), actor=SYSTEM, source_note=note)
+        partners.create_partner(values=item, actor=SYSTEM, source_note=note)
 
 
 def _fill(records: list[RecordVersion], kind: RecordKind, values: Mapping[str, Any], blanks: Mapping[str, str]) -> None:
@@ -227,7 +219,3 @@ def _carry_to_acceptance(proposal: Proposal, *, on: date) -> None:
         if isinstance(record, OUT_OF_PURPOSE.model):
             steps.confirm_provision(record, actor=SYSTEM)
     settling.accept_proposal(proposal, actor=SYSTEM)
-
-
-def _token(data: Mapping[str, Any], kind: str, item: Mapping[str, Any]) -> uuid.UUID:
-    return uuid.uuid5(_TOKENS, f"{data['ward']['name']}/{kind}/{item['key']}")

@@ -1,11 +1,10 @@
 """見本の区の資料: the papers of the sources in their exact words, from fixtures/demo/papers/."""
 
 import json
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from datetime import date
 from pathlib import Path
 from typing import Any
-from uuid import UUID
 
 from django.conf import settings
 from django.utils import timezone
@@ -16,17 +15,16 @@ from nerima_core.printing.models import SheetLayout
 from registry.records.models import Paper, PaperSection, Proposal
 from registry.records.papers.services import paper_parts, papers
 
-Token = Callable[[str, Mapping[str, Any]], UUID]
 _LABELS = field_labels(Paper) | field_labels(PaperSection)
 
 
 class PaperLoader:
     """資料の取込み: the papers of one demo ward, each into its file while that is a draft."""
 
-    def __init__(self, ward: str, data: Mapping[str, Any], token: Token) -> None:
+    def __init__(self, ward: str, data: Mapping[str, Any]) -> None:
         path = Path(settings.BASE_DIR) / "fixtures" / "demo" / "papers" / f"{ward}.json"
         self.items = json.loads(path.read_text(encoding="utf-8"))
-        self.sources, self.token = data["sources"], token
+        self.sources = data["sources"]
 
     def load(self, proposal: Proposal, key: str) -> None:
         """Write the papers of the file `key`."""
@@ -42,7 +40,6 @@ class PaperLoader:
             proposal,
             layout=layout,
             made_on=made_on,
-            token=self.token("paper", item),
             actor=SYSTEM,
             source_note=source_note(item, self.sources, _LABELS),
         )

@@ -4,10 +4,9 @@ So the uses and provisions that the split needs are made here and marked as samp
 they give the totals of the source (domain §1.10).
 """
 
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from datetime import date
 from typing import Any
-from uuid import UUID
 
 from django.utils import timezone
 
@@ -24,22 +23,19 @@ from registry.records.sheets.kinds import KINDS, OUT_OF_PURPOSE, kind_of
 from registry.records.surveys.services import answering, surveying
 from registry.records.surveys.services.answering import Answer
 
-Token = Callable[[str, Mapping[str, Any]], UUID]
 
-
-def load_survey(samples: Mapping[str, Any], departments: Mapping[str, Department], token: Token) -> None:
+def load_survey(samples: Mapping[str, Any], departments: Mapping[str, Department]) -> None:
     """The survey of a demo ward with the records that it asks about, through the same services as everybody's."""
     item = samples.get("survey")
     if item is None:
         return
     for file in item["files"]:
-        _load_file(file, item, departments, token)
+        _load_file(file, item, departments)
     policy = SurveyPolicy(**item["policy"])
     policy.store_as(SYSTEM, action="edit_reference")
     survey = surveying.open_survey(
         year=item["fiscal_year"],
         due_on=date.fromisoformat(item["due_on"]),
-        token=token("survey", {"key": str(item["fiscal_year"])}),
         actor=SYSTEM,
         on=date.fromisoformat(item["opened_on"]),
         source_note=item["note"],
@@ -51,24 +47,20 @@ def load_survey(samples: Mapping[str, Any], departments: Mapping[str, Department
         read_notice(notice, actor=notice.user, at=timezone.now())
 
 
-def _load_file(
-    file: Mapping[str, Any], item: Mapping[str, Any], departments: Mapping[str, Department], token: Token
-) -> None:
+def _load_file(file: Mapping[str, Any], item: Mapping[str, Any], departments: Mapping[str, Department]) -> None:
     department = departments[file["department"]]
     proposal = drafting.create_proposal(
         title=f"{MARK}{department.name}の目的外利用・外部提供",
         department=department,
-        token=token("survey-file", file),
         actor=SYSTEM,
         source_note=f"{SAMPLE}：件名を含むすべての項目。状況調査の内訳として作成したもの",
     )
-    for number, record in enumerate(file["records"]):
+    for record in file["records"]:
         kind = KINDS[record["kind"]]
         (sheet,) = drafting.add_records(
             proposal,
             kind=kind,
             activities=[_business(record["activity"])],
-            token=token("survey-record", {"key": f"{file['key']}-{number}"}),
             actor=SYSTEM,
         )
         values = _values(record, item, departments) | {"department_name": sheet.department_name}

@@ -10,7 +10,7 @@ from django.utils import timezone
 from django.utils.html import format_html
 
 from nerima_core.common.wareki import PartialDate, format_date
-from nerima_core.web.forms import day_box, text_box, token_field
+from nerima_core.web.forms import day_box, text_box
 from nerima_core.web.interview import CHIPS
 from registry.activities.coming import Plan
 from registry.activities.plans.menu import plan_url
@@ -138,7 +138,6 @@ class ChangeForm(CellForm):
             for name in fields.keys() & _STARTS:
                 self.form[name].help_text = link
         fields["reason"] = text_box("変更の理由", rows=2)
-        fields["token"] = token_field()
 
     def _ask_day_in_period(self, day: date | None) -> None:
         """A start that is still to come stays in its field."""

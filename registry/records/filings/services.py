@@ -3,11 +3,9 @@
 from collections.abc import Iterable
 from datetime import date
 from typing import cast
-from uuid import UUID
 
 from django.db import transaction
 
-from nerima_core.history.once import once
 from nerima_core.history.writing import Actor
 from nerima_core.organization.locks import locked
 from registry.activities.cells.guards import version_to_change
@@ -64,14 +62,12 @@ def reply_to_comment(proposal: Proposal, *, comment: int, reply: str, actor: Act
     return cast(ReviewComment, told)
 
 
-@once()
+@transaction.atomic
 def revise_cell(
-    record: RecordVersion, *, page: PageArguments, starts_on: date | None, reason: str, token: UUID, actor: Actor
+    record: RecordVersion, *, page: PageArguments, starts_on: date | None, reason: str, actor: Actor
 ) -> Proposal:
     """Begin a 変更 and save its first cell, or neither. Raises StaleEdit, OtherVersion, and as `revise_record`."""
     record = locked_record(record, actor, "revise_record")
-    if existing := Proposal.objects.filter(token=token).first():
-        return existing
     retyped = page["values"].keys() - START_FIELDS - set(CATEGORIES)
     base = version_to_change(
         record,
@@ -80,7 +76,7 @@ def revise_cell(
         read_cell=lambda version: [getattr(version, name) for name in retyped],
     )
     title = change_title(base)
-    proposal = revise_record(record, title=title, reason=reason, token=token, actor=actor, starts_on=starts_on)
+    proposal = revise_record(record, title=title, reason=reason, actor=actor, starts_on=starts_on)
     draft = proposal.records()[0]
     on_draft = page.copy()
     on_draft["lock"] = draft.lock

@@ -1,6 +1,5 @@
 """Forms for migrated records: the form of the record's kind, with fewer fields required."""
 
-import uuid
 from collections.abc import Iterable
 from functools import cache
 from typing import Any
@@ -52,7 +51,7 @@ class _PartialRecordForm(RecordForm):
 
     def values(self) -> dict[str, Any]:
         """The service's `values`; a chosen 類型 as the figures that the sheet prints."""
-        values = {name: value for name, value in self.cleaned_data.items() if name not in {"lock", "token"}}
+        values = {name: value for name, value in self.cleaned_data.items() if name != "lock"}
         if criterion := values.pop("criterion", None):
             values |= {"criterion_article": criterion.article, "criterion_type": criterion.number}
         return values
@@ -66,7 +65,6 @@ class MigrateRecordForm(_PartialRecordForm):
         kind, self.book = kind_of(self.instance), BusinessBook()
         departments = Department.objects.sections().as_of(timezone.localdate()).select_related("parent")
         self.fields |= {
-            "token": forms.UUIDField(label="送信票", widget=forms.HiddenInput, initial=uuid.uuid4),
             "business": self._business_field("目的外利用する業務" if kind is OUT_OF_PURPOSE else "業務"),
             "department": forms.ModelChoiceField(departments, label="所管課", empty_label="選択してください"),
             "start": _date("開始年月日", "例：R3.4.1、平成12年4月", required=True),

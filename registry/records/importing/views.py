@@ -28,6 +28,7 @@ _BATCH = 500
 
 class MigrateRecordView(ServiceFormView):
     service = migrating.migrate_record
+    creates = True
     explanation = (
         "これまでの台帳にある記録票を、承認の手続を経ずに当時の日付で登録します。"
         "空欄のままの項目は、後から所管課が追加入力できます。"
@@ -50,7 +51,7 @@ class MigrateRecordView(ServiceFormView):
         return {"instance": self.kwargs["kind"].model(proposal=Proposal())}
 
     def perform(self, form: Any) -> Any:
-        return self.call_service(kind=self.kwargs["kind"], values=form.values(), token=form.cleaned_data["token"])
+        return self.call_service(kind=self.kwargs["kind"], values=form.values())
 
 
 class CompleteRecordView(RecordFormView):

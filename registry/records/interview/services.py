@@ -2,13 +2,11 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 from copy import copy
-from uuid import UUID, uuid4
 
 from django.db import transaction
 from django.db.models import TextField
 
 from nerima_core.common.wareki import PartialDate
-from nerima_core.history.once import once
 from nerima_core.history.writing import Actor
 from nerima_core.organization.locks import locked
 from registry.records.interview import stored
@@ -32,23 +30,23 @@ from registry.records.sheets.kinds import RecordKind, kind_of
 Answers = Mapping[Question, list[str]]
 
 
-@once()
-def start_interview(plan: Plan, *, title: str, purpose: str, token: UUID, actor: Actor) -> Proposal:
-    """The draft, with the answers of its first page. The same `token` again gives it back as it is."""
-    proposal = start_proposal(plan, title=title, token=token, actor=actor)
-    for first in [one for one in proposal.records()[:1] if not one.lock]:
-        asked = pages_of(first)[0].questions
-        answer_questions(first, questions=asked, values={"purpose": purpose}, answers={}, lock=0, actor=actor)
+@transaction.atomic
+def start_interview(plan: Plan, *, title: str, purpose: str, actor: Actor) -> Proposal:
+    """The draft, with the answers of its first page."""
+    proposal = start_proposal(plan, title=title, actor=actor)
+    first = proposal.records()[0]
+    asked = pages_of(first)[0].questions
+    answer_questions(first, questions=asked, values={"purpose": purpose}, answers={}, lock=first.lock, actor=actor)
     return proposal
 
 
 @transaction.atomic
-def add_missing_sheet(proposal: Proposal, *, kind: RecordKind, token: UUID, actor: Actor) -> RecordVersion:
+def add_missing_sheet(proposal: Proposal, *, kind: RecordKind, actor: Actor) -> RecordVersion:
     """The sheet that another one calls for, with all that this one has answered. One that is there is given back."""
     records = [one for one in locked(proposal, actor, "add_record").records() if not one.is_end]
     if added := next((one for one in records if kind_of(one) is kind), None):
         return added
-    (record,) = drafting.add_records(proposal, kind=kind, activities=[], token=token, actor=actor)
+    (record,) = drafting.add_records(proposal, kind=kind, activities=[], actor=actor)
     if not (source := next((one for one in records if kind in called_for(one)), None)):
         return record
     values = {"subject": contract_title(proposal.title)} | carried_values(record, source)
@@ -155,7 +153,7 @@ def _serve_called_sheet(kind: RecordKind, before: RecordVersion, saved: RecordVe
     """Add it once, so that it can be removed. Its gaps then take later answers, which it would ask in other words."""
     records = saved.proposal.records()
     if kind not in chosen_for(before) and is_missing(kind, saved, records):
-        add_missing_sheet(saved.proposal, kind=kind, token=uuid4(), actor=actor)
+        add_missing_sheet(saved.proposal, kind=kind, actor=actor)
     else:
         for other, values in _new_gaps(kind, before, saved, records):
             _save(other, values, {}, other.lock, actor)

@@ -4,9 +4,7 @@ from collections.abc import Sequence
 from copy import copy
 from functools import partial
 from typing import cast
-from uuid import UUID, uuid4, uuid5
 
-from django.contrib import messages
 from django.http import HttpResponse
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
@@ -21,6 +19,7 @@ from nerima_core.web import menu_counts
 from nerima_core.web.interview import find_page, goes_on, next_url, paused
 from nerima_core.web.new_sections import NewSections, adds_sections
 from nerima_core.web.refusals import refusals_in
+from nerima_core.web.second_presses import create_once
 from nerima_core.web.side_effects import side_effects_as_message
 from registry.activities.models import ActivityVersion
 from registry.records.interview import services
@@ -33,7 +32,6 @@ from registry.records.interview.steps import Step, applies, resume_url, steps_of
 from registry.records.interview.warnings import warn_of_sentences, warn_of_spare_sheets
 from registry.records.models import Partner, Proposal, RecordVersion
 from registry.records.planning.forms import INTENTIONS, OwnActivityField
-from registry.records.planning.services.planning import started_with
 from registry.records.planning.views import procedures
 from registry.records.proposals.progress import hand_on_url
 from registry.records.proposals.services.copying import files_to_copy
@@ -44,7 +42,7 @@ from registry.records.sheets.kinds import KINDS, RecordKind, kind_of
 from registry.records.sheets.stale import in_words_of
 from registry.records.sheets.views.closing import answer_closed
 
-STARTED = "started"  # in the query of the second page; the draft's token follows from it, so Back creates no second one
+STARTED = "started"  # in the query of the second page
 _EARLIER = 3
 _WITH_EXAMPLES = ("purpose", "work", "items", "provided_items", "ground_reason")
 
@@ -56,12 +54,12 @@ def find_procedures(request: SignedInRequest) -> HttpResponse:
     if not is_started and (request.method == "POST" or request.GET.keys() - {"kind", "ticked"}):
         return procedures.find_procedures(request)
     if "kind" in request.GET and not is_started:  # the link that was followed has answered the first page
-        return go_to(request, request.path + url_with(request.GET, started=uuid4()))
+        return go_to(request, request.path + url_with(request.GET, started=1))
     form = IntentionForm(request.GET if is_started else None)
     if form.is_valid():
         kinds = [KINDS[code] for code in INTENTIONS if code in form.cleaned_data["kind"]]
         return _ask_business(request, kinds) if kinds else go_to(request, "create_activity")
-    context = {"form": form, "options": options(), "ticked": request.GET.getlist("ticked"), "token": uuid4()}
+    context = {"form": form, "options": options(), "ticked": request.GET.getlist("ticked")}
     context["asks_numbers"] = rules.may(request.user, "register_assessed_work")
     context["earlier"] = files_to_copy(request.user).exclude(form_date=None).order_by("-form_date")[:_EARLIER]
     return answer_form(request, "records/interview_start.html", context, invalid=is_started)
@@ -74,18 +72,12 @@ def _ask_business(request: SignedInRequest, kinds: Sequence[RecordKind], section
     if NEW_ACTIVITY in request.GET.getlist("kind"):
         form.initial["activity"] = OwnActivityField.NEW
     if form.is_valid():
-        # The form has a token of its own only once it has asked whether other answers are a second proposal.
-        token = uuid5(UUID(int=request.user.pk), request.GET.urlencode() + request.POST.get("token", ""))
         plan, given = form.plan(), form.cleaned_data
+        title = given["title"] or plan.title
+        start = partial(services.start_interview, plan, title=title, purpose=given["purpose"], actor=request.user)
         with refusals_in(form):
-            is_repeated = started_with(token, request.user)
-            proposal = services.start_interview(
-                plan, title=given["title"] or plan.title, purpose=given["purpose"], token=token, actor=request.user
-            )
-            if is_repeated:
-                messages.warning(request, "案件は作成済みです。回答は、「業務と目的」の画面で修正してください。")
-            else:
-                warn_of_duplicates(request, [], proposal.records())
+            proposal = create_once(request, start, draft_name="title")
+            warn_of_duplicates(request, [], proposal.records())
             return go_to(request, paused(request) or resume_url(request.user, proposal))
     kinds = form.kinds
     steps = steps_of([kind.model(proposal=Proposal()) for kind in kinds])

@@ -16,7 +16,6 @@ from nerima_core.web.new_sections import may_add
 from registry.activities.models import ActivityVersion
 from registry.records.models import ProvisionVersion
 from registry.records.planning.procedures import PERSONS, UNKNOWN, Plan, band_for
-from registry.records.proposals.forms.proposals import TokenForm
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
 
 INTENTIONS = {
@@ -233,7 +232,7 @@ class QuestionsForm(WardForm):
         )
 
 
-class StartProposalForm(TokenForm):
+class StartProposalForm(WardForm):
     """The proposal that the answers call for."""
 
     title = forms.CharField(label="件名", max_length=200)

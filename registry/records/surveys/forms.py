@@ -17,7 +17,6 @@ from nerima_core.common.wareki import format_date
 from nerima_core.web.forms import ECHO, StepForm, day_box, text_box
 from registry.records.models import Survey, SurveyRow, SurveySheet
 from registry.records.models.surveys import MOST_PERSONS, MOST_TIMES
-from registry.records.proposals.forms.proposals import TokenForm
 from registry.records.surveys import surveys
 from registry.records.surveys.services.answering import ANSWERED, Answer, Limits, StaleAnswers, faults
 
@@ -61,7 +60,7 @@ class CountField(forms.IntegerField):
         return super().to_python(text.removesuffix(self.unit).replace(",", "").strip())
 
 
-class OpenSurveyForm(TokenForm):
+class OpenSurveyForm(WardForm):
     """状況調査の開始."""
 
     year = forms.TypedChoiceField(label="年度", coerce=int)

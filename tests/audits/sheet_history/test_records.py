@@ -36,7 +36,7 @@ from tests.organization.factories import person
 from tests.organization.one_officer import choose_one_officer
 from tests.records import contracts
 from tests.records.contracts import approve_as_shown
-from tests.records.factories import CONFIRMED, UNDER_THE_ACT, VALUES, migrated, the_record, token
+from tests.records.factories import CONFIRMED, UNDER_THE_ACT, VALUES, migrated, the_record
 from tests.registry.factories import registered_activity
 
 CREATED = ("作成", "起案者")
@@ -80,8 +80,8 @@ def edit(record, actor, **values):
 
 def drafted(ward, kind=LINKAGE, **values):
     """It is saved in two parts, as by the interview's pages."""
-    proposal = drafting.create_proposal(title="最初の案件", department=ward.department, token=token(), actor=ward.clerk)
-    (record,) = drafting.add_records(proposal, kind=kind, activities=[], token=token(), actor=ward.clerk)
+    proposal = drafting.create_proposal(title="最初の案件", department=ward.department, actor=ward.clerk)
+    (record,) = drafting.add_records(proposal, kind=kind, activities=[], actor=ward.clerk)
     if kind is OUT_OF_PURPOSE:
         values["providing_department"] = ward.other
     edit(record, ward.clerk, purpose="書きかけ")
@@ -101,7 +101,7 @@ def accept(ward, record, route=Route.NOTIFICATION):
 
 def change(ward, record, **values):
     proposal = amending.revise_record(
-        record, title="変更の案件", reason="法改正のため", token=token(), actor=ward.colleague, starts_on=CHANGE_DAY
+        record, title="変更の案件", reason="法改正のため", actor=ward.colleague, starts_on=CHANGE_DAY
     )
     return edit(the_record(proposal), ward.colleague, **values)
 
@@ -213,7 +213,7 @@ def test_the_day_of_a_change_is_not_a_rewritten_start(ward, travel, code):
 
 def test_a_reply_and_a_comment_that_the_same_save_settled_on_another_sheet(ward):
     record = drafted(ward, linked_until="R20.3.31")
-    (other,) = drafting.add_records(record.proposal, kind=LINKAGE, activities=[], token=token(), actor=ward.clerk)
+    (other,) = drafting.add_records(record.proposal, kind=LINKAGE, activities=[], actor=ward.clerk)
     edit(
         other,
         ward.clerk,

@@ -141,7 +141,7 @@ def test_a_black_box_leaves_without_the_text_under_it(purpose, meeting, office, 
 )
 def test_a_paper_with_a_finding_is_distributed_as_its_copy_without_a_step(name, said, gone, meeting, office):
     client = Visitor(office).client
-    values = {"item": told(meeting).pk, "token": "0" * 32, "file": SimpleUploadedFile(name, outside(name))}
+    values = {"item": told(meeting).pk, "file": SimpleUploadedFile(name, outside(name))}
     added = client.post(reverse("add_meeting_paper", args=[meeting.pk]), values)
     page = html.fromstring(client.get(added["Location"]).text)
     assert said in page.xpath("string(//td[.//a[contains(., '検査の結果')]])")

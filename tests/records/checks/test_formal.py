@@ -17,7 +17,7 @@ from registry.records.sheets.kinds import OUT_OF_PURPOSE, PROVISION
 from tests.organization.factories import person
 from tests.printing.papers import fold
 from tests.records.checks.passages import excerpts
-from tests.records.factories import UNDER_THE_ACT, draft, edited, section, the_record, token
+from tests.records.factories import UNDER_THE_ACT, draft, edited, section, the_record
 from tests.records.paper_factories import TEXTS, paper_draft
 from tests.registry.factories import registered_activity
 from tests.writes import refused, rolled_back
@@ -52,7 +52,7 @@ def test_a_box_left_empty_is_named_as_the_step_names_it():
 def test_a_file_without_a_sheet_says_so():
     department = section("収納課")
     clerk = person(Role.CLERK, department)
-    proposal = drafting.create_proposal(title="空の案件", department=department, token=token(), actor=clerk)
+    proposal = drafting.create_proposal(title="空の案件", department=department, actor=clerk)
     assert lines(proposal, "F1") == ["記録票が1枚もありません。"]
 
 

@@ -18,9 +18,9 @@ WINNER = "落札した事業者"
 
 
 @transaction.atomic
-def award(record, values, token, day, *, actor):
+def award(record, values, day, *, actor):
     """Draft, approve and accept the change. Before the Act it then waits for the council."""
-    proposal = draft_change(record, lambda change: values, token, actor=actor)
+    proposal = draft_change(record, lambda change: values, actor=actor)
     proposal = steps.approve_proposal(steps.request_approval(proposal, actor=SYSTEM), actor=SYSTEM)
     notified = [sheet for sheet in proposal.records() if Route.NOTIFICATION in offered_routes(sheet, day)]
     return settling.accept_proposal(proposal, routes=dict.fromkeys(notified, Route.NOTIFICATION), actor=SYSTEM)
@@ -33,9 +33,7 @@ def change_company(ward, record):
     values |= period(ward, OUTSOURCING, is_change=True)
     # The editor sends the former company's rows along.
     subcontracts = [*record.subcontracts, {"name": "見本運送", "work": name, "permitted_on": ""}]
-    return partial(
-        award, record, values | {"partner_name": name, "subcontracts": subcontracts}, ward.token(), ward.today
-    )
+    return partial(award, record, values | {"partner_name": name, "subcontracts": subcontracts}, ward.today)
 
 
 @step(
@@ -49,6 +47,4 @@ def change_company(ward, record):
 def inspect_company(ward, record):
     values = {"kind": "inspection", "on": ward.today, "by_whom": "係長", "text": record.partner_name}
     values["checks"] = [{"item": record.partner_name, "result": "unmet", "note": "見本"}]
-    return partial(
-        supervision.add_supervision, record, values=values | {"contract_version": record}, token=ward.token()
-    )
+    return partial(supervision.add_supervision, record, values=values | {"contract_version": record})

@@ -45,9 +45,7 @@ def create_meeting(ward, _):
     day = ward.day(0, 0, 0, 1, 7)
     forms = {"untimed": {}, "timed": {"starts_at": OPENS}, "written": {"replies_due_on": day}}
     values = forms[ward.one_of(*forms, "timed")]
-    return partial(
-        meetings.create_meeting, body=ward.term.body, term=ward.term, held_on=day, token=ward.token(), **values
-    )
+    return partial(meetings.create_meeting, body=ward.term.body, term=ward.term, held_on=day, **values)
 
 
 def edit(meeting, **values):

@@ -115,8 +115,8 @@ change_before("files", files.revise_personal_file, files.edit_personal_file, "ab
 
 
 @transaction.atomic
-def draft_before(record, *, values, on, token, actor):
-    proposal = amending.revise_record(record, title="変更", reason=REASON, token=token, actor=actor, starts_on=on)
+def draft_before(record, *, values, on, actor):
+    proposal = amending.revise_record(record, title="変更", reason=REASON, actor=actor, starts_on=on)
     (change,) = proposal.records()
     drafting.edit_record(change, values=values, lock=change.lock, actor=actor)
     return proposal
@@ -125,4 +125,4 @@ def draft_before(record, *, values, on, token, actor):
 @step("records", action="revise_record", when=is_followed, weight=3, undo=WITHDRAW, after=["accept_proposal"])
 def change_record_before(ward, record):
     values = {"purpose": ward.word(OWN_WORDS)}
-    return partial(draft_before, record, values=values, on=ward.day(1, 3, 7), token=ward.token())
+    return partial(draft_before, record, values=values, on=ward.day(1, 3, 7))

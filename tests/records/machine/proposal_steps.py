@@ -63,18 +63,18 @@ def sheet(ward, activity, kind=None):
 
 
 @transaction.atomic
-def add_sheets(proposal, activity, sheets, token, *, actor):
+def add_sheets(proposal, activity, sheets, *, actor):
     for kind, values in sheets:
-        (record,) = drafting.add_records(proposal, kind=kind, activities=[activity], token=token(), actor=actor)
+        (record,) = drafting.add_records(proposal, kind=kind, activities=[activity], actor=actor)
         drafting.edit_record(record, values=values, lock=record.lock, actor=actor)
     return record
 
 
 @transaction.atomic
-def draft(activity, sheets, token, *, actor):
+def draft(activity, sheets, *, actor):
     title = f"{activity.name}の案件"
-    proposal = drafting.create_proposal(title=title, department=activity.department, token=token(), actor=actor)
-    add_sheets(proposal, activity, sheets, token, actor=actor)
+    proposal = drafting.create_proposal(title=title, department=activity.department, actor=actor)
+    add_sheets(proposal, activity, sheets, actor=actor)
     return proposal
 
 
@@ -85,14 +85,14 @@ def has_room(rows, activity):
 
 @step("activities", when=has_room, asked=department, weight=4, undo=WITHDRAW, after=["withdraw_proposal"])
 def create_proposal(ward, activity):
-    return partial(draft, activity, [sheet(ward, activity) for _ in range(ward.one_of(1, 1, 2))], ward.token)
+    return partial(draft, activity, [sheet(ward, activity) for _ in range(ward.one_of(1, 1, 2))])
 
 
 @step("proposals", undo=lambda proposal, record: partial(drafting.remove_record, record), after=DRAFTED)
 def add_record(ward, proposal):
     own = [one for one in ward.rows.activities if one.department_id == proposal.department_id]
     activity = ward.one_of(*own or ward.rows.activities)
-    return partial(add_sheets, proposal, activity, [sheet(ward, activity)], ward.token)
+    return partial(add_sheets, proposal, activity, [sheet(ward, activity)])
 
 
 def new_words(ward, record):
@@ -129,7 +129,7 @@ plain(
 
 @step("proposals", weight=0.7, after=DRAFTED)
 def create_paper(ward, proposal):
-    return partial(papers.create_paper, proposal, layout=layout(), token=ward.token())
+    return partial(papers.create_paper, proposal, layout=layout())
 
 
 @step("papers", when=lambda rows, paper: not paper.is_removed, after=["create_paper"])
@@ -280,7 +280,7 @@ def migration(ward, activity, kind):
         values |= {"providing_business": business(other), "providing_department": other.department}
     else:
         values["partner_name"] = ward.one_of(*ward.rows.partners).name
-    return partial(migrating.migrate_record, kind=kind, values=values, token=ward.token())
+    return partial(migrating.migrate_record, kind=kind, values=values)
 
 
 @step("activities", when=goes_on, weight=0.7, undo=by(reversals.undo_migration, result))
@@ -292,8 +292,8 @@ plain(reversals.undo_migration, "records", weight=0.2)
 
 
 @transaction.atomic
-def draft_change(record, words, token, *, actor):
-    proposal = amending.revise_record(record, title="変更", reason=REASON, token=token, actor=actor)
+def draft_change(record, words, *, actor):
+    proposal = amending.revise_record(record, title="変更", reason=REASON, actor=actor)
     (change,) = proposal.records()
     drafting.edit_record(change, values=words(change), lock=change.lock, actor=actor)
     return proposal
@@ -305,11 +305,11 @@ def revise_record(ward, record):
         lacking = {name: value for name, value in VALUES[kind_of(change).code].items() if not getattr(change, name)}
         return lacking | new_words(ward, change)
 
-    return partial(draft_change, record, words, ward.token())
+    return partial(draft_change, record, words)
 
 
 def end(ward):
-    return {"title": "終了", "ends_on": ward.day(-7, 0, 0, 7, 40, 200), "reason": REASON, "token": ward.token()}
+    return {"title": "終了", "ends_on": ward.day(-7, 0, 0, 7, 40, 200), "reason": REASON}
 
 
 @step("records", when=is_latest, weight=1.5, undo=WITHDRAW)

@@ -148,7 +148,6 @@ def create_activity(ward, beside):
         activities.create_activity,
         department=beside.department,
         values=ward.mirrored("activity", ACTIVITY | values),
-        token=ward.token(),
     )
 
 
@@ -164,7 +163,7 @@ def edit_activity(ward, version):
 
 @step("activities", asked=department, weight=0.3, undo=by(files.withdraw_personal_file, result))
 def create_personal_file(ward, beside):
-    values = {"values": new_file(ward), "activities": [beside.activity], "token": ward.token()}
+    values = {"values": new_file(ward), "activities": [beside.activity]}
     return partial(files.create_personal_file, department=beside.department, **values)
 
 
@@ -181,7 +180,7 @@ def is_new(rows, version):
 
 @step("activities", action="create_personal_file", when=is_new, asked=department, weight=3, after=["create_activity"])
 def file_together(ward, draft):
-    values = {"values": new_file(ward), "activities": [draft.activity], "token": ward.token()}
+    values = {"values": new_file(ward), "activities": [draft.activity]}
     return partial(files.create_personal_file, department=draft.department, **values)
 
 

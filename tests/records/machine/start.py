@@ -23,7 +23,7 @@ def prepare(ward):
     migration(ward, second, OUTSOURCING)(actor=ward.office)
     migration(ward, third, OUT_OF_PURPOSE)(actor=ward.office)
     ending = migration(ward, third, LINKAGE)(actor=ward.office)
-    values = {"title": "終了", "ends_on": ward.day(40), "reason": REASON, "token": ward.token()}
+    values = {"title": "終了", "ends_on": ward.day(40), "reason": REASON}
     submit(ward, record_ends.end_record(ending, **values, actor=ward.clerk(third.department_id)))
 
     actor = ward.secretary
@@ -48,7 +48,7 @@ def prepare(ward):
 
 
 def plan_meeting(ward, day):
-    values = {"body": ward.term.body, "term": ward.term, "held_on": day, "starts_at": OPENS, "token": ward.token()}
+    values = {"body": ward.term.body, "term": ward.term, "held_on": day, "starts_at": OPENS}
     return meetings.create_meeting(**values, actor=ward.secretary)
 
 
@@ -60,6 +60,6 @@ def submit(ward, proposal):
 def accepted(ward, activity, kind, route):
     """By `route` if the law of the day offers it."""
     clerk = ward.clerk(activity.department_id)
-    proposal = submit(ward, draft(activity, [sheet(ward, activity, kind)], ward.token, actor=clerk))
+    proposal = submit(ward, draft(activity, [sheet(ward, activity, kind)], actor=clerk))
     routes = {one: route for one in proposal.records() if route in offered_routes(one, ward.today)}
     return settling.accept_proposal(proposal, routes=routes, actor=ward.office)

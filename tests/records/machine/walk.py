@@ -52,7 +52,7 @@ def in_words(value):
     if isinstance(value, Misfit):
         return f"{value.rule.code} of {in_words(value.row)}"
     if isinstance(value, dict):
-        shown = {key: one for key, one in value.items() if one and key != "token"}
+        shown = {key: one for key, one in value.items() if one}
         return "{" + ", ".join(f"{in_words(key)}: {in_words(one)}" for key, one in shown.items()) + "}"
     if isinstance(value, list | tuple):
         return f"[{', '.join(map(in_words, value))}]"

@@ -2,7 +2,6 @@
 
 from datetime import date, datetime, time, timedelta
 from random import Random
-from uuid import UUID
 
 from django.utils import timezone
 
@@ -79,7 +78,7 @@ class Ward:
                 if number == 1 and self.first_day == UNDER_THE_ACT:
                     files.published(file, since)
         for name in PARTNERS:
-            create_partner(values={"name": name}, token=self.token(), actor=SYSTEM)
+            create_partner(values={"name": name}, actor=SYSTEM)
         ensure_criteria()
         self.term = TermFactory(body=internal_meeting()) if self.first_day == UNDER_THE_ACT else TermFactory()
         for _ in range(3):
@@ -120,6 +119,3 @@ class Ward:
 
     def word(self, stem):
         return f"{stem}{self.random.randrange(10_000)}"
-
-    def token(self):
-        return UUID(int=self.random.getrandbits(128))

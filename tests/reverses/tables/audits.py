@@ -10,7 +10,6 @@ from oversight.audits.services import findings, papers, planning, results, train
 from oversight.audits.services.results import Said
 from tests.audits import factories
 from tests.dispatches.desk import choose, dispatch_of, read_and_approve
-from tests.records.factories import token
 from tests.reverses.pairs import REASON, Pair, in_turn, start
 from tests.reverses.remains import returned
 from tests.reverses.ward import DAY
@@ -36,7 +35,7 @@ def rotation(w):
 
 def plan_audit(w):
     given = {"fiscal_year": YEAR, "department": w.department, "kind": "office", "with_security": False}
-    return planning.plan_audit(planned_on=DAY, token=token(), actor=w.office, **given)
+    return planning.plan_audit(planned_on=DAY, actor=w.office, **given)
 
 
 @start(rotation)
@@ -73,7 +72,7 @@ def report_improvement(w):
 
 
 def draft_paper(w):
-    return papers.draft_audit_paper(fiscal_year=YEAR, paper_day=DAY, token=token(), actor=w.office)
+    return papers.draft_audit_paper(fiscal_year=YEAR, paper_day=DAY, actor=w.office)
 
 
 @start(settled)

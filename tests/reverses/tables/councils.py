@@ -11,7 +11,6 @@ from councils.minutes.services import minutes, minutes_corrections, utterances
 from councils.models import BlockKind, FollowUpKind, Meeting, Method, Result
 from tests.councils.factories import AppointmentFactory, TermFactory, meeting_of
 from tests.councils.minutes import reworded
-from tests.records.factories import token
 from tests.reverses.pairs import REASON, Pair, in_turn, start
 from tests.reverses.tables.proposals import accepted, to_be_reported
 from tests.reverses.ward import DAY
@@ -28,9 +27,7 @@ def term(w):
 
 
 def create_meeting(w, day=DAY):
-    return meetings.create_meeting(
-        body=w.body, term=w.term, held_on=day, starts_at=OPENS, token=token(), actor=w.secretary
-    )
+    return meetings.create_meeting(body=w.body, term=w.term, held_on=day, starts_at=OPENS, actor=w.secretary)
 
 
 @start(term)
@@ -253,7 +250,7 @@ MINUTES = [
 
 def create_followup(w):
     values = {"kind": FollowUpKind.REQUEST, "task": "件数を示す。", "department": w.department, "due_on": NEXT_DAY}
-    w.followup = follow_ups.create_followup(w.meeting, **values, token=token(), actor=w.secretary)
+    w.followup = follow_ups.create_followup(w.meeting, **values, actor=w.secretary)
 
 
 def drop_followup(w):

@@ -14,7 +14,6 @@ from nerima_core.common import fiscal_year
 from nerima_core.common.wareki import parse
 from tests.incidents import factories
 from tests.organization.factories import DepartmentFactory, OrganFactory
-from tests.records.factories import token
 from tests.reverses.pairs import REASON, Pair, start
 from tests.reverses.ward import DAY
 
@@ -37,7 +36,7 @@ def report_of(w, day="R8.2.27"):
     values = {"title": "通知の誤送付", "summary": "別人の通知を同封し、送付", "cause": "確認が不十分であったため"}
     values |= {"kind": w.kind, "occurred_on": day, "department_knew_on": day, "has_my_number": False}
     given = {"department": w.department, "values": values, "figures": figures.parse("2名分")}
-    return given | {"token": token(), "on": DAY, "actor": w.clerk}
+    return given | {"on": DAY, "actor": w.clerk}
 
 
 def cancel_result(w):
@@ -141,7 +140,7 @@ PAIRS = [
         "draft_statement",
         accepted,
         lambda w: statements.draft_statement(
-            w.incident, kind=StatementKind.PRESS_RELEASE, law="", paper_day=DAY, token=token(), actor=w.office
+            w.incident, kind=StatementKind.PRESS_RELEASE, law="", paper_day=DAY, actor=w.office
         ),
         lambda w: statements.drop_statement(w.result, reason=REASON, actor=w.office),
         stays=dict.fromkeys(

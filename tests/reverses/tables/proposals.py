@@ -13,7 +13,7 @@ from registry.records.review.services import checks
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from registry.records.states import Route
 from tests.councils.factories import internal_meeting
-from tests.records.factories import CONFIRMED, UNDER_THE_ACT, VALUES, token
+from tests.records.factories import CONFIRMED, UNDER_THE_ACT, VALUES
 from tests.records.paper_factories import TEXTS, layout
 from tests.registry.answers import dismiss_as_shown
 from tests.registry.factories import VALUES as ACTIVITY
@@ -36,12 +36,12 @@ ONCE_SUBMITTED = {
 
 
 def create(w, actor=None):
-    return drafting.create_proposal(title="見本の案件", department=w.department, token=token(), actor=actor or w.clerk)
+    return drafting.create_proposal(title="見本の案件", department=w.department, actor=actor or w.clerk)
 
 
 def write_draft(w, actor, kind=LINKAGE, **values):
     w.proposal = create(w, actor)
-    (record,) = drafting.add_records(w.proposal, kind=kind, activities=[w.activity], token=token(), actor=actor)
+    (record,) = drafting.add_records(w.proposal, kind=kind, activities=[w.activity], actor=actor)
     values = VALUES[kind.code] | CONFIRMED | {"activity_name": w.activity.name} | values
     w.record = drafting.edit_record(record, values=values, lock=record.lock, actor=actor)
 
@@ -83,7 +83,7 @@ def request_paper(w):
 
 
 def supplement(w):
-    return supplements.supplement_paper(w.proposal, layout=layout(), token=token(), actor=w.clerk)
+    return supplements.supplement_paper(w.proposal, layout=layout(), actor=w.clerk)
 
 
 def remove_paper(w):
@@ -156,7 +156,7 @@ PAIRS = [
         "find_procedures",
         business,
         lambda w: planning.start_proposal(
-            Plan(w.department, [OUTSOURCING], w.activity, w.activity.name), title="見本", token=token(), actor=w.clerk
+            Plan(w.department, [OUTSOURCING], w.activity, w.activity.name), title="見本", actor=w.clerk
         ),
         withdraw_result,
         logged_as={"find_procedures": "create_proposal"},
@@ -166,7 +166,7 @@ PAIRS = [
         "copy_proposal",
         decided,
         lambda w: copying.copy_proposal(
-            w.proposal, title="見本の複写", department=w.department, as_change=False, token=token(), actor=w.clerk
+            w.proposal, title="見本の複写", department=w.department, as_change=False, actor=w.clerk
         ),
         withdraw_result,
         stays=WITHDRAWN_PROPOSAL | withdrawn_first_version("Linkage"),
@@ -175,9 +175,7 @@ PAIRS = [
     Pair(
         "add_record",
         draft,
-        lambda w: drafting.add_records(
-            w.proposal, kind=OUTSOURCING, activities=[w.activity], token=token(), actor=w.clerk
-        ),
+        lambda w: drafting.add_records(w.proposal, kind=OUTSOURCING, activities=[w.activity], actor=w.clerk),
         lambda w: drafting.remove_record(*w.result, actor=w.clerk),
         stays=withdrawn_first_version("Outsourcing"),
     ),
@@ -190,7 +188,7 @@ PAIRS = [
     Pair(
         "create_paper",
         draft,
-        lambda w: papers.create_paper(w.proposal, layout=layout(), token=token(), actor=w.clerk),
+        lambda w: papers.create_paper(w.proposal, layout=layout(), actor=w.clerk),
         remove_paper,
         stays=SECTIONS,
         stays_again={"Paper * position=*": "it comes behind the removed one"},
@@ -206,7 +204,7 @@ PAIRS = [
         "start_registration",
         draft,
         lambda w: linking.start_registration(
-            w.proposal, department=w.department, values=ACTIVITY | {"name": "見本"}, token=token(), actor=w.clerk
+            w.proposal, department=w.department, values=ACTIVITY | {"name": "見本"}, actor=w.clerk
         ),
         lambda w: withdraw_activity(w.result, reason=REASON, actor=w.clerk),
         stays=withdrawn_first_version("Activity")

@@ -22,7 +22,6 @@ from registry.records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING
 from registry.records.surveys.services import answering, surveying
 from tests.files.conftest import SAMPLES
 from tests.records.contracts import approve_as_shown
-from tests.records.factories import token
 from tests.records.survey_factories import answered
 from tests.registry.factories import registered_activity
 from tests.reverses.pairs import REASON, Pair, in_turn, start
@@ -55,7 +54,7 @@ def replaced(status):
 def business(w):
     w.activity = registered_activity(w.department, date(2023, 4, 1), number_as_printed="1303-01")
     w.partner, w.successor = (
-        partners.create_partner(values={"name": name}, token=token(), actor=w.clerk)
+        partners.create_partner(values={"name": name}, actor=w.clerk)
         for name in ("見本印刷株式会社", "見本運送株式会社")
     )
 
@@ -63,7 +62,7 @@ def business(w):
 def migrate(w, **values):
     values |= {"business": business_of(w.activity), "department": w.department, "partner_name": w.partner.name}
     values |= {"purpose": "見本の目的", "subject": "見本の委託", "start": typed_date("R6.4.1")}
-    return migrating.migrate_record(kind=OUTSOURCING, values=values, token=token(), actor=w.office)
+    return migrating.migrate_record(kind=OUTSOURCING, values=values, actor=w.office)
 
 
 @start(business)
@@ -72,7 +71,7 @@ def outsourcing(w):
 
 
 def add_entry(w):
-    w.entry = supervision.add_supervision(w.record, values=ENTRY, token=token(), actor=w.clerk)
+    w.entry = supervision.add_supervision(w.record, values=ENTRY, actor=w.clerk)
 
 
 supervised = start(outsourcing)(add_entry)
@@ -90,7 +89,7 @@ def use(w):
     values = {"business": business_of(w.activity), "department": w.department, "purpose": "見本の目的"}
     values |= {"providing_business": Business(None, "見本の提供業務"), "providing_department": w.other_department}
     values |= {"start": typed_date("R6.4.1"), "end": typed_date("R8.3.31")}
-    w.record = migrating.migrate_record(kind=OUT_OF_PURPOSE, values=values, token=token(), actor=w.office)
+    w.record = migrating.migrate_record(kind=OUT_OF_PURPOSE, values=values, actor=w.office)
 
 
 def withdraw_result(w):
@@ -127,21 +126,21 @@ RECORDS = [
     Pair(
         "revise_record",
         outsourcing,
-        lambda w: amending.revise_record(w.record, title="見本の変更", reason=REASON, token=token(), actor=w.clerk),
+        lambda w: amending.revise_record(w.record, title="見本の変更", reason=REASON, actor=w.clerk),
         withdraw_result,
         stays=WITHDRAWN,
     ),
     Pair(
         "end_record",
         outsourcing,
-        lambda w: record_ends.end_record(w.record, **END, token=token(), actor=w.clerk),
+        lambda w: record_ends.end_record(w.record, **END, actor=w.clerk),
         withdraw_result,
         stays=WITHDRAWN,
     ),
     Pair(
         "end_activity_records",
         outsourcing,
-        lambda w: record_ends.end_activity_records(w.activity, records=[w.record], **END, token=token(), actor=w.clerk),
+        lambda w: record_ends.end_activity_records(w.activity, records=[w.record], **END, actor=w.clerk),
         withdraw_result,
         stays=WITHDRAWN,
     ),
@@ -274,7 +273,7 @@ RENEWALS = [
 
 @start(use)
 def survey(w):
-    w.survey = surveying.open_survey(year=2024, due_on=DUE, token=token(), actor=w.office, on=DAY)
+    w.survey = surveying.open_survey(year=2024, due_on=DUE, actor=w.office, on=DAY)
     w.sheet = answered(w.survey.sheets.get(), w.clerk)
 
 

@@ -22,7 +22,7 @@ from registry.records.sheets.kinds import OUTSOURCING
 from tests.file_register.factories import VALUES as FILE
 from tests.file_register.factories import counted, policy, published, registered_file
 from tests.files.conftest import SAMPLES
-from tests.records.factories import migrated, token
+from tests.records.factories import migrated
 from tests.registry.factories import VALUES as ACTIVITY
 from tests.reverses.pairs import REASON, Pair, start
 from tests.reverses.remains import STORED_FILE, attached_again, returned, withdrawn_first_version, withdrawn_version
@@ -35,11 +35,11 @@ SCAN = {"name": "見本.pdf", "content": SAMPLES[FileType.PDF]}
 
 def create_activity(w):
     values = ACTIVITY | {"number_as_printed": "1303-01", "responsible": w.department.head_title}
-    return activities.create_activity(department=w.department, values=values, token=token(), actor=w.clerk)
+    return activities.create_activity(department=w.department, values=values, actor=w.clerk)
 
 
 def create_personal_file(w):
-    return files.create_personal_file(department=w.department, values=FILE, token=token(), actor=w.clerk)
+    return files.create_personal_file(department=w.department, values=FILE, actor=w.clerk)
 
 
 def shared_pairs(model, create, services, furnish, first_registration_leaves):

@@ -20,7 +20,7 @@ from tests.audits import factories as audits
 from tests.councils.factories import an_amendment
 from tests.councils.sittings import sitting
 from tests.councils.test_import_minutes import SHORT, kept, seventh_term
-from tests.records.factories import submitted, token
+from tests.records.factories import submitted
 from tests.reports.factories import matter
 from tests.reverses.pairs import REASON, Pair, start
 from tests.reverses.ward import DAY
@@ -53,7 +53,7 @@ def meeting(w):
     block = agenda.add_block(w.meeting, kind="consultation", actor=w.secretary)
     w.item = agenda.add_item(block, title="見本の諮問", subject="assessment", actor=w.secretary)
     w.followup = follow_ups.create_followup(
-        w.meeting, kind="request", task="確認", department=w.department, token=token(), actor=w.secretary
+        w.meeting, kind="request", task="確認", department=w.department, actor=w.secretary
     )
     w.amendment = an_amendment()
 
@@ -63,7 +63,7 @@ def cases(w):
     w.finding = audits.reported(audits.found(w.department))
     asked = inquiries.Participant(Party.DEPARTMENT)
     proposal = submitted(department=w.department)
-    w.inquiry = inquiries.ask_inquiry(proposal, asked=asked, text="見本の照会", token=token(), actor=w.office)
+    w.inquiry = inquiries.ask_inquiry(proposal, asked=asked, text="見本の照会", actor=w.office)
     w.layout = SheetLayout.objects.get(code="letter-extension", valid_to=None)
 
 
@@ -128,7 +128,7 @@ PAIRS = [
     Pair(
         "create_partner",
         council,
-        lambda w: create_partner(values={"name": "見本商事"}, token=token(), actor=w.clerk),
+        lambda w: create_partner(values={"name": "見本商事"}, actor=w.clerk),
         strike(PARTNER),
     ),
     Pair(

@@ -1,6 +1,5 @@
 """相手方の台帳の入力らん."""
 
-import uuid
 from typing import Any
 
 from django import forms
@@ -13,7 +12,6 @@ from registry.records.models import Partner
 class PartnerForm(WardModelForm):
     """相手方: a new one, or one that stands."""
 
-    token = forms.UUIDField(label="送信票", widget=forms.HiddenInput)
     lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)
 
     class Meta:
@@ -34,7 +32,6 @@ class PartnerForm(WardModelForm):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.fields["token"].initial = self.instance.token or uuid.uuid4
         self.fields["lock"].initial = self.instance.lock
 
     def values(self) -> dict[str, Any]:

@@ -1,6 +1,5 @@
 """監督の記録の入力らん."""
 
-import uuid
 from collections.abc import Mapping, Sequence
 from typing import Any
 from zlib import crc32
@@ -52,7 +51,6 @@ class SupervisionForm(WardForm):
         label="実施者", required=False, max_length=100, help_text=f"入力が必要な種類：{_asking('by_whom')}"
     )
     text = forms.CharField(label="内容・結果", widget=area(5), validators=[long_text])
-    token = forms.UUIDField(label="送信票", widget=forms.HiddenInput, initial=uuid.uuid4)
     optional_notes = {"by_whom": "検査と検証では必須", "count": "苦情では必須"}
 
     def __init__(
@@ -165,6 +163,5 @@ class CorrectSupervisionForm(SupervisionForm):
     def __init__(self, *args: Any, entry: SupervisionEntry, **kwargs: Any) -> None:
         super().__init__(*args, entry=entry, **kwargs)
         self.order_fields([COMPANY, *FIELDS, "replaces_visit"])
-        del self.fields["token"]
         for name in {*FIELDS, "replaces_visit", "is_struck", "lock"} & self.fields.keys():
             self.fields[name].initial = getattr(entry, name)

@@ -3,14 +3,13 @@
 from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any
-from uuid import UUID
+from uuid import uuid4
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from nerima_core.common.wareki import format_date
 from nerima_core.history.bulk import create_all_as, save_all_as
-from nerima_core.history.once import once, sent_before
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
@@ -27,18 +26,15 @@ PARTNER = StrikeOut(
 )
 
 
-@once()
-def create_partner(*, values: Mapping[str, Any], token: UUID, actor: Actor, source_note: str = "") -> Partner:
-    """相手方の登録. The same `token` again gives the first one back.
+@transaction.atomic
+def create_partner(*, values: Mapping[str, Any], actor: Actor, source_note: str = "") -> Partner:
+    """相手方の登録.
 
-    Raises AlreadySent, ValidationError for what the table refuses.
+    Raises ValidationError for what the table refuses.
     """
     rules.require_action(actor, "create_partner")
     given = {name: values[name] for name in FIELDS if name in values}
-    existing: Partner | None = sent_before(Partner, token, given)
-    if existing is not None:
-        return existing
-    partner = Partner(token=token, source_note=source_note, **given)
+    partner = Partner(token=uuid4(), source_note=source_note, **given)
     partner.full_clean()
     require_new_name(partner)
     return partner.save_as(actor, action="create_partner")

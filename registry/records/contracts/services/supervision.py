@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any
-from uuid import UUID
+from uuid import uuid4
 
 from django.db import transaction
 from django.db.models import QuerySet
@@ -12,7 +12,6 @@ from django.utils import timezone
 from nerima_core.common.wareki import format_date
 from nerima_core.files.forms import Upload
 from nerima_core.history.errors import DomainError
-from nerima_core.history.once import once, sent_before
 from nerima_core.history.writing import Actor
 from nerima_core.organization.locks import locked
 from registry.activities.coming import timeline_of
@@ -53,20 +52,16 @@ def is_supervised(record: RecordVersion) -> bool:
     return kind_of(record) in SUPERVISED
 
 
-@once()
+@transaction.atomic
 def add_supervision(
-    record: RecordVersion, *, values: Mapping[str, Any], token: UUID, actor: Actor, upload: Upload | None = None
+    record: RecordVersion, *, values: Mapping[str, Any], actor: Actor, upload: Upload | None = None
 ) -> SupervisionEntry:
-    """監督の記録の追加: `values` by FIELDS. The same `token` again gives the first one back.
+    """監督の記録の追加: `values` by FIELDS.
 
-    Raises NotSupervised, NotRunning, NotYet, AlreadySent, ValidationError for what the kind of entry asks.
+    Raises NotSupervised, NotRunning, NotYet, ValidationError for what the kind of entry asks.
     """
     record = locked_record(record, actor, "add_supervision")
-    given = {name: values[name] for name in _WRITTEN if name in values}
-    existing: SupervisionEntry | None = sent_before(SupervisionEntry, token, _identity(record) | given)
-    if existing is not None:
-        return existing
-    entry = SupervisionEntry(token=token, **_identity(record))
+    entry = SupervisionEntry(token=uuid4(), **_identity(record))
     _fill(entry, values)
     _require_running(record, entry)
     _require_company_begun(entry)

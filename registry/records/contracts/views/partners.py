@@ -88,12 +88,13 @@ def view_partner(request: HttpRequest, pk: int) -> HttpResponse:
 class CreatePartnerView(ServiceFormView):
     form_class = PartnerForm
     service = partners.create_partner
+    creates = True
     template_name = "records/partner_form.html"
     success_message = "相手方を登録しました。"
     list_page = ("相手方の台帳", "partner_list")
 
     def perform(self, form: Any) -> Any:
-        return self.call_service(values=form.values(), token=form.cleaned_data["token"])
+        return self.call_service(values=form.values())
 
 
 class EditPartnerView(ServiceFormView):

@@ -91,6 +91,7 @@ class SupervisionView(ListView):
 class AddSupervisionView(RecordFormView):
     form_class = SupervisionForm
     service = services.add_supervision
+    creates = True
     template_name = "records/supervision_form.html"
     success_message = "監督の記録を追加しました。"
     error_fields = {DomainError: "on"}
@@ -106,8 +107,7 @@ class AddSupervisionView(RecordFormView):
         return reverse("supervision", kwargs=self.kwargs)
 
     def perform(self, form: Any) -> Any:
-        given = {name: form.cleaned_data[name] for name in ("token", "upload")}
-        return self.call_service(values=form.values(), **given)
+        return self.call_service(values=form.values(), upload=form.cleaned_data["upload"])
 
     def form_options(self) -> dict[str, Any]:
         if self.kwargs["kind"] is not OUTSOURCING:

@@ -2,6 +2,7 @@
 
 import builtins
 from datetime import date
+from functools import partial
 from typing import cast
 
 from django.contrib import messages
@@ -15,6 +16,7 @@ from nerima_core.history import conflicts
 from nerima_core.history.errors import DomainError, StaleEdit
 from nerima_core.organization import rules
 from nerima_core.web.refusals import refusals_in
+from nerima_core.web.second_presses import create_once
 from nerima_core.web.side_effects import side_effects_as_message
 from registry.activities.cells.forms import take_lock_of
 from registry.activities.cells.guards import OtherVersion
@@ -90,7 +92,7 @@ class ReviseRecordView(RecordFormView):
         form = self.new_sections.form(lambda: asked.form)
         if data is None:
             form.initial.update(values_like(self.request.GET.get("like", ""), self.user))
-        context = question_context(asked) | {"back_url": question_url(record)}
+        context = question_context(asked) | {"back_url": question_url(record), "begins_change": True}
         if asked.is_valid():
             with refusals_in(form):
                 try:
@@ -107,15 +109,16 @@ class ReviseRecordView(RecordFormView):
 
     def _begin(self, asked: ChangeForm) -> HttpResponse:
         given = asked.form.cleaned_data
+        revise = partial(
+            services.revise_cell,
+            self.object,
+            page=asked.arguments(),
+            starts_on=asked.starts_on,
+            reason=given["reason"],
+            actor=self.user,
+        )
         with side_effects_as_message(self.request):
-            proposal = services.revise_cell(
-                self.object,
-                page=asked.arguments(),
-                starts_on=asked.starts_on,
-                reason=given["reason"],
-                token=given["token"],
-                actor=self.user,
-            )
+            proposal = create_once(self.request, revise)
         messages.success(self.request, self.success_message)
         return go_to_cell(self.request, cell_url(self.user, proposal, 1, asked.topic.cell))
 

@@ -23,7 +23,6 @@ from django.utils import timezone
 from nerima_core.common.wareki import BLANK, PartialDate
 from nerima_core.history.bulk import create_all_as, save_all_as
 from nerima_core.history.errors import DomainError
-from nerima_core.history.once import once, sent_before
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.services import one_at_a_time
@@ -230,21 +229,18 @@ def _link_criteria(records: Sequence[Any], kind: RecordKind) -> None:
         record.criterion, record.criterion_article = found[key]
 
 
-@once()
-def migrate_record(*, kind: RecordKind, values: Mapping[str, Any], token: uuid.UUID, actor: Actor) -> Any:
-    """Register one record of the former register. The same `token` again gives the first one back.
+@transaction.atomic
+def migrate_record(*, kind: RecordKind, values: Mapping[str, Any], actor: Actor) -> Any:
+    """Register one record of the former register.
 
-    Raises AlreadySent, AlreadyRegistered, and ValidationError by the names in `values`.
+    Raises AlreadyRegistered, and ValidationError by the names in `values`.
     """
     rules.require_action(actor, ACTION)
     today = timezone.localdate()
-    record = build(kind, values, token=token, today=today)
+    record = build(kind, values, token=uuid.uuid4(), today=today)
     if faults := faults_of(record, today):
         raise ValidationError(faults)
     one_at_a_time(record.proposal.department)
-    given = {name: getattr(record.proposal, name) for name in ("title", "department", "form_date")}
-    if (sent := sent_before(Proposal, token, given)) is not None:
-        return sent.records()[0]
     partners = PartnerBook()
     others = kind.model.objects.filter(activity=record.activity_id, valid_from__isnull=False).select_related("proposal")
     index = RecordIndex(partners)

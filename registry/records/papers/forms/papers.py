@@ -16,7 +16,6 @@ from registry.records.models import MeasureKind, Paper, ProtectiveMeasure
 from registry.records.papers.composing import heading_of, number_of
 from registry.records.papers.copying import papers_to_copy
 from registry.records.papers.services.papers import PaperEntry
-from registry.records.proposals.forms.proposals import TokenForm
 
 _WIDE_LINE = 38  # characters of a line of the editor
 
@@ -30,7 +29,7 @@ class PaperChoice(forms.ModelChoiceField):
         return f"{paper}（{format_date(day)}）" if day else f"{paper}（下書き）"
 
 
-class CreatePaperForm(TokenForm):
+class CreatePaperForm(WardForm):
     """資料の追加: its kind, and the earlier paper that it starts from."""
 
     layout = forms.ChoiceField(label="資料の種類", widget=forms.RadioSelect)

@@ -4,13 +4,12 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import date
 from typing import Any
-from uuid import UUID
+from uuid import uuid4
 
 from django.db import transaction
 from django.utils import timezone
 
 from nerima_core.history.errors import DomainError, StaleEdit
-from nerima_core.history.once import once
 from nerima_core.history.writing import Actor, Write
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
@@ -43,12 +42,11 @@ class PaperEntry:
     categories: Mapping[int, str] = field(default_factory=dict)
 
 
-@once()
+@transaction.atomic
 def create_paper(
     proposal: Proposal,
     *,
     layout: SheetLayout,
-    token: UUID,
     actor: Actor,
     copy_of: Paper | None = None,
     made_on: date | None = None,
@@ -56,20 +54,16 @@ def create_paper(
 ) -> Paper:
     """資料の追加: with the layout's first words, or with the texts of an earlier paper, whose changes it then shows.
 
-    Measures and attachments are read from the texts when somebody saves them. The same `token` again gives the first
-    paper back.
+    Measures and attachments are read from the texts when somebody saves them.
     """
     proposal = locked(proposal, actor, "create_paper")
-    paper = Paper(proposal=proposal, made_on=made_on, token=token, source_note=source_note)
+    paper = Paper(proposal=proposal, made_on=made_on, token=uuid4(), source_note=source_note)
     return begin_paper(paper, layout=layout, copy_of=copy_of, actor=actor, action="create_paper")
 
 
 def begin_paper(paper: Paper, *, layout: SheetLayout, copy_of: Paper | None, actor: Actor, action: str) -> Paper:
     """Save a new paper with its first texts, for a service that has locked the proposal and checked `action`."""
     proposal = paper.proposal
-    existing = Paper.objects.filter(token=paper.token).first()
-    if existing is not None:
-        return existing
     last = proposal.papers.order_by("-position").first()
     paper.position, paper.layout_code = min(last.position + 1, MAX_POSITION) if last else 1, layout.code
     texts = first_texts(layout.wording, proposal)

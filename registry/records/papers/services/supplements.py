@@ -1,7 +1,7 @@
 """Papers after the acceptance (受理後の資料): the secretariat requests one from the department, or adds it."""
 
 from datetime import date
-from uuid import UUID
+from uuid import uuid4
 
 from django.db import transaction
 from django.urls import reverse
@@ -9,7 +9,6 @@ from django.utils import timezone
 
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.once import once
 from nerima_core.history.writing import Actor
 from nerima_core.notices.services import tell
 from nerima_core.organization.charge_holders import holders
@@ -71,13 +70,11 @@ def cancel_paper_request(proposal: Proposal, *, actor: Actor) -> Proposal:
     return proposal
 
 
-@once()
-def supplement_paper(
-    proposal: Proposal, *, layout: SheetLayout, token: UUID, actor: Actor, copy_of: Paper | None = None
-) -> Paper:
+@transaction.atomic
+def supplement_paper(proposal: Proposal, *, layout: SheetLayout, actor: Actor, copy_of: Paper | None = None) -> Paper:
     """Add a paper to an accepted proposal. It is dated today, whenever the proposal was submitted."""
     proposal = locked(proposal, actor, "supplement_paper")
-    paper = Paper(proposal=proposal, made_on=timezone.localdate(), token=token, is_supplement=True)
+    paper = Paper(proposal=proposal, made_on=timezone.localdate(), token=uuid4(), is_supplement=True)
     return begin_paper(paper, layout=layout, copy_of=copy_of, actor=actor, action="supplement_paper")
 
 

@@ -105,6 +105,7 @@ class CorrectPaperView(ServiceFormView):
 class CreatePaperView(ProposalFormView):
     form_class = CreatePaperForm
     service = services.create_paper
+    creates = True
     submit_label = "作成"
     template_name = "records/create_paper.html"
     success_message = ""

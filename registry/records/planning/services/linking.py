@@ -2,7 +2,6 @@
 
 from contextlib import suppress
 from typing import Any
-from uuid import UUID
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -11,7 +10,6 @@ from nerima_core.common.municipality import localize
 from nerima_core.common.text import name_key
 from nerima_core.history import side_effects
 from nerima_core.history.errors import DomainError
-from nerima_core.history.once import once
 from nerima_core.history.writing import Actor, Write
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
@@ -44,16 +42,15 @@ class NeedsCorrection(DomainError):
         super().__init__(localize("効力発生日が確定した記録票は、情報公開課が関連付けます。照会で依頼してください。"))
 
 
-@once()
+@transaction.atomic
 def start_registration(
-    proposal: Proposal, *, department: Department, values: dict[str, Any], token: UUID, actor: Actor
+    proposal: Proposal, *, department: Department, values: dict[str, Any], actor: Actor
 ) -> ActivityVersion:
     """Draft a 業務登録, and remember that it is this proposal's."""
     proposal = locked(proposal, actor, "start_registration")
-    version = create_activity(department=department, values=values, token=token, actor=actor)
-    if proposal.new_activity_id != version.activity_id:
-        proposal.new_activity = version.activity
-        proposal.save_as(actor, action="start_registration")
+    version = create_activity(department=department, values=values, actor=actor)
+    proposal.new_activity = version.activity
+    proposal.save_as(actor, action="start_registration")
     return version
 
 

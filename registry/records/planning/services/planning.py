@@ -1,14 +1,12 @@
 """A proposal from a department's answers to 必要な手続を調べる."""
 
 from typing import Any
-from uuid import UUID, uuid5
 
+from django.db import transaction
 from django.utils import timezone
 
 from nerima_core.history.errors import DomainError
-from nerima_core.history.once import once
 from nerima_core.history.writing import Actor
-from nerima_core.organization.models import User
 from registry.records.contracts.services.partners import create_partner
 from registry.records.interview import stored
 from registry.records.interview.script import pages, questions
@@ -34,11 +32,6 @@ def has_new_partner(plan: Plan) -> bool:
     return is_named and partner_named(plan.partner_name) is None
 
 
-def started_with(token: UUID, user: User) -> Proposal | None:
-    """The proposal that `user` has created with this token."""
-    return Proposal.objects.filter(token=token, written_by=user).first()
-
-
 def similar_drafts(plan: Plan) -> list[Proposal]:
     """The department's drafts that have a sheet of the plan's first kind for the same business."""
     if not plan.kinds:
@@ -49,27 +42,25 @@ def similar_drafts(plan: Plan) -> list[Proposal]:
     )
 
 
-@once(ignoring=["registers_partner"])
-def start_proposal(plan: Plan, *, title: str, token: UUID, actor: Actor, registers_partner: bool = False) -> Proposal:
+@transaction.atomic
+def start_proposal(plan: Plan, *, title: str, actor: Actor, registers_partner: bool = False) -> Proposal:
     """One draft with a sheet of each kind, filled in with what the answers and the registers say.
 
-    The same `token` again gives the first one back. Raises NoRecordNeeded, AlreadySent.
+    Raises NoRecordNeeded.
     """
     if not plan.kinds:
         raise NoRecordNeeded
-    proposal = drafting.create_proposal(title=title, department=plan.department, token=token, actor=actor)
-    if proposal.records() or proposal.removed_records():
-        return proposal
+    proposal = drafting.create_proposal(title=title, department=plan.department, actor=actor)
     found = [one.code for one in further_procedures(plan, timezone.localdate()) if one.is_needed is not False]
     if codes := [code for code in found if code in Proposal.CODE_LISTS["further_procedures"]]:
         proposal.further_procedures = codes
         proposal.save_as(actor, action="create_proposal")
     if registers_partner and has_new_partner(plan):
-        create_partner(values={"name": plan.partner_name}, token=uuid5(token, "partner"), actor=actor)
+        create_partner(values={"name": plan.partner_name}, actor=actor)
     known = _known(plan) | {"subject": contract_title(title)}
     for kind in plan.kinds:
         values = _of_kind(kind, known) | {"answers": _answers(plan, kind)}
-        drafting.begin_record(proposal, kind, plan.activity, uuid5(token, kind.code), actor, values)
+        drafting.begin_record(proposal, kind, plan.activity, actor, values)
     return proposal
 
 

@@ -1,8 +1,7 @@
 """必要な手続を調べる: questions, then the procedures that follow, and the proposal for them."""
 
-from contextlib import suppress
+from functools import partial
 from typing import Any, cast
-from uuid import UUID, uuid4
 
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
@@ -12,14 +11,14 @@ from django.views.decorators.http import require_http_methods
 from nerima_core.common.views import answer_form, go_to
 from nerima_core.organization.models import User
 from nerima_core.web.refusals import refusals_in
+from nerima_core.web.second_presses import create_once
 from registry.records.models import Partner
 from registry.records.planning.deadlines import submission_deadline
 from registry.records.planning.forms import QuestionsForm, StartProposalForm
 from registry.records.planning.procedures import further_procedures, open_sheets
 from registry.records.planning.services import planning
 
-# In the query of the result; without it the query only presets the answers. Its value is the token of the proposal,
-# so that a result page that Back has loaded again creates no second one.
+# In the query of the result; without it the query only presets the answers.
 ANSWERED = "answered"
 
 
@@ -33,24 +32,18 @@ def find_procedures(request: HttpRequest) -> HttpResponse:
             return _result(request, form)
     else:
         form = QuestionsForm(initial=request.GET.dict() | {"kind": request.GET.getlist("kind")}, **options)
-    context = {"form": form, "partners": Partner.objects.values_list("name", flat=True), "token": uuid4()}
+    context = {"form": form, "partners": Partner.objects.values_list("name", flat=True)}
     return answer_form(request, "records/find_procedures.html", context, invalid=form.is_bound)
 
 
 def _result(request: HttpRequest, questions: QuestionsForm) -> HttpResponse:
     plan = questions.plan()
     data = request.POST if request.method == "POST" else None
-    initial: dict[str, Any] = {"title": plan.title}
-    with suppress(ValueError):
-        initial["token"] = UUID(request.GET.get(ANSWERED, ""))
-    form = StartProposalForm(data, initial=initial, has_new_partner=planning.has_new_partner(plan))
+    form = StartProposalForm(data, initial={"title": plan.title}, has_new_partner=planning.has_new_partner(plan))
     if form.is_valid():
+        start = partial(planning.start_proposal, plan, actor=cast(User, request.user), **form.cleaned_data)
         with refusals_in(form):
-            is_repeated = planning.started_with(form.cleaned_data["token"], cast(User, request.user))
-            proposal = planning.start_proposal(plan, actor=cast(User, request.user), **form.cleaned_data)
-            if is_repeated:
-                messages.warning(request, "この回答の案件は作成済みです。作成済みの案件を表示しています。")
-                return go_to(request, "view_proposal", pk=proposal.pk)
+            proposal = create_once(request, start, draft_name="title")
             messages.success(request, "案件を作成しました。続けて質問に答えてください。")
             return go_to(request, "resume_proposal", pk=proposal.pk)
     answers = request.GET.copy()

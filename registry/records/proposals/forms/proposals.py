@@ -1,6 +1,5 @@
 """案件の入力らん."""
 
-import uuid
 from datetime import date
 from typing import Any
 
@@ -19,13 +18,7 @@ from registry.records.models import Proposal, RetentionPeriod
 from registry.records.sheets.kinds import KINDS, RecordKind
 
 
-class TokenForm(WardForm):
-    """送信票: a form that creates something carries a token, so that a double click creates one thing."""
-
-    token = forms.UUIDField(label="送信票", widget=forms.HiddenInput, initial=uuid.uuid4)
-
-
-class CreateProposalForm(TokenForm):
+class CreateProposalForm(WardForm):
     """案件の起案."""
 
     title = forms.CharField(label="件名", max_length=200, help_text="例：財産調査システムに係る電子計算組織の結合")
@@ -97,7 +90,7 @@ class NumberForm(WardForm):
         self.fields["retention"].queryset = in_use
 
 
-class AddRecordsForm(TokenForm):
+class AddRecordsForm(WardForm):
     """記録票の追加: a kind, and the businesses that each get a sheet."""
 
     kind = forms.ChoiceField(

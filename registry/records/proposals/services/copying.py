@@ -10,14 +10,14 @@ What is not: what belongs to the procedure of the old file (起案者, 提出日
 from collections.abc import Mapping
 from datetime import date
 from typing import Any
-from uuid import UUID, uuid5
+from uuid import uuid4
 
+from django.db import transaction
 from django.db.models import QuerySet
 from django.utils import timezone
 
 from nerima_core.common.fields import PartialDateField
 from nerima_core.history.errors import DomainError
-from nerima_core.history.once import once, sent_before
 from nerima_core.history.writing import Actor, Write
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
@@ -49,28 +49,24 @@ def files_to_copy(user: User) -> QuerySet:
     return rules.permitted(seen, user, ACTION).select_related("department__parent").order_by("-pk")
 
 
-@once()
+@transaction.atomic
 def copy_proposal(
     proposal: Proposal,
     *,
     title: str,
     department: Department,
     as_change: bool,
-    token: UUID,
     actor: Actor,
     reason: str = "",
 ) -> Proposal:
-    """前回の案件からの起案: see the module for what is copied. The same `token` again gives the first copy back.
+    """前回の案件からの起案: see the module for what is copied.
 
     `as_change`: records in force become 変更 (with `reason`), others new records. Raises NothingToChange,
     AlreadyChanged, Ended and ChangeUnderWay for a record that cannot be changed now, ReasonRequired.
     """
-    proposal = locked(proposal, actor, ACTION)  # the second click of two finds what the first made
-    existing: Proposal | None = sent_before(Proposal, token, {"title": title, "department": department})
-    if existing is not None:
-        return existing
+    proposal = locked(proposal, actor, ACTION)
     copy = create_proposal(
-        title=title, department=department, token=token, actor=actor, source_note=f"複写元：{proposal.title}"[:200]
+        title=title, department=department, actor=actor, source_note=f"複写元：{proposal.title}"[:200]
     )
     records = [record for record in proposal.records() if not record.is_end]
     current = {record: _in_force(record) for record in records} if as_change else {}
@@ -83,9 +79,9 @@ def copy_proposal(
             require_latest(version)
             add_change(version, copy, position=position, actor=actor, action="revise_record", reason=reason)
         else:
-            _add_new(record, copy, position, uuid5(token, f"{kind_of(record).code}:{record.pk}"), actor)
+            _add_new(record, copy, position, actor)
     for paper in proposal.papers.in_use():
-        _copy_paper(paper, copy, uuid5(token, f"paper:{paper.pk}"), as_change, actor)
+        _copy_paper(paper, copy, as_change, actor)
     return copy
 
 
@@ -95,9 +91,9 @@ def _in_force(record: RecordVersion) -> RecordVersion | None:
     return versions.as_of(timezone.localdate()).select_related("proposal__department__parent").first()
 
 
-def _add_new(record: RecordVersion, copy: Proposal, position: int, token: UUID, actor: Actor) -> None:
+def _add_new(record: RecordVersion, copy: Proposal, position: int, actor: Actor) -> None:
     kind = kind_of(record)
-    identity = kind.identity_model(token=token)
+    identity = kind.identity_model(token=uuid4())
     identity.save_as(actor, action="add_record")
     values: dict[str, Any] = {name: getattr(record, name) for name in kind.editable if _is_copied(record, name)}
     if copy.department != record.proposal.department:
@@ -113,12 +109,12 @@ def _is_copied(record: RecordVersion, name: str) -> bool:
     return name not in _OF_THE_CONTRACT and not isinstance(record._meta.get_field(name), PartialDateField)
 
 
-def _copy_paper(paper: Paper, copy: Proposal, token: UUID, marks_changes: bool, actor: Actor) -> None:
+def _copy_paper(paper: Paper, copy: Proposal, marks_changes: bool, actor: Actor) -> None:
     """The texts in today's layout of the kind; without one (a kind no longer written) the paper stays behind."""
     layout = _layouts(timezone.localdate()).get(paper.layout_code)
     if layout is None:
         return
-    made = create_paper(copy, layout=layout, token=token, actor=actor, copy_of=paper)
+    made = create_paper(copy, layout=layout, actor=actor, copy_of=paper)
     if made.marks_changes != marks_changes:
         made.store_as(actor, action="create_paper", marks_changes=marks_changes)
     texts = dict(made.sections.values_list("key", "text"))

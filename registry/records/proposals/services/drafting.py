@@ -3,14 +3,13 @@
 from collections.abc import Iterable, Mapping, Sequence
 from copy import copy
 from typing import Any
-from uuid import UUID, uuid5
+from uuid import uuid4
 
 from django.db import IntegrityError, transaction
 
 from nerima_core.common.text import looks_same
 from nerima_core.history import side_effects, unchanged
-from nerima_core.history.errors import DomainError, StaleEdit, in_words
-from nerima_core.history.once import once, sent_before
+from nerima_core.history.errors import StaleEdit, in_words
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
@@ -32,46 +31,31 @@ from registry.records.states import Status
 CHANGE_SUFFIX = "（変更）"  # ends the title that is offered for a change
 
 
-class AlreadyRemoved(DomainError):
-    """取りやめ済みの送信: a form sent before whose sheet has been taken out since; it would add nothing, silently."""
-
-    default_message = (
-        "この画面から追加した記録票は、削除されています。改めて追加する場合は、もう一度「追加」を押してください。"
-    )
-
-
-@once()
-def create_proposal(
-    *, title: str, department: Department, token: UUID, actor: Actor, source_note: str = ""
-) -> Proposal:
-    """案件の起案: an empty draft. The same `token` again gives the first one back. Raises AlreadySent."""
+@transaction.atomic
+def create_proposal(*, title: str, department: Department, actor: Actor, source_note: str = "") -> Proposal:
+    """案件の起案: an empty draft."""
     rules.require(actor, "create_proposal", department)
     return begin_file(
-        title=title, department=department, token=token, actor=actor, action="create_proposal", source_note=source_note
+        title=title, department=department, actor=actor, action="create_proposal", source_note=source_note
     )
 
 
-@once()
+@transaction.atomic
 def begin_file(
     *,
     title: str,
     department: Department,
-    token: UUID,
     actor: Actor,
     action: str,
     reason: str = "",
     source_note: str = "",
 ) -> Proposal:
-    """An empty draft for `action`, whose service has asked the table; the first one again for the same `token`.
-
-    Raises AlreadySent.
-    """
+    """An empty draft for `action`, whose service has asked the table."""
     one_at_a_time(department)
-    existing: Proposal | None = sent_before(Proposal, token, {"title": title, "department": department})
-    if existing is not None:
-        return existing
     written_by = actor if isinstance(actor, User) else None
-    proposal = Proposal(title=title, department=department, token=token, written_by=written_by, source_note=source_note)
+    proposal = Proposal(
+        title=title, department=department, token=uuid4(), written_by=written_by, source_note=source_note
+    )
     return proposal.store_as(actor, action=action, reason=reason)
 
 
@@ -87,22 +71,15 @@ def edit_proposal(proposal: Proposal, *, title: str, filing_reason: str, lock: i
 
 @transaction.atomic
 def add_records(
-    proposal: Proposal, *, kind: RecordKind, activities: Iterable[ActivityVersion], token: UUID, actor: Actor
+    proposal: Proposal, *, kind: RecordKind, activities: Iterable[ActivityVersion], actor: Actor
 ) -> list[RecordVersion]:
     """記録票の追加: one sheet for each business, in one step; a further sheet starts as a copy of the last of its kind.
 
-    Without a business one sheet is added whose business is chosen later. The same `token` again gives back the sheets
-    that it has added; another business with it is added. Raises AlreadyRemoved when one of them was taken out since.
+    Without a business one sheet is added whose business is chosen later.
     """
     proposal = locked(proposal, actor, "add_record")
     before = proposal.records()
-    added = []
-    for activity in list(activities) or [None]:
-        own_token = uuid5(token, f"{kind.code}:{activity.activity_id if activity else ''}")
-        existing = kind.model.objects.filter(**{f"{kind.identity}__token": own_token}).first()
-        if existing is not None and existing.status == Status.WITHDRAWN:
-            raise AlreadyRemoved
-        added.append(existing or begin_record(proposal, kind, activity, own_token, actor))
+    added = [begin_record(proposal, kind, activity, actor) for activity in list(activities) or [None]]
     follow_sheets(proposal, before, [*before, *added], actor)
     return added
 
@@ -111,12 +88,11 @@ def begin_record(
     proposal: Proposal,
     kind: RecordKind,
     activity: ActivityVersion | None,
-    token: UUID,
     actor: Actor,
     known: Mapping[str, Any] | None = None,
 ) -> RecordVersion:
     """One more sheet, with the values `known`, in a draft that the caller has locked and may write."""
-    identity = kind.identity_model(token=token)
+    identity = kind.identity_model(token=uuid4())
     identity.save_as(actor, action="add_record")
     siblings = proposal.records()
     values: dict[str, Any] = {kind.identity: identity}

@@ -1,6 +1,5 @@
 """案件のページ: detail, history, and the first steps of a draft."""
 
-import uuid
 from dataclasses import replace
 from typing import Any
 
@@ -126,6 +125,8 @@ class CreateProposalView(ServiceFormView):
     form_class = CreateProposalForm
     form_takes = {"actor": "user"}
     service = drafting.create_proposal
+    creates = True
+    draft_name = "title"
     submit_label = "作成して次へ"
     template_name = "records/create_proposal.html"
     success_message = ""
@@ -142,6 +143,8 @@ class CopyProposalView(ProposalFormView):
     form_class = CopyProposalForm
     form_takes = {"actor": "user"}
     service = copying.copy_proposal
+    creates = True
+    draft_name = "title"
     submit_label = "複写"
     template_name = "records/copy_proposal.html"
     success_message = "前回の案件を複写して、下書きを作成しました。"
@@ -176,6 +179,7 @@ class AddRecordView(ProposalFormView):
     form_class = AddRecordsForm
     form_takes = {"department": "object.department"}
     service = drafting.add_records
+    creates = True
     submit_label = "追加"
     template_name = "records/add_record.html"
     success_message = ""
@@ -186,15 +190,9 @@ class AddRecordView(ProposalFormView):
         return "offered" in self.request.GET
 
     def perform(self, form: Any) -> Any:
-        try:
-            if self.is_offered:
-                given = form.cleaned_data
-                return add_missing_sheet(self.object, kind=given["kind"], token=given["token"], actor=self.user)
-            return super().perform(form)
-        except drafting.AlreadyRemoved:
-            form.data = form.data.copy()
-            form.data["token"] = uuid.uuid4()  # so that the button, pressed again, adds the sheets anew
-            raise
+        if self.is_offered:
+            return add_missing_sheet(self.object, kind=form.cleaned_data["kind"], actor=self.user)
+        return super().perform(form)
 
     def get_next_url(self, result: Any) -> Any:
         if self.is_offered:

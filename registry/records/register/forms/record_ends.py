@@ -10,7 +10,6 @@ from nerima_core.common.forms import WardForm
 from nerima_core.common.validators import reason_text
 from nerima_core.web.forms import area, day_box
 from registry.records.models import RecordVersion
-from registry.records.proposals.forms.proposals import TokenForm
 from registry.records.sheets.kinds import kind_of
 
 
@@ -22,7 +21,7 @@ def _reason() -> forms.CharField:
     return forms.CharField(label="終了の理由", widget=area(3), validators=[reason_text])
 
 
-class EndRecordForm(TokenForm):
+class EndRecordForm(WardForm):
     """記録の終了の起案."""
 
     title = forms.CharField(label="件名", max_length=200)

@@ -3,13 +3,11 @@
 from copy import copy
 from datetime import date
 from typing import Any
-from uuid import UUID
 
 from django.db import transaction
 from django.utils import timezone
 
 from nerima_core.common.wareki import BLANK, PartialDate
-from nerima_core.history.once import once, sent_before
 from nerima_core.history.writing import Actor, Write
 from nerima_core.organization.models.departments import heir_for
 from registry.activities.coming import timeline_of
@@ -47,33 +45,28 @@ from registry.records.sheets.kinds import kind_of
 from registry.records.surveys.services.corrections import announce_correction
 
 
-@once()
+@transaction.atomic
 def revise_record(
     record: RecordVersion,
     *,
     title: str,
     reason: str,
-    token: UUID,
     actor: Actor,
     source_note: str = "",
     starts_on: date | None = None,
 ) -> Proposal:
     """記録の変更の起案: a new file with a version that starts as a copy; the old one stays in force until then.
 
-    The same `token` again gives the first file back. `starts_on`: the day from which the change holds, and whose
-    version it copies.
+    `starts_on`: the day from which the change holds, and whose version it copies.
     Raises ChangeUnderWay, AlreadyChanged, Ended, ChangeTooEarly.
     """
     record = locked_record(record, actor, "revise_record")
-    existing: Proposal | None = sent_before(Proposal, token, {"title": title})
-    if existing is not None:
-        return existing
     require_latest(record)
     if starts_on is not None:
         record = timeline_of(record).base(record, starts_on)
         require_room(starts_on, record)
     department = heir_for(actor, record.owner, timezone.localdate())
-    proposal = create_proposal(title=title, department=department, token=token, actor=actor, source_note=source_note)
+    proposal = create_proposal(title=title, department=department, actor=actor, source_note=source_note)
     add_change(record, proposal, position=1, actor=actor, action="revise_record", reason=reason, starts_on=starts_on)
     return proposal
 

@@ -6,7 +6,6 @@ force. Several records, of several kinds, may end with one file (業務の廃止
 
 from collections.abc import Sequence
 from datetime import date
-from uuid import UUID
 
 from django.db import transaction
 from django.urls import reverse
@@ -14,7 +13,6 @@ from django.utils import timezone
 
 from nerima_core.common import municipality
 from nerima_core.history import actions
-from nerima_core.history.once import once, sent_before
 from nerima_core.history.writing import Actor
 from nerima_core.notices.services import tell
 from nerima_core.organization import rules
@@ -56,24 +54,21 @@ def department_of(activity: ActivityVersion, actor: Actor) -> Department:
     return heir_for(actor, activity.department, timezone.localdate())
 
 
-@once()
-def end_record(record: RecordVersion, *, title: str, ends_on: date, reason: str, token: UUID, actor: Actor) -> Proposal:
+@transaction.atomic
+def end_record(record: RecordVersion, *, title: str, ends_on: date, reason: str, actor: Actor) -> Proposal:
     """記録の終了の起案: a new file with the end of one record; `ends_on` is its last day in force.
 
-    The same `token` again gives the first file back. Raises AlreadyChanged, Ended, ChangeUnderWay, NotInForce,
-    RecordContradictory (a day on which the record is not in force).
+    Raises AlreadyChanged, Ended, ChangeUnderWay, NotInForce, RecordContradictory (a day on which the record is not in
+    force).
     """
     record = locked_record(record, actor, "end_record")
-    existing: Proposal | None = sent_before(Proposal, token, {"title": title})
-    if existing is not None:
-        return existing
     department = heir_for(actor, record.owner, timezone.localdate())
-    proposal = create_proposal(title=title, department=department, token=token, actor=actor)
+    proposal = create_proposal(title=title, department=department, actor=actor)
     _add_ends(proposal, [record], ends_on, reason, actor, "end_record")
     return proposal
 
 
-@once()
+@transaction.atomic
 def end_activity_records(
     activity: ActivityVersion,
     *,
@@ -81,7 +76,6 @@ def end_activity_records(
     title: str,
     ends_on: date,
     reason: str,
-    token: UUID,
     actor: Actor,
 ) -> Proposal:
     """業務の記録をまとめた終了の起案: one file with the ends of `records`, all of them of the business, or nothing.
@@ -89,11 +83,7 @@ def end_activity_records(
     The file is a draft of the department of the business, also when the office makes it; then the department is told.
     Raises as `end_record`.
     """
-    # Locked, so that the second click of two finds what the first made.
     activity = locked(activity, actor, "end_activity_records", ["department__parent"])
-    existing: Proposal | None = sent_before(Proposal, token, {"title": title})
-    if existing is not None:
-        return existing
     sheets = [lock_record(record) for record in records]
     if not sheets or any(record.activity_id != activity.activity_id for record in sheets):
         raise NotInForce([str(record) for record in records] or [activity.name])
@@ -102,7 +92,7 @@ def end_activity_records(
             rules.require(actor, "end_record", record)
     department = department_of(activity, actor)
     action = "end_activity_records"
-    proposal = begin_file(title=title, department=department, token=token, actor=actor, action=action, reason=reason)
+    proposal = begin_file(title=title, department=department, actor=actor, action=action, reason=reason)
     _add_ends(proposal, sheets, ends_on, reason, actor, action)
     if not rules.may_on(actor, "edit_proposal", proposal):  # the clerks learn of a draft that was begun for them
         words = f"{municipality.last_read().office}が、案件「{proposal.title}」の下書きを作成しました。"

@@ -22,6 +22,7 @@ FILED_FOR_ANOTHER = "終了の案件を、所管課の下書きとして作成�
 class EndRecordView(RecordFormView):
     form_class = EndRecordForm
     service = record_ends.end_record
+    creates = True
     submit_label = "案件を作成"
     template_name = "records/end_record.html"
     success_message = FILED
@@ -40,6 +41,7 @@ class EndActivityRecordsView(ServiceFormView):
     form_class = EndActivityRecordsForm
     form_takes = {"records": "records"}
     service = record_ends.end_activity_records
+    creates = True
     submit_label = "案件を作成"
     template_name = "records/end_activity_records.html"
     queryset = ActivityVersion.objects.select_related("activity", "department__parent")

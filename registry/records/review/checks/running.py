@@ -2,7 +2,6 @@
 
 from dataclasses import dataclass, replace
 from functools import cached_property
-from uuid import UUID, uuid4
 
 from registry.records.interview.unconfirmed import Unconfirmed
 from registry.records.models import CheckAnswer, Proposal, RecordVersion
@@ -120,9 +119,9 @@ class Checks:
         return [one for one in self.found if one.finding and one.finding.missing_kinds]
 
     @cached_property
-    def offers(self) -> list[tuple[RecordKind, UUID]]:
-        """The missing sheets, each with the token of the form that adds it."""
-        return [(kind, uuid4()) for one in self.open if one.finding for kind in one.finding.missing_kinds]
+    def offers(self) -> list[RecordKind]:
+        """The missing sheets."""
+        return [kind for one in self.open if one.finding for kind in one.finding.missing_kinds]
 
     @cached_property
     def settled(self) -> list[Checked]:

@@ -5,11 +5,11 @@ from typing import Any, NamedTuple
 
 from django import forms
 
+from nerima_core.common.forms import WardForm
 from nerima_core.common.validators import reason_text
 from nerima_core.web.forms import area
 from registry.records.models import Paper, Proposal, RecordVersion
 from registry.records.papers.layouts import headings_of
-from registry.records.proposals.forms.proposals import TokenForm
 from registry.records.review.services.inquiries import Participant, participants, sides_of
 from registry.records.sheets.forms.records import typed_fields
 from registry.records.sheets.kinds import kind_of
@@ -23,13 +23,13 @@ class Subject(NamedTuple):
     place: str = ""
 
 
-class InquiryTextForm(TokenForm):
+class InquiryTextForm(WardForm):
     """回答 and 再度の照会: a text."""
 
     text = forms.CharField(label="内容", widget=area(6), validators=[reason_text])
 
 
-class AskInquiryForm(TokenForm):
+class AskInquiryForm(WardForm):
     """照会: whom, about what, and the question."""
 
     asking = forms.ChoiceField(label="照会元", widget=forms.RadioSelect(attrs={"class": "boxes-v"}))
@@ -95,7 +95,6 @@ class AskInquiryForm(TokenForm):
             "asking": asking,
             "asked": self._asked[given["asked"]],
             "text": given["text"],
-            "token": given["token"],
             **subject._asdict(),
         }
 

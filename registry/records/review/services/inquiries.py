@@ -6,13 +6,12 @@ Nothing of the file moves: neither its state nor a word of it. Whoever is asked 
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
-from uuid import UUID
+from uuid import uuid4
 
 from django.db import transaction
 from django.utils import timezone
 
 from nerima_core.history.errors import DomainError
-from nerima_core.history.once import once
 from nerima_core.history.writing import Actor
 from nerima_core.notices.services import tell
 from nerima_core.organization import rules
@@ -105,13 +104,12 @@ def _speaks_for(actor: User, own: set[int], proposal: Proposal, one: Participant
     return department in own
 
 
-@once()
+@transaction.atomic
 def ask_inquiry(
     proposal: Proposal,
     *,
     asked: Participant,
     text: str,
-    token: UUID,
     actor: User,
     asking: Participant | None = None,
     record: RecordVersion | None = None,
@@ -120,12 +118,9 @@ def ask_inquiry(
 ) -> Inquiry:
     """照会: a question to another side, maybe on one sheet or paper and one box of it. The state stays as it is.
 
-    The same `token` again gives the first one back. Raises NotAParty, NotOfThisFile.
+    Raises NotAParty, NotOfThisFile.
     """
     proposal = locked(proposal, actor, "ask_inquiry")
-    existing = Inquiry.objects.filter(token=token).first()
-    if existing is not None:
-        return existing
     sides = sides_of(actor, proposal)
     asking = asking or next((side for side in sides if side.party != asked.party), None)
     if asking not in sides or asked not in participants(proposal) or asked.party == asking.party:
@@ -141,40 +136,36 @@ def ask_inquiry(
         paper=paper,
         place=place,
         waits_for=asked.party,
-        token=token,
+        token=uuid4(),
         **(column_of(record) if record else {}),
     )
     inquiry.store_as(actor, action="ask_inquiry")
-    _write(inquiry, EntryKind.QUESTION, text, token, actor, "ask_inquiry")
+    _write(inquiry, EntryKind.QUESTION, text, actor, "ask_inquiry")
     _tell(inquiry, inquiry.asked, "照会があります", actor)
     return inquiry
 
 
-@once()
-def answer_inquiry(inquiry: Inquiry, *, text: str, token: UUID, actor: User) -> Inquiry:
-    """照会への回答: by the side that was asked. The same `token` again writes nothing more."""
+@transaction.atomic
+def answer_inquiry(inquiry: Inquiry, *, text: str, actor: User) -> Inquiry:
+    """照会への回答: by the side that was asked."""
     inquiry = _lock(inquiry)
-    if inquiry.entries.filter(token=token).exists():
-        return inquiry
     rules.require(actor, "answer_inquiry", inquiry)
     inquiry.store_as(actor, action="answer_inquiry", state=InquiryState.ANSWERED, waits_for="")
-    _write(inquiry, EntryKind.ANSWER, text, token, actor, "answer_inquiry")
+    _write(inquiry, EntryKind.ANSWER, text, actor, "answer_inquiry")
     _tell(inquiry, inquiry.asking, "照会に回答がありました", actor)
     return inquiry
 
 
-@once()
-def ask_again(inquiry: Inquiry, *, text: str, token: UUID, actor: User) -> Inquiry:
+@transaction.atomic
+def ask_again(inquiry: Inquiry, *, text: str, actor: User) -> Inquiry:
     """再度の照会: a further question in the same thread. Raises NotTheAsker, InquiryClosed."""
     inquiry = _lock(inquiry)
-    if inquiry.entries.filter(token=token).exists():
-        return inquiry
     rules.require(actor, "ask_again", inquiry)
     _require_asker(inquiry, actor)
     if inquiry.state == InquiryState.CLOSED:
         raise InquiryClosed
     inquiry.store_as(actor, action="ask_again", state=InquiryState.OPEN, waits_for=inquiry.asked)
-    _write(inquiry, EntryKind.QUESTION, text, token, actor, "ask_again")
+    _write(inquiry, EntryKind.QUESTION, text, actor, "ask_again")
     _tell(inquiry, inquiry.asked, "再照会があります", actor)
     return inquiry
 
@@ -226,7 +217,7 @@ def _lock(inquiry: Inquiry) -> Inquiry:
     return rows.get(pk=inquiry.pk)
 
 
-def _write(inquiry: Inquiry, kind: EntryKind, text: str, token: UUID, actor: User, action: str) -> InquiryEntry:
+def _write(inquiry: Inquiry, kind: EntryKind, text: str, actor: User, action: str) -> InquiryEntry:
     writing = actor.acting_as(action)
     entry = InquiryEntry(
         inquiry=inquiry,
@@ -235,7 +226,7 @@ def _write(inquiry: Inquiry, kind: EntryKind, text: str, token: UUID, actor: Use
         written_by=actor,
         writer=f"{writing.department}　{writing.name}".strip(),
         written_at=timezone.now(),
-        token=token,
+        token=uuid4(),
     )
     return entry.store_as(actor, action=action)
 

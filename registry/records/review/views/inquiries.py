@@ -18,6 +18,7 @@ class AskInquiryView(ProposalFormView):
     form_class = AskInquiryForm
     form_takes = {"proposal": "object", "actor": "user"}
     service = inquiries.ask_inquiry
+    creates = True
     submit_label = "照会"
     template_name = "records/ask_inquiry.html"
     success_message = "照会先に照会を通知しました。"
@@ -39,6 +40,7 @@ class InquiryFormView(ServiceFormView):
 
     template_name = "records/write_inquiry.html"
     form_class = InquiryTextForm
+    creates = True
 
     def get_object(self) -> Any:
         return self.find(_inquiries(), "view_inquiry" if self.request.method == "POST" else "")

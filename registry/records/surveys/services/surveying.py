@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 from datetime import date
-from uuid import UUID
+from uuid import uuid4
 
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
@@ -11,7 +11,6 @@ from nerima_core.common import fiscal_year
 from nerima_core.common.wareki import format_date
 from nerima_core.history.bulk import create_all_as
 from nerima_core.history.errors import DomainError
-from nerima_core.history.once import once
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
@@ -42,20 +41,16 @@ class NothingToAsk(DomainError):
         )
 
 
-@once()
-def open_survey(*, year: int, due_on: date, token: UUID, actor: Actor, on: date, source_note: str = "") -> Survey:
+@transaction.atomic
+def open_survey(*, year: int, due_on: date, actor: Actor, on: date, source_note: str = "") -> Survey:
     """状況調査の開始: a sheet for each department with a record in force in the year, told to its people.
 
-    The same `token` again gives the first survey back. Raises YearNotBegun, NothingToAsk, ValidationError (one survey
-    a year; a due day before the opening).
+    Raises YearNotBegun, NothingToAsk, ValidationError (one survey a year; a due day before the opening).
     """
     rules.require_action(actor, "open_survey")
-    existing = Survey.objects.filter(token=token).first()
-    if existing is not None:
-        return existing
     if fiscal_year.first_day(year) > on:
         raise YearNotBegun(year)
-    survey = Survey(fiscal_year=year, opened_on=on, due_on=due_on, token=token, source_note=source_note)
+    survey = Survey(fiscal_year=year, opened_on=on, due_on=due_on, token=uuid4(), source_note=source_note)
     try:
         survey.store_as(actor, action="open_survey")
     except IntegrityError as refusal:  # somebody else at the same moment

@@ -140,6 +140,7 @@ class SurveyRowListView(OfSurveyView):
 class OpenSurveyView(ServiceFormView):
     form_class = OpenSurveyForm
     service = surveying.open_survey
+    creates = True
     submit_label = "開始して通知"
     template_name = "records/open_survey.html"
     list_page = ("状況調査", "survey_list")

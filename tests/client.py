@@ -1,4 +1,4 @@
-"""The tests' one client. It sends a form as a page serves it: with the page token and, for a step, its version."""
+"""The tests' one client. It sends a form as a page serves it: with its page token."""
 
 import re
 from collections.abc import Mapping
@@ -18,17 +18,17 @@ from nerima_core.history import page_tokens
 from nerima_core.history.links import Link
 from nerima_core.organization.permissions import PUBLIC_PAGES
 from nerima_core.organization.permissions.shown import SHOWN
-from nerima_core.web import page_versions
 from nerima_core.web.routes import Route
 
 _POST_FORM = re.compile(r'<form\b([^>]*\bmethod="post"[^>]*)>(.*?)</form>', re.DOTALL)
+_TOKEN = re.compile(f'name="{page_tokens.FIELD}" value="([^"]*)"')
 _ACTION = re.compile(r'\saction="([^"]*)"')
 
 
 class Client(test.Client):
     """A token that a POST does not name is added, as of a page that was opened just now.
 
-    That could hide a page which forgets one, so each form that the client is served must carry its tokens.
+    That could hide a page which forgets one, so each form that the client is served must carry its token.
     """
 
     def post(self, path, data=None, *args, **kwargs):
@@ -51,12 +51,9 @@ class Client(test.Client):
             position = Link.objects.aggregate(last=Max("sequence", default=0))["last"]
         if user_id is None:
             return {}
-        tokens = {page_tokens.FIELD: page_tokens.sign(page_tokens.new_opening(position), user_id)}
         route = _route(_step_url(url))
-        if route and route.name in SHOWN:
-            request = SimpleNamespace(user=SimpleNamespace(pk=user_id, trail_position=position))
-            tokens[page_versions.FIELD] = page_versions.token(request, route.path)
-        return tokens
+        opening = page_tokens.new_opening(position)._replace(step=route.path if route and route.name in SHOWN else "")
+        return {page_tokens.FIELD: page_tokens.sign(opening, user_id)}
 
     def request(self, **request):
         response = super().request(**request)
@@ -97,11 +94,13 @@ def _require_tokens(response):
         route = _route(url)
         if route is None or route.name in PUBLIC_PAGES:
             continue
-        names = [page_tokens.FIELD, page_versions.FIELD] if route.name in SHOWN else [page_tokens.FIELD]
-        for name in names:
-            assert f'name="{name}"' in fields, f"{page} serves a form for {url} without {name}"
+        token = _TOKEN.search(fields)
+        assert token, f"{page} serves a form for {url} without its token"
+        if route.name in SHOWN:
+            sent = SimpleNamespace(user=response.wsgi_request.user, POST={page_tokens.FIELD: token[1]})
+            assert page_tokens.sent_opening(sent).step == route.path, f"{page} has no token for {url}"
 
 
 def token_in(response):
     """The token of the last form that `response` serves."""
-    return {page_tokens.FIELD: re.findall(f'name="{page_tokens.FIELD}" value="([^"]*)"', response.text)[-1]}
+    return {page_tokens.FIELD: _TOKEN.findall(response.text)[-1]}

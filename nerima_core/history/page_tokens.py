@@ -2,8 +2,8 @@
 
 `{% csrf_token %}` adds it (web/templatetags/tokens.py), so no form has to ask for it. It costs no query, because the
 trail's position is read with the user (notices/auth.py). A signed-in POST without it is refused
-(web/second_presses.py). It is signed for its user, because an invented position would reveal earlier texts that they
-never had before them.
+(web/second_presses.py). It is signed for its user, and for the step that shows what has changed since: an invented or
+borrowed position would reveal earlier texts that they never had before them.
 """
 
 from secrets import token_hex
@@ -24,6 +24,7 @@ class Opening(NamedTuple):
     nonce: str
     request_id: str = ""  # of the request that served it
     asked_about: str = ""  # the row beside which the user was told that the button would create another
+    step: str = ""  # the path of the one step that it may take on what the page showed (web/page_versions.py)
 
 
 def new_opening(position: int) -> Opening:
@@ -45,11 +46,15 @@ def sent_opening(request: HttpRequest) -> Opening | None:
         return None
 
 
-def issue(request: HttpRequest) -> str:
-    """Return the token of the page being rendered; empty where nobody is signed in."""
+def issue(request: HttpRequest, step: str = "") -> str:
+    """Return the token of the page being rendered; empty where nobody is signed in.
+
+    That for a `step` has the present position also on a page with errors, which shows the rows as they are now.
+    """
     if not hasattr(getattr(request, "user", None), "trail_position"):
         return ""
-    return sign(_opening_of(request), request.user.pk)
+    opening = _opening_of(request)
+    return sign(opening._replace(position=_position(request), step=step) if step else opening, request.user.pk)
 
 
 def keep(request: HttpRequest, opening: Opening) -> None:

@@ -380,7 +380,7 @@ def _is_version_field(name: str) -> bool:
     return name.replace("-", "_").rpartition("_")[2] in _VERSIONS
 
 
-_RENEWED = {"csrfmiddlewaretoken", page_tokens.FIELD, page_versions.FIELD}
+_RENEWED = {"csrfmiddlewaretoken", page_tokens.FIELD}
 _VERSIONS = ("lock", "version", "seen")  # the last words in the names of a form's own version fields
 _BOOKKEEPING = ("lock", "digest", "position")  # how the names of columns end that follow from any save
 _OPTIONAL = {"initial", "prefix", "files"}  # left out when empty: some forms set their own

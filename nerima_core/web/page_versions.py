@@ -1,7 +1,7 @@
 """Whoever approves, approves what they saw: the version that a page carries, and what has changed since.
 
-The version is the last link of the audit trail when the request began. It is read with the user (notices.auth), so
-it costs no query and is never newer than what the page shows. Links are numbered in the order of the commits.
+The version is the position in the page token (`history.page_tokens`): the last link of the audit trail when the request
+began, and so never newer than what the page shows. Links are numbered in the order of the commits.
 """
 
 from collections.abc import Callable, Collection, Iterable, Iterator
@@ -9,13 +9,12 @@ from contextlib import contextmanager
 from typing import Any
 
 from django.apps import apps
-from django.core.signing import BadSignature, Signer
 from django.db import transaction
 from django.db.models import Model, Q
 from django.http import HttpRequest
 from django.utils.text import Truncator
 
-from nerima_core.history import changes
+from nerima_core.history import changes, page_tokens
 from nerima_core.history.dependants import Relation, with_parts
 from nerima_core.history.errors import StalePage
 from nerima_core.history.facts import FactsChanged
@@ -26,18 +25,13 @@ from nerima_core.organization.middleware import page_action
 from nerima_core.organization.permissions.shown import SHOWN
 from nerima_core.web.routes import Route
 
-FIELD = "version_token"  # static/js/buffer.js expects a field that ends in "token" to differ each time
 IsKnown = Callable[[Any], bool]  # of a row's last history row: whether the user needs no telling of it
 
 
-def token(request: HttpRequest, path: str) -> str:
-    """The version of the page being rendered, for its form that posts to `path`."""
-    return _signer(request, path).sign(str(getattr(request.user, "trail_position", None) or 0))
-
-
-def _signer(request: HttpRequest, path: str) -> Signer:
-    """Signed, because an invented version would reveal earlier texts that the user never had before them."""
-    return Signer(salt=f"{FIELD}:{request.user.pk}:{path}")
+def step_path(request: HttpRequest, route: Route | None = None) -> str:
+    """What the token of a form is signed for; empty unless its action checks the version. `route`: as below."""
+    is_routed = route or request.resolver_match  # an error page may have none
+    return (route or request).path if is_routed and _action(request, route) in SHOWN else ""
 
 
 def is_required(request: HttpRequest, route: Route | None = None) -> bool:
@@ -55,12 +49,10 @@ def check(
     """Raise StalePage if `rows` or their parts differ from the version sent. What was changed back does not."""
     if not is_required(request, route):
         return
-    signer = _signer(request, route.path if route else request.path)
-    try:
-        position = int(signer.unsign(request.POST.get(FIELD, "")))
-    except BadSignature:
-        raise StalePage from None
-    newer = Link.objects.filter(sequence__gt=position)
+    opening = page_tokens.sent_opening(request)
+    if opening is None or opening.step != step_path(request, route):
+        raise StalePage
+    newer = Link.objects.filter(sequence__gt=opening.position)
     if not (tables := set(newer.values_list("table", flat=True).distinct())):
         return
     parts = [_part(request, name) for name in SHOWN[_action(request, route)]]

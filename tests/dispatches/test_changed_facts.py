@@ -25,9 +25,9 @@ from nerima_core.dispatches.models import Dispatch, Mode
 from nerima_core.dispatches.services.afterwards import correct_dispatch
 from nerima_core.dispatches.services.approvals import Standing, lapse_if_changed, submit_paper
 from nerima_core.history.facts import REFRESH, FactsChanged
+from nerima_core.history.page_tokens import FIELD
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role, Succession
-from nerima_core.web.page_versions import FIELD
 from nerima_privacy.home.inbox import inbox_of
 from nerima_privacy.reports.models import AnnualReport
 from nerima_privacy.reports.services.annual import issue_annual_report

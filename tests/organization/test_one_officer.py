@@ -60,7 +60,6 @@ def test_a_proposal_is_submitted_with_a_decision_on_paper_and_what_was_typed(cli
     seed_layouts(SYSTEM)
     proposal = written_by(officer, section("住民課"))
     url, typed = reverse("submit_proposal", args=[proposal.pk]), {"late_reason": "見本の理由"}
-    typed["version_token"] = client.tokens_for(url)["version_token"]
     with refused(PaperApprovalMissing):
         submit_proposal(proposal, actor=officer)
     assert client.post(url, typed).context["fields"] == list(typed.items())

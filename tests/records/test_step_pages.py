@@ -7,9 +7,9 @@ import pytest
 from django.urls import reverse
 from lxml import html
 
+from nerima_core.history.page_tokens import FIELD
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
-from nerima_core.web.page_versions import FIELD
 from registry.records.models import OutOfPurposeUseVersion
 from registry.records.papers.services.papers import remove_paper
 from registry.records.proposals.services import drafting, steps

@@ -8,17 +8,16 @@ from types import SimpleNamespace
 import pytest
 from django.apps import apps
 from django.conf import settings
-from django.template.loader import get_template
 from django.urls import get_resolver, reverse
 
 from incidents.cases.views.case import AcceptIncidentView
 from nerima_core.history.dependants import Relation
+from nerima_core.history.page_tokens import FIELD
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.permissions import RULES
 from nerima_core.organization.permissions.shown import SHOWN
-from nerima_core.web.editing import ServiceFormView, ServiceView
-from nerima_core.web.page_versions import FIELD
+from nerima_core.web.editing import ServiceView
 from registry.activities import services as activities
 from registry.file_register import services as files
 from registry.records.proposals.services import drafting, steps
@@ -86,14 +85,6 @@ def test_every_action_that_approves_is_declared_or_an_exception():
     assert {name for name, view in views() if isinstance(view, type) and issubclass(view, StepView)} <= SHOWN.keys()
 
 
-def form_source(template):
-    """Of the nearest template in the line of `extends` that has a form to post, or includes its next step."""
-    source = get_template(template).template.source
-    if next_step := re.search(r'include "([\w/]+/_next\w*\.html)"', source):
-        return form_source(next_step[1])
-    return source if 'method="post"' in source else form_source(re.search('extends "(.+?)"', source)[1])
-
-
 def test_every_declared_action_has_a_view_that_checks_and_a_form_that_carries_the_version():
     routed = [(name, view) for name, view in views() if name in SHOWN]
     assert {name for name, _ in routed} == SHOWN.keys()
@@ -102,10 +93,9 @@ def test_every_declared_action_has_a_view_that_checks_and_a_form_that_carries_th
             assert Relation(apps.get_model(label), key).target.history, name
         if name != "publish_batch":  # a function, tested below
             assert view.check_version is ServiceView.check_version, name
-            assert not issubclass(view, ServiceFormView) or "version_field" in form_source(view.template_name), name
     for path in Path(settings.BASE_DIR, "templates").rglob("*.html"):
         for name, form in re.findall(r"""<form[^>]*action="{% url '(\w+)'(.*?)</form>""", path.read_text(), re.S):
-            assert name not in SHOWN or "version_field" in form, path
+            assert name not in SHOWN or re.search(r"{% csrf_token \w", form), path
 
 
 def version_in(response, url):
@@ -190,18 +180,19 @@ class TestStalePosts:
         assert (record.purpose, "別の目的") in differences(response).values()
         assert office.post(url, boxes(office, url) | version_in(response, url)).status_code != 409
 
-    def test_a_change_of_another_row_refuses_nothing_but_an_invented_or_a_missing_version_does(self):
+    def test_a_change_of_another_row_refuses_nothing_but_a_token_of_another_page_or_user_does(self):
         case, other, office = activity(), activity(), browser(person(Role.OFFICE))
         url, other_url = (reverse(case.action, args=[one.row.pk]) for one in (case, other))
         seen = opened(office, url)
         other.change()
-        for invented in ("", "0", seen[FIELD]):
-            assert differences(refusal(office, other_url, case.typed | {FIELD: invented})) == {}
+        for borrowed in (seen, office.tokens_for(reverse("home"))):
+            response = refusal(office, other_url, case.typed | borrowed)
+            assert (differences(response), 'value="R8.4.1"' in response.text) == ({}, True)
+        colleagues = browser(person(Role.OFFICE)).tokens_for(other_url)[FIELD]
+        for invented in ("", "0", colleagues, seen[FIELD].replace(":", "x:")):
+            with nothing_written():
+                assert office.post(other_url, case.typed | {FIELD: invented}).status_code == 400
         assert office.post(url, case.typed | seen).status_code == 303
-        only_page_token = {"page_token": office.tokens_for(other_url)["page_token"]}
-        with nothing_written():
-            response = office.post_as_given(other_url, case.typed | only_page_token)
-        assert (response.status_code, 'value="R8.4.1"' in response.text) == (409, True)
 
     def test_a_button_among_the_steps_is_offered_again_under_the_differences(self):
         incident, office = incidents.reported(title="誤送付"), browser(person(Role.OFFICE))

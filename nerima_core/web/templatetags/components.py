@@ -3,7 +3,6 @@
 from collections.abc import Callable, Iterable, Sequence
 from html import escape
 from typing import Any
-from urllib.parse import urlsplit
 
 from django import template
 from django.forms import BaseForm
@@ -18,12 +17,11 @@ from nerima_core.common.municipality import localize
 from nerima_core.common.templatetags import ui
 from nerima_core.organization import rules
 from nerima_core.organization.models import Role, User
-from nerima_core.organization.permissions.shown import SHOWN
-from nerima_core.web import page_versions, step_rows
+from nerima_core.web import step_rows
 from nerima_core.web.columns import Column
 from nerima_core.web.routes import Route, may_follow
 from nerima_core.web.steps import Button, Step
-from nerima_core.web.templatetags.tokens import csrf_token
+from nerima_core.web.templatetags.tokens import csrf_token, inline_route
 
 register = template.Library()
 
@@ -103,18 +101,8 @@ def _label(label: Any, icon: str, about: Any) -> SafeString:
 
 
 def _post_form(context: Context, url: str, label: SafeString, css: str, mark: str) -> SafeString:
-    form = '<form method="post" action="{}">{}{}<button class="btn {}" type="submit">{}</button>{}</form>'
-    return format_html(form, url, csrf_token(context), version_field(context, url), css, label, mark)
-
-
-@register.simple_tag(takes_context=True)
-def version_field(context: Context, url: str = "") -> str:
-    """`{% version_field %}`: the page's version, in a form whose action checks it; `url` where it posts elsewhere."""
-    request, route = context.get("request"), _inline_route(context)
-    if request is None or _action_of(url := url or (route or request).path) not in SHOWN:
-        return ""
-    token = page_versions.token(request, urlsplit(url).path)
-    return format_html('<input type="hidden" name="{}" value="{}">', page_versions.FIELD, token)
+    form = '<form method="post" action="{}">{}<button class="btn {}" type="submit">{}</button>{}</form>'
+    return format_html(form, url, csrf_token(context, url), css, label, mark)
 
 
 @register.simple_tag
@@ -122,11 +110,6 @@ def label_field(form: BaseForm | None) -> str:
     """`{% label_field form %}`: lets a page show what was typed after this form is gone (common.sent_texts)."""
     field = '<input type="hidden" name="{}" value="{}">'
     return format_html(field, sent_texts.FIELD, sent_texts.labels_of(form)) if form else ""
-
-
-def _inline_route(context: Context) -> Route | None:
-    """Of a form inside another page (dispatches.desk)."""
-    return context.get("route") if context.get("inline") else None
 
 
 def _action_of(url: str) -> str:
@@ -139,7 +122,7 @@ def _action_of(url: str) -> str:
 @register.simple_tag(takes_context=True)
 def final_note(context: Context, action: str = "") -> str:
     """`{% final_note %}`: that the page's step, or `action`, cannot be undone, and why; else its rule's caution."""
-    route = _inline_route(context)
+    route = inline_route(context)
     match = route.match if route else getattr(context.get("request"), "resolver_match", None)
     rule = rules.RULES.get(action or (match and match.url_name) or "")
     if rule is None or not (words := localize(_FINAL + rule.final if rule.final else rule.caution)):

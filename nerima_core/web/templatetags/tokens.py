@@ -6,15 +6,28 @@ from django.template.defaulttags import CsrfTokenNode
 from django.utils.html import format_html
 
 from nerima_core.history import page_tokens
+from nerima_core.web import page_versions
+from nerima_core.web.routes import Route
 
 register = template.Library()
 
 
 @register.simple_tag(takes_context=True)
-def csrf_token(context: Context) -> str:
-    """`{% csrf_token %}`: Django's field, and the page token behind it."""
+def csrf_token(context: Context, url: str = "") -> str:
+    """`{% csrf_token %}`: Django's field, and the page token behind it.
+
+    `url`: where the form posts, if that is another page's action of `organization.permissions.shown`.
+    """
     field: str = CsrfTokenNode().render(context)
     request = getattr(context, "request", None) or context.get("request")
-    if not (field and request and (token := page_tokens.issue(request))):
+    if not (field and request):
+        return field
+    step = page_versions.step_path(request, Route.of(url) if url else inline_route(context))
+    if not (token := page_tokens.issue(request, step)):
         return field
     return format_html('{}<input type="hidden" name="{}" value="{}">', field, page_tokens.FIELD, token)
+
+
+def inline_route(context: Context) -> Route | None:
+    """Of a form inside another page (dispatches.desk)."""
+    return context.get("route") if context.get("inline") else None

@@ -1,6 +1,7 @@
 """Lost updates: a save must not replace a value that somebody stored after its form was opened.
 
-The audit trail knows what was stored since, so a row needs no `lock` for this. Saves of different columns merge.
+The audit trail knows what was stored since, so a row needs no `lock` for this. Saves of different columns merge,
+and so do those of different keys of a JSON column.
 """
 
 from collections.abc import Callable, Iterator
@@ -85,4 +86,11 @@ def _is_replaced(column: Field[Any, Any], shown: Model | None, stored: Model, sa
     """`shown` is None where the row was added after the form was opened."""
     before = getattr(shown, column.attname) if shown else column.get_default()
     present = getattr(stored, column.attname)
-    return not looks_same(present, before) and not looks_same(present, getattr(saved, column.attname))
+    ours = getattr(saved, column.attname)
+    if all(isinstance(one, dict) for one in (before, present, ours)):  # cells share it: choices, custom fields
+        return any(_is_lost(before.get(key), present.get(key), ours.get(key)) for key in {*before, *present})
+    return _is_lost(before, present, ours)
+
+
+def _is_lost(before: object, present: object, ours: object) -> bool:
+    return not looks_same(present, before) and not looks_same(present, ours)

@@ -37,7 +37,7 @@ class EditCellView(VersionView):
     """The question of one cell of a draft, under its comment."""
 
     template_name = CELL_PAGE
-    service = services.answer_questions
+    service = services.answer_cell
 
     def get_object(self) -> Version:
         version: Version = self.find(self.kind.model.objects.filter(ends_on=None))
@@ -51,9 +51,12 @@ class EditCellView(VersionView):
         self.blocks = self.editor.blocks
         return form
 
+    def has_own_lock(self) -> bool:
+        """The form's lock counts the saves of all cells."""
+        return False
+
     def perform(self, form: BaseForm) -> None:
-        given = form.cleaned_data
-        followed = self.call_service(values=given, lock=given["lock"], followers=self.editor.followers)
+        followed = self.call_service(values=form.cleaned_data, followers=self.editor.followers)
         self.object.refresh_from_db()  # a file may now go with its activity
         _warn_of_separate_drafts(self, [self.object, *followed])
 

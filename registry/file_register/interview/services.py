@@ -94,6 +94,21 @@ def answer_questions(
 
 
 @transaction.atomic
+def answer_cell(
+    version: Version, *, values: Mapping[str, Any], followers: Sequence[Version], actor: Actor
+) -> list[Version]:
+    """`answer_questions` on the draft as it is now, whoever has saved another cell. The caller guards this one.
+
+    A file's activities are lines, which no column shows. Any save since the `lock` in `values` refuses them.
+    """
+    version = locked(version, actor, f"edit_{kind_of(version).code}")
+    lock = values["lock"] if "activities" in values else version.lock
+    for follower in followers:
+        follower.refresh_from_db()
+    return answer_questions(version, values=values, lock=lock, followers=followers, actor=actor)
+
+
+@transaction.atomic
 def change_cell(
     version: Version,
     *,

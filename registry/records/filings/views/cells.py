@@ -7,7 +7,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from nerima_core.common.boxes import typed_in
 from nerima_core.common.text import row_number
 from nerima_core.common.views import answer_form, go_to
-from nerima_core.history import conflicts
+from nerima_core.history import conflicts, overwrites
 from nerima_core.history.errors import StaleEdit
 from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
@@ -98,7 +98,9 @@ def answer_cell(request: SignedInRequest, kind: RecordKind, pk: int, sections: N
 
 def _save(request: SignedInRequest, asked: CellForm, before: list[RecordVersion]) -> None:
     is_changed = asked.changed_values or asked.changed_answers
-    with side_effects_as_message(request):
+    columns = {*asked.page.values, "answers"}
+    guard = overwrites.guard(request, lambda row, name: row == asked.record and name in columns)
+    with side_effects_as_message(request), guard:
         remaining = services.answer_cell(asked.record, page=asked.page.arguments(), actor=request.user)
     messages.success(request, "保存しました。" if is_changed else "変更はありません。")
     warn_of_sentences(request, remaining)

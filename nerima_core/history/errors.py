@@ -48,7 +48,7 @@ class StaleEdit(DomainError):
     def __init__(self, current: object) -> None:
         self.current = current
         super().__init__(
-            "編集中に、他の利用者がこの内容を保存しました。両方の内容を比較して、もう一度保存してください。"
+            "編集中に、別の画面でこの内容が保存されました。両方の内容を比較して、もう一度保存してください。"
         )
 
 

@@ -140,7 +140,7 @@ class EditComplainantView(ComplaintFormView):
 
     def compare(self, form: Any, conflict: StaleEdit) -> list[Any]:
         """Showing the stored person would be a look without a purpose."""
-        form.add_error(None, "他の利用者が先に保存しました。申出者をもう一度表示して、内容を確認してください。")
+        form.add_error(None, "別の画面で先に保存されています。申出者をもう一度表示して、内容を確認してください。")
         return []
 
 

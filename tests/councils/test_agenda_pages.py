@@ -114,7 +114,7 @@ def test_who_comes_second_sees_both_orders_and_can_still_take_the_chosen_one(mee
     answer = arrange(signed_in(Role.OFFICE), meeting, seen | {f"place-{one.pk}": f"{block.pk}:2"})
     assert answer.status_code == 422
     page = answer.content.decode()
-    assert "他の職員が先に次第を変更しました" in page
+    assert "別の画面で先に次第が変更されました" in page
     assert titles(meeting) == ["二", "一", "三"]
     meeting.refresh_from_db()
     arrange(secretariat, meeting, {"agenda_lock": meeting.agenda_lock, "order": answer.context["wanted"]})

@@ -106,7 +106,7 @@ def test_what_two_wrote_of_one_member_is_shown_and_taken_at_the_second_attempt(s
     save(secretary, meeting, hers | {f"came-{first}": "yes", f"when-{first}": "10:20から"})
     refused = save(secretary, meeting, mine | {f"came-{first}": "yes"})
     words = refused.content.decode()
-    assert (refused.status_code, "他の職員が先に同じ委員の出欠を保存しました" in words) == (422, True)
+    assert (refused.status_code, "別の画面で先に同じ委員の出欠が保存されました" in words) == (422, True)
     assert "10:20から" in words
     assert meeting.attendances.first().presences.filter(is_removed=False).get().arrived_at == time(10, 20)
     form = refused.context["form"]

@@ -79,7 +79,7 @@ def test_a_form_opened_before_somebody_saved_wipes_nothing(secretary, term):
     assert secretary.post(url, hers | {"category": "expert", "given_name": "花子"}).status_code == 303
     refused = secretary.post(url, mine | {"starts_on": "R6.5.1"})
     words = refused.content.decode()
-    assert (refused.status_code, "他の利用者がこの内容を保存しました" in words, "花子" in words) == (422, True, True)
+    assert (refused.status_code, "別の画面でこの内容が保存されました" in words, "花子" in words) == (422, True, True)
     seat.refresh_from_db()
     assert (seat.category, seat.member.given_name, seat.starts_on) == ("expert", "花子", None)
     form = refused.context["form"]

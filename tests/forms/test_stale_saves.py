@@ -21,7 +21,7 @@ from tests.wards import shared
 from tests.writes import nothing_written, rolled_back
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
-CONFLICT = "他の利用者がこの内容を保存しました"
+CONFLICT = "別の画面でこの内容が保存されました"
 REASON = {"change_reason": "見本"}
 
 _rows, item = shared(lambda: consult_on_point(reported_filing(), point=POINT, actor=SYSTEM))

@@ -22,7 +22,7 @@ pytestmark = pytest.mark.both_engines
 
 
 WRITERS, TIMES = 16, 4
-WORDS = "他の利用者の操作またはサーバーの保守作業が、データベースに書込み中です。しばらくして、もう一度お試しください。"
+WORDS = "他の操作またはサーバーの保守作業が、データベースに書込み中です。しばらくして、もう一度お試しください。"
 
 
 @pytest.mark.only_on("sqlite")  # PostgreSQL lets many write at once

@@ -105,7 +105,7 @@ class TestASurveyOfOneUse:
         refused = send(client, sheet, before)
         shown = refused.content.decode()
         assert refused.status_code == 422
-        assert "他の利用者が同じ行を保存しました" in shown
+        assert "別の画面で同じ行が保存されました" in shown
         assert re.search(r"の延べ人数</th><td>7</td><td><span class=\"chg\">5</span>", unindented(shown))
         lock = re.search(rf'name="lock_{row.pk}" value="(\d+)"', shown)[1]
         assert send(client, sheet, before | {f"lock_{row.pk}": lock}).status_code == 303

@@ -142,7 +142,7 @@ def test_page_of_an_old_copy_is_refused(ward):
     call(version)
     answer = ward.client("担当").post(url(version), old)
     assert answer.status_code == 422
-    assert "他の利用者がこの内容を保存しました。" in answer.content.decode()
+    assert "別の画面でこの内容が保存されました。" in answer.content.decode()
 
 
 def test_page_answers_by_the_permission_table(ward):

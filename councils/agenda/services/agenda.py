@@ -41,7 +41,7 @@ class StaleAgenda(StaleEdit):
 
     def __init__(self, meeting: Meeting) -> None:
         super().__init__(meeting)
-        self.args = ("他の職員が先に次第を変更しました。現在の順序と、選択した順序を確認してください。",)
+        self.args = ("別の画面で先に次第が変更されました。現在の順序と、選択した順序を確認してください。",)
 
 
 class Misplaced(DomainError):

@@ -71,7 +71,7 @@ class StaleAttendance(DomainError):
         self.rows = rows
         words = "、".join(f"{row}＝{_in_words(saved_row(row))}" for row in rows)
         super().__init__(
-            f"他の職員が先に同じ委員の出欠を保存しました（現在の内容：{words}）。"
+            f"別の画面で先に同じ委員の出欠が保存されました（現在の内容：{words}）。"
             "入力した内容で上書きするには、再度保存してください。"
         )
 

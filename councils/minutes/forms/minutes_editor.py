@@ -200,7 +200,7 @@ class MinutesEditorForm(SpeakerFieldsForm):
     def _check_conflict(self, key: str, names: Sequence[str], at: str, stored: str) -> None:
         if self._is_changed(key, names) and self.data[key] != self.initial[key]:
             self.data[key] = self.initial[key]  # type: ignore[index]  # a copy
-            words = f"他の職員が先に変更しました（現在の内容：{stored}）。上書きするには、再度保存してください。"
+            words = f"別の画面で先に変更されました（現在の内容：{stored}）。上書きするには、再度保存してください。"
             self.add_error(at, words)
 
     def _check_removed(self) -> None:
@@ -210,7 +210,7 @@ class MinutesEditorForm(SpeakerFieldsForm):
                 typed = self.data.get(names[1], "")
                 self.add_error(
                     None,
-                    f"編集した発言は、他の職員が削除または移動しました（入力した内容：{typed}）。必要なら追加してください。",
+                    f"編集した発言は、別の画面で削除または移動されました（入力した内容：{typed}）。必要なら追加してください。",
                 )
 
     def _read(self, name: str, check: SpeakerCheck) -> list[Speech]:

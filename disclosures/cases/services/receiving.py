@@ -46,7 +46,7 @@ EDITABLE = (
 class NumberTaken(DomainError):
     """番号の取り合い: several people register at the same moment."""
 
-    default_message = "他の職員が同時に受付を行っています。もう一度「受付」を押してください。"
+    default_message = "別の画面で同時に受付が行われています。もう一度「受付」を押してください。"
 
 
 @dataclass(frozen=True)

@@ -15,7 +15,7 @@ from nerima_core.organization import rules
 class RowTakenBack(DomainError):
     """取り消された行: somebody took it back meanwhile."""
 
-    default_message = "この登録は、他の職員が取り消しました。"
+    default_message = "この登録は、別の画面で取り消されています。"
 
 
 class OtherState(rules.NotPermitted):

@@ -124,9 +124,7 @@ def undo_redaction(document: Document, *, edit: int, actor: Actor) -> int | None
     for table, pk, before, after in changes:
         row = rows[table][pk]
         if any(getattr(row, name) != value for name, value in after.items()):
-            raise DomainError(
-                "この操作の後に、他の職員が同じ箇所を変更したため、元に戻せません。直接修正してください。"
-            )
+            raise DomainError("この操作の後に、同じ箇所が変更されたため、元に戻せません。直接修正してください。")
         undo.set(row, **before)
     undo.write()
     entry.is_undone = True

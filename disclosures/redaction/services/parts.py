@@ -31,7 +31,7 @@ def edit_withheld_part(document: Document, *, row: int, seen: int, held: Held, a
     edit = Edit(document, actor, "edit_withheld_part")
     part = _part(edit, row)
     if seen != version_of(edit.document, part):
-        raise DomainError("編集中に、他の職員がこの不開示部分を変更しました。開き直して、内容を確認してください。")
+        raise DomainError("編集中に、別の画面でこの不開示部分が変更されました。開き直して、内容を確認してください。")
     key, values = _checked(edit, held, part)
     if (key, held.reason) != (part.key, part.reason):
         edit.set(Withholding.objects.get(pk=row), **values)
@@ -60,7 +60,7 @@ def _part(edit: Edit, row: int) -> Part:
         raise AlreadyDecided
     part = next((one for one in edit.draft.basis.parts if one.row == row), None)
     if part is None:
-        raise DomainError("この不開示部分は、他の職員が削除しました。")
+        raise DomainError("この不開示部分は、別の画面で削除されています。")
     return part
 
 

@@ -19,7 +19,7 @@ from nerima_core.organization.models import Department
 class RowGone(DomainError):
     """取り消された行: somebody took it out meanwhile."""
 
-    default_message = "この行は、他の利用者が取り消しました。"
+    default_message = "この行は、別の画面で取り消されています。"
 
 
 def locked(incident: Incident, actor: Actor, action: str) -> Incident:

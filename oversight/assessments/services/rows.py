@@ -16,7 +16,7 @@ from oversight.assessments.models import AssessedWork, Assessment, AssessmentSta
 class RowGone(DomainError):
     """取り消された行: somebody took it back meanwhile."""
 
-    default_message = "この記録は、他の利用者が取り消しました。"
+    default_message = "この記録は、別の画面で取り消されています。"
 
 
 class NotRunning(DomainError):

@@ -24,7 +24,7 @@ class NoCharge(DomainError):
 class GoneAuditor(DomainError):
     """取り消された監査員: somebody took the name out meanwhile."""
 
-    default_message = "この監査員は、他の利用者が取り消しました。"
+    default_message = "この監査員は、別の画面で取り消されています。"
 
 
 @transaction.atomic

@@ -265,7 +265,7 @@ def test_a_part_is_added_and_reworded_here_but_never_quotes_what_is_hidden(docum
     assert fresh(document).case.lock == case.lock + 1
     form = office.get(url("edit_withheld_part", document, draft(document).basis.parts[0].row))
     assert press(office, form, "保存", part="同席者の氏名").context["screen"].parts[0][1] == "1、2"
-    assert "他の職員がこの不開示部分を変更" in press(office, form, "保存", part="氏名").text
+    assert "別の画面でこの不開示部分が変更" in press(office, form, "保存", part="氏名").text
     decided(fresh(document).case, "partial")
     assert "決定済みのため" in press(office, opened(office, document), "元に戻す").text
 

@@ -48,7 +48,7 @@ class StaleAnswers(DomainError):
         self.rows = rows
         names = "、".join(str(row) for row in rows[:_NAMED])
         super().__init__(
-            f"入力中に、他の利用者が同じ行を保存しました（{names}）。両方の内容を比較して、もう一度保存してください。"
+            f"入力中に、別の画面で同じ行が保存されました（{names}）。両方の内容を比較して、もう一度保存してください。"
         )
 
 

@@ -1,5 +1,6 @@
 """入力らんの文字: what stands in the boxes of a form, right or wrong, as a person reads it."""
 
+from collections.abc import Iterable
 from typing import Any
 
 from django import forms
@@ -31,8 +32,23 @@ def one_text(field: BoundField) -> str:
 
 def typed_in(form: forms.BaseForm) -> list[tuple[str, str]]:
     """Label and text of every box in which something was typed, to be copied where it can no longer be saved."""
-    texts = [(str(field.label), one_text(field)) for field in form if not field.is_hidden]
+    texts = [(str(field.label), _typed_text(field)) for field in form if not field.is_hidden]
     return [(label, text) for label, text in texts if text]
+
+
+def _typed_text(field: BoundField) -> str:
+    """Nothing for a choice that was not made or a box that was not ticked."""
+    value = field.value()
+    if isinstance(field.field, RowsFormField):
+        rows = [row_text((column.label, column.shown(row)) for column in field.field.columns) for row in value or []]
+        return "\n".join(filter(None, rows))
+    is_unticked = isinstance(field.field, forms.BooleanField) and not value
+    return "" if is_unticked or value == "" else one_text(field)
+
+
+def row_text(cells: Iterable[tuple[str, str]]) -> str:
+    """A table's row in one line: each cell that is filled, behind the name of its column."""
+    return "　".join(f"{column}：{text.strip()}" for column, text in cells if text.strip())
 
 
 def _words(field: BoundField, value: Any) -> str:

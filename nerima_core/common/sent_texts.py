@@ -15,6 +15,7 @@ from django import forms
 from django.http import HttpRequest
 from django.utils.datastructures import MultiValueDict
 
+from nerima_core.common.boxes import row_text
 from nerima_core.common.rows import RowsFormField
 
 Sent: TypeAlias = "MultiValueDict[str, Any]"
@@ -31,14 +32,14 @@ def is_secret(name: str) -> bool:
 
 
 def labels_of(form: forms.BaseForm) -> str:
-    """JSON: the label of each text field, and the names under which it is sent."""
+    """JSON: the label of each text field, and the names under which it is sent, each with its column in a table."""
     found = []
     for one in form.visible_fields():
         if isinstance(one.field, RowsFormField):
-            typed = [column.name for column in one.field.columns if not column.choices]
-            found.append([str(one.label), *(f"{one.html_name}.{name}" for name in typed)])
+            typed = {f"{one.html_name}.{it.name}": it.label for it in one.field.columns if not it.choices}
+            found.append([str(one.label), typed])
         elif isinstance(one.field.widget, forms.TextInput | forms.Textarea | forms.NumberInput):
-            found.append([str(one.label), one.html_name])
+            found.append([str(one.label), {one.html_name: ""}])
     return json.dumps(found, ensure_ascii=False)
 
 
@@ -50,17 +51,19 @@ def typed_in(sent: Sent) -> list[tuple[str, str, str]]:
         shown = (name for name in sent if not name.endswith(_UNSEEN))
         return [(name, "", text) for name in shown for text in sent.getlist(name) if text.strip()]
     found = {}  # two forms of a page may share a field
-    for label, *names in _labels(sent):
-        rows = zip_longest(*map(sent.getlist, names), fillvalue="")
-        if text := "\n".join("　".join(filter(None, row)) for row in rows).strip():
-            found[names[0]] = (names[0], label, text)
+    for label, columns in _labels(sent):
+        rows = zip_longest(*map(sent.getlist, columns), fillvalue="")
+        name, is_table = next(iter(columns)), any(columns.values())
+        lines = [row_text(zip(columns.values(), row, strict=True)) if is_table else row[0] for row in rows]
+        if text := "\n".join(lines).strip():
+            found[name] = (name, label, text)
     return list(found.values())
 
 
-def _labels(sent: Sent) -> Iterator[list[str]]:
+def _labels(sent: Sent) -> Iterator[tuple[str, dict[str, str]]]:
     for text in sent.getlist(FIELD):
         try:
-            yield from [[str(part) for part in one] for one in json.loads(text) if len(one) > 1]
+            yield from [(str(label), {**columns}) for label, columns in json.loads(text) if columns]
         except (ValueError, TypeError):  # not what a page of ours has sent
             continue
 

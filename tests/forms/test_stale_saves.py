@@ -82,3 +82,12 @@ def test_the_explainers_of_two_items_merge_and_those_of_one_conflict(item):
             assert second.send({f"explainer-{other.pk}": "税務係長"}).status_code == 303
             assert set(meeting.items.values_list("explainer", flat=True)) == {"収納係長", "税務係長"}
             assert set(ward_side_of(meeting)) == {"収納係長", "税務係長"}
+
+
+def test_a_field_whose_name_only_ends_in_lock_does_not_switch_the_guard_off(item):
+    first, second = two_tabs(Role.SECRETARIAT, reverse("choose_ground", args=[item.pk]))
+    theirs, ours = POINT_GROUNDS[:2]
+    first.send({"ground": theirs})
+    sent = dict(second.form.form_values()) | {"ground": ours, "block": item.block_id}
+    with nothing_written():
+        assert CONFLICT in second.visitor.client.post_as_given(second.page.url, sent).text

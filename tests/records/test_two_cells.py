@@ -1,12 +1,19 @@
 """Two pages of one draft's sheet are open at once."""
 
+from urllib.parse import urlencode
+
 import pytest
+from django import forms
+from django.http import QueryDict
 from django.urls import reverse
 
+from nerima_core.common import sent_texts
+from nerima_core.common.rows import RowsFormField
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.filings.links import question_url
 from registry.records.interview.cells import all_questions
+from registry.records.models.parts import SUBCONTRACTS
 from registry.records.proposals.services.steps import request_approval
 from registry.records.sheets.kinds import OUTSOURCING
 from tests.file_register.factories import file_in
@@ -139,3 +146,12 @@ def test_a_closed_sheet_names_the_columns_of_a_row():
         "subcontracts", {"subcontracts.name": ["見本運送"], "subcontracts.work": ["配送"]}
     )
     assert listed["再委託"] == "再委託先：見本運送 再委託する業務：配送"
+
+
+def test_a_form_that_is_gone_names_the_columns_of_a_row_too():
+    form = forms.Form()
+    form.fields["rows"] = RowsFormField(columns=SUBCONTRACTS, label="再委託")
+    sent = QueryDict(
+        urlencode({sent_texts.FIELD: sent_texts.labels_of(form), "rows.name": "見本運送", "rows.work": ""})
+    )
+    assert sent_texts.typed_in(sent) == [("rows.name", "再委託", "再委託先：見本運送")]

@@ -97,5 +97,5 @@ def form_at(visitor, url, label=""):
 def came_back(served, response):
     """Return the same form on the page of a refusal."""
     page = Page(served.page.url, response)
-    button = page.root.xpath("//main//*[@name='_save'] | //main//form//button[contains(@class, 'btn-p')]")[0]
+    button = page.root.xpath("//main//*[@name='_save'] | //main//button[contains(@class, 'btn-p')]")[0]
     return Served(served.visitor, page, button)

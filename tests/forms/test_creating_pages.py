@@ -23,7 +23,7 @@ from tests.councils.factories import TermFactory
 from tests.forms.served import came_back, form_at, is_taken
 from tests.incidents.factories import known
 from tests.organization.factories import person
-from tests.records.factories import decided, draft, section, submitted, the_record
+from tests.records.factories import decided, draft, section, submitted, the_record, the_section
 from tests.records.survey_factories import YEAR, record_in_force
 from tests.records.test_at_once import WRITERS, all_at_once
 from tests.records.test_inquiries import ask
@@ -39,7 +39,7 @@ DRAFTED = "収納課には、同じ名称の下書き「見本」が既にあり
 
 def pages():
     """The URL, the model of the new row, what is typed first, and what is changed after Back."""
-    department, today = section("収納課"), timezone.localdate()
+    department, today = the_section(), timezone.localdate()
     activity = registered_activity(department, number_as_printed="1309-14")
     record = the_record(decided(department=department, activity_number="1309-14"))
     own, handed_in, incident = draft(department=department), submitted(department=department), known()
@@ -56,7 +56,7 @@ def pages():
     clerk, office = person(Role.CLERK, department), person(Role.OFFICE)
     return [
         (clerk, url("create_activity"), Activity, *changed("name")),
-        (clerk, url("create_personal_file"), PersonalFile, *changed("name")),
+        (clerk, url("create_personal_file"), PersonalFile, *changed("name", persons="100人")),
         (clerk, url("create_proposal"), Proposal, *changed("title")),
         (clerk, url("copy_proposal", own), Proposal, *changed("title")),
         (clerk, url("add_record", own), Linkage, {"kind": "linkage"}, {"activities": True}),
@@ -68,10 +68,16 @@ def pages():
         (clerk, url("answer_inquiry", inquiry), InquiryEntry, *changed("text")),
         (clerk, url("create_partner"), Partner, *changed("name")),
         (office, url("ask_inquiry", handed_in), Inquiry, *changed("text")),
-        (office, url("open_survey"), Survey, {"year": str(YEAR), "due_on": later}, {"year": str(YEAR + 1)}),
+        (
+            office,
+            url("open_survey"),
+            Survey,
+            {"year": str(YEAR), "due_on": later},
+            {"due_on": f"{today.year + 2}-05-01"},
+        ),
         (office, url("record_matter"), CommissionMatter, *changed("subject")),
         (office, url("open_spread", incident), Spread, *changed("title", names="第一小学校", due_on=later)),
-        (office, url("draft_statement", incident), Statement, {"kind": "press-release"}, {"kind": "council-report"}),
+        (office, url("draft_statement", incident), Statement, {"kind": "press-release"}, {"kind": "incident-report"}),
         (person(Role.SECRETARIAT), url("create_meeting"), Meeting, *changed("place", term=str(term.pk))),
     ]
 
@@ -95,7 +101,7 @@ def test_the_same_values_make_one_row_and_others_are_asked_about():
 @pytest.fixture
 def clerk():
     seed_layouts(SYSTEM)
-    return Visitor(person(Role.CLERK, section("収納課")))
+    return Visitor(person(Role.CLERK, the_section()))
 
 
 def interview():
@@ -104,7 +110,7 @@ def interview():
 
 @pytest.mark.django_db
 def test_the_interview_asks_about_other_answers_and_then_stores_them(clerk):
-    activity = registered_activity(section("収納課"))
+    activity = registered_activity(the_section())
     served = form_at(clerk, interview())
     first = {"activity": str(activity.pk), "purpose": "一件目の目的", "makes_file": "no"}
     served.send(first)
@@ -125,11 +131,11 @@ def test_a_page_that_came_back_with_errors_still_knows_its_row(clerk):
 
 @pytest.mark.django_db
 def test_a_first_page_that_back_has_loaded_anew_says_that_the_draft_is_there(clerk):
-    activity = registered_activity(section("収納課"))
+    activity = registered_activity(the_section())
     answers = {"activity": str(activity.pk), "purpose": "見本の目的", "makes_file": "no", "title": "見本"}
     for url, model, typed in [
         (reverse("create_activity"), Activity, {"name": "見本"}),
-        (reverse("create_personal_file"), PersonalFile, {"name": "見本"}),
+        (reverse("create_personal_file"), PersonalFile, {"name": "見本", "persons": "100人"}),
         (reverse("create_proposal"), Proposal, {"title": "見本"}),
         (reverse("copy_proposal", args=[decided(department=activity.department).pk]), Proposal, {"title": "見本"}),
         (interview(), Proposal, answers),

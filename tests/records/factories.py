@@ -116,6 +116,11 @@ def section(name: str) -> Department:
     return department
 
 
+def the_section(name: str = "収納課") -> Department:
+    """The same one at each call."""
+    return Department.objects.filter(name=name).first() or section(name)
+
+
 def provider_of(proposal: Proposal) -> Department:
     """The department that shall provide for the first 目的外利用 of the file."""
     return proposal.outofpurposeuseversions.get().providing_department

@@ -19,7 +19,7 @@ from registry.records.sheets.kinds import OUTSOURCING
 from tests.file_register.factories import file_in
 from tests.forms.served import came_back, form_at, is_taken
 from tests.organization.factories import person
-from tests.records.factories import draft, section, the_record
+from tests.records.factories import draft, the_record, the_section
 from tests.records.test_at_once import all_at_once
 from tests.registry.factories import activity_draft, registered_activity
 from tests.seeds import seed_layouts
@@ -30,17 +30,17 @@ pytestmark = [pytest.mark.both_engines, pytest.mark.usefixtures("layouts")]
 
 
 def record_cells():
-    record = the_record(draft(OUTSOURCING, department=section("収納課")))
+    record = the_record(draft(OUTSOURCING, department=the_section()))
     return record, {name: question_url(record, field=name) for name in ("purpose", "work")}
 
 
 def activity_cells():
-    version = activity_draft(section("収納課"))
+    version = activity_draft(the_section())
     return version, {name: reverse("edit_cell_of_activity", args=[version.pk, name]) for name in ("purpose", "name")}
 
 
 def file_cells():
-    version = file_in("draft", section("収納課"))
+    version = file_in("draft", the_section())
     route = "edit_cell_of_personal_file"
     return version, {name: reverse(route, args=[version.pk, f"file_{name}"]) for name in ("purpose", "name")}
 
@@ -54,7 +54,7 @@ def layouts():
 
 
 def clerk():
-    return Visitor(person(Role.CLERK, section("収納課")))
+    return Visitor(person(Role.CLERK, the_section()))
 
 
 def assert_both_saved(row, cells):

@@ -1,5 +1,6 @@
 """A page that creates a row makes one for two presses. With other values it asks before it stores a second."""
 
+import inspect
 from copy import copy
 from datetime import timedelta
 
@@ -13,6 +14,7 @@ from incidents.models import Spread, Statement
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.signin.models import SharedNote
+from nerima_core.web.editing import FormStep
 from nerima_privacy.reports.models import CommissionMatter
 from registry.activities.models import Activity
 from registry.file_register.models import PersonalFile
@@ -30,6 +32,7 @@ from tests.records.test_inquiries import ask
 from tests.registry.factories import registered_activity
 from tests.seeds import seed_layouts
 from tests.visiting import Visitor, words_of
+from tests.web.test_page_versions import views
 from tests.writes import nothing_written, rolled_back
 
 pytestmark = pytest.mark.both_engines
@@ -200,3 +203,18 @@ def test_of_one_page_sent_at_once_with_other_words_each_but_the_first_is_asked(c
     responses = pressed_at_once(served, lambda number: {"title": f"見本{number}"})
     assert sum(ASKED in one.text for one in responses) == WRITERS - 1
     assert Proposal.objects.count() == 1
+
+
+# By route, with the reason.
+MAY_CREATE_AGAIN = {
+    "record_attendance": "other people are entered too, and who is entered already is counted as such",
+    "undo_migration": "it gives stored rows another token, and creates none",
+}
+
+
+def test_every_step_whose_service_gives_a_new_row_its_token_says_that_it_creates():
+    steps = {name: view for name, view in views() if isinstance(view, type) and issubclass(view, FormStep)}
+    services = {name: view.service for name, view in steps.items() if hasattr(view, "service")}
+    creating = {name for name, service in services.items() if "uuid4()" in inspect.getsource(service)}
+    assert "receive_complaint" in creating
+    assert {name for name in creating if not steps[name].creates} == MAY_CREATE_AGAIN.keys()

@@ -41,6 +41,7 @@ def post(client, route, *args, **data):
 def test_the_office_receives_answers_and_reopens_and_nothing_typed_reaches_the_trail(client):
     client.force_login(person(Role.OFFICE))
     sent = {"received_on": "R7.6.2", "channel": "phone", "topic": "use", "text": "豊玉の件"}
+    sent |= client.tokens_for(reverse("receive_complaint"))
     assert [post(client, "receive_complaint", **sent, **PERSON).status_code for _ in range(2)] == [303, 303]
     assert post(client, "receive_complaint", **sent | {"text": "別の件"}).status_code == 422
     row = Complaint.objects.get()

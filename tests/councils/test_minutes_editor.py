@@ -75,8 +75,9 @@ def test_a_transcript_is_sorted_under_its_items_once_and_doubts_hold_back_the_re
         "監査について\r\n（受託者）補足します。\r\n（会長）閉会します。"
     )
     given = opened(client, minutes) | {"transcript": transcript, "then": "send"}
+    given |= client.tokens_for(reverse("save_minutes", args=[minutes.pk]))
     page = save(client, minutes, given).content.decode()
-    save(client, minutes, given | {"then": ""})
+    assert "この画面からは、既に" in save(client, minutes, given | {"then": ""}).text
     rows = minutes.utterances.filter(is_removed=False)
     assert [(row.speaker, row.text[:3], str(row.item or "")[:2]) for row in rows] == [
         ("会長", "開会し", ""), ("", "諮問（", "条例"), ("委員", "質問で", "条例"), ("事務局", "お答え", "条例"),

@@ -75,6 +75,7 @@ def test_an_utterance_is_added_between_others_once(secretary, meeting):
     given = {
         "speaker": "委員", "text": "質問です。\n二つあります。", "item": first.item_id, "remark": "",
     }  # fmt: skip
+    given |= secretary.tokens_for(page("add_utterance", minutes))
     added, again = (secretary.post(f"{page('add_utterance', minutes)}?after={first.pk}", given) for _ in range(2))
     assert (added.status_code, again.headers["Location"]) == (303, added.headers["Location"])
     assert [one.speaker for one in minutes.utterances.all()][1] == "委員"

@@ -160,7 +160,7 @@ def test_the_draft_of_another_department_is_not_asked_about(clerk):
         assert is_taken(form_at(visitor, reverse("create_activity")).fill_and_send({"name": "見本"})[0])
 
 
-@pytest.mark.django_db
+@pytest.mark.django_db(transaction=True)
 def test_the_note_of_a_new_row_is_saved_with_it_or_not_at_all(clerk):
     served = form_at(clerk, reverse("create_partner"))
 

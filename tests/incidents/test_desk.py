@@ -322,7 +322,7 @@ def test_a_head_takes_no_step_of_the_office_through_the_desk(people):
     end_transaction()
     for status, other in others.items():
         with nothing_written():
-            assert send(other, shown, "保存して確認").status_code == status
+            assert send(other, shown, "保存して確認", **other.tokens_for("/")).status_code == status
 
 
 def test_a_paper_with_gaps_is_refused_for_approval_before_anything_is_written(people):

@@ -21,7 +21,6 @@ from tests.records.factories import (
     section,
     submitted,
     the_record,
-    token,
 )
 from tests.registry.factories import registered_activity
 from tests.wards import shared
@@ -159,7 +158,7 @@ def test_a_submission_token_makes_one_thing(files):
 def test_what_others_point_to_cannot_be_deleted(files):
     department = section("収納課")
     clerk = person(Role.CLERK, department)
-    proposal = create_proposal(title="案件", department=department, token=token(), actor=clerk)
+    proposal = create_proposal(title="案件", department=department, actor=clerk)
     pointed_to = {
         "department": ("organization_department", department.pk),
         "record": ("records_linkage", the_record(files["submitted"]).linkage_id),

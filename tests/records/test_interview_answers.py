@@ -51,7 +51,7 @@ def waiting(proposal):
 
 
 def offered(proposal):
-    return [kind.code for kind, _ in check_file(proposal).offers]
+    return [kind.code for kind in check_file(proposal).offers]
 
 
 @pytest.mark.parametrize("code", KINDS)

@@ -42,7 +42,8 @@ def test_the_office_types_in_a_record_of_each_kind_once(client, section):
         refused = client.post(url, typed)
         assert (refused.status_code, len(refused.context["form"].errors)) == (422, 1)
         typed["purpose"] = "見本の目的"
-        assert client.post(url, typed)["Location"] == client.post(url, typed)["Location"]
+        sent = typed | client.tokens_for(url)
+        assert client.post(url, sent)["Location"] == client.post(url, sent)["Location"]
         assert "既に登録されています" in client.post(url, typed).text
         record = kind.model.objects.get()
         assert (record.valid_from, record.consultation_number) == (date(2018, 4, 1), "21")

@@ -42,14 +42,14 @@ def activity_cells():
 def file_cells():
     version = file_in("draft", the_section())
     route = "edit_cell_of_personal_file"
-    return version, {name: reverse(route, args=[version.pk, f"file_{name}"]) for name in ("purpose", "name")}
+    return version, {name: reverse(route, args=[version.pk, name]) for name in ("purpose", "name")}
 
 
 SHEETS = [record_cells, activity_cells, file_cells]
 
 
 @pytest.fixture
-def layouts():
+def layouts(db):
     seed_layouts(SYSTEM)
 
 
@@ -117,7 +117,7 @@ def test_two_choices_of_one_column_merge_and_two_answers_to_one_choice_conflict(
 @pytest.mark.django_db
 def test_a_changed_line_of_a_cell_is_not_dropped_by_an_older_tab():
     version, _ = file_cells()
-    used = [registered_activity(version.department, name=name).activity_id for name in ("甲の業務", "乙の業務")]
+    used = [registered_activity(version.department, name=name).name for name in ("甲の業務", "乙の業務")]
     url = reverse("edit_cell_of_personal_file", args=[version.pk, "business"])
     first, second = (form_at(clerk(), url) for _ in range(2))
     assert is_taken(first.send({"activities": used[:1]}))

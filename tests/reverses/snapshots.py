@@ -127,7 +127,7 @@ class Observer:
                 rows = _fields(model)
                 self.contents[table] = hash(repr(rows))
                 self.fields[model.__name__, table] = {
-                    pk: row | {"token": None}  # against double clicks; where a URL has it, the view shows that
+                    pk: row | {"token": None}  # random; where a URL has it, the view shows that
                     for pk, row in rows.items()
                     if not any(row.get(name) is value for name, value in STRUCK_OUT.items())
                 }

@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping
 from datetime import date
-from uuid import uuid4
 
 from django.db import transaction
 
@@ -45,9 +44,7 @@ def write_paper(
     A letter `with_release` shares its approval with a release of the same version. None leaves that as it is.
     """
     if paper.pk is None:
-        paper = services.draft_statement(
-            paper.incident, kind=paper.kind, law="", paper_day=on, token=uuid4(), actor=actor
-        )
+        paper = services.draft_statement(paper.incident, kind=paper.kind, law="", paper_day=on, actor=actor)
         lock = paper.lock
     headings = {section.key: section.heading for section in drafts.standing_sections(paper)}
     paper = services.edit_statement(
@@ -79,7 +76,7 @@ def _release_beside(letter: Statement, on: date, actor: Actor) -> Statement:
     if release := release_draft(incident):
         return services.refresh_statement(release, on=on, actor=actor)
     kind = StatementKind.PRESS_RELEASE
-    return services.draft_statement(incident, kind=kind, law="", paper_day=on, token=uuid4(), actor=actor)
+    return services.draft_statement(incident, kind=kind, law="", paper_day=on, actor=actor)
 
 
 def _tie(release: Statement, letter: Statement | None, actor: Actor) -> None:

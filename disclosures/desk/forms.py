@@ -26,7 +26,7 @@ from disclosures.kinds import RequestKind
 from disclosures.letters import blanks, defaults, values
 from disclosures.letters.carrying import FACTS, SET_ASIDE
 from disclosures.letters.facts import senders_of
-from disclosures.letters.forms import VALUE, LetterForm
+from disclosures.letters.forms import CORRECTS, VALUE, LetterForm
 from disclosures.letters.gaps import IN_CASE
 from disclosures.letters.reasons import says_nothing
 from disclosures.letters.services import words_of
@@ -204,7 +204,13 @@ class RowsForm(LetterForm):
     """The letter's editor with a field for each line of 開示の実施. What was not sent keeps its default."""
 
     def __init__(
-        self, sent: Mapping[str, object], letter: Letter, *, stored: Letter | None, is_overtaken: bool
+        self,
+        sent: Mapping[str, object],
+        letter: Letter,
+        *,
+        stored: Letter | None,
+        is_overtaken: bool,
+        is_replacement: bool,
     ) -> None:
         """`is_overtaken`: somebody has saved the letter since it was shown, so what was typed replaces other texts."""
         words = words_of(letter)
@@ -212,7 +218,8 @@ class RowsForm(LetterForm):
         self.is_new |= bool(stored and stored.follows_ruling and not stored.number)  # drafted with its 裁決書
         self.drafted = {name: "" if text == TO_FILL else text for name, text in LetterForm.of(letter).items()}
         self.lines = self.drafted.get(_EXECUTION, "").splitlines()
-        super().__init__(words=words, to_fill=[_EXECUTION] if self.lines else [], initial=dict(self.drafted))
+        to_fill = [_EXECUTION] if self.lines else []
+        super().__init__(words=words, to_fill=to_fill, is_replacement=is_replacement, initial=dict(self.drafted))
         known, names = defaults.Defaults(letter), iter(self.blanks)
         self.printed = {text: code for code, (_, text) in words.get(FACTS, {}).items()}  # the code of each fact
         self.fixed = words.get("fixed", {})
@@ -303,6 +310,8 @@ class RowsForm(LetterForm):
         texts = others | {f"text_{key}": None for key in self.keys if has_all and self.drafted[f"text_{key}"]}
         for name in (name for name in texts if name not in shown):
             names = [name, *(field for field, text_field in self.value_fields.items() if text_field == name)]
+            if CORRECTS + name in self.fields:
+                names.append(CORRECTS + name)
             found.append(self._row(str(self[name].label), "" if name in others else given.get(name, ""), "", names))
         return found
 

@@ -31,7 +31,7 @@ from disclosures.requesters.services.people import note_visit, person_of
 from nerima_core.common import sent_texts
 from nerima_core.common.explicit_answers import served_values
 from nerima_core.dispatches import omissions
-from nerima_core.dispatches.models import Mode, approval_mode
+from nerima_core.dispatches.models import Dispatch, Mode, approval_mode
 from nerima_core.dispatches.numbers import show_last_number
 from nerima_core.dispatches.register import with_same_number
 from nerima_core.dispatches.services.rows import of_draft
@@ -98,7 +98,12 @@ class LetterStep(FormStep):
         return [self.previewed, self.found] if self.found and self.found.is_bound else [self.previewed]
 
     def _rows(self, letter: Letter, sent: QueryDict) -> RowsForm:
-        return RowsForm(sent, letter, stored=self.stored, is_overtaken=self.is_overtaken)
+        is_replacement = bool(self.stored_dispatch and self.stored_dispatch.replaces_id)
+        return RowsForm(sent, letter, stored=self.stored, is_overtaken=self.is_overtaken, is_replacement=is_replacement)
+
+    @cached_property
+    def stored_dispatch(self) -> Dispatch | None:
+        return of_draft(LETTERS, self.stored) if self.stored else None
 
     @cached_property
     def letter(self) -> Letter | None:
@@ -171,7 +176,7 @@ class LetterStep(FormStep):
             "differences": list(self._differences()) if self.stale else [],
             "special_notes": decision_cautions.notes_on(self.case) if self.decides else [],
             "asks_approval": self.mode == Mode.IN_APPLICATION,
-            "dispatch": self.stored and of_draft(LETTERS, self.stored),
+            "dispatch": self.stored_dispatch,
             "carried": [(name, text) for name, text in self.sent.items() if name.startswith(ROW_PREFIXES)],
         }  # fmt: skip
 

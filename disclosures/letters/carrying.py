@@ -18,6 +18,7 @@ from nerima_core.printing.prose.cleaning import clean
 from nerima_core.printing.prose.filling import TO_FILL, letters
 
 FACTS = "facts"  # disclosures.letters.sources
+CORRECTED = "corrected"  # by section, the letters of the text that its writer confirmed as a 誤記の訂正
 SET_ASIDE = "set_aside"  # the texts of sections that the letter has lost, should its decision be changed back
 _DRAFTED, _ITEMS = "drafted", "execution_items"
 _EXECUTION, _PURPOSE = "text_execution", "text_purpose"
@@ -59,8 +60,9 @@ def carry_over(old: Words, new: Words, paper_day: date) -> None:
             fresh = _with_items(part[key], typed, drafted.get(_ITEMS, [])) if name == _EXECUTION else part[key]
             part[key] = updated if is_kept else _with_blanks(fresh, typed)
     values.carry_over(old, new, paper_day)
-    if ADDED in old:
-        new[ADDED] = old[ADDED]
+    for note in (ADDED, CORRECTED):
+        if note in old:
+            new[note] = old[note]
 
 
 def replace_lines(words: Words, before: Words, after: Words) -> None:

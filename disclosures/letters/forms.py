@@ -7,7 +7,7 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from disclosures.letters import blanks, values
+from disclosures.letters import blanks, sources, values
 from disclosures.letters.carrying import has_own_title
 from disclosures.letters.drafting import Words
 from disclosures.letters.named_blanks import EDITABLE
@@ -25,6 +25,7 @@ from nerima_core.web.forms import CaseForm, LockedForm, area, day_box, text_box
 _EXECUTION = "text_execution"
 _VALUE_LENGTH = 40
 VALUE = "value_"  # before the name of a stored value, in the name of its field
+CORRECTS = "corrects_"  # before the name of a text's field, in the name of its confirmation
 
 
 class DraftLetterForm(CaseForm):
@@ -58,8 +59,13 @@ class LetterForm(ConditionalForm):
     lead = text_box("前文", validators=[long_text])
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
-    def __init__(self, *args: Any, words: Words, to_fill: Sequence[str] = (), **kwargs: Any) -> None:
-        """`to_fill`: the fields with gaps; where there are some, the others are folded away."""
+    def __init__(
+        self, *args: Any, words: Words, to_fill: Sequence[str] = (), is_replacement: bool = False, **kwargs: Any
+    ) -> None:
+        """`to_fill`: the fields with gaps; where there are some, the others are folded away.
+
+        `is_replacement`: the letter replaces an issued one, and so may mend a slip.
+        """
         super().__init__(*args, **kwargs)
         if not has_own_title(words):
             del self.fields["title"]
@@ -70,6 +76,7 @@ class LetterForm(ConditionalForm):
         self.words = words
         self.entered: dict[str, str] = {}
         self.keys = [section["key"] for section in words["sections"]]
+        correctable = sources.correctable_sections(words) if is_replacement else set()
         for section in words["sections"]:
             columns = section["columns"]
             self.fields[f"text_{section['key']}"] = text_box(
@@ -79,6 +86,13 @@ class LetterForm(ConditionalForm):
                 validators=[long_text],
                 help_text=f"1行に1件ずつ、「{BAR.join(columns)}」の形式で入力します。" if columns else "",
             )
+            if section["key"] in correctable:
+                # Never ticked beforehand: it confirms the text that is sent with it.
+                self.fields[f"{CORRECTS}text_{section['key']}"] = forms.BooleanField(
+                    label=f"「{section['heading']}」の変更は誤記の訂正であり、内容は変わらない",
+                    required=False,
+                    initial=False,
+                )
         self.filled_blanks: list[tuple[blanks.Blank, str]] = []
         self.blank_names: list[str] | None = None
         self.blanks = self._add_blanks(words) if _EXECUTION in to_fill else []
@@ -86,6 +100,7 @@ class LetterForm(ConditionalForm):
         if to_fill:
             shown = {*to_fill, *self.blanks, "number", "paper_day", "lock"} - ({_EXECUTION} if self.blanks else set())
             shown |= {name for name, text_field in self.value_fields.items() if text_field in shown}
+            shown |= {CORRECTS + name for name in shown}
             self.SECTIONS = (("宛先、発出者および本文", tuple(name for name in self.fields if name not in shown)),)
 
     def _add_blanks(self, words: Words) -> list[str]:
@@ -197,6 +212,7 @@ class LetterForm(ConditionalForm):
             "head": {name: given[name] for name in HEAD} | optional,
             "texts": {key: clean(given[f"text_{key}"]) for key in self.keys},
             "entered": self.entered,
+            "corrected": [key for key in self.keys if given.get(f"{CORRECTS}text_{key}")],
         }
 
 

@@ -1,11 +1,11 @@
 """What a letter was drafted from (history.facts). The snapshot is part of its words, and so encrypted with them."""
 
+import operator
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import suppress
 from copy import copy
 from datetime import date
-from difflib import SequenceMatcher
 
 from django.utils import timezone
 
@@ -45,8 +45,8 @@ _FIXED = (
 _REASONS = ("reason", "special_reason", "extension_reason", "mass_reason", "remarks", "absent_part", "absent_reason")
 _VERDICT = re.compile(r"[^、。り\s]+ことを決定")  # in the lead, after 「つぎのとおり」
 _DEPARTS = "請求の登録内容と異なります。変更は請求のページで行い、ここは元に戻してください（{}）"
-_SLIP_SHARE, _SLIP_LENGTH = 0.25, 5  # a text that differs in no more characters is the same one, mistyped
-_SENSE, _KANJI = re.compile(r"[\d〇一二三四五六七八九十百千万]+|な[いくか]|ません|ず|[不非未無]"), re.compile("[一-龠]")
+_UNCONFIRMED = "請求の登録内容と異なります。誤記の訂正であれば、その旨をチェックして保存してください（登録内容：{}）"
+_FIGURE_OR_NEGATION = re.compile(r"[\d〇一二三四五六七八九十百千万]+|な[いくか]|ません|ず|[不非未無]")
 _EARLIER = {"to_name": "name", "to_postcode": "postcode", "to_address": "address", "text_documents": "documents"}
 
 
@@ -177,58 +177,87 @@ def departures(letter: Letter, words: Words) -> Iterator[Obstacle]:
     if (verdict := words.get("verdict")) and _VERDICT.findall(words["lead"]) != verdict:
         yield Obstacle.in_field("lead", "前文", _DEPARTS.format("、".join(verdict)))
     for name, key in words.get("fixed", {}).items():
-        if not _says(letter, name, known := _known(letter, words, name), sections[key]["text"]):
-            yield Obstacle.in_field(f"text_{key}", sections[key]["heading"], _DEPARTS.format(known or "空欄"))
+        known = _known(letter, words, name)
+        text = sections[key]["text"]
+        if _says(letter, name, known, text):
+            continue
+        may_be_slip = _says(letter, name, known, text, _has_same_figures_and_negations)
+        if may_be_slip and _is_confirmed(words, key, text):
+            continue
+        problem = _UNCONFIRMED if may_be_slip and replaced_by(letter) else _DEPARTS
+        yield Obstacle.in_field(f"text_{key}", sections[key]["heading"], problem.format(known or "空欄"))
+
+
+def correctable_sections(words: Words) -> set[str]:
+    """Return the keys of the sections in which a letter that replaces an issued one may mend a slip (誤記の訂正)."""
+    return {key for name, key in words.get("fixed", {}).items() if name not in _FIXED}
+
+
+def confirm_corrections(letter: Letter, words: Words, keys: Collection[str]) -> None:
+    """Note that these sections, as they read now, only mend a slip. In a first letter it is mended in the request."""
+    if not keys or replaced_by(letter) is None:
+        return
+    for section in words["sections"]:
+        if section["key"] in keys:
+            words.setdefault(carrying.CORRECTED, {})[section["key"]] = letters(section["text"])
+
+
+def _is_confirmed(words: Words, key: str, text: str) -> bool:
+    return bool(words.get(carrying.CORRECTED, {}).get(key) == letters(text))
 
 
 def rewordings(words: Words) -> Iterator[str]:
     """A sentence for each section that has a document, a withheld part or a reason in other words than the request."""
     sections = {one["key"]: one for one in words["sections"]}
     for name, key in words.get("fixed", {}).items():
-        if name in ("documents", "withheld", "reason"):
-            known, typed, heading = words[carrying.FACTS][name][1], sections[key]["text"], sections[key]["heading"]
-            tables = [[["", "", "", letters(text)]] if name == "reason" else _rows(text) for text in (known, typed)]
-            if any(
-                ours[1] not in theirs[1] or (ours[3] not in ("", theirs[3]) and not is_unfilled(ours[3]))
-                for ours, theirs in zip(*tables, strict=False)
-            ):
-                yield f"「{heading}」の記載が、請求の登録内容と異なります。誤記の訂正に限ってください。"
+        if name in _FIXED:
+            continue
+        known = words[carrying.FACTS][name][1]
+        typed = sections[key]["text"]
+        is_corrected = _is_confirmed(words, key, typed) and letters(known) != letters(typed)
+        if is_corrected or _is_reworded(name, known, typed):
+            yield f"「{sections[key]['heading']}」の記載が、請求の登録内容と異なります。誤記の訂正に限ってください。"
 
 
-def _says(letter: Letter, name: str, known: str, text: str) -> bool:
-    """A table has the same rows; a title or a reason may be mended, or cleared of blacked-out words."""
+def _is_reworded(name: str, known: str, typed: str) -> bool:
+    if name not in ("documents", "withheld", "reason"):
+        return False
+    tables = [[["", "", "", letters(text)]] if name == "reason" else _rows(text) for text in (known, typed)]
+    return any(
+        entered[1] not in printed[1] or (entered[3] not in ("", printed[3]) and not is_unfilled(entered[3]))
+        for entered, printed in zip(*tables, strict=False)
+    )
+
+
+def _says(letter: Letter, name: str, known: str, text: str, agree: Callable[[str, str], bool] = operator.eq) -> bool:
+    """A table has the same rows. Each title and reason must `agree`, unless it is cleared of blacked-out words."""
+
+    def is_same(entered: str, printed: str) -> bool:
+        return agree(entered, printed) or bool(entered and hidden_in(letter.case).in_text(entered))
+
+    def is_same_reason(entered: str, printed: str) -> bool:
+        """What the request leaves open is the writer's."""
+        return not entered or is_unfilled(entered) or is_same(entered, printed)
+
     if name in _REASONS:  # only a refusal's takes no further sentence, which would be a further ground
         is_added_to = name not in ("reason", "absent_part") and letters(known) in letters(text)
-        return is_added_to or _is_same_reason(letter, letters(known), letters(text))
+        return is_added_to or is_same_reason(letters(known), letters(text))
     if name in _FIXED:
         return letters(known) in letters(text)
     if name == "part":
-        return _is_same(letter, letters(known), letters(text))
+        return is_same(letters(known), letters(text))
     ours, typed = _rows(known), _rows(text)
     return [cells[0] for cells in ours] == [cells[0] for cells in typed] and all(
-        _is_same(letter, *(re.sub(r"^\d+ページ", "", cells[1]) for cells in (one, other)))
+        is_same(*(re.sub(r"^\d+ページ", "", cells[1]) for cells in (one, other)))
         and (one[2] == other[2] if name == "documents" else _is_same_article(letter, one[2], other[2]))
-        and (letter.kind != LetterKind.DECISION or _is_same_reason(letter, one[3], other[3]))
+        and (letter.kind != LetterKind.DECISION or is_same_reason(one[3], other[3]))
         for one, other in zip(ours, typed, strict=True)
     )
 
 
-def _is_same(letter: Letter, known: str, typed: str) -> bool:
-    """A slip is a few characters, and no figure or negation.
-
-    One kanji can make another fact (父, 母), so it is mended in the request until that was told.
-    """
-    steps = SequenceMatcher(None, known, typed, autojunk=False).get_opcodes()
-    edits = [(known[a:b], typed[c:d]) for tag, a, b, c, d in steps if tag != "equal"]
-    is_short = sum(max(map(len, one)) for one in edits) <= min(_SLIP_LENGTH, len(known) * _SLIP_SHARE)
-    has_new_word = any(_KANJI.search(" ".join(one)) for one in edits) and replaced_by(letter) is None
-    is_slip = is_short and not has_new_word and _SENSE.findall(known) == _SENSE.findall(typed)
-    return is_slip or bool(known and hidden_in(letter.case).in_text(known))
-
-
-def _is_same_reason(letter: Letter, known: str, typed: str) -> bool:
-    """What the request leaves open is the writer's."""
-    return not known or is_unfilled(known) or _is_same(letter, known, typed)
+def _has_same_figures_and_negations(known: str, typed: str) -> bool:
+    """A text that is added or left out whole is no slip either."""
+    return bool(known) == bool(typed) and _FIGURE_OR_NEGATION.findall(known) == _FIGURE_OR_NEGATION.findall(typed)
 
 
 def _is_same_article(letter: Letter, known: str, typed: str) -> bool:

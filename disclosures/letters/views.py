@@ -25,6 +25,7 @@ from disclosures.letters.gaps import gaps_of, has_old_layout, why_outdated
 from disclosures.letters.latest import marks_in
 from disclosures.letters.naming import Telling
 from disclosures.letters.paper_kind import LETTERS
+from disclosures.letters.sendings import replaced_by
 from disclosures.letters.sheets.enclosures import enclosure_html, enclosure_of
 from disclosures.letters.sheets.letters import ADDRESS, LETTER
 from disclosures.letters.subjects import subjects_of
@@ -242,7 +243,8 @@ class EditLetterView(SubmitMixin, LetterFormView):
         """The look is written down before the boxes are filled."""
         words = services.open_letter(self.object, purpose="編集", actor=self.user)
         needed = [gap.field for gap in gaps_to_mend(self.object, words)] if self.then == TO_ISSUE else []
-        return super().get_form_kwargs() | {"words": words, "to_fill": needed}
+        is_replacement = replaced_by(self.object) is not None
+        return super().get_form_kwargs() | {"words": words, "to_fill": needed, "is_replacement": is_replacement}
 
 
 @method_decorator(shares_reads, name="get")

@@ -182,14 +182,14 @@ def drafted(case, kind=LetterKind.DECISION, paper_day=None, actor=SYSTEM, **rows
     return draft_letter(case, about=about, paper_day=paper_day or case.received_on + timedelta(days=22), actor=actor)
 
 
-def edited(letter, paper_day=None, number="6総第1号", **texts):
+def edited(letter, paper_day=None, number="6総第1号", corrected=(), **texts):
     """The letter with these texts, and all that was to be filled in filled."""
     letter.refresh_from_db()
     words = words_of(letter)
     filled = {one["key"]: one["text"].replace(TO_FILL, "見本") for one in words["sections"]}
     return edit_letter(
         letter, number=number, paper_day=paper_day or letter.paper_day, head={name: words[name] for name in HEAD},
-        texts=filled | texts, lock=letter.lock, actor=SYSTEM,
+        texts=filled | texts, corrected=corrected, lock=letter.lock, actor=SYSTEM,
     )  # fmt: skip
 
 

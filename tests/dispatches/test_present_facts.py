@@ -9,6 +9,7 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
+from lxml import html
 
 from disclosures.cases.services.closing import close_request
 from disclosures.cases.steps import steps_of
@@ -259,35 +260,51 @@ def test_only_a_write_to_what_an_approved_paper_is_made_from_has_it_compared_aga
 
 
 @pytest.mark.parametrize("kind", [OutcomeKind.PARTIAL, OutcomeKind.REFUSED])
-def test_a_reason_is_changed_in_the_request_and_only_mended_in_the_letter(desk, kind):
+def test_a_reason_is_changed_and_mended_in_the_request(desk, kind):
     choose(Mode.NONE)
     letter, key = edited(drafted(decided(kind).case)), "withheld" if kind == OutcomeKind.PARTIAL else "reason"
     said = text(letter, key)
-    for other in (f"{said}また、事務の遂行にも支障があるため。", f"{said[:-12]}別の事情による。"):
+    for other in (f"{said}また、事務の遂行にも支障があるため。", f"{said[:-12]}別の事情による。", f"{said}の"):
         with rolled_back():
-            edited(letter, **{key: other})
+            edited(letter, corrected=[key], **{key: other})
             with refused(Incomplete, "開示しない"):
                 issue(letter)
-    letter = edited(letter, **{key: f"{said}の"})
-    assert "誤記の訂正に限って" in "".join(warnings_of(letter, words_of(letter)))
-    assert issue(letter).stage == "sent"
+    assert issue(edited(letter, **{key: f"{said}。"})).stage == "sent"
 
 
-def test_a_few_characters_that_change_what_a_reason_says_are_no_slip(desk):
+def test_a_correction_needs_its_writers_word_for_each_text_and_keeps_figures_and_negations(desk):
     choose(Mode.NONE)
     said = "父の第二期の記録は、保存期間の5年が満了し、令和3年に廃棄したので、保有していないため。"
-    letter = edited(drafted(steps.decided(received(), OutcomeKind.ABSENT, reason=said).case))
-    for old, new in [("いない", "いる"), ("5年", "3年"), ("廃棄", "移管"), ("満了", "未了"), ("父", "母")]:
-        with rolled_back(new):
-            edited(letter, reason=said.replace(old, new))
-            with refused(Incomplete, "保有していない理由"):
-                issue(letter)
-    first = issue(edited(letter, reason=said.replace("満了し", "満了して")))
+    first = issue(edited(drafted(steps.decided(received(), OutcomeKind.ABSENT, reason=said).case)))
     correction = correct_dispatch(dispatch_of(first), on=first.paper_day, actor=desk.clerk)
-    correction = edited(correction, number="6総第2号", reason=said.replace("二期", "三期"))
-    with refused(Incomplete, "保有していない理由"):
-        issue(correction)
-    assert issue(edited(correction, number="6総第2号", reason=said.replace("期間", "年限"))).stage == "sent"
+    for old, new in [("いない", "いる"), ("5年", "3年"), ("満了", "未了"), ("二期", "三期")]:
+        edited(correction, number="6総第2号", reason=said.replace(old, new), corrected=["reason"])
+        with refused(Incomplete, "保有していない理由"):
+            issue(correction)
+    mended = said.replace("期間", "年限")
+    edited(correction, number="6総第2号", reason=mended, corrected=["reason"])
+    with rolled_back():
+        edited(correction, number="6総第2号", reason=mended.replace("父", "母"))
+        with refused(Incomplete, "保有していない理由"):
+            issue(correction)
+    assert issue(redraft_letter(edited(correction, number="6総第2号"), actor=SYSTEM)).stage == "sent"
+
+
+@pytest.mark.parametrize("page", ["editor", "desk"])
+def test_the_editor_and_the_desk_ask_whether_a_changed_title_mends_a_slip(desk, page):
+    clerk, box = browser(desk.clerk), "corrects_text_documents"
+    assert box not in clerk.get(url("edit_letter", desk.letter)).text
+    approved(desk.letter, desk)
+    old = issue(desk.letter)
+    new = correct_dispatch(dispatch_of(old), on=TODAY, actor=desk.clerk)
+    edited(new, number="6総第2号", documents=text(old, "documents").replace("受付票", "受付表"))
+    asked_for = "誤記の訂正であれば"
+    assert asked_for in clerk.get(new.get_absolute_url()).text
+    pages = {"editor": url("edit_letter", new), "desk": f"{new.case.get_absolute_url()}?letter={new.pk}&change=1"}
+    shown = clerk.get(pages[page])
+    (form,) = html.fromstring(shown.text).xpath(f"//form[.//input[@name='{box}' and not(@checked)]]")
+    sent = clerk.post(form.get("action") or pages[page], dict(form.form_values()) | {box: "on"})
+    assert (sent.status_code, asked_for in clerk.get(new.get_absolute_url()).text) == (303, False)
 
 
 def test_a_letter_of_a_withdrawn_request_is_not_offered_for_issue(desk):
@@ -329,12 +346,15 @@ def test_a_correction_mends_a_slip_and_adds_no_document(desk):
     for other in (
         f"{listed}\n3｜催告の記録｜5枚",
         listed.replace("3枚", "5枚"),
-        listed.replace("健康相談の記録", "催告書"),
+        listed.replace("健康相談の記録（見本）", ""),
     ):
-        edited(new, documents=other)
+        edited(new, documents=other, corrected=["documents"])
         with refused(Incomplete, "開示する保有個人情報"):
             issue(new)
-    new = edited(new, documents=listed.replace("受付票", "受付表"))
+    edited(new, documents=listed.replace("受付票", "受付表"))
+    with refused(Incomplete, "開示する保有個人情報"):
+        issue(new)
+    new = edited(new, documents=listed.replace("受付票", "受付票の写し"), corrected=["documents"])
     assert "誤記の訂正に限って" in "".join(warnings_of(new, words_of(new)))
     assert issue(new).stage == "sent"
 
@@ -353,10 +373,10 @@ def test_a_correction_cannot_change_the_decision(desk):
     ]:
         with rolled_back():
             given = {"number": new.number, "paper_day": new.paper_day, "lock": new.lock, "actor": SYSTEM}
-            edit_letter(new, head=head, texts=texts, **given)
+            edit_letter(new, head=head, texts=texts, corrected=list(texts), **given)
             with refused(Incomplete, label):
                 issue(new)
-    assert issue(edited(new, withheld=withheld.replace("相談員", "相談者"))).stage == "sent"
+    assert issue(edited(new, withheld=withheld.replace("相談員", "相談者"), corrected=["withheld"])).stage == "sent"
 
 
 def test_an_appellant_who_moved_after_the_closing_gets_the_letters_at_the_new_address(desk):

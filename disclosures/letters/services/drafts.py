@@ -1,6 +1,6 @@
 """A letter until its issue: drafted from what is registered, drafted again, edited or dropped."""
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from datetime import date
 
 from django.db import transaction
@@ -146,17 +146,19 @@ def edit_letter(
     lock: int,
     actor: Actor,
     entered: Mapping[str, str] | None = None,
+    corrected: Collection[str] = (),
 ) -> Letter:
     """通知書等の編集: number, day, HEAD and `seal` by name, and the texts of the sections by their keys.
 
     `head` may hold a `title` where the layout gave none. `entered` holds days, hours and amounts by the names of their
-    blanks, as `blanks.value_of` gives them.
+    blanks, as `blanks.value_of` gives them. `corrected` holds the keys of the sections that the writer confirms as
+    a 誤記の訂正.
     The day until which a disclosure is applied for and the name of the issuer's head follow the day on the paper.
     Raises NoLongerDraft, StaleEdit, WrongDay, NoLayout, ValidationError.
     """
     row = locked_draft(letter, actor, "edit_letter")
     row.check_lock(lock)
-    apply_edits(row, number=number, paper_day=paper_day, head=head, texts=texts, entered=entered)
+    apply_edits(row, number=number, paper_day=paper_day, head=head, texts=texts, entered=entered, corrected=corrected)
     row.full_clean()
     row.save_as(actor, action="edit_letter")
     approvals.void(Letter.PAPER_KIND, row, actor=actor, action="edit_letter")
@@ -171,6 +173,7 @@ def apply_edits(
     head: Mapping[str, str],
     texts: Mapping[str, str],
     entered: Mapping[str, str] | None = None,
+    corrected: Collection[str] = (),
 ) -> None:
     """What `edit_letter` does to a draft, unsaved. Raises WrongDay, NoLayout, ValidationError."""
     if paper_day < row.case.received_on:
@@ -189,6 +192,7 @@ def apply_edits(
         move_day(row, words, paper_day)
     for name, value in (entered or {}).items():
         values.enter(words, name, value)
+    sources.confirm_corrections(row, words, corrected)
     row.number = number
     drafting.layout_of(row)  # a day without a layout could not be printed
     seal_words(row, words)

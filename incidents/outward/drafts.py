@@ -7,7 +7,7 @@ from datetime import date
 from django.utils import timezone
 
 from incidents.account.facts import facts_of
-from incidents.account.standing import require_account, standing_of
+from incidents.account.standing import AccountNotReady, require_account, standing_of
 from incidents.account.versions import Account
 from incidents.audiences import sequels
 from incidents.models import AccountVersion, Incident, Statement, StatementKind, StatementSection, StatementStatus
@@ -16,11 +16,13 @@ from incidents.outward.composition import ADDRESSEE, ANNOUNCED, Occasion, Subjec
 from incidents.statements import form_items
 from incidents.statements.checks import finished_page, has_letterhead, layout_of, section_of, wording_of
 from incidents.statements.completeness import label_of
+from incidents.statements.contacts import contact_on
 from incidents.statements.joint_releases import incidents_of
 from nerima_core.common import municipality
 from nerima_core.dispatches.kinds import LayoutUse
 from nerima_core.dispatches.models import Dispatch
 from nerima_core.history.facts import ChangedFact, Fact, changes
+from nerima_core.organization.models.departments import successors_on
 from nerima_core.printing.catalog import Layout
 from nerima_core.printing.letterhead import NO_SEAL
 
@@ -53,6 +55,11 @@ def require_current(draft: Statement) -> None:
     for incident in incidents_of(draft):
         if draft.account_version_id or standing_of(incident).needs_review:
             require_account(incident, draft.kind)
+    contact = "".join(section.text for section in standing_sections(draft) if section.key == "contact")
+    if draft.account_version_id and contact_on(contact, timezone.localdate()) != contact:
+        # Only a person knows the present 係 and telephone number.
+        why = "問合せ先に、組織改正前の課の名称があります。名称と電話番号を改めます。"
+        raise AccountNotReady(draft.incident, why, draft.kind)
 
 
 def standing_sections(paper: Statement) -> list[StatementSection]:
@@ -72,12 +79,25 @@ def subjects_of(paper: Statement, incidents: Sequence[Incident] = ()) -> list[Su
 def head_of(paper: Statement, subjects: Sequence[Subject]) -> dict[str, str]:
     """Return its title and its issuer. Outside the ward a 課 alone names nobody."""
     wording = wording_of(paper)
-    issuer = composition.departments_of(subjects)
     if wording.get("letterhead"):
         issuer = form_items.signer(paper)
-    elif paper.kind == StatementKind.NOTICE:
-        issuer = municipality.current().qualified(issuer)
+    elif paper.kind == StatementKind.PRESS_RELEASE:
+        issuer = composition.departments_of(subjects)
+    else:
+        issuer = _present_departments(paper, subjects[0].account)
+        issuer = municipality.current().qualified(issuer) if paper.kind == StatementKind.NOTICE else issuer
     return {"title": composition.title_of(subjects, paper.kind, wording), "issuer": issuer[:200]}
+
+
+def _present_departments(paper: Statement, account: Account) -> str:
+    """A paper is issued by whoever answers for the account's departments on its day."""
+    shares = paper.incident.departments.filter(is_removed=False).select_related("department__parent")
+    units = {share.name: share.department for share in shares if share.department}
+    names = []
+    for name in account.departments:
+        heirs = (successors_on(units[name], paper.paper_day) or [units[name]]) if name in units else []
+        names += [heir.full_name for heir in heirs] or [name]
+    return "／".join(dict.fromkeys(name.replace(" ", "") for name in names))
 
 
 def new_sections(paper: Statement, subjects: Sequence[Subject]) -> list[StatementSection]:

@@ -77,6 +77,7 @@ class OutwardPaperForm(CaseForm):
                 max(2, section.text.count("\n") + 1),
                 required=is_part(section.key) and section.key in NOTICE_ITEMS,
                 initial=section.text,
+                show_hidden_initial=True,
                 validators=[long_text],
                 help_text="1行に「日付｜内容」を入力します。" if section.style == Style.TIMELINE else "",
             )
@@ -100,10 +101,10 @@ class OutwardPaperForm(CaseForm):
         return given
 
     def arguments(self) -> dict[str, Any]:
-        """A preview calls it on a form with errors too."""
+        """An untouched box is left out: it may hold a former version's words. A preview calls this despite errors."""
         given = self.cleaned_data
         names = [name for name in given if name.startswith("text_") and name != _TO and name in self.data]
-        texts = {name.removeprefix("text_"): clean(given[name]) for name in names}
+        texts = {name.removeprefix("text_"): clean(given[name]) for name in names if name in self.changed_data}
         if addressee := given.get(_TO) if given.get("addressee") == _TYPED else given.get("addressee"):
             texts[ADDRESSEE] = clean(addressee)
         return {name: given[name] for name in (*_HEAD, "lock", "with_release") if name in given} | {"texts": texts}

@@ -12,9 +12,8 @@ from incidents.statements.services import draft_statement, issue_statement
 from incidents.tasks import CouncilReportsOwed
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
-from nerima_core.printing.prose.filling import TO_FILL
 from tests.councils.factories import TermFactory, meeting_of
-from tests.incidents.factories import known
+from tests.incidents.factories import confirmed, known
 from tests.organization.factories import person
 from tests.seeds import seed_layouts
 from tests.writes import rolled_back
@@ -27,9 +26,8 @@ def test_the_office_owes_the_report_until_it_is_issued_and_then_it_is_the_paper(
     today = timezone.localdate()
     due = today + timedelta(days=7)
     office = person(Role.OFFICE)
-    incident = known(has_private_note=True).store_as(
-        SYSTEM, action="word_incident", public_title="誤送付", public_summary="通知を誤送付した。"
-    )
+    incident = known(has_private_note=True)
+    confirmed(incident)
     meeting = meeting_of(TermFactory(), held_on=today + timedelta(days=20), papers_due_on=due)
     block = add_block(meeting, kind=BlockKind.REPORT, actor=SYSTEM)
     item = add_item(block, title="事故について", subject=Subject.INCIDENT, incident=incident, actor=SYSTEM)
@@ -43,8 +41,6 @@ def test_the_office_owes_the_report_until_it_is_issued_and_then_it_is_the_paper(
     item.refresh_from_db()
 
     report = draft_statement(incident, kind=StatementKind.COUNCIL_REPORT, law="", paper_day=today, actor=SYSTEM)
-    for section in report.sections.all():
-        section.store_as(SYSTEM, action="edit_statement", text=section.text.replace(TO_FILL, "見本"))
     report = issue_statement(report, lock=report.lock, on=today, actor=SYSTEM)
     assert item.papers.get().file.digest == report.file.digest
     assert not source.own_rows().exists()

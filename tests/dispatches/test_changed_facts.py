@@ -45,7 +45,7 @@ from tests.dispatches.desk import TODAY, approved, browser, choose, office, read
 from tests.dispatches.test_present_facts import moved
 from tests.ending import end_transaction
 from tests.incidents import test_statements as statements
-from tests.incidents.factories import edited
+from tests.incidents.factories import confirmed, edited
 from tests.incidents.pages import boxes
 from tests.organization.factories import DepartmentFactory, person
 from tests.public.test_minutes import settled
@@ -89,7 +89,7 @@ def letter():
 def statement():
     row = statements.complete(statements.drafted(kind=StatementKind.NOTICE))
     issue = partial(statements.issued, on=TODAY)
-    return paper(row, partial(edited, row.incident, "150名分"), issue, "通知の対象者")
+    return paper(row, partial(confirmed, row.incident, cause="設定の誤り"), issue, "原因")
 
 
 def audit_paper():
@@ -248,15 +248,12 @@ def test_a_paper_is_dated_at_its_issue_and_never_before_its_approval(desk):
         report.issue(report.row, TODAY - timedelta(1))
 
 
-def test_a_statement_names_the_successor_and_tells_what_happened_until_its_issue(desk):
-    report = statements.edited(statements.drafted(), title="手で書いた件名")
+def test_a_statement_that_is_made_anew_is_issued_by_the_successor(desk):
+    report = statements.drafted()
     rename(report.incident.department, "後継課")
-    statements.event(report.incident, "令和6年5月20日", "下書きの日付より後の経緯")
-    edited(report.incident, "101名分", title="別の件名")
     browser(desk.clerk).post(statements.page("redraft_section", report))
     report.refresh_from_db()
-    assert (report.issuer.endswith("後継課"), report.title, report.paper_day) == (True, "手で書いた件名", TODAY)
-    assert "下書きの日付より後の経緯" in statements.texts(report)["course"]
+    assert (report.issuer.endswith("後継課"), report.paper_day) == (True, TODAY)
 
 
 def test_an_audit_paper_takes_a_new_finding_and_keeps_what_was_typed(desk):

@@ -9,7 +9,6 @@ from django.urls import reverse
 from councils.minutes import sheets as minutes_sheet
 from disclosures.models import LetterKind
 from incidents.models import StatementKind
-from incidents.publication.wording import public_title
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.models import Dispatch
@@ -66,9 +65,9 @@ def test_a_line_that_drops_out_with_an_empty_placeholder_counts_until_it_is_writ
 
 
 def test_an_incidents_paper_warns_of_the_title_that_its_layout_has_lost(desk):
-    edit_layout("incident-notice", "{title}")
-    notice = statements.complete(statements.drafted(kind=StatementKind.NOTICE))
-    assert left_out(kinds.get("statement"), notice, {}) == [public_title(notice.incident)]
+    edit_layout("press-release", "{title}")
+    notice = statements.complete(statements.drafted(kind=StatementKind.PRESS_RELEASE))
+    assert left_out(kinds.get("statement"), notice, {}) == [notice.account_version.title]
     assert WARNING in desk.clerk.get(reverse("complete_statement", args=[notice.incident_id, notice.pk])).text
     assert WARNING in desk.head.get(reverse("approve_dispatch", args=[submitted(notice, desk.people).pk])).text
 

@@ -8,6 +8,7 @@ from playwright.sync_api import expect
 
 from incidents.models import Incident
 from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.models import Mode
 from nerima_core.files.services import content_of
 from tests.dispatches.desk import choose
 from tests.e2e.filing import field
@@ -17,6 +18,7 @@ from tests.printing.papers import fold, text_of
 TITLE, NOTE = "滞納者一覧のメール誤送信（見本）", "滞納者の一覧を、別の事業者にメールで送ってしまった。"
 CAUSE, DELETED = "送信前の宛先の確認が不十分でした。", "受信者に削除を依頼し、削除を確認しました。"
 EVENT, MEASURE = "受信者からの連絡で判明", "外部へのメールは、送信前に2人で宛先を確認します。"
+SUMMARY = "一覧表を、誤って別の事業者に電子メールで送信しました。"
 TELEPHONE = "03-0000-1234"
 
 
@@ -53,51 +55,71 @@ def fill(walk, **texts):
         walk.page.locator(f"main [name={name}]:visible").fill(text)
 
 
-def approve_and_issue(office, head, way):
-    office.next("保存して決裁依頼")
-    visit(head)
-    head.next("決裁")
-    visit(office)
+def save(office, head):
+    """Have the papers of the form approved here, if a head does that."""
+    office.next("保存して決裁依頼" if head else "保存して確認")
+    if head:
+        visit(head)
+        head.next("決裁")
+        visit(office)
+
+
+def issue(office, way):
+    if office.page.locator("main [name=approver]").count():
+        fill(office, approved_on=format_date(timezone.localdate()), approver="総務部長")
     office.next("発出して印刷")
     office.page.get_by_label(way, exact=True).check()
     office.next("送付を登録")
 
 
-def take_to_the_end(clerk, office, head, picture):
+def write_the_prompt_report(office, picture):
     today = timezone.localdate()
+    office.page.get_by_text("未入力の項目（判明している場合に入力）").click()
+    fill(office, number="見本第1号", text_events=f"{format_date(today)} {EVENT}", fact_recovery_note=DELETED)
+    fill(office, text_cause=CAUSE, text_measures=MEASURE, measures_due_on=format_date(today + timedelta(days=30)))
+    office.page.get_by_role("radio", name="確認されていない").check()
+    for box in office.page.locator("main input[name^=blank_]").all():
+        box.fill(box.input_value() or "見本")
+    office.page.keyboard.press("Tab")
+    expect(office.page.locator("#paper")).to_contain_text(DELETED)
+    picture(office.page, "office-incident")
+
+
+def take_to_the_end(clerk, office, head, picture):
     report(clerk)
     visit(office)
     office.next("受付")
     office.next("この判定で確定")
-    fill(office, number="見本第1号", text_events=f"{format_date(today)} {EVENT}", fact_recovery_note=DELETED)
-    for box in office.page.locator("main input[name^=blank_]").all():
-        box.fill(box.input_value() or "見本")
-    expect(office.page.locator("#paper")).to_contain_text(DELETED)
-    picture(office.page, "office-incident")
-    approve_and_issue(office, head, "報告フォーム")
-    expect(office.page.get_by_text(NOTE)).to_be_visible()
-    fill(office, what="一覧表", whom="別の事業者", telephone=TELEPHONE)
-    office.page.locator("[name=way]").select_option("mail")
-    office.page.get_by_label(EVENT).fill("受信者から連絡があり、誤送信が分かりました。")
-    office.next("この文で確定")
-    fill(office, number="見本第2号", text_cause=CAUSE)
-    office.page.get_by_role("radio", name="確認されていない").check()
-    approve_and_issue(office, head, "郵送")
-    office.next("「直ちに公表」に決定")
-    fill(office, text_after=MEASURE, measures_due_on=format_date(today + timedelta(days=30)))
-    approve_and_issue(office, head, "ホームページ")
+    write_the_prompt_report(office, picture)
+    save(office, head)
+    issue(office, "報告フォーム")
+    office.next("対外説明を作成")
+    fill(office, summary=SUMMARY, state=DELETED, cause=CAUSE, measures=MEASURE, data_items="氏名、住所、税額")
+    fill(office, contact=f"収納課\n電話　{TELEPHONE}", course="本日｜受信者から連絡があり、誤送信が分かりました。")
+    office.next("この内容で確定")
+    office.page.get_by_label("対象となる皆様").check()
+    fill(office, number="見本第2号")
+    office.page.get_by_label("プレスリリースも併せて起案する").check()
+    expect(office.page.locator("#paper .sheet")).to_have_count(2)
+    picture(office.page, "office-incident-letter")
+    save(office, head)
+    issue(office, "郵送")
+    issue(office, "ホームページ")
     fill(office, number="見本第3号", text_finder="メールの受信者")
-    approve_and_issue(office, head, "報告フォーム")
+    save(office, head)
+    issue(office, "報告フォーム")
     office.next("対応を終了")
-    return clerk.loads + office.loads + head.loads
+    return clerk.loads + office.loads + (head.loads if head else 0)
 
 
 @pytest.mark.main_flow
-def test_a_leak_is_told_once_and_closed_in_42_screens(ward):
-    choose()
+@pytest.mark.parametrize(("mode", "most"), [(Mode.IN_APPLICATION, 36), (Mode.RECORDED, 22)])
+def test_a_leak_is_told_once_and_closed_in_few_screens(ward, mode, most):
+    choose(mode)
     clerk = Walk(ward.window("shuno-tanto"))
-    office, head = (Walk(ward.window(name), start="") for name in ("kokai-tanto", "kokai-kacho"))
-    assert take_to_the_end(clerk, office, head, ward.picture) <= 42
+    office = Walk(ward.window("kokai-tanto"), start="")
+    head = Walk(ward.window("kokai-kacho"), start="") if mode == Mode.IN_APPLICATION else None
+    assert take_to_the_end(clerk, office, head, ward.picture) <= most
     ward.settle()
     incident = Incident.objects.get(title=TITLE, status="closed")
     texts = {row.kind: fold(text_of(content_of(row.file))) for row in incident.statements.all()}
@@ -105,6 +127,6 @@ def test_a_leak_is_told_once_and_closed_in_42_screens(ward):
     assert all(fold(DELETED) in text for text in texts.values())
     for kind in ("incident-notice", "press-release"):
         assert "滞納" not in texts[kind]
-        assert all(fold(words) in texts[kind] for words in (CAUSE, TELEPHONE, "一覧表を、誤って別の事業者に"))
+        assert all(fold(words) in texts[kind] for words in (CAUSE, TELEPHONE, SUMMARY))
         assert EVENT not in texts[kind]
     assert all(fold(words) in texts["leak-report-final"] for words in (CAUSE, EVENT, MEASURE, "通知済み150名"))

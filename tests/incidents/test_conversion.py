@@ -165,27 +165,11 @@ def test_a_line_gets_the_report_that_its_note_named(people):
 def test_an_approval_survives_other_default_wording_but_no_other_fact(people, has_changed):
     approval.choose()
     incident = leak("140名分", **FACTS)
-    letter = complete(drafted(incident, LETTER, day=TODAY))
-    approval.approved(letter, approval.office())
-    as_released(letter, wording_edition=0)
-    as_released(letter.sections.get(key="cause"), drafted="以前の版の文案")
+    report = complete(drafted(incident, FINAL, "act", TODAY))
+    approval.approved(report, approval.office())
+    as_released(report, wording_edition=0)
+    as_released(report.sections.get(key="cause"), drafted="以前の版の文案")
     if has_changed:
         as_released(incident, cause="盗難")
     upgraded()
     assert Standing.of(STATEMENTS, Statement.objects.get()).is_void is has_changed
-
-
-@pytest.mark.parametrize("is_approved", [False, True])
-def test_a_composed_claim_leaves_a_draft_unless_it_is_approved(people, is_approved):
-    approval.choose()
-    release = complete(drafted(leak("140名分", **FACTS), RELEASE, day=TODAY))
-    claim = "・1月18日　個人情報保護委員会に報告しました。"
-    as_released(release.sections.get(key="response"), text=claim)
-    if is_approved:
-        approval.approved(release, approval.office())
-    as_released(release.sections.get(key="response"), drafted=claim)
-    as_released(release, wording_edition=1)
-    upgraded()
-    standing = Standing.of(STATEMENTS, Statement.objects.get())
-    assert (standing.is_approved, standing.changes) == (is_approved, [])
-    assert release.sections.get(key="response").text == (claim if is_approved else "")

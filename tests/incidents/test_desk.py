@@ -11,18 +11,15 @@ from lxml import html
 
 from incidents.cases.services.measures import edit_measures
 from incidents.duties.standing import duties_of
-from incidents.models import Incident, JointIncident, PublicationPolicy, Statement, StatementKind, YearlyTable
+from incidents.models import Incident, PublicationPolicy, Statement, StatementKind, YearlyTable
 from incidents.publication.sheets import as_it_stands
-from incidents.publication.wording import public_words
-from incidents.statements.services import draft_correction, refresh_statement
-from incidents.upgrading import after_migrate
 from nerima_core.files.services import content_of
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from tests.client import Client
 from tests.dispatches import desk as approval
 from tests.ending import end_transaction
-from tests.incidents.factories import answered, edited, known
+from tests.incidents.factories import answered, confirmed, edited, known
 from tests.incidents.pages import boxes, signed_in
 from tests.incidents.test_statements import complete, drafted, issued, page, texts
 from tests.incidents.test_steps import CLEAR
@@ -95,26 +92,27 @@ def test_each_fact_is_typed_once_and_the_note_reaches_nobody_outside(people, cli
     office, incident = people[0], leak()
     event, deleted, measure = "受信者から連絡", "受信者による削除を確認しました。", "2人で宛先を確認します。"
     send_off(people, incident, text_events=f"{TODAY} {event}", text_finder="受信者")
-    assert MARK not in "".join(one.text_content() for one in opened(office, incident).xpath("//main//form"))
-    lines = {f"line_{incident.events.get().pk}": f"{event}がありました。"}
-    press(office, incident, "この文で確定", telephone="03-0000-1234", what="一覧", way="mail", **lines)
-    notice = send_off(people, incident, text_other=deleted, **KNOWN)
+    edit_measures(incident, values={"text": measure, "due_on": TODAY + timedelta(days=30)}, on=TODAY, actor=SYSTEM)
+    edited(Incident.objects.get(), "150名分", cause=KNOWN["text_cause"], secondary_damage="none")
+    summary = "一覧を、誤って別の方に送信しました。"
+    confirmed(incident, summary=summary)
+    notice = send_off(people, incident, addressee="対象となる皆様", text_other=deleted)
     press(office, incident, "「直ちに公表」に決定")
-    release = send_off(people, incident, text_after=measure, measures_due_on=str(TODAY + timedelta(days=30)))
+    release = send_off(people, incident)
     asked = opened(office, incident).xpath("//main//*[starts-with(@name, 'text_') or starts-with(@name, 'blank_')]")
     assert [one.name for one in asked if not one.value.strip()] == ["text_own_words"]
     final = texts(send_off(people, incident))
     assert (event in final["events"], final["other"]) == (True, "なし")
     assert final["measures"].startswith(f"（１）{measure}（期限：")
     released = "".join(texts(release).values())
-    assert all(one in released for one in (event, KNOWN["text_cause"], "03-0000-1234"))
+    assert all(one in released for one in (event, KNOWN["text_cause"], "03-0000-0000"))
     assert (texts(notice)["other"], deleted in released) == (deleted, False)
     assert "プレスリリースを作成" not in words(opened(office, incident))
     incident.refresh_from_db()
     outside = [str([row.title, texts(row)]) for row in (notice, release, drafted(incident, day=TODAY))]
     outside.append(client.get(reverse("public_entry", args=["incidents", incident.token])).text)
     outside.append(str(as_it_stands(YearlyTable(fiscal_year=incident.receipt_year))))
-    assert [(incident.public_summary in one, MARK in one) for one in outside] == [(True, False)] * 5
+    assert [(summary in one, MARK in one) for one in outside] == [(True, False)] * 5
     for reader, count in ((office, 4), (signed_in(Role.CLERK, incident.department), 0)):
         history = reader.get(incident.get_absolute_url(), {"tab": "history"})
         actions = [entry.action for entry in history.context["entries"]]
@@ -124,56 +122,12 @@ def test_each_fact_is_typed_once_and_the_note_reaches_nobody_outside(people, cli
         assert {("判定", "該当"), ("相手の名称", "個人情報保護委員会"), ("措置", measure)} <= written
 
 
-@pytest.mark.quick
-def test_a_draft_without_any_wording_does_not_hold_the_note_either(people):
-    incident = leak()
-    for kind in (StatementKind.NOTICE, StatementKind.PRESS_RELEASE, StatementKind.COUNCIL_REPORT):
-        row = drafted(incident, kind, day=TODAY)
-        assert MARK not in str([row.title, texts(row)])
-    assert public_words(incident) == "区の事務において、個人情報を含む電子メールに係る事故（誤送付）が発生しました。"
-
-
-def test_an_upgrade_makes_a_stored_note_private_unless_it_is_out_or_was_imported(people):
-    waiting, published, imported, reworded = (leak(has_private_note=False) for _ in range(4))
-    out = {"action": "publish_incident", "publication": "at_once", "published_on": str(TODAY)}
-    published.store_as(SYSTEM, **out)
-    reworded.store_as(SYSTEM, **out, public_summary="誤送信しました。")
-    imported.store_as(SYSTEM, action="edit_incident", filed_on=None)
-    in_a_table, table = known("R6.5.10", summary=MARK), YearlyTable(fiscal_year=2024, issued_on=TODAY)
-    table.printed = as_it_stands(table)
-    table.save_as(SYSTEM, action="load_demo")
-    after_the_table = known("R6.5.11", summary=f"{MARK}の件")
-    after_migrate("default")
-    Incident.objects.get(pk=reworded.pk).store_as(SYSTEM, action="decide_publication", public_summary="")
-    stored = (waiting, reworded, after_the_table, published, imported, in_a_table)
-    assert [MARK in public_words(Incident.objects.get(pk=one.pk)) for one in stored] == [False] * 3 + [True] * 3
-    with nothing_written():
-        after_migrate("default")
-
-
-def test_the_title_of_a_stored_incident_heads_no_new_paper_though_its_note_was_published(people):
-    incident = leak(has_private_note=False)
-    incident.store_as(SYSTEM, action="publish_incident", publication="at_once", published_on=str(TODAY))
-    after_migrate("default")
-    for kind in (StatementKind.NOTICE, StatementKind.PRESS_RELEASE, StatementKind.COUNCIL_REPORT):
-        assert MARK not in drafted(Incident.objects.get(), kind, day=TODAY).title
-
-
-def test_the_correction_of_a_stored_letter_takes_the_neutral_heading(people):
-    incident = leak(has_private_note=False)
-    sent = issued(complete(drafted(incident, StatementKind.NOTICE, day=TODAY)), TODAY)
-    after_migrate("default")
-    correction = draft_correction(Statement.objects.get(), "訂正します。", TODAY, SYSTEM)
-    correction = refresh_statement(correction, on=TODAY, actor=SYSTEM)
-    assert (MARK in sent.title, MARK in str(texts(correction))) == (True, False)
-    assert correction.title == "個人情報に係る事故について（お詫びとお知らせ）（訂正）"
-
-
 def test_a_letter_may_ask_its_reader_to_fill_something_in(people):
     request = "同封の用紙に、連絡先をご記入ください。"
-    incident = leak(public_title="誤送信", public_summary="誤送信しました。", contact="電話　1234")
-    url = page("complete_statement", drafted(incident, StatementKind.NOTICE, day=TODAY))
-    people[0].post(url, boxes(people[0], url) | KNOWN | {"number": "第1号", "text_other": request})
+    url = page("complete_statement", drafted(leak(), StatementKind.NOTICE, day=TODAY))
+    people[0].post(
+        url, boxes(people[0], url) | {"addressee": "対象となる皆様", "number": "第1号", "text_other": request}
+    )
     assert texts(issued(Statement.objects.get(), TODAY))["other"] == request
 
 
@@ -201,27 +155,24 @@ def test_a_measure_that_the_editor_adds_is_the_cases_and_a_rewording_stays_with_
         assert texts(final)["measures"] == printed
 
 
-@pytest.mark.parametrize("is_joint", [False, True])
-def test_a_measure_that_stays_with_a_paper_is_named_there_and_at_closing_until_it_is_entered(people, is_joint):
-    office, incident, other, added = people[0], leak(), leak(), "研修を行う。"
+def test_a_measure_that_stays_with_a_report_is_named_there_and_at_closing_until_it_is_entered(people):
+    office, incident, added = people[0], leak(), "研修を行う。"
     edit_measures(incident, values={"text": "宛先を確認する。"}, on=TODAY, actor=SYSTEM)
-    release = drafted(incident, StatementKind.PRESS_RELEASE, day=TODAY)
-    if is_joint:
-        JointIncident(statement=release, incident=other).save_as(SYSTEM, action="draft_statement")
-        release = refresh_statement(release, on=TODAY, actor=SYSTEM)
-    owner, url = other if is_joint else incident, page("edit_statement", release)
+    report = drafted(incident, StatementKind.FINAL, "act", TODAY)
+    url = page("edit_statement", report)
 
     def named():
-        pages = (page("view_statement", release), reverse("close_incident", args=[owner.pk]))
+        pages = (page("view_statement", report), reverse("close_incident", args=[incident.pk]))
         return [
             [words(one) for one in html.fromstring(office.get(at).text).xpath("//*[@id='unlisted']//li")]
             for at in pages
         ]
 
     assert named() == [[], []]
-    assert office.post(url, boxes(office, url) | {"text_after": f"宛先を見直します。\n・{added}"}).status_code == 303
+    typed = {"text_measures": f"宛先を見直します。\n・{added}"}
+    assert office.post(url, boxes(office, url) | typed).status_code == 303
     assert named() == [["宛先を見直します。", added]] * 2
-    edit_measures(owner, values={"text": added}, on=TODAY, actor=SYSTEM)
+    edit_measures(incident, values={"text": added}, on=TODAY, actor=SYSTEM)
     assert named() == [["宛先を見直します。"]] * 2
 
 
@@ -238,15 +189,15 @@ def test_closing_names_a_paper_that_has_not_left(people):
 
 def test_a_second_paper_is_written_under_a_warning_and_the_head_is_led_from_one_to_the_next(people):
     approval.choose()
-    (office, head), known_facts = people, {"cause": "確認不足", "secondary_damage": "none", "contact": "電話　1234"}
-    incident = leak(public_title="誤送信", public_summary="誤送信しました。", **known_facts)
+    office, head = people
+    incident = leak(cause="確認不足", secondary_damage="none")
     press(office, incident, "保存して決裁依頼", number="第1号")
     prompt, notice = Statement.objects.get(), drafted(incident, StatementKind.NOTICE, day=TODAY)
     shown = opened(office, incident, f"?paper={notice.pk}")
     assert "決裁の取り直し" in words(shown)
     assert "「直ちに公表」です。決裁待ちの書類があります" in words(opened(office, incident))
     assert "その他参考となる事項" not in words(shown.get_element_by_id("paper"))
-    assert send(office, shown, "保存して決裁依頼", number="第2号").status_code == 303
+    assert send(office, shown, "保存して決裁依頼", number="第2号", addressee="対象となる皆様").status_code == 303
     shown = opened(head, incident, f"?paper={notice.pk}")
     following = html.fromstring(head.get(send(head, shown, "決裁")["Location"]).text)
     assert prompt.title in words(following.get_element_by_id("paper"))
@@ -261,19 +212,10 @@ def test_a_recovery_after_the_prompt_report_is_in_the_notice_and_the_final_repor
     edited(Incident.objects.get(), "30名分", recovery="all", secondary_damage="feared")
     duties = duties_of(Incident.objects.get(), TODAY)
     assert ([one.kind for one in duties.running], duties.notice.is_open) == ([StatementKind.FINAL], True)
-    for kind, law in ((StatementKind.NOTICE, ""), (StatementKind.FINAL, "act")):
-        assert "全て回収済み" in texts(drafted(Incident.objects.get(), kind, law, TODAY))["overview"]
+    assert "全て回収しました" in texts(drafted(Incident.objects.get(), StatementKind.NOTICE, day=TODAY))["state"]
+    assert "全て回収済み" in texts(drafted(Incident.objects.get(), StatementKind.FINAL, "act", TODAY))["overview"]
     assert (texts(prompt), content_of(prompt.file)) == as_sent
     assert "回収できていません" in as_sent[0]["overview"]
-
-
-def test_one_person_is_not_addressed_as_many_and_the_heading_is_not_the_title(people):
-    incident = leak(
-        "1名分", "rule43_1", has_special_care=True, public_title="障害者の書類の紛失", public_summary="紛失"
-    )
-    notice = drafted(incident, StatementKind.NOTICE, day=TODAY)
-    assert "皆様" not in str(texts(notice))
-    assert notice.title == "個人情報に係る事故について（お詫びとお知らせ）"
 
 
 def test_a_preview_and_a_refusal_write_nothing_and_keep_what_was_typed(people):

@@ -4,7 +4,6 @@ from datetime import timedelta
 
 import pytest
 from django.core.exceptions import ValidationError
-from django.urls import reverse
 from lxml import html
 
 from incidents import occurrence
@@ -14,7 +13,6 @@ from incidents.models import Incident, Statement, StatementKind
 from incidents.statements.cautions import cautions_of
 from incidents.statements.checks import behind_the_facts, finished_page
 from incidents.statements.paper_kind import STATEMENTS
-from incidents.statements.wording_baselines import adopt_wording
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.models import Dispatch
 from nerima_core.dispatches.services.approvals import Standing
@@ -22,7 +20,6 @@ from nerima_core.history.writing import SYSTEM
 from tests.dispatches import desk as approval
 from tests.incidents.factories import answered, edited, known
 from tests.incidents.test_desk import TODAY, _people, leak, opened
-from tests.incidents.test_release_wording import WORDED, printed, told
 from tests.incidents.test_statements import complete, drafted, event, issued, page, texts
 from tests.incidents.test_steps import CLEAR, listed
 from tests.wards import shared
@@ -80,17 +77,16 @@ def called(incident, **values):
 
 
 def test_a_report_gives_an_apology_as_a_contact_that_is_not_the_notice(people):
-    incident = leak("2名分", "rule43_1", has_special_care=True, actor="contractor", **WORDED)
+    incident = leak("2名分", "rule43_1", has_special_care=True, actor="contractor")
     called(incident, persons=2, reach="", made_by="contractor", by_whom="現場責任者")
     row = "通知以外の連絡：本人（2名）、訪問、実施者：委託事業者（現場責任者）"
     for kind in (PROMPT, FINAL):
         lines = texts(draft(incident, kind))["person_response"].splitlines()
         assert lines == [f"{format_date(TODAY)}　{row}", "本人通知の状況：通知済み0名、未通知2名"]
-    assert "訪問" not in whole(draft(incident, RELEASE))
 
 
 def test_a_report_counts_a_letter_with_or_without_its_line_and_not_after_a_new_item(people):
-    incident = leak("7名分", "rule43_1", has_special_care=True, **WORDED)
+    incident = leak("7名分", "rule43_1", has_special_care=True)
     issued(complete(draft(incident, LETTER)), TODAY, means="letter", persons=7, reach="owed")
     row, count = texts(draft(incident, PROMPT))["person_response"].splitlines()
     assert row.endswith("本人への通知：本人（7名）、通知文（郵送）")
@@ -109,85 +105,8 @@ def test_a_report_counts_a_letter_with_or_without_its_line_and_not_after_a_new_i
     assert ("追加の内容が未通知の本人（7名）" in row, count) == (True, "本人通知の状況：通知済み9名")
 
 
-def test_a_release_claims_no_report_no_recovery_and_no_notice_that_nobody_ticked(people):
-    incident = leak("2名分", recovery_note="1月23日に訪問して回収", **WORDED)
-    told(incident, means="letter", persons=35)
-    told(incident, "state", is_commission=True, means="phone", note="対応を相談")
-    release = draft(incident, RELEASE)
-    written(people[0], release)
-    text = whole(release)
-    assert "2名分" in text
-    assert "回収・削除の経過：1月23日に訪問して回収" in text
-    assert [words for words in ("35", "個人情報保護委員会", "回収しました") if words in text] == []
-
-
-def test_a_contact_is_offered_without_the_words_of_the_department_and_printed_once_ticked(people):
-    office = people[0]
-    incident = leak(actor="contractor", **WORDED)
-    visit = told(incident, means="visit", persons=1, name="本人の長女", note="謝罪", made_by="contractor")
-    police = told(incident, "police", name="見本警察署", by_whom="係長")
-    told(incident, means="phone", persons=3)
-    release = draft(incident, RELEASE)
-    (form,) = opened(office, incident, f"?paper={release.pk}").xpath("//form[@id='page-form']")
-    line = "委託事業者が、対象の方（1名）を訪問して連絡"
-    assert form.inputs[f"telling_{visit.pk}"].value.strip() == line
-    assert not form.inputs[f"adopt_telling_{visit.pk}"].checked
-    assert "相手の名称：本人の長女／内容：謝罪" in form.text_content()
-    chosen = {f"adopt_telling_{visit.pk}": "on", f"telling_{police.pk}": "警察に遺失届を提出"}
-    lines = written(office, release, **chosen, more_responses=f"{TODAY} 全課に注意喚起")["response"].splitlines()
-    assert [row.rpartition("　")[2] for row in lines] == ["全課に注意喚起", line, "警察に遺失届を提出"]
-    assert not opened(office, incident, f"?paper={release.pk}").xpath("//*[starts-with(@name, 'telling_')]")
-
-
-def test_a_line_that_was_served_before_an_edit_does_not_count_as_rewritten(people):
-    incident = leak(**WORDED)
-    call = told(incident, means="phone", persons=3)
-    url = page("complete_statement", release := draft(incident, RELEASE))
-    form = form_of(people[0], url)
-    call.store_as(SYSTEM, action="edit_telling", persons=2)
-    assert people[0].post(url, served(form)).status_code == 303
-    assert texts(release)["response"] == ""
-
-
-def test_the_council_reads_only_the_ticked_lines_as_the_response(people):
-    incident = leak(**WORDED)
-    first = event(incident, str(TODAY), "全課に注意喚起", strand="response")
-    event(incident, str(TODAY), "担当者に聞き取り", strand="response")
-    told(incident, means="phone", persons=36)
-    paper = draft(incident, COUNCIL)
-    assert texts(paper)["response"] == ""
-    assert written(people[0], paper, **{f"adopt_line_{first.pk}": "on"})["response"].endswith("｜全課に注意喚起")
-
-
-def test_nobody_is_said_to_have_received_a_mail_or_is_asked_to_delete_it_unless_the_office_says_so(people):
-    incident = leak("80名分", channel="mail_cc", leakage="yes", **WORDED)
-    for kind in (LETTER, RELEASE):
-        text = "".join(printed(incident, kind).values())
-        assert [words for words in ("80名です", "削除") if words in text] == []
-    save(people[0], reverse("word_incident", args=[incident.pk]), asks_deletion="on", receivers="80")
-    letter = printed(incident, LETTER)
-    assert "受け取った方は、80名です。" in letter["overview"]
-    assert "削除してください" in letter["advice"]
-
-
-def test_a_later_letter_names_the_first_and_quotes_only_what_that_printed(people):
-    office = people[0]
-    incident = leak(recipient="other_person", cause="確認不足", **WORDED)
-    sent_off(draft(incident, LETTER))
-    edited(Incident.objects.get(), "150名分", recipient="unspecified", data_items="氏名", item_change="removed")
-    letter = draft(incident, LETTER)
-    reference = f"この通知は、{format_date(TODAY)}付けの通知の続報です。"
-    assert texts(letter)["changes"] == reference
-    offered = form_of(office, page("complete_statement", letter)).inputs["change_rows"]
-    assert len(offered.value) == 0
-    said = written(office, letter, change_rows=offered.value_options, text_own_words="調査が終わりました。")
-    assert said["changes"].splitlines()[2:] == ["・個人情報の項目：氏名（前回：氏名、住所）", "・漏えい先：不特定"]
-    assert "調査が終わりました。" in whole(letter)
-    assert "別人" not in whole(letter)
-
-
 def test_a_later_report_has_each_new_value_ticked_and_no_sentence_on_the_rest(people):
-    incident = leak(**WORDED)
+    incident = leak()
     sent_off(draft(incident, PROMPT))
     assert "前回の報告からの" not in whole(draft(incident, FINAL))
     edited(Incident.objects.get(), "160名分", finder="受信者")
@@ -198,7 +117,7 @@ def test_a_later_report_has_each_new_value_ticked_and_no_sentence_on_the_rest(pe
 
 @pytest.mark.parametrize("has_letter", [False, True])
 def test_a_letter_that_is_somebodys_first_is_no_sequel(people, has_letter):
-    incident = leak("7名分", "rule43_1", has_special_care=True, cause="確認不足", **WORDED)
+    incident = leak("7名分", "rule43_1", has_special_care=True, cause="確認不足")
     if has_letter:
         sent_off(draft(incident, LETTER))
     else:
@@ -209,9 +128,7 @@ def test_a_letter_that_is_somebodys_first_is_no_sequel(people, has_letter):
 
 def test_a_blank_stays_blank_and_holds_up_no_prompt_report(people):
     office = people[0]
-    incident = leak(actor="contractor", data_items="", **WORDED)
-    for kind in (RELEASE, LETTER, COUNCIL):
-        assert [words for words in ("調査中", "検討中", "今後の対応") if words in whole(draft(incident, kind))] == []
+    incident = leak(actor="contractor", data_items="")
     report = draft(incident, PROMPT)
     form = form_of(office, page("complete_statement", report))
     contact = {name: "見本" for name in form.inputs.keys() if name.startswith(OFFICES_OWN)}  # noqa: SIM118
@@ -224,7 +141,7 @@ def test_a_blank_stays_blank_and_holds_up_no_prompt_report(people):
 
 
 def test_an_unknown_day_is_printed_without_the_year_in_which_it_is_counted(people):
-    incident = leak(**WORDED)
+    incident = leak()
     sent_off(draft(incident, PROMPT))
     edited(Incident.objects.get(), "150名分", occurred_on=occurrence.parse("不明"))
     said = texts(sent_off(draft(incident, FINAL)))
@@ -235,28 +152,17 @@ def test_an_unknown_day_is_printed_without_the_year_in_which_it_is_counted(peopl
 
 def test_the_office_marks_a_blank_as_under_investigation_until_it_is_known(people):
     office = people[0]
-    incident = leak(**WORDED)
-    letter = draft(incident, LETTER)
-    assert written(office, letter, investigated_cause="on")["cause"] == "調査中"
-    assert written(office, letter)["cause"] == "調査中"
+    report = draft(leak(), PROMPT)
+    assert written(office, report, investigated_cause="on")["cause"] == "調査中"
+    assert written(office, report)["cause"] == "調査中"
     assert Incident.objects.get().cause == ""
-    assert texts(draft(incident, PROMPT))["cause"] == "調査中"
-    assert written(office, letter, investigated_cause=None)["cause"] == ""
-    assert written(office, letter, investigated_cause="on", text_cause="確認不足")["cause"] == "確認不足"
-
-
-def test_the_gaps_that_an_earlier_release_drafted_store_no_fact(people):
-    release = draft(leak(**WORDED), RELEASE)
-    gaps = {"text_cause": "原因は、調査中です。", "text_after": "再発防止策は、検討中です。"}
-    posted = {"paper_day": str(TODAY), "lock": release.lock, **gaps}
-    assert people[0].post(page("complete_statement", release), posted).status_code == 303
-    assert (Incident.objects.get().cause, release.incident.measures.count()) == ("", 0)
-    assert issued(release, TODAY).issued_on == TODAY
+    assert written(office, report, investigated_cause=None)["cause"] == ""
+    assert written(office, report, investigated_cause="on", text_cause="確認不足")["cause"] == "確認不足"
 
 
 def test_a_reports_type_and_publication_are_choices_that_give_way_to_what_is_stored(people):
     office = people[0]
-    incident = leak(**WORDED)
+    incident = leak()
     report = draft(incident, FINAL)
     form = form_of(office, page("complete_statement", report))
     assert form.inputs["text_report_type"].value == "新規・確報（速報を兼ねる）"
@@ -268,28 +174,23 @@ def test_a_reports_type_and_publication_are_choices_that_give_way_to_what_is_sto
 
 
 def test_an_open_item_of_a_final_report_is_not_called_under_investigation(people):
-    report = draft(leak(**WORDED), FINAL)
+    report = draft(leak(), FINAL)
     day = TODAY + timedelta(days=20)
     written(people[0], report, open_cause="on", follow_up_on=str(day))
     assert f"未判明（{format_date(day)}までに追完する予定です。）" in "".join(whole(report).split())
     assert written(people[0], report, open_cause=None, follow_up_on="")["cause"] == ""
 
 
-def test_a_letter_says_that_its_next_steps_are_the_incidents_measures(people):
-    field = people[0].get(page("complete_statement", draft(leak(**WORDED), LETTER))).context["form"]["text_after"]
-    assert (field.label, "他の書類にも記載します" in field.help_text) == ("再発防止策（今後の対応）", True)
-
-
 def test_a_measure_that_is_done_needs_no_deadline(people):
-    release = draft(leak(**WORDED), RELEASE)
-    said = written(people[0], release, text_after="2人で確認する", measures_done_on=str(TODAY))
-    assert said["after"] == "2人で確認します。（実施済み）"
-    assert list(release.incident.measures.values_list("due_on", "done_on")) == [(None, TODAY)]
+    report = draft(leak(), PROMPT)
+    said = written(people[0], report, text_measures="2人で確認する", measures_done_on=str(TODAY))
+    assert said["measures"] == "（１）2人で確認する（実施済み）"
+    assert list(report.incident.measures.values_list("due_on", "done_on")) == [(None, TODAY)]
 
 
-def test_the_mail_address_and_the_telephone_number_are_offered_from_their_last_use(people):
+def test_the_mail_address_is_offered_from_its_last_use(people):
     office = people[0]
-    first = leak(telephone="03-0000-1111", **WORDED)
+    first = leak()
     report = draft(first, PROMPT)
     inputs = form_of(office, page("complete_statement", report)).inputs
     mail = [name for name in inputs.keys() if name.startswith("blank_contact")][-1]  # noqa: SIM118
@@ -297,15 +198,6 @@ def test_the_mail_address_and_the_telephone_number_are_offered_from_their_last_u
     sent_off(report)
     second = leak(department=first.department)
     assert form_of(office, page("complete_statement", draft(second, PROMPT))).inputs[mail].value == "privacy@example.jp"
-    assert form_of(office, reverse("word_incident", args=[second.pk])).inputs["telephone"].value == "03-0000-1111"
-    assert not form_of(office, reverse("word_incident", args=[leak().pk])).inputs["telephone"].value
-
-
-def test_a_mail_with_visible_addresses_is_not_said_to_hold_personal_data(people):
-    incident = leak(channel="mail_to")
-    typed = {"what": "案内", "way": "mail_cc", "whom": "他の受信者", "telephone": "1234"}
-    save(people[0], reverse("word_incident", args=[incident.pk]), **typed)
-    assert "において、案内を、メールアドレスが他の受信者に見える" in Incident.objects.get().public_summary
 
 
 def test_a_letter_that_no_law_asks_for_is_offered_and_then_followed(people):
@@ -316,7 +208,7 @@ def test_a_letter_that_no_law_asks_for_is_offered_and_then_followed(people):
 
 
 def test_a_report_before_the_final_one_is_offered_and_then_followed(people):
-    incident = leak(**WORDED)
+    incident = leak()
     final = "個人情報保護委員会への確報"
     offer = "確報の前に続報を出す"
     assert offer not in [link.label for link in listed(people[0], incident)[final].links]
@@ -340,18 +232,18 @@ def test_a_report_before_the_final_one_is_offered_and_then_followed(people):
 
 
 def test_words_for_the_persons_who_were_found_later_stay_in_their_letter(people):
-    incident = leak(cause="確認不足", **WORDED)
+    incident = leak(cause="確認不足")
     sent_off(draft(incident, LETTER))
     edited(Incident.objects.get(), "188名分")
     letter = draft(incident, LETTER)
-    written(people[0], letter, text_own_words="新たに対象と分かった方にお送りしています。")
+    written(people[0], letter, addressee="対象となる皆様", text_own_words="新たに対象と分かった方にお送りしています。")
     release = draft(incident, RELEASE)
     assert ["新たに対象" in whole(paper) for paper in (letter, release)] == [True, False]
 
 
 def test_an_approval_outlasts_the_decision_that_the_report_had_announced(people):
     approval.choose()
-    report = draft(leak(**WORDED), PROMPT)
+    report = draft(leak(), PROMPT)
     written(people[0], report, text_publication="公表する予定")
     approval.approved(complete(report), approval.office())
     Incident.objects.get().store_as(SYSTEM, action="decide_publication", publication="at_once")
@@ -362,7 +254,7 @@ def contractors_slip(figures="86名分", **values):
     """The contractor finds it four days before it tells the ward."""
     found = str(TODAY - timedelta(days=4))
     days = {"occurred_on": found, "noticed_on": found, "department_knew_on": str(TODAY)}
-    return edited(leak(figures, actor="contractor", **WORDED), figures, **dated(days), **values)
+    return edited(leak(figures, actor="contractor"), figures, **dated(days), **values)
 
 
 def dated(days):
@@ -380,8 +272,7 @@ def test_a_contractor_may_have_apologised_before_it_told_the_ward(people):
 def test_letter_and_timeline_tell_the_day_on_which_the_ward_knew_from_the_contractors(people):
     incident = contractors_slip()
     today = format_date(TODAY, "weekday")
-    assert f"\n区が最初に知った日：{today}" in texts(draft(incident, LETTER))["overview"]
-    assert "日：" not in "".join(cautions_of(draft(incident, LETTER)))
+    assert f"\n区が知った日：{today}" in texts(draft(incident, LETTER))["overview"]
     event(incident, str(incident.noticed_on.start), "委託事業者が誤送信")
     event(incident, str(TODAY), "委託事業者が区に報告")
     (row,) = opened(people[0], incident, "?tab=timeline").xpath("//*[span='知った日（1日目）']/..")
@@ -393,64 +284,27 @@ def test_a_measure_of_a_contractors_incident_says_who_takes_it_and_stays_true_on
     incident = contractors_slip()
     values = {"text": "配信システムを導入する。", "by_whom": "委託事業者", "due_on": TODAY}
     measure = edit_measures(incident, values=values, on=TODAY, actor=SYSTEM)
-    letter = draft(incident, LETTER)
     report = draft(incident, PROMPT)
     assert texts(report)["measures"].endswith(f"導入する。（実施者：委託事業者、期限：{format_date(TODAY)}）")
-    assert texts(letter)["after"] == "配信システムを導入します。（実施者：委託事業者）"
     report_measure(measure, done_on=TODAY, on=TODAY, actor=SYSTEM)
     assert texts(draft(incident, FINAL))["measures"].endswith("導入する。（実施者：委託事業者、実施済み）")
-    assert [behind_the_facts(Statement.objects.get(pk=paper.pk)) for paper in (letter, report)] == [[], []]
-
-
-def test_deletions_are_no_recovery_and_their_note_may_give_the_count_of_its_day(people):
-    incident = contractors_slip(recovery="part_deleted", recovery_note="受講者86人に削除を依頼した。")
-    letter = sent_off(draft(edited(incident, "94名分"), LETTER))
-    assert "一部が削除されたことを確認しています。\n受講者86人に削除を依頼しました。" in texts(letter)["overview"]
+    assert behind_the_facts(Statement.objects.get(pk=report.pk)) == []
 
 
 def test_what_is_added_for_the_persons_and_for_the_commission_stays_apart(people):
-    incident = leak(**WORDED)
+    incident = leak()
     letter = draft(incident, LETTER)
     assert "その他参考" not in whole(letter)
-    written(people[0], letter, text_other="お詫びのメールをお送りしています。")
+    written(people[0], letter, addressee="対象となる皆様", text_other="お詫びのメールをお送りしています。")
     written(people[0], draft(incident, PROMPT), text_other="職員の処分を検討している。")
     later = [draft(incident, kind) for kind in (FINAL, RELEASE, COUNCIL)]
     assert ["お詫びのメール" in whole(paper) for paper in (letter, *later)] == [True, False, False, False]
     assert ["職員の処分" in whole(paper) for paper in (letter, *later)] == [False, True, False, False]
-    assert behind_the_facts(Statement.objects.get(pk=letter.pk)) == []
 
 
-def test_the_upgrade_keeps_what_a_drafted_letter_had_of_the_incidents_remarks(people):
-    remarks = "相談窓口を設けました。"
-    letter = draft(leak(remarks=remarks, **WORDED), LETTER)
-    letter.sections.get(key="other").store_as(SYSTEM, action="draft_statement", text=remarks, drafted=remarks)
-    letter.store_as(SYSTEM, action="draft_statement", wording_edition=1)
-    adopt_wording()
-    assert (texts(letter)["other"], behind_the_facts(Statement.objects.get())) == (remarks, [])
-
-
-def test_a_draft_warns_of_a_timeline_that_nobody_ticked_and_of_a_contact_with_too_many(people):
-    incident = leak("124名分", **WORDED)
-    line = event(incident, str(TODAY), "受信者の指摘で判明")
+def test_a_report_warns_of_a_contact_with_too_many(people):
+    incident = leak("124名分")
     called(incident, persons=124, reach="")
     assert cautions_of(draft(incident, PROMPT)) == []
     edited(Incident.objects.get(), "121名分")
     assert "（124名）が、本人の数（121名）を超えています" in "".join(cautions_of(draft(incident, FINAL)))
-    release = draft(incident, RELEASE)
-    for text, is_warned in (("", True), ("判明", False)):
-        line.store_as(SYSTEM, action="word_incident", public_text=text, is_worded=True)
-        assert ("経緯を1行も記載していません" in "".join(cautions_of(release))) == is_warned
-
-
-def test_an_untouched_line_keeps_what_another_tab_has_stored(people):
-    office = people[0]
-    incident = leak(**WORDED)
-    line = event(incident, str(TODAY), "本人の長女の勤務先に電話して謝罪", strand="response")
-    council = draft(incident, COUNCIL)
-    url = page("complete_statement", council)
-    for reworded in ("ご家族に電話で謝罪", "電話で謝罪"):
-        stale = served(form_of(office, url))
-        line.store_as(SYSTEM, action="word_incident", public_text=reworded, is_worded=True)
-        assert office.post(url, stale).status_code == 303
-        line.refresh_from_db()
-        assert line.public_text == reworded

@@ -18,7 +18,7 @@ from nerima_core.common.wareki import PartialDate
 from nerima_core.history.writing import SYSTEM
 from tests.home.dashboards import groups
 from tests.incidents.desk_user import officer_with_policy
-from tests.incidents.factories import answered, edited, known
+from tests.incidents.factories import answered, confirmed, edited, known
 from tests.incidents.test_desk import TODAY
 from tests.incidents.test_statements import complete, drafted, issued
 from tests.incidents.test_steps import CLEAR
@@ -89,10 +89,13 @@ def course(words, persons, is_reportable):
     figures = f"{words.counted}{persons}名分"
 
     def change(figures=figures, **values):
-        return edited(Incident.objects.get(), figures, reason=words.note, names_checked=True, **values)
+        return edited(Incident.objects.get(), figures, **values)
 
-    texts = {name: getattr(words, name) for name in ("title", "summary", "public_summary", "cause", "contact")}
-    given = {"public_title": words.title, "data_items": words.items, "recovery": "none", "has_private_note": True}
+    def confirm(**parts):
+        confirmed(Incident.objects.get(), **{"summary": words.public_summary, "contact": words.contact} | parts)
+
+    texts = {name: getattr(words, name) for name in ("title", "summary", "cause")}
+    given = {"data_items": words.items, "recovery": "none", "has_private_note": True}
     incident = known(str(TODAY), figures=figures, **texts, **given, **CLEAR)
     yield "accepted"
     incident = answered(incident, TODAY, rule43_4="yes" if is_reportable else "no")
@@ -102,19 +105,17 @@ def course(words, persons, is_reportable):
     edit_tellings(incident, values={"audience": "state", **call}, **BY)
     edit_tellings(incident, values={"audience": "persons", "persons": 1, "reach": "owed", **call}, **BY)
     yield "judged"
+    confirm()
     if is_reportable:
         for kind, law in ((StatementKind.NOTICE, ""), (StatementKind.FINAL, "act")):
             issued(complete(drafted(Incident.objects.get(), kind, law, TODAY)), TODAY)
-    decision = {"publication_ground": words.note, "public_summary": words.public_summary, "reason": ""}
+    decision = {"publication_ground": words.note, "reason": ""}
     incident = Incident.objects.get()
-    incident = decide_publication(
-        incident, publication="at_once", names_checked=True, lock=incident.lock, **decision, **BY
-    )
+    incident = decide_publication(incident, publication="at_once", lock=incident.lock, **decision, **BY)
     publish_incident(incident, published_on=TODAY, lock=incident.lock, **BY)
     yield "told"
     for stage, values in {
         "recovered": {"recovery": "all"},
-        "contact": {"contact": words.later_contact},
         "items": {"data_items": words.later_items},
         "count": {"figures": f"{words.counted}{persons + 1}名分"},
         "cause": {"cause": words.later_cause},
@@ -122,6 +123,9 @@ def course(words, persons, is_reportable):
         with rolled_back(stage):
             change(**values)
             yield stage
+    with rolled_back("contact"):
+        confirm(contact=words.later_contact)
+        yield "contact"
     close_incident(Incident.objects.get(), **BY)
     yield "closed"
 
@@ -138,4 +142,4 @@ def test_other_words_give_the_same_duties_tasks_and_figures(officer, persons, is
     ]
     assert not differing, str(differing)
     assert neutral["items"]["notice"][0] is is_reportable
-    assert neutral["recovered"]["tasks"] == neutral["told"]["tasks"] != neutral["cause"]["tasks"]
+    assert neutral["recovered"]["tasks"] != neutral["told"]["tasks"] != neutral["contact"]["tasks"]

@@ -1,27 +1,20 @@
 """A line of an incident's history says what the person did, and no more."""
 
-from dataclasses import replace
-from datetime import timedelta
-
 import pytest
 from django.urls import reverse
 
 from incidents.duties.services.duties import settle_duties
-from incidents.models import Statement, StatementKind, Telling
-from incidents.statements.choices import Choices
-from incidents.statements.completion import complete_statement, write_statement
+from incidents.models import Statement, StatementKind
+from incidents.outward.services import write_paper
 from incidents.statements.services import draft_statement
-from incidents.timeline.chronicle_reading import Line
 from nerima_core.common import leaks
-from nerima_core.common.wareki import PartialDate
 from nerima_core.dispatches.services.afterwards import correct_dispatch
 from nerima_core.history.writing import SYSTEM, request_id
 from nerima_core.organization.models import Role
 from tests.dispatches.desk import dispatch_of
-from tests.incidents.factories import edited
+from tests.incidents.factories import confirmed, edited
 from tests.incidents.test_desk import TODAY, leak
-from tests.incidents.test_entered_statements import WORDED, called
-from tests.incidents.test_statements import complete, event, issued
+from tests.incidents.test_statements import issued
 from tests.organization.factories import person
 from tests.seeds import seed_layouts
 from tests.visiting import Visitor
@@ -59,28 +52,17 @@ def test_saving_a_paper_is_one_line():
 
 def test_each_click_on_a_release_is_told_by_what_it_did():
     seed_layouts(SYSTEM)
-    incident = leak(**WORDED)
-    called(incident, persons=2, reach="owed")
-    event(incident, str(TODAY), "点検した", is_worded=True)
+    incident = leak()
+    confirmed(incident)
     clerk = person(Role.OFFICE)
     office = Visitor(clerk)
     by = {"on": TODAY, "actor": clerk}
-    choices = Choices(tellings={incident.tellings.get().pk: "訪問しました。"})
-    typed = {"texts": {}, "issuer": "見本区", "paper_day": TODAY, **by}
-    added = [Line(PartialDate.of(TODAY - timedelta(days=1)), "", "窓口を設けました。")]
     with request_id("write"):
         unsaved = Statement(incident=incident, kind=StatementKind.PRESS_RELEASE)
-        paper = write_statement(unsaved, choices=replace(choices, responses=added), **typed)
+        paper = write_paper(unsaved, texts={"response": "窓口を設けました。"}, issuer="", paper_day=TODAY, lock=0, **by)
     *later, first = own_lines(office, incident)
-    assert first.action_label == "書類の作成"
-    assert {line.action_label for line in later} == {"書類の編集", "経緯の編集"}
-    told = {(change.label, change.after) for line in later for change in line.changes}
-    assert ("対外的な文", "窓口を設けました。") in told
-    assert [label for label, _ in told if label.endswith("順")] == []
-    written = Telling.history.count()
-    complete_statement(paper, choices=choices, lock=paper.lock, **typed)
-    assert Telling.history.count() == written
-    paper = issued(complete(Statement.objects.get()), TODAY, facts_checked=True)
+    assert (first.action_label, {line.action_label for line in later}) == ("書類の作成", {"書類の編集"})
+    paper = issued(paper, TODAY)
     with request_id("correct"):
         correct_dispatch(dispatch_of(paper), **by)
     assert [line.action for line in own_lines(office, incident)].count("correct_dispatch") == 1

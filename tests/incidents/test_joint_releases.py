@@ -9,12 +9,12 @@ from incidents.cases.step_parts import tab_url
 from incidents.models import Publication, Statement, StatementKind
 from incidents.publication.services.publishing import PressReleaseIsOut, decide_publication
 from incidents.statements import services
-from incidents.statements.checks import NotJoinable, behind_the_facts
+from incidents.statements.checks import NotJoinable
 from nerima_core.dispatches.services.issues import Particulars
 from nerima_core.history.writing import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
-from tests.incidents.factories import edited, known
+from tests.incidents.factories import confirmed, edited, known
 from tests.incidents.pages import signed_in
 from tests.organization.factories import person
 from tests.printing.papers import fold, text_of
@@ -27,15 +27,16 @@ TODAY = timezone.localdate()
 @pytest.fixture
 def cases():
     seed_layouts(SYSTEM)
-    return known(title="通知の誤送付", summary="通知を別人に送付した。"), known(
-        title="名簿の紛失", summary="名簿を紛失した。"
+    found = (
+        known(title="通知の誤送付", summary="通知を別人に送付した。"),
+        known(title="名簿の紛失", summary="名簿を紛失した。"),
     )
+    for incident in found:
+        confirmed(incident, title=incident.title)
+    return found
 
 
 def issued(statement, actor=SYSTEM):
-    words = {"contact": services.Words("問合せ", "電話 00-0000-0000")}
-    given = {name: getattr(statement, name) for name in ("title", "issuer", "paper_day", "lock")}
-    statement = services.edit_statement(statement, words=words, actor=SYSTEM, **given)
     posted = Particulars(sent_on=TODAY, way="web")
     return services.issue_statement(statement, particulars=posted, lock=statement.lock, on=TODAY, actor=actor)
 
@@ -63,17 +64,15 @@ def test_a_release_tells_of_all_its_incidents_and_each_department_reads_it_once_
     edited(first, summary="後で分かったこと")
     assert "後で分かったこと" in office.get(page).content.decode()
     assert "後で分かったこと" not in clerk.get(page).content.decode()
-    given = {"publication_ground": "理由", "public_summary": "", "names_checked": True, "reason": ""}
+    given = {"publication_ground": "理由", "reason": ""}
     with pytest.raises(PressReleaseIsOut):
         decide_publication(second, publication=Publication.WITHHELD, lock=second.lock, on=TODAY, actor=SYSTEM, **given)
 
 
-def test_a_draft_follows_the_facts_of_every_incident(cases):
+def test_a_release_does_not_announce_an_incident_that_was_cancelled_since(cases):
     first, second = cases
     given = {"kind": StatementKind.PRESS_RELEASE, "law": "", "paper_day": TODAY}
     release = services.draft_statement(first, others=[second], actor=SYSTEM, **given)
-    edited(second, summary="名簿は見つかった。")
-    assert [section.key for section in behind_the_facts(release)] == ["case-2", "persons-2"]
     cancel_incident(second, reason="事故ではなかった", actor=SYSTEM)
     with pytest.raises(NotJoinable, match="「名簿の紛失」は「取消」"):
         issued(release)

@@ -15,7 +15,7 @@ from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from tests.dispatches import desk as approval
 from tests.incidents.desk_user import DeskUser, officer_with_policy
-from tests.incidents.factories import answered, sent
+from tests.incidents.factories import answered, confirmed, sent
 from tests.incidents.test_audiences import FACTS, FINAL, LETTER, RELEASE, change
 from tests.incidents.test_desk import TODAY, leak
 from tests.incidents.test_statements import complete, drafted, issued, texts
@@ -53,7 +53,8 @@ def test_a_new_fact_is_read_and_judged_before_any_further_paper(officer):
     assert desk.present_step == "報告義務の判定"
     desk.click("この判定で確定", status=422)
     desk.click("この判定で確定", has_special_care="no", risks_property="yes")
-    assert desk.present_step == "本人への通知"
+    confirmed(incident)
+    assert desk.visit(incident).present_step == "本人への通知"
     assert "預貯金口座に、" in desk.text
     assert "クレジットカード" not in desk.text
 
@@ -82,23 +83,14 @@ def test_an_answer_against_the_facts_leads_to_their_form(officer):
     assert "と判定されていますが" not in desk.text
 
 
-def test_a_second_notice_voids_no_approved_release_and_each_has_its_day(officer):
+def test_a_further_contact_voids_no_approved_release(officer):
     approval.choose()
     incident = leak(**FACTS)
-
-    def tell(day, **values):
-        row = Telling(incident=incident, told_on=str(day), means="letter", **values)
-        row.store_as(SYSTEM, action="load_demo")
-
-    tell(EARLIER, audience="police", public_text="警察に届出")
-    tell(EARLIER, audience="persons", persons=150, public_text="おわびの文書を送付")
-    release = complete(drafted(incident, RELEASE, day=TODAY))
-    assert f"{EARLIER.month}月{EARLIER.day}日　おわびの文書を送付" in texts(release)["response"]
+    release = drafted(incident, RELEASE, day=TODAY)
     approval.approved(release, approval.office())
-    tell(TODAY, audience="persons", persons=150, public_text="続報を送付")
-    assert not is_void(release)
-    incident.tellings.filter(persons=150).earliest("pk").store_as(SYSTEM, action="load_demo", is_removed=True)
-    assert is_void(release)
+    call = Telling(incident=incident, told_on=str(TODAY), means="letter", audience="persons", persons=150)
+    call.store_as(SYSTEM, action="load_demo")
+    assert issued(release, TODAY).issued_on == TODAY
 
 
 @pytest.mark.parametrize(("before", "voids"), [(None, False), (2, True)])
@@ -107,7 +99,7 @@ def test_the_number_of_receivers_voids_only_a_report_that_gave_another(officer, 
     incident = leak(receivers=before)
     report = complete(drafted(incident, PROMPT, "act", TODAY))
     approval.submitted(report, approval.office())
-    Incident.objects.get().store_as(SYSTEM, action="word_incident", receivers=3)
+    Incident.objects.get().store_as(SYSTEM, action="edit_incident", receivers=3)
     assert is_void(report) is voids
 
 

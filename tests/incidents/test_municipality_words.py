@@ -6,13 +6,15 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
+from incidents.account.facts import source_of
+from incidents.account.offers import offers_for
 from incidents.models import StatementKind
 from incidents.statements.services import draft_statement
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.services import name_ward
 from tests.client import Client
-from tests.incidents.factories import known
+from tests.incidents.factories import confirmed, known
 from tests.organization.factories import DepartmentFactory, OrganFactory, person
 from tests.seeds import seed_layouts
 
@@ -24,6 +26,7 @@ def test_no_page_or_paper_of_a_city_speaks_of_a_ward():
     section = DepartmentFactory(name="総務課", parent=OrganFactory(name="市長"))
     case, office = known(department=section), Client()
     office.force_login(person(Role.OFFICE, section, name="見本 担当"))
+    confirmed(case, contact=offers_for(source_of(case), date(2024, 5, 20))["contact"])
     given = {"law": "", "paper_day": date(2024, 5, 20), "actor": SYSTEM}
     papers = [
         draft_statement(case, kind=kind, **given).get_absolute_url()
@@ -34,7 +37,7 @@ def test_no_page_or_paper_of_a_city_speaks_of_a_ward():
     urls += [f"{reverse(name)}?year=2024" for name in ("incident_year", "incident_figures")]
     pages = {url: office.get(url).content.decode() for url in urls}
     assert "札幌市プレスリリース" in pages[papers[0]]
-    assert "札幌市　情報公開課" in pages[papers[2]]
+    assert "札幌市長" in pages[papers[2]]
     assert "市直営" in pages[case.get_absolute_url()]
     assert [
         (url, word) for url, page in pages.items() for word in re.findall(".{0,9}(?:練馬|区(?![分切]))", page)

@@ -20,7 +20,7 @@ from nerima_core.printing import output, sheets
 from nerima_core.printing.models import SheetLayout
 from nerima_core.web.sheets import sheet_html
 from tests.incidents import pages
-from tests.incidents.factories import answered, known
+from tests.incidents.factories import CONTACT, answered, known
 from tests.incidents.test_laws_by_body import clinic
 from tests.incidents.test_statements import (
     KNOWN,
@@ -105,7 +105,7 @@ def test_a_notice_cites_the_laws_that_ask_for_it_and_none_where_none_does(incide
     said = printed(edited(drafted(incident, NOTICE)))
     assert_in_order(
         said, "6練総情第12号", "皆様", "教育長", "お詫び申し上げます", "第68条第2項に基づく", "記", "1概要",
-        "発生日:令和6年5月9日", "以上", f"札幌市{municipality.current().office}", "000-000-0000",
+        "発生日:令和6年5月9日", "以上", CONTACT,
     )  # fmt: skip
     assert "仮" not in said
     assert "基づく" not in printed(drafted(answered(known(), KNOWN), NOTICE))
@@ -159,10 +159,13 @@ def test_the_short_form_changes_the_contact_with_or_without_blanks_in_it(office,
     notice, report = drafted(incident, NOTICE), drafted(incident, PROMPT, "act")
     assert "学務課" not in texts(notice)["contact"]
     blanks = {"blank_contact_3": "見本", "blank_contact_4": "なし"}
-    for row, typed in ((notice, {"text_contact": ours}), (report, {"contact_lines": ours, **blanks})):
+    for row, typed in (
+        (notice, {"text_contact": ours, "addressee": "対象となる皆様"}),
+        (report, {"contact_lines": ours, **blanks}),
+    ):
         url = page("complete_statement", row)
         shown = pages.boxes(office, url)
-        assert typed.keys() <= shown.keys()
+        assert typed.keys() - {"addressee"} <= shown.keys()
         assert office.post(url, shown | typed).status_code == 303
     assert (texts(notice)["contact"], texts(report)["contact"]) == (ours, f"{ours}\n担当者　見本\nメール　なし")
 

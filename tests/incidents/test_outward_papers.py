@@ -7,12 +7,15 @@ from django.urls import reverse
 from lxml import html
 
 from incidents import occurrence
+from incidents.account.facts import source_of
+from incidents.account.offers import offers_for
 from incidents.account.standing import AccountNotReady
 from incidents.cases.services.measures import edit_measures
 from incidents.models import Incident, Statement, StatementKind
 from incidents.outward.drafts import former_words
 from incidents.statements import services
 from incidents.statements.checks import Incomplete, finished_page
+from incidents.statements.contacts import contact_on
 from incidents.statements.paper_kind import STATEMENTS
 from incidents.statements.paper_names import LooksLikeName
 from incidents.statements.staff_names import NamesStaff
@@ -23,13 +26,14 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.facts import FactsChanged
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from tests.dispatches import desk as approval
 from tests.incidents.desk_user import DeskUser, officer_with_policy
 from tests.incidents.factories import confirmed, edited
 from tests.incidents.test_desk import TODAY, leak
 from tests.incidents.test_statements import complete, drafted, event, issued, page, texts
 from tests.incidents.test_statements import edited as reworded
-from tests.organization.factories import person
+from tests.organization.factories import DepartmentFactory, person
 from tests.wards import shared
 from tests.writes import nothing_written, refused
 
@@ -125,6 +129,15 @@ def test_a_letter_to_a_guardian_can_be_sent_as_it_is(officer):
         f"発生日・発覚日：{incident.occurred_words}"
     ]
     assert [words for words in ("あなた", "皆様の個人情報") if words in whole(letter)] == []
+
+
+def test_a_form_that_was_open_before_a_new_version_rewords_nothing(officer):
+    incident = accounted()
+    issued(complete(drafted(incident, StatementKind.PROMPT, "act", TODAY)), TODAY)
+    user = DeskUser(officer).visit(incident)
+    confirm(incident, cause="設定を誤っていました。")
+    user.click("保存して確認", number="第1号", addressee=True)
+    assert texts(Statement.objects.get(kind=LETTER))["cause"] == "設定を誤っていました。"
 
 
 def test_an_addressee_may_be_typed(officer):
@@ -297,6 +310,36 @@ def test_a_correction_is_made_from_the_present_account(officer):
     assert [said[key] for key in ("to", "other", "cause")] == ["保護者の皆様", "説明会", "設定を誤っていました。"]
     assert correction.title == "個人情報の取扱いに関するお詫びとお知らせ（訂正）"
     assert (former_words(fresh(correction)), standing(correction).changes) == ([("原因", "照合の漏れ")], [])
+
+
+@pytest.mark.parametrize(
+    ("typed", "heirs", "expected"),
+    [
+        ("練馬区　区民部 税務課", ["収納課"], "練馬区　区民部 収納課"),
+        ("区民部税務課管理係", ["区民税務課"], "区民部 区民税務課管理係"),
+        ("税務課（旧税務課）", ["課税課", "納税課"], "課税課、納税課（旧税務課）"),
+    ],
+)
+def test_a_contact_from_before_a_reorganization_does_not_go_out(officer, typed, heirs, expected):
+    old = DepartmentFactory(name="税務課")
+    incident = accounted(parts={"contact": typed})
+    release = draft(incident, RELEASE)
+    heirs = [NewDepartment(name, old.parent, "課長") for name in heirs]
+    reorganize([old], heirs, on=TODAY, actor=SYSTEM, reason="改正")
+    with refused(AccountNotReady, match="組織改正"):
+        issued(release, TODAY)
+    confirm(incident, contact=offers_for(source_of(fresh(incident)), TODAY)["contact"])
+    assert texts(issued(release, TODAY, facts_checked=True))["contact"] == expected
+
+
+@pytest.mark.parametrize(
+    ("before", "after"), [("税務課", "課税課"), ("税務課", "区民税務課"), ("区民税務課", "税務課")]
+)
+def test_a_contact_follows_a_renamed_department_unless_another_has_its_former_name(before, after):
+    DepartmentFactory(name=before).store_as(SYSTEM, action="edit_organization", name=after)
+    assert contact_on(f"{before}管理係", TODAY) == f"{after}管理係"
+    DepartmentFactory(name="納税課").store_as(SYSTEM, action="edit_organization", name=before)
+    assert contact_on(f"{before}管理係", TODAY) == f"{before}管理係"
 
 
 def of_an_earlier_release(paper):

@@ -11,14 +11,13 @@ from incidents.cases.services.rows import count
 from incidents.cases.step_parts import tab_url
 from incidents.duties.services.duties import exempt_notice
 from incidents.duties.standing import duties_of
-from incidents.models import Counted, Incident, Publication, Statement, StatementKind
+from incidents.models import Counted, Incident, Publication, StatementKind
 from incidents.statements import checks
 from incidents.statements.merging import CONFLICT, merged
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
-from nerima_core.printing.models import SheetLayout
 from tests.home.test_incident_waiting import groups
 from tests.incidents.factories import IncidentKindFactory, answered, edited, known, sent
 from tests.incidents.pages import boxes, signed_in
@@ -212,29 +211,8 @@ def test_a_report_tells_the_day_of_the_press_release_and_no_decision_as_a_fact()
     assert (before, after) == ("公表する予定", "公表済み（令和6年5月14日　プレスリリース）")
 
 
-def test_a_press_release_has_the_count_items_cause_measures_apology_and_contact():
-    told = texts(drafted(leak(cause=""), StatementKind.PRESS_RELEASE))
-    assert [told[key] for key in ("persons", "data_items", "cause", "after")] == ["300名分", "氏名、住所", "", ""]
-    assert ("お詫び" in told["apology"], "電話" in told["contact"]) == (True, True)
-    assert checks.behind_the_facts(Statement.objects.get()) == []
-
-
-def test_a_press_release_that_was_drafted_without_those_sections_goes_out_as_it_is():
-    layout = SheetLayout.objects.as_of(KNOWN).get(code=StatementKind.PRESS_RELEASE)
-    sections = layout.wording["sections"]
-    layout.wording["sections"] = [one for one in sections if one["key"] not in ("persons", "apology")]
-    layout.save_as(SYSTEM, action="load_demo")
-    release = complete(drafted(leak(), StatementKind.PRESS_RELEASE))
-    layout.wording["sections"] = sections
-    layout.save_as(SYSTEM, action="load_demo")
-    assert "apology" not in texts(issued(release))
-
-
 def test_a_notice_names_the_my_number_that_was_found_after_its_drafting():
     notice = complete(drafted(leak(), NOTICE))
     incident = changed(notice.incident, "300名分", has_my_number=True)
-    assert (
-        texts(issued(notice, facts_checked=True))["data_items"]
-        == "氏名、住所\n個人番号（マイナンバー）を含む特定個人情報です。"
-    )
+    assert texts(issued(notice, facts_checked=True))["data_items"] == "氏名、住所、個人番号（マイナンバー）"
     assert duties(incident).notice.groups.gap == ""

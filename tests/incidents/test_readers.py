@@ -11,11 +11,10 @@ from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Assignment, Role
 from tests.dispatches import desk as approval
 from tests.dispatches.desk import read_and_approve
-from tests.incidents.factories import answered, known
-from tests.incidents.pages import boxes
+from tests.incidents.factories import answered, confirmed, known
 from tests.incidents.test_audiences import FACTS, FINAL, LETTER, RELEASE, record_call, submit
 from tests.incidents.test_desk import TODAY, _people, leak
-from tests.incidents.test_statements import complete, drafted, edited, event, issued, page, texts
+from tests.incidents.test_statements import complete, drafted, edited, issued, page, texts
 from tests.incidents.test_steps import CLEAR
 from tests.organization.factories import DepartmentFactory, person
 from tests.papers.markers import readable
@@ -36,11 +35,11 @@ def test_leaflets_that_never_left_the_school_bring_no_warning_and_come_from_the_
     school = DepartmentFactory(name="見本中学校", parent__name="教育振興部", parent__parent__name="教育委員会")
     harms = dict.fromkeys(("leakage", "loss", "damage"), "no")
     incident = answered(known(department=school, figures="36名分", has_private_note=True, **harms, **CLEAR), TODAY)
-    submit(office, "word_incident", incident, what="リーフレット", way="collected", telephone="1234")
+    confirmed(incident, summary="リーフレットで、必要のない個人情報を集めました。")
     for kind in (LETTER, RELEASE):
         paper = printed(office, kind)
         assert [words for words in ("不審", "68条", "見本中学校") if words in paper] == []
-        assert "漏えい、滅失および毀損はありません" in paper
+        assert "外部への漏えいはありません" in paper
         assert "練馬区教育委員会" in paper.partition("問合せ")[0]
 
 
@@ -54,18 +53,6 @@ def test_a_form_that_went_missing_on_an_unknown_day_is_told_as_that(people):
     assert "漏えいしたおそれ" in release
     assert "長女" not in release + printed(office, StatementKind.COUNCIL_REPORT)
     assert "本人の長女(1名)、訪問" in printed(office, FINAL, "act")
-
-
-def test_each_line_of_the_timeline_is_offered_and_none_is_printed_unconfirmed(people):
-    office = people[0]
-    incident = leak(**FACTS)
-    adopted = event(incident, incident.occurred_on.text, "名簿を送信")
-    private = event(incident, str(TODAY), "長女から連絡")
-    assert boxes(office, reverse("word_incident", args=[incident.pk]))[f"line_{private.pk}"] == private.text
-    submit(office, "word_incident", incident, telephone="1", **{f"adopt_line_{adopted.pk}": "on"})
-    release = printed(office, RELEASE)
-    assert "名簿を送信" in release
-    assert [words for words in ("長女", "事故が発生しました", "事故が判明しました") if words in release] == []
 
 
 def test_after_a_staff_move_the_successor_hears_of_the_approval_and_of_the_former_contact(people):

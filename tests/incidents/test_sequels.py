@@ -1,38 +1,31 @@
 """A lost list is found with a further sheet: what the second report, letter and release then say."""
 
-import re
 from datetime import timedelta
 
 import pytest
 from django.urls import reverse
 
 from incidents.models import Incident, Statement, StatementKind, Telling
-from incidents.publication.wording import OPEN_ADDRESSES
+from incidents.models.incidents import HARMS
 from incidents.statements.cautions import cautions_of
-from incidents.statements.particulars import HARMS
 from incidents.statements.recipients import notice_recipients
-from incidents.statements.telling_lines import offered_line
 from nerima_core.common.wareki import format_date, month_day
 from nerima_core.history.writing import SYSTEM
-from tests.incidents.factories import answered, edited, sent
+from tests.incidents.factories import answered, confirmed, edited, sent
 from tests.incidents.test_audiences import FACTS, owed
 from tests.incidents.test_desk import TODAY, _people, leak
 from tests.incidents.test_entered_statements import (
     FINAL,
     LETTER,
     PROMPT,
-    RELEASE,
-    called,
     draft,
     save,
     sent_off,
-    whole,
     written,
 )
 from tests.incidents.test_statements import complete, drafted, issued, texts
 from tests.incidents.test_steps import listed
 from tests.wards import shared
-from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 EARLIER = TODAY - timedelta(days=2)
@@ -56,15 +49,11 @@ def test_a_further_letter_is_offered_for_those_to_whom_it_is_news_and_names_thei
     letter(TODAY, 14)
     sequel = draft(incident, LETTER)
     assert notice_recipients(sequel)[1:] == ("told", 128)
-    assert texts(sequel)["changes"] == f"この通知は、{format_date(EARLIER)}付けの通知の続報です。"
-    assert [offered_line(row)[-5:] for row in Telling.objects.all()] == ["文書で連絡"] * 2
-    with rolled_back():
-        letter(TODAY, 128, reach="told")
-        assert offered_line(Telling.objects.latest("pk")) == "対象の方（128名）に文書で再度連絡"
+    assert texts(sequel)["lead"].startswith(f"{format_date(EARLIER)}付けでお知らせした件")
     change("142名分", cause="持出しの確認不足")
     sequel = draft(incident, LETTER)
     assert notice_recipients(sequel)[1:] == ("told", 142)
-    assert f"{format_date(EARLIER)}付けまたは{format_date(TODAY)}付けの通知" in texts(sequel)["changes"]
+    assert f"{format_date(EARLIER)}付けまたは{format_date(TODAY)}付けで" in texts(sequel)["lead"]
 
 
 def test_a_further_report_is_titled_so_and_warns_of_a_note_from_before_the_recovery(people):
@@ -85,21 +74,6 @@ def test_a_further_report_is_titled_so_and_warns_of_a_note_from_before_the_recov
     assert texts(draft(incident, FINAL))["report_type"].endswith("の続報）")
 
 
-def test_the_offered_lines_tell_a_second_report_and_a_second_letter_from_the_first(people):
-    incident = leak("128名分", **FACTS)
-    for day, reach in ((EARLIER, "owed"), (TODAY, "told")):
-        report = {"audience": "state", "name": "個人情報保護委員会", "is_commission": True, "report_kind": "prompt"}
-        called(incident, told_on=str(day), means="form", **report)
-        called(incident, told_on=str(day), means="letter", persons=128, reach=reach)
-    contacts = list(Telling.objects.order_by("pk"))
-    assert [offered_line(contact, contacts) for contact in contacts] == [
-        "個人情報保護委員会に報告フォームで速報を提出",
-        "対象の方（128名）に文書で連絡",
-        "個人情報保護委員会に報告フォームで追加の報告を提出",
-        "対象の方（128名）に文書で再度連絡",
-    ]
-
-
 def test_a_report_that_has_a_head_and_no_leak_asks_for_the_offices_explanation(people):
     incident = leak("128名分", **FACTS)
     sent(incident, StatementKind.PROMPT, EARLIER, "act")
@@ -111,21 +85,6 @@ def test_a_report_that_has_a_head_and_no_leak_asks_for_the_offices_explanation(p
     assert cautions_of(Statement.objects.get(pk=report.pk)) == []
 
 
-def test_a_release_warns_of_numbers_that_stayed_behind_and_keeps_a_contractor_from_under_the_wards_heading(people):
-    incident = leak("46名分", actor="contractor", receivers=46, **FACTS | {"channel": min(OPEN_ADDRESSES)})
-    contact = called(incident, persons=46, reach="", made_by="contractor")
-    sent(incident, RELEASE, EARLIER)
-    change("44名分")
-    release = draft(incident, RELEASE)
-    assert ["46名" in caution for caution in cautions_of(release)].count(True) == 1
-    assert "変わった内容（件数・人数）を、変更として記載していません" in "".join(cautions_of(release))
-    ticks = {f"adopt_telling_{contact.pk}": "on", "change_rows": [f"{incident.pk}-figures"]}
-    written(people[0], release, **ticks)
-    assert ["46名" in caution for caution in cautions_of(Statement.objects.get(pk=release.pk))].count(True) == 2
-    assert "変わった内容" not in "".join(cautions_of(Statement.objects.get(pk=release.pk)))
-    assert re.search("44名分.*【事故の概要】.*【これまでの対応】.*委託事業者が", whole(release), re.DOTALL)
-
-
 def test_the_corrected_number_of_a_letter_is_the_reports_too_and_tells_nobody_of_later_facts(people):
     incident = leak("84名分", "rule43_1", has_special_care=True, **FACTS)
     letter(EARLIER, 84)
@@ -133,6 +92,7 @@ def test_the_corrected_number_of_a_letter_is_the_reports_too_and_tells_nobody_of
     save(people[0], reverse("edit_telling", args=[incident.pk, Telling.objects.get().pk]), persons="83")
     told = texts(draft(incident, FINAL))["person_response"]
     assert ("本人（83名）" in told, "通知済み83名" in told, "84" in told) == (True, True, False)
+    confirmed(incident)
     assert owed() == ["persons"]
 
 

@@ -1,4 +1,4 @@
-"""事故の書類の様式: printed, the four papers at hand say what the sources say; the facts draft what the papers told."""
+"""事故の書類の様式: printed, the four papers at hand say what the sources say."""
 
 import json
 import re
@@ -14,7 +14,6 @@ from incidents.cases.step_parts import tab_url
 from incidents.models import Incident, Statement
 from incidents.statements.comparison import compare
 from incidents.statements.facts import facts_of
-from incidents.statements.services import drafted_now
 from nerima_core.organization.models import User
 from nerima_core.printing import output, sheets
 from nerima_core.printing.models import SheetLayout
@@ -77,28 +76,6 @@ def test_the_day_on_the_paper_chooses_the_layout():
         ["overview", "lost", "course", "usage", "measures"],
         ["overview", "course", "response", "attachment", "after"],
     )
-
-
-@pytest.mark.parametrize(
-    ("name", "keys"),
-    [
-        ("statement-report-2022", ["course", "response"]),
-        ("statement-report-2013-nursery", ["course", "usage", "measures"]),
-        ("statement-report-2013-map", ["course", "measures"]),
-        ("statement-press-release", ["when", "where"]),
-    ],
-)
-def test_the_facts_of_a_case_draft_the_sections_that_its_paper_had(name, keys):
-    paper = statement(name)
-    drafted = {one.key: one.text for one in drafted_now(paper)}
-    assert {key: drafted[key] for key in keys} == {key: paper.sections.get(key=key).text for key in keys}
-
-
-def test_a_paper_is_drafted_from_what_had_happened_by_its_day():
-    """The press release of December 3 knows nothing of December 9."""
-    drafted = {one.key: one.text for one in drafted_now(statement("statement-press-release"))}
-    assert drafted["course"].endswith("12月3日｜各家庭にあてて謝罪文を送付。")
-    assert "12月6日" not in drafted["response"]
 
 
 def test_handled_and_affected_are_two_figures():

@@ -21,7 +21,6 @@ from incidents.models import (
     DutyReply,
     Incident,
     IncidentStatus,
-    Measure,
     Statement,
     StatementKind,
     StatementSection,
@@ -167,17 +166,13 @@ _case, incident = shared(_case_with_layouts)
 _office, office = shared(partial(signed_in, Role.OFFICE))
 
 
-def test_a_council_report_is_drafted_from_the_facts(incident):
-    event(incident, "令和6年5月9日", "通知を発送")
-    event(incident, "令和6年5月10日", "区民からの連絡で判明")
-    event(incident, "", "発送した通知を確認")
-    event(incident, "令和6年5月11日", "全課に注意喚起", strand="response")
-    Measure(incident=incident, text="二人で確認する").save_as(SYSTEM, action="edit_incident")
+def test_a_council_report_is_drafted_from_the_account(incident):
+    confirmed(incident, state="回収しました。", course="5月9日｜通知を発送", measures="二人で確認する")
     told = texts(drafted(incident, day=date(2024, 5, 20)))
-    assert told["overview"] == incident.summary
-    assert told["course"] == "令和6年5月9日｜通知を発送\n5月10日｜区民からの連絡で判明\n｜発送した通知を確認"
-    assert told["response"] == "5月11日｜全課に注意喚起"
-    assert told["after"] == "二人で確認する"
+    summary, state, *others = told["overview"].splitlines()
+    assert (summary, state) == (incident.summary, "回収しました。")
+    assert {"発生日：令和6年5月9日（木）", "件数・人数：101名分", "原因：確認不足"} <= set(others)
+    assert (told["course"], told["after"]) == ("5月9日｜通知を発送", "二人で確認する")
 
 
 @pytest.mark.both_engines
@@ -236,21 +231,9 @@ ANSWERS = [
 ]  # fmt: skip
 
 
-def test_a_notice_has_five_items_an_apology_and_whom_it_is_to(incident):
-    statement = drafted(incident, kind=StatementKind.NOTICE)
-    keys = [row.key for row in statement.sections.all()]
-    assert keys[:7] == ["to", "lead", "basis", "overview", "data_items", "cause", "secondary_damage"]
-    assert keys[7:] == ["advice", "after", "other", "contact"]
-    with pytest.raises(checks.Incomplete, match="二次被害"):
-        issued(statement)
-    said = fold(text_of(content_of(issued(complete(statement)).file)))
-    assert said.index("対象となる皆様") < said.index("お詫び申し上げます") < said.index("1概要") < said.index("問合せ")
-    assert "その他参考" not in said  # the incident has none
-
-
 def test_what_was_to_be_filled_in_stops_the_paper(incident):
     with pytest.raises(checks.Unfilled, match="問合せ"):
-        issued(drafted(incident, kind=StatementKind.PRESS_RELEASE))
+        issued(drafted(incident, StatementKind.PROMPT, "act"))
 
 
 def boxes(client, statement):
@@ -337,8 +320,8 @@ def test_a_day_with_a_layout_of_other_sections_is_refused_and_drops_none():
 def test_a_course_of_events_too_long_for_a_section_is_named(incident):
     for _event in range(8):
         event(incident, "令和6年5月10日", "長" * 1500)
-    with pytest.raises(services.SectionRefused, match=r"経緯.*を事故の内容から作成できません"):
-        drafted(incident)
+    with pytest.raises(services.SectionRefused, match=r"を作成できません"):
+        drafted(incident, StatementKind.PROMPT, "act")
     assert not Statement.objects.exists()
 
 
@@ -347,7 +330,7 @@ class TestADraftForTheCouncil:
 
     @pytest.mark.parametrize("words", ["（記入して下さい）", "【ご記入ください】", "電話番号（記入のこと）"])
     def test_words_to_be_filled_in_are_found_in_other_spellings(self, words, statement):
-        statement = edited(statement, overview=f"概要は{words}")
+        statement = edited(statement, own_words=f"概要は{words}")
         with pytest.raises(checks.Unfilled, match="残っています"):
             issued(statement)
 
@@ -375,12 +358,12 @@ class TestADraftForTheCouncil:
         assert statement.file.digest in office.get(statement.get_absolute_url()).content.decode()
 
     @pytest.mark.parametrize(
-        ("where", "words"), [("overview", "練馬　花子が発見した"), ("title", "練馬花子の件"), ("issuer", "練馬 花子")]
+        ("where", "words"), [("own_words", "練馬　花子が発見した"), ("title", "練馬花子の件"), ("issuer", "練馬 花子")]
     )
     def test_names_of_staff_never_leave_in_a_paper(self, where, words, statement):
         person(Role.CLERK, name="練馬 花子")
-        if where == "overview":
-            edited(statement, overview=words)
+        if where == "own_words":
+            edited(statement, own_words=words)
         else:
             setattr(statement, where, words)
             statement.save_as(SYSTEM, action="edit_incident")
@@ -392,7 +375,7 @@ class TestADraftForTheCouncil:
         person(Role.HEAD, department, name="保育課長")
         person(Role.ADMIN, name="管理者")
         statement = edited(
-            statement, overview="石神井 太郎 教育長は「お詫びしたい。」とした。保育課長が指定管理者に確認した。"
+            statement, own_words="石神井 太郎 教育長は「お詫びしたい。」とした。保育課長が指定管理者に確認した。"
         )
         assert issued(statement).status == StatementStatus.ISSUED
 
@@ -402,7 +385,7 @@ class TestADraftForTheCouncil:
             issued(statement, on=day)
 
     def test_what_has_no_shape_stops_the_paper_unless_it_may_be_replaced(self, statement):
-        statement = edited(statement, overview="\U000e0fff\u0378がある")
+        statement = edited(statement, own_words="\U000e0fff\u0378がある")
         with pytest.raises(MissingGlyphs):
             issued(statement)
         assert issued(statement, allow_missing=True).file is not None
@@ -414,25 +397,16 @@ class TestADraftForTheCouncil:
         with pytest.raises(NoLongerDraft):
             issued(statement)
 
-    def test_the_page_shows_what_no_longer_agrees_with_the_facts_and_takes_it_over(self, office, statement):
-        statement = edited(statement, overview="手で書いた概要")
-        assert checks.behind_the_facts(statement) == []
-        event(statement.incident, "令和6年5月10日", "あとから分かった")
-        said = office.get(statement.get_absolute_url()).content.decode()
-        assert "5月10日｜あとから分かった" in said
-        assert office.post(page("redraft_section", statement)).status_code == 303
-        assert texts(statement)["course"] == "令和6年5月10日｜あとから分かった"
-        assert texts(statement)["overview"] == "手で書いた概要"
-        assert checks.behind_the_facts(Statement.objects.get()) == []
-
     def test_of_two_who_edit_at_once_the_second_sees_what_the_first_saved(self, office, statement):
         first, second = office, signed_in(Role.OFFICE)
         opened = [boxes(client, statement) for client in (first, second)]
-        assert first.post(page("edit_statement", statement), opened[0] | {"text_overview": "先の文"}).status_code == 303
-        answer = second.post(page("edit_statement", statement), opened[1] | {"text_overview": "後の文"})
+        assert (
+            first.post(page("edit_statement", statement), opened[0] | {"text_own_words": "先の文"}).status_code == 303
+        )
+        answer = second.post(page("edit_statement", statement), opened[1] | {"text_own_words": "後の文"})
         said = answer.content.decode()
         assert (answer.status_code, "先の文" in said, "後の文" in said) == (422, True, True)
-        assert texts(statement)["overview"] == "先の文"
+        assert texts(statement)["own_words"] == "先の文"
         with pytest.raises(StaleEdit):
             services.issue_statement(statement, lock=0, on=TODAY, actor=SYSTEM)
 
@@ -453,7 +427,7 @@ class TestADraftForTheCouncil:
         assert office.get(reverse("view_statement", args=[other.pk, statement.pk])).status_code == 404
 
     def test_what_did_not_go_out_says_so_on_every_page_of_paper_and_on_the_screen(self, office, statement):
-        statement = edited(statement, overview="概要の行\n" * 60)
+        statement = edited(statement, own_words="概要の行\n" * 60)
         printed = pages_of(office.get(page("print_statement", statement)).content)
         assert len(printed) > 1
         assert all("下書き" in words for words in printed)

@@ -1,19 +1,21 @@
-"""What an incident's papers and public pages show of what was entered."""
+"""What an incident's papers and public pages show of what was entered, and of its account."""
 
 from datetime import date
 
 import pytest
 
 from incidents import occurrence
+from incidents.account.versions import PARTS
 from incidents.cases.figures import parse
 from incidents.cases.services.rows import count
 from incidents.models import Counted, Measure, PublicationPolicy, StatementKind, Telling, YearlyTable
+from incidents.outward import drafts
 from incidents.publication import sheets as tables
 from incidents.statements.checks import finished_page, sections_to_edit
 from incidents.statements.services import compose_statement
 from nerima_core.common.repeated_reads import reading_once
 from nerima_core.history.writing import SYSTEM
-from tests.incidents.factories import answered, known
+from tests.incidents.factories import answered, confirmed, known
 from tests.incidents.test_statements import drafted, event
 from tests.incidents.test_steps import CLEAR
 from tests.papers.declarations import Fields, Variant, public_page, sheet_of
@@ -39,14 +41,20 @@ def build():
     exemption = {"notice_exemption": "difficult", "substitute_measure": "掲示", "exempt_persons": 4}
     incident.store_as(SYSTEM, action="load_demo", cause_certainty="presumed", **publication, **exemption)
     telling = Telling(incident=incident, audience="persons", told_on="R6.5.15", means="visit", persons=9)
-    telling.public_text = "訪問して謝罪"
-    return {
-        "incident": incident,
+    rows = {
         "quantity": incident.quantities.get(),
-        "event": event(incident, "R6.5.12", "連絡", is_worded=True),
+        "event": event(incident, "R6.5.12", "連絡"),
         "telling": telling.store_as(SYSTEM, action="load_demo"),
         "measure": Measure(incident=incident, text="研修", done_on=DAY).store_as(SYSTEM, action="load_demo"),
     }
+    return {"incident": incident, "account": on_the_page(incident), **rows}
+
+
+def on_the_page(incident):
+    version = confirmed(incident)
+    for earlier in incident.accounts.filter(is_on_page=True):
+        earlier.store_as(SYSTEM, action="load_demo", is_on_page=False)
+    return version.store_as(SYSTEM, action="load_demo", is_on_page=True)
 
 
 _rows, rows = shared(build)
@@ -57,7 +65,8 @@ def new_paper(kind, law="", is_voluntary=False):
         with reading_once():
             paper = compose_statement(rows["incident"], kind=kind, law=law, paper_day=DAY)
             paper.is_voluntary = is_voluntary
-            return finished_page(paper, sections_to_edit(paper))
+            sections = sections_to_edit(paper) if law else drafts.new_sections(paper, drafts.subjects_of(paper))
+            return finished_page(paper, sections)
 
     return render
 
@@ -99,118 +108,108 @@ def judged_again(**replies):
 
 
 INTERNAL = "the office's own record"
-BRIEF = "the list gives only what happened, when, to how many and why"
-FOR_COMMISSION = "only the Commission's form asks for it"
-OWN_WORDS = "the department's own words may name somebody"
 JUDGED = "the report states the heads that were judged from it"
 UNTIL_DONE = "it is printed until the measure is done; test_entered_statements.py shows that"
-TOLD_LATER = {"after a contractor's incident, they give the day on which the ward knew": "actor department_knew_on"}
-ADVICE = "telephone warns_of_fraud payment_means asks_deletion"
+FORMER = "only the upgrade reads it"
+THROUGH_THE_ACCOUNT = "outsiders read only what the office has confirmed"
 HARM = "leakage loss damage recovery recovery_note secondary_damage secondary_damage_note receivers"
 
-IN_LIST = Fields(
-    shown="kind public_summary cause actor actor_note",
-    says={"occurred_on": "6年5月", "cause_certainty": "（推定）", "department": "収納課"},
+IN_REPORT = Fields(
+    shown=f"{HARM} summary cause data_items occurred_on noticed_on has_my_number is_encrypted receipt_serial finder "
+    "media recipient actor_note department_knew_on reportable_on reportable_reason substitute_measure exempt_persons "
+    "remarks",
+    says={
+        "cause_certainty": "推定",
+        "receipt_year": "年度第",
+        "notice_exemption": "代替措置を講じる",
+        "actor": "委託事業者",
+        "published_on": "5月20日",
+    },
     left_out={
-        OWN_WORDS: "title summary",
-        BRIEF: f"{HARM} data_items noticed_on public_title contact channel has_my_number risks_property is_encrypted "
-        f"{ADVICE}",
-        FOR_COMMISSION: "finder media recipient partner department_knew_on reportable_on reportable_reason "
-        "notice_exemption substitute_measure exempt_persons",
-        JUDGED: "has_special_care is_wrongful",
-        "it is an item of the reports alone": "remarks",
-        INTERNAL: "receipt_year receipt_serial office_knew_on filed_on reported_on owes_publication owes_updates "
-        "cause_code identifiability loss_record_kept activity personal_file outsourcing provision ended_on "
+        JUDGED: "has_special_care is_wrongful risks_property",
+        FORMER: "public_title public_summary contact telephone warns_of_fraud asks_deletion predates_accounts",
+        INTERNAL: "title kind department channel payment_means office_knew_on filed_on reported_on owes_publication "
+        "owes_updates cause_code identifiability loss_record_kept activity personal_file provision ended_on "
         "exemption_decided_on closed_under is_serious serious_reason serious_ground publication_ground cancel_reason "
-        "dismissed_knowing_on related_to hold_reason contract_version item_additions item_removals",
+        "dismissed_knowing_on related_to hold_reason item_additions item_removals",
     },
     steers={
-        "it decides whether and in which state the incident is public": "status publication published_on "
+        "it decides whether and in which state the incident is public": "status publication "
         "corrected_on published_facts has_private_note held_until",
         "it ends a task; test_audiences.py shows that the page stays": "waived_updates",
         "it counts only after an added item; test_groups.py shows that": "unaffected_persons unaffected_coverage",
         "it counts only beside a blank; test_entered_statements.py shows that": "investigated",
+        "each gives the name of the 委託先": "partner outsourcing contract_version",
     },
 )
-IN_RELEASE = IN_LIST.but(
-    shown=f"{HARM} data_items occurred_on noticed_on public_title contact has_my_number is_encrypted {ADVICE}",
-    says={"cause_certainty": "推定"},
-    left_out={"the office's summary and contact say it": "kind actor actor_note department"},
-    values={"warns_of_fraud": [False], "payment_means": ["account", "card", "both"]},
+IN_RELEASE = IN_REPORT.but(
+    left_out={THROUGH_THE_ACCOUNT: f"{IN_REPORT.shown} {' '.join(IN_REPORT.says.keys() - {'published_on'})}"},
+    steers={"it is the day on which the page shows it": "published_on"},
 )
-FOR_COUNCIL = IN_RELEASE.but(
-    shown="department",
-    says={"actor": "これまでの対応"},
-    left_out={"the council asks at its meeting": f"contact {ADVICE}"},
-)
-IN_LETTER = IN_RELEASE.but(
-    shown="risks_property receipt_serial",
-    says={"receipt_year": "年度第"},
-    left_out={"others may see the heading": "public_title"},
-    steers=TOLD_LATER,
-)
-IN_REPORT = IN_LETTER.but(
-    shown="summary finder media recipient actor_note department_knew_on reportable_on reportable_reason "
-    "substitute_measure exempt_persons remarks",
-    says={"notice_exemption": "代替措置を講じる", "actor": "委託事業者", "published_on": "5月20日"},
-    left_out={"it is for the persons and the press": f"public_summary contact {ADVICE}", JUDGED: "risks_property"},
-    steers={"each gives the name of the 委託先": "partner outsourcing contract_version"},
-)
+IN_LETTER = IN_RELEASE.but(shown="receipt_serial", says={"receipt_year": "年度第"})
+IN_LIST = IN_RELEASE.but(steers={"it decides where the incident is listed": "kind occurred_on department"})
 QUANTITY = Fields(
     shown="value unit of_what is_gross certainty",
     steers={"what was only handled stands apart": "counted", "test_counts.py shows the total": "is_breakdown"},
     values={"certainty": ["about", "at_least"]},
 )
-NO_QUANTITY = QUANTITY.but(left_out={"a notice tells of its reader's own data": QUANTITY.shown})
 EVENT = Fields(
     shown="day time text",
-    left_out={INTERNAL: "is_key is_unread", "it is for the press": "public_text"},
-    steers={"it selects the lines and their heading": "strand is_worded"},
+    left_out={INTERNAL: "is_key is_unread", FORMER: "public_text is_worded"},
+    steers={"it orders the lines of one day": "strand"},
 )
-PUBLIC_EVENT = EVENT.but(shown="public_text", left_out={OWN_WORDS: "text"})
-NO_EVENT = EVENT.but(left_out={"it has no course of events": EVENT.shown})
 TELLING = Fields(
     shown="name told_on means persons asked by_whom made_by",
-    left_out={INTERNAL: "note letter is_worded", "it is for outsiders": "public_text"},
+    left_out={INTERNAL: "note letter", FORMER: "public_text is_worded"},
     steers={"it selects the row and its last word": "audience reach is_commission report_kind"},
     values={"means": ["phone", "letter"]},
 )
-NO_TELLING = TELLING.but(left_out={"it does not say who else was told": TELLING.shown})
-PUBLIC_TELLING = NO_TELLING.but(shown="public_text told_on")
 MEASURE = Fields(
     shown="text",
     says={"done_on": "（実施済み）"},
-    left_out={INTERNAL: "department due_on"},
+    left_out={INTERNAL: "department"},
     steers={
+        UNTIL_DONE: "due_on",
         "it is no 再発防止策": "is_substitute",
         "it is printed only for a contractor's incident; test_entered_statements.py shows that": "by_whom",
     },
 )
-NO_MEASURE = MEASURE.but(left_out={BRIEF: "text done_on"})
+ROWS = {"quantity": QUANTITY, "event": EVENT, "telling": TELLING, "measure": MEASURE}
+REPORTED = {"incident": IN_REPORT, **ROWS}
 
 
-def of_rows(*fields):
-    return dict(zip(("incident", "quantity", "event", "telling", "measure"), fields, strict=True))
+def outward(incident, parts):
+    """Declare a reader who gets these parts of the account, and nothing of the incident's rows."""
+    rows = {
+        name: row.but(left_out={THROUGH_THE_ACCOUNT: f"{row.shown} {' '.join(row.says)}"}) for name, row in ROWS.items()
+    }
+    account = Fields(
+        shown=parts,
+        left_out={"it is for other readers": " ".join(name for name in PARTS if name not in parts.split())},
+        steers={
+            "it says which version is read": "number confirmed_on is_on_page",
+            "the test of each shape of a date and a count shows it": "shown",
+            INTERNAL: "count_labels facts no_names asked",
+        },
+    )
+    return {"incident": incident, "account": account, **rows}
 
 
 def paper_variant(kind, fields, law=""):
     return Variant(f"{kind} {law}".strip(), f"layout:{kind}", new_paper(kind, law), fields)
 
 
-LISTED = of_rows(IN_LIST, QUANTITY, NO_EVENT, NO_TELLING, NO_MEASURE)
-REPORTED = of_rows(IN_REPORT, QUANTITY, EVENT, TELLING, MEASURE.but(steers={UNTIL_DONE: "due_on"}))
-LETTER = paper_variant(StatementKind.NOTICE, of_rows(IN_LETTER, NO_QUANTITY, NO_EVENT, NO_TELLING, MEASURE))
+IN_EVERY_PAPER = "summary data_items state cause measures damage_note"
+LISTED = outward(IN_LIST, "summary state cause actor_note")
+LETTER = paper_variant(StatementKind.NOTICE, outward(IN_LETTER, f"{IN_EVERY_PAPER} advice contact"))
 FROM_FACTS = [
     paper_variant(StatementKind.PROMPT, REPORTED, "act"),
     paper_variant(StatementKind.FINAL, REPORTED, "act"),
     LETTER,
+    paper_variant(StatementKind.PRESS_RELEASE, outward(IN_RELEASE, f"{IN_EVERY_PAPER} title course advice contact")),
     paper_variant(
-        StatementKind.PRESS_RELEASE,
-        of_rows(
-            IN_RELEASE.but(shown="risks_property", steers=TOLD_LATER), QUANTITY, PUBLIC_EVENT, PUBLIC_TELLING, MEASURE
-        ),
+        StatementKind.COUNCIL_REPORT, outward(IN_RELEASE.but(shown="department"), f"{IN_EVERY_PAPER} title course")
     ),
-    paper_variant(StatementKind.COUNCIL_REPORT, of_rows(FOR_COUNCIL, QUANTITY, EVENT, PUBLIC_TELLING, MEASURE)),
     Variant("public incident", "page:public_entry", public_entry, LISTED),
     Variant("yearly table", "layout:incident-table page:public_incident_year_pdf", yearly_sheet, LISTED),
     *(
@@ -229,7 +228,7 @@ EDITED_PAPER = Variant(
             left_out={INTERNAL: "issued_on file drop_reason wording_edition"},
             steers={
                 "it decides what is drafted": "incident kind law is_voluntary has_particulars status coverage "
-                "change_rows is_interim_report"
+                "change_rows is_interim_report account_version"
             },
         ),
         "section": Fields(
@@ -272,6 +271,7 @@ def test_each_field_is_printed_or_left_out_on_purpose(variant, rows):
 def test_each_shape_of_a_date_and_a_count_keeps_its_meaning(rows, day, day_words, figures):
     incident = FreshRows(rows)["incident"].store_as(SYSTEM, action="load_demo", occurred_on=occurrence.parse(day))
     count(incident, parse(figures), Counted.AFFECTED, SYSTEM, "load_demo")
+    rows = {**rows, "account": on_the_page(incident)}
     missing = []
     for variant in FROM_FACTS:
         paper = readable(variant.render(FreshRows(rows)))

@@ -101,7 +101,6 @@ def take_to_the_end(clerk, office, head, picture):
     fill(office, number="見本第2号")
     office.page.get_by_label("プレスリリースも併せて起案する").check()
     expect(office.page.locator("#paper .sheet")).to_have_count(2)
-    picture(office.page, "office-incident-letter")
     save(office, head)
     issue(office, "郵送")
     issue(office, "ホームページ")

@@ -133,11 +133,13 @@ def test_a_letter_to_a_guardian_can_be_sent_as_it_is(officer):
 
 def test_a_form_that_was_open_before_a_new_version_rewords_nothing(officer):
     incident = accounted()
-    issued(complete(drafted(incident, StatementKind.PROMPT, "act", TODAY)), TODAY)
-    user = DeskUser(officer).visit(incident)
+    letter = draft(incident, LETTER)
+    user = DeskUser(officer)
+    user.page = user.open(page("edit_statement", letter))
     confirm(incident, cause="設定を誤っていました。")
-    user.click("保存して確認", number="第1号", addressee=True)
-    assert texts(Statement.objects.get(kind=LETTER))["cause"] == "設定を誤っていました。"
+    services.refresh_statement(letter, on=TODAY, actor=SYSTEM)
+    user.click("保存して確認", status=422, number="第1号", addressee=True).click("保存して確認")
+    assert texts(letter)["cause"] == "設定を誤っていました。"
 
 
 def test_an_addressee_may_be_typed(officer):

@@ -55,7 +55,7 @@ def changes_of(statement: Statement, dispatch: Dispatch, day: date) -> list[Chan
         return [] if has_left(statement, dispatch) else drafts.changes_of(then, dispatch)
     found = changes(dispatch.made_from, head_facts(then), dispatch.key) if dispatch.made_from else []
     behind = no_longer_true(then) if is_fixed(dispatch) else behind_the_facts(then)
-    return found + [ChangedFact(one.heading or "本文", one.drafted, vars(one)["now"]) for one in behind]
+    return found + [ChangedFact(row.heading or "本文", row.drafted, vars(row)["now"]) for row in behind]
 
 
 def is_fixed(dispatch: Dispatch) -> bool:

@@ -63,8 +63,6 @@ _FILLERS = frozenset(  # released
     }
 )
 _NOTHING = frozenset({"なし", "特になし", "該当なし"})
-# Earlier releases served these in place of a blank, and their drafts still hold them.
-SERVED_GAPS = ("原因は、調査中です。", "再発防止策は、検討中です。")
 _ENDINGS = re.compile("(?:です|である|でした|となっています)$")
 
 
@@ -80,7 +78,8 @@ def missing_parts(
     empty = letterhead_gaps(statement, sections) if has_letterhead else {}
     found = [Obstacle.in_field(field, label, "未入力です") for field, label in empty.items()]
     for row in sections:
-        field, label = f"text_{row.key}", label_of(row)
+        field = f"text_{row.key}"
+        label = label_of(row)
         if row.is_removed or field in empty:
             continue
         if statement.law and statement.pk and row.pk is None:
@@ -132,7 +131,7 @@ def is_named_gap(text: str) -> bool:
 def states_a_fact(text: str) -> bool:
     """Whether an answer says more than that something is not known, or that there is none."""
     is_open = is_named_gap(text) or re.fullmatch(f"(現在|現時点)?(では?|は)?、?{LEFT_OPEN}.*", text.strip())
-    is_blank = has_blank(text) or text in (*SERVED_GAPS, NOT_STATED)
+    is_blank = has_blank(text) or text == NOT_STATED
     return _says_something(text) and not (is_open or is_blank or letters(text) in _NOTHING)
 
 

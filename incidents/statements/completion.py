@@ -38,7 +38,6 @@ from nerima_core.printing.prose.filling import has_blank, letters
 
 # By the key of a section, the column of the incident that it prints.
 COLUMNS = {"cause": "cause", "data_items": "data_items", "finder": "finder", "media": "media", "other": "remarks"}
-EVENTS, MEASURES = ("events",), ("measures",)
 
 
 @dataclass(frozen=True)
@@ -57,8 +56,8 @@ def unknown_facts(statement: Statement) -> set[str]:
     facts = facts_of(incident, statement.paper_day)
     is_unknown = {
         **{key: not getattr(incident, column) for key, column in COLUMNS.items()},
-        **dict.fromkeys(EVENTS, not any(facts.strands.values())),
-        **dict.fromkeys(MEASURES, not facts.measures),
+        "events": not any(facts.strands.values()),
+        "measures": not facts.measures,
         "discovered": not incident.first_known_on,
         "persons": not facts.figures[Counted.AFFECTED],
         "secondary_damage": not incident.secondary_damage and not incident.secondary_damage_note,
@@ -75,7 +74,7 @@ def answered_since(statement: Statement, sections: Sequence[StatementSection]) -
 
 
 def _is_gap(text: str) -> bool:
-    return not text or has_blank(text) or UNKNOWN_YET in text or text in completeness.SERVED_GAPS
+    return not text or has_blank(text) or UNKNOWN_YET in text
 
 
 def typed_facts(statement: Statement, texts: Mapping[str, str], secondary_damage: str = "") -> dict[str, str]:
@@ -190,15 +189,16 @@ def rewrite_statement(
     # A date or a count is asked where it can be checked.
     typed = {key: one.text for key, one in words.items() if key in before and one.text != before[key].text}
     row = store_facts(row, {key: typed[key] for key in typed.keys() - {"discovered", "persons"}}, on=on, actor=actor)
-    for key in typed.keys() & MEASURES if row.incident.status == IncidentStatus.OPEN else ():
-        drafted, lines = set(measure_lines(before[key].drafted)), measure_lines(typed[key])
+    if "measures" in typed and row.incident.status == IncidentStatus.OPEN:
+        drafted = set(measure_lines(before["measures"].drafted))
+        lines = measure_lines(typed["measures"])
         known = drafted | {one.text for one in row.incident.measures.in_use()}
         added = [line for line in lines if line not in known and completeness.states_a_fact(line)]
         # Beside a reworded line, a new measure cannot be told from an old one.
         if drafted and added and set(lines) == {*drafted, *added}:
             for line in added:
                 edit_measures(row.incident, values={"text": line}, on=on, actor=actor)
-            row = redraft_section(row, key=key, actor=actor)
+            row = redraft_section(row, key="measures", actor=actor)
             side_effects.report(f"事故「{row.incident}」")
     return row
 
@@ -256,7 +256,7 @@ def store_facts(
 
 def measure_lines(text: str) -> list[str]:
     """Without typed bullets and numbers: the layout adds its own."""
-    lines = [line for line in map(str.strip, text.splitlines()) if line not in ("", *completeness.SERVED_GAPS)]
+    lines = filter(None, map(str.strip, text.splitlines()))
     return [re.sub(r"^(・|[（(]\d+[）)])\s*", "", line) for line in lines]
 
 
@@ -264,10 +264,10 @@ def unlisted_measures(sections: Iterable[StatementSection]) -> list[str]:
     """Lines typed among a report's measures that its incident does not hold. Only a person can tell a rewording."""
     found = []
     for row in sections:
-        if row.is_removed or row.follow_up_on or row.key not in MEASURES:
+        if row.is_removed or row.follow_up_on or row.key != "measures":
             continue
         if typed := [line for line in measure_lines(row.text) if line not in measure_lines(row.drafted)]:
-            known = {letters(one.text) for one in Measure.objects.filter(incident=row.statement.incident_id)}
+            known = {letters(measure.text) for measure in Measure.objects.filter(incident=row.statement.incident_id)}
             found += [line for line in typed if completeness.states_a_fact(line) and letters(line) not in known]
     return list(dict.fromkeys(found))
 

@@ -52,7 +52,7 @@ class StatementView(ServiceView):
 
 
 class DraftEditor(StatementView, ServiceFormView):
-    """Its template extends incidents/draft_editor.html. A POST with `preview` saves nothing."""
+    """A POST with `preview` saves nothing. The template extends incidents/draft_editor.html."""
 
     def preview(self, form: Any) -> str:
         """Return the sheet with what the form holds, which may have errors."""

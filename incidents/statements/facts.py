@@ -97,7 +97,7 @@ def _sent_papers(incident: Incident, day: date) -> list[Statement]:
 
 def _strand(events: Sequence[TimelineEvent], strand: str, day: date) -> list[Entry]:
     own = [one for one in events if one.strand == strand]
-    lines = in_order(Entry(one.day, one.time, one.text) for one in own)
+    lines = in_order(Entry(event.day, event.time, event.text) for event in own)
     begun, found = True, []
     for line in lines:  # a line without a day belongs to the one above it
         begun = line.day.start <= day if line.day.start else begun

@@ -29,7 +29,6 @@ from incidents.statements.checks import has_letterhead, sections_to_edit
 from incidents.statements.choice_forms import ChoicesForm
 from incidents.statements.completeness import (
     LEAK_ITEMS,
-    SERVED_GAPS,
     is_item,
     is_named_gap,
     label_of,
@@ -38,8 +37,6 @@ from incidents.statements.completeness import (
 )
 from incidents.statements.completion import (
     COLUMNS,
-    EVENTS,
-    MEASURES,
     Counts,
     answered_since,
     event_lines,
@@ -77,11 +74,7 @@ _HELP = {
     "events": "時系列で、1行に1つ入力します。",
 }
 _EVENTS_HELP = "1行に「日付 時刻 内容」。例：12月3日 午前10時 受信者から連絡"
-_MEASURES_HELP = "1行に1つ入力します。事故に登録し、後の報告にも記載します。"
-_FACT_HELP = {
-    **dict.fromkeys(MEASURES, _MEASURES_HELP),
-    **dict.fromkeys(EVENTS, _EVENTS_HELP),
-}
+_FACT_HELP = {"events": _EVENTS_HELP, "measures": "1行に1つ入力します。事故に登録し、後の報告にも記載します。"}
 _MEDIA: dict[str, str] = {
     Channel.POST: "郵送物",
     Channel.INTERNAL_POST: "交換便の送付物",
@@ -236,7 +229,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
             self.needed = self.needed - {"text_secondary_damage"} | {"secondary_damage"}
             first.add("text_secondary_damage")
         self.proposed = self._propose_texts()
-        if first & {f"text_{key}" for key in MEASURES}:
+        if "text_measures" in first:
             first |= set(_MEASURE_DAYS)
         folded = tuple(name for name in self.fields if name not in {*first, *self.needed, *self.count_names[1:]})
         known = self._offer_facts({section.key for section in sections})
@@ -267,7 +260,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
         for section in self._still_to_ask(sections):
             key = section.key
             is_fact = key in self.unknown
-            is_gap = section.text in ("", UNKNOWN_YET, *SERVED_GAPS)
+            is_gap = section.text in ("", UNKNOWN_YET)
             is_open = is_gap and (is_fact or is_item(statement.kind, section))
             is_own = key == OWN_WORDS
             is_asked = f"text_{key}" in self.needed or is_open or section.follow_up_on or is_own
@@ -284,7 +277,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
                 first |= {name for name in self.fields if name.startswith(f"blank_{key}_")}
             elif is_asked and f"text_{key}" not in self.fields:
                 self._ask(section, is_fact=is_fact)
-            if key in EVENTS or section.follow_up_on or (is_fact and statement.kind != StatementKind.PROMPT):
+            if key == "events" or section.follow_up_on or (is_fact and statement.kind != StatementKind.PROMPT):
                 first.add(f"text_{key}")
             if key == "discovered" and "text_discovered" in self.fields:
                 first.add(self._ask_day_of_discovery())
@@ -328,32 +321,32 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
                 initial=getattr(incident, name), show_hidden_initial=True, required=False, **options
             )
         self.fields["fact_recovery_note"].help_text = "例：受信者に削除を依頼し、削除を確認しました。"
-        if keys & set(EVENTS) and not any(f"text_{key}" in self.fields for key in EVENTS):
+        if "events" in keys and "text_events" not in self.fields:
             self.fields["more_events"] = text_box("経緯の追加", 2, required=False, help_text=_EVENTS_HELP)
         return (*folded, "more_events")
+
+    def clean_text_events(self) -> str:
+        """Refuse a line that cannot be read."""
+        event_lines(self.cleaned_data["text_events"], self.statement.incident)
+        return self.cleaned_data["text_events"]
 
     def clean_more_events(self) -> list[Line]:
         """As read."""
         return event_lines(self.cleaned_data["more_events"], self.statement.incident)
 
     def clean(self) -> dict[str, Any]:
-        """An unreadable line of the course of events, and measures without a day."""
+        """Measures without a day."""
         given = super().clean()
         if (done_on := given.get("measures_done_on")) and done_on > timezone.localdate():
             self.add_error("measures_done_on", "完了日が未来の日付です。未実施の場合は、実施期限に入力してください。")
         is_dated = done_on or given.get("open_measures")
         if "measures_due_on" in given and not is_dated:
-            typed = "\n".join(self.cleaned_data.get(f"text_{key}", "") for key in MEASURES)
+            typed = given.get("text_measures", "")
             day, occurred_on = self.cleaned_data["measures_due_on"], self.statement.incident.occurred_on.start
             if states_a_fact("\n".join(measure_lines(typed))) and not (day and day >= (occurred_on or day)):
                 self.add_error(
                     "measures_due_on", "再発防止策の期限（事故の発生日以降の日）か、完了日を入力してください。"
                 )
-        for name in self.cleaned_data.keys() & {f"text_{key}" for key in EVENTS}:
-            try:
-                event_lines(self.cleaned_data[name], self.statement.incident)
-            except forms.ValidationError as fault:
-                self.add_error(name, fault)
         return self.cleaned_data
 
     def _ask_day_of_discovery(self) -> str:
@@ -417,7 +410,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
             validators=[reason_text if is_fact else long_text],
             help_text=hint,
         )
-        if is_fact and section.key in MEASURES:
+        if is_fact and section.key == "measures":
             self.fields |= {name: day_box(label, required=False) for name, label in _MEASURE_DAYS.items()}
         if is_fact and section.text == section.drafted == UNKNOWN_YET:  # the mark beside the field prints that
             self.initial[f"text_{section.key}"] = ""

@@ -139,7 +139,8 @@ def draft_statement(
         rules.require(actor, "view_incident", one)
         require_known(one, paper_day)
     row = compose_statement(**given, others=incidents[1:])
-    row.token, row.is_voluntary = uuid4(), is_voluntary
+    row.token = uuid4()
+    row.is_voluntary = is_voluntary
     sections = sections_to_edit(row) if law else drafts.new_sections(row, drafts.subjects_of(row, incidents))
     if has_letterhead(row):
         row.receipt_number = receipt_number_of(incident, actor, "draft_statement")

@@ -139,7 +139,7 @@ class DraftStatementView(IncidentFormView):
         return super().form_valid(form)
 
     def get_next_url(self, result: Any) -> Any:
-        """Its further steps are at the desk."""
+        """The desk has the further steps."""
         return paper_url(result.incident, result) if self.is_left or "lead_on" in self.request.POST else result
 
 
@@ -227,7 +227,7 @@ def copy_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
 
 
 class ReportEditor(DraftEditor):
-    """Its route opens any other paper in that paper's one form."""
+    """The same route opens any other paper in that paper's one form."""
 
     def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> Any:
         if Statement.objects.filter(pk=kwargs["number"], law="").exists():
@@ -249,7 +249,8 @@ class EditStatementView(ReportEditor):
 
     def preview(self, form: Any) -> str:
         typed = form.cleaned_data if form.is_bound else {}
-        row, sections = copy(self.object), [copy(section) for section in sections_to_edit(self.object)]
+        row = copy(self.object)
+        sections = [copy(section) for section in sections_to_edit(self.object)]
         for name in typed.keys() & {"title", "issuer", "number", "seal"}:
             setattr(row, name, typed[name])
         for section in sections:

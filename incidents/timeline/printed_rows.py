@@ -58,19 +58,6 @@ def by_column(entries: Sequence[Entry], after: PartialDate = BLANK, *, repeats_d
     return rows
 
 
-def by_day_lines(entries: Sequence[Entry], mark: str = "") -> list[Row]:
-    """Report of 2013: a line with the whole day, then a row for each time; a day without a time stands in its row."""
-    rows, above = [], BLANK
-    for entry in entries:
-        is_new = bool(entry.day) and not _same(entry.day, above)
-        day = f"{mark}{occurrence.told(entry.day)}" if is_new else ""
-        if is_new and entry.time:
-            rows.append(Row(day, "", is_day=True))
-        rows += _rows(entry.time or day, entry.text)
-        above = entry.day or above
-    return rows
-
-
 def written(rows: Iterable[Row]) -> str:
     """What `read` reads back."""
     return "\n".join(row.when if row.is_day else f"{row.when}{BAR}{row.text}" for row in rows)

@@ -1,13 +1,12 @@
 """経緯の印字: the rows of the sources; for any timeline days are found again, the order is kept, nothing is lost."""
 
 from datetime import date
-from itertools import pairwise
 
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from incidents.timeline.printed_rows import Entry, Row, by_column, by_day_lines, in_order, read, written
+from incidents.timeline.printed_rows import Entry, by_column, in_order, read, written
 from nerima_core.common import wareki
 from nerima_core.common.wareki import BLANK, PartialDate, Precision
 
@@ -54,22 +53,6 @@ def test_a_list_below_goes_on_with_the_year_of_the_one_above():
     assert [row.when for row in by_column(entries, above)] == ["11月30日", "令和4年1月5日"]
 
 
-def test_day_lines_stand_above_their_times_and_a_day_without_a_time_in_its_row():
-    entries = of(
-        ("平成24年12月25日", "午後4時40分", "気付く"),
-        ("", "午後６時", "報告"),
-        ("平成24年12月27日", "", "提出"),
-        ("", "", "指導"),
-    )
-    assert by_day_lines(entries, "・") == [
-        Row("・平成24年12月25日（火）", "", is_day=True),
-        Row("午後4時40分", "気付く"),
-        Row("午後６時", "報告"),
-        Row("・平成24年12月27日（木）", "提出"),
-        Row("", "指導"),
-    ]
-
-
 @pytest.mark.parametrize("day", ["令和3年度", "令和3年"])
 def test_a_year_alone_is_never_left_out(day):
     entries = of((day, "", "一"), ("令和3年5月1日", "", "二"))
@@ -88,24 +71,15 @@ def test_the_days_of_a_column_are_read_back_from_what_is_printed(entries):
         above = entry.day or above
 
 
-@given(ENTRIES, st.sampled_from([by_column, by_day_lines]))
-def test_every_line_is_printed_once_in_its_order(entries, way):
-    rows = [row for row in way(entries) if not row.is_day]
+@given(ENTRIES)
+def test_every_line_is_printed_once_in_its_order(entries):
+    rows = [row for row in by_column(entries) if not row.is_day]
     assert [row.text.split("　")[-1] for row in rows] == [entry.text for entry in entries]
 
 
 @given(ENTRIES)
-def test_a_day_line_stands_only_where_the_day_changes(entries):
-    """A day without a time stands in its own row, after which the day before it is new again."""
-    rows, times = by_day_lines(entries), {"", *(entry.time for entry in entries)}
-    lines = [row.when for row in rows if row.is_day]
-    assert all(one != other for one, other in pairwise(row.when for row in rows if row.when not in times))
-    assert len(lines) <= len([entry for entry in entries if entry.day and entry.time])
-
-
-@given(ENTRIES, st.sampled_from([by_column, by_day_lines]))
-def test_rows_are_read_back_as_they_are_written(entries, way):
-    rows = way(entries)
+def test_rows_are_read_back_as_they_are_written(entries):
+    rows = by_column(entries)
     assert read(written(rows)) == rows
 
 

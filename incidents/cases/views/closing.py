@@ -8,7 +8,7 @@ from incidents.cases.services import reporting
 from incidents.cases.views.answering import IncidentFormView
 from incidents.duties.standing import duties_of
 from incidents.models import StatementSection, StatementStatus
-from incidents.statements.completion import MEASURES, unlisted_measures
+from incidents.statements.completion import unlisted_measures
 from incidents.statements.joint_releases import readable
 from nerima_core.dispatches.steps import UNDER_WAY
 
@@ -29,7 +29,7 @@ class CloseIncidentView(IncidentFormView):
             step = "送付" if row.issued_on else "発出（終了後に発出するには、対応中に戻す必要があります）"
             promises.append(Promise(f"{row.kind_name}の{step}", "", None, "確認", row.get_absolute_url()))
         standing = papers.filter(status__in=(StatementStatus.DRAFT, StatementStatus.ISSUED), is_destroyed=False)
-        sections = StatementSection.objects.filter(statement__in=standing, key__in=MEASURES)
+        sections = StatementSection.objects.filter(statement__in=standing, key="measures")
         return {
             "promises": promises,
             "unlisted": unlisted_measures(sections),

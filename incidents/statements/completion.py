@@ -235,8 +235,6 @@ def store_facts(
                 lock=incident.lock,
                 on=on,
                 actor=actor,
-                fills_gaps=True,
-                names_checked=True,  # what looks like a name was left out of `facts`
             )
         except ValidationError as refusal:
             if "noticed_on" in getattr(refusal, "error_dict", {}):

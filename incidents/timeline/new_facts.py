@@ -10,7 +10,7 @@ from incidents.cases.services.findings import adopt_new_facts
 from incidents.cases.views.answering import IncidentFormView
 from incidents.duties.standing import duties_of
 from incidents.duties.steps import wait_for_facts
-from incidents.models import Incident, IncidentStatus
+from incidents.models import Incident, IncidentStatus, SecondaryDamage
 from incidents.timeline import services
 from nerima_core.web.forms import CaseForm, LockedForm, day_box, text_box
 
@@ -40,10 +40,13 @@ class SendNewFactsView(IncidentFormView):
 class ReviewForm(LockedForm):
     """What became of the data is entered here, beside the news. A closed incident takes no edit."""
 
+    SECTIONS = (("二次被害", ("secondary_damage", "secondary_damage_note")),)
+
     seen = forms.IntegerField(widget=forms.HiddenInput)
 
     def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        self.opens_all = incident.secondary_damage in (SecondaryDamage.HAPPENED, SecondaryDamage.FEARED)
         if incident.status == IncidentStatus.OPEN:
             self.fields |= {name: deepcopy(IncidentForm.base_fields[name]) for name in STATE}
 

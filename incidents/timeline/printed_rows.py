@@ -22,7 +22,6 @@ class Entry(NamedTuple):
     day: PartialDate
     time: str
     text: str
-    public_text: str | None = None  # for a press release, if not `text`; empty: it leaves the line out
 
 
 class Row(NamedTuple):

@@ -34,14 +34,14 @@ EVENT_FIELDS = ("day", "time", "text", "strand", "is_key")
 
 @transaction.atomic
 def edit_timeline(
-    incident: Incident, *, lines: Sequence[Line], actor: Actor, strand: str = Strand.COURSE, is_public: bool = False
+    incident: Incident, *, lines: Sequence[Line], actor: Actor, strand: str = Strand.COURSE
 ) -> list[TimelineEvent]:
     """経緯の編集: `lines` are entered; one that stands already, word for word, is not entered again (two clicks).
 
-    `is_public`: they were typed for outsiders. Answers the new rows. Raises NotPermitted, ValidationError.
+    Answers the new rows. Raises NotPermitted, ValidationError.
     """
     incident = locked(incident, actor, "edit_timeline")
-    return _add_lines(incident, lines, actor, "edit_timeline", strand, is_public)
+    return _add_lines(incident, lines, actor, "edit_timeline", strand)
 
 
 @transaction.atomic
@@ -82,12 +82,7 @@ def _alert_office(incident: Incident) -> None:
 
 
 def _add_lines(
-    incident: Incident,
-    lines: Sequence[Line],
-    actor: Actor,
-    action: str,
-    strand: str = Strand.COURSE,
-    is_public: bool = False,
+    incident: Incident, lines: Sequence[Line], actor: Actor, action: str, strand: str = Strand.COURSE
 ) -> list[TimelineEvent]:
     rows = list(incident.events.in_use())
     is_first_account = action == "edit_timeline" and not rows and incident.status == IncidentStatus.OPEN
@@ -99,7 +94,6 @@ def _add_lines(
     new = []
     for line in fresh:
         row = TimelineEvent(incident=incident, strand=strand, is_unread=is_news, **line._asdict())
-        row.public_text, row.is_worded = line.text if is_public else "", is_public
         rows.insert(place_of(line, days_of(rows)) if by_day else len(rows), row)
         new.append(row)
     _number(rows, actor, action)
@@ -115,7 +109,6 @@ def edit_event(event: TimelineEvent, *, values: Mapping[str, Any], lock: int, ac
     check_stamp(event, lock)
     is_same_text = values.get("text", event.text).split() == event.text.split()
     is_same_day = values.get("day", event.day) == event.day
-    event.is_worded &= is_same_text
     if not (is_same_text and is_same_day) and _is_news(event.incident, actor):
         event.is_unread = True
         _alert_office(event.incident)

@@ -39,6 +39,7 @@ from tests.e2e.councils import a_meeting
 from tests.e2e.page import Page
 from tests.files.gate.uploads import distributed_without_gate, outside
 from tests.incidents.factories import answered, known, reported, spread
+from tests.incidents.factories import confirmed as confirmed_account
 from tests.incidents.test_plain_incident import plain
 from tests.records.factories import accepted, carry_on, withdrawn
 
@@ -143,10 +144,7 @@ def incidents():
     report = draft_statement(owed, kind="leak-report-prompt", law="act", paper_day=date(2024, 5, 13), actor=SYSTEM)
     waits, published = Incident.objects.filter(publication=""), Incident.objects.get(publication="at_once")
     waits = waits.exclude(pk__in=[incident.pk, closed.pk]).last()
-    decide_publication(
-        waits, publication="batch", publication_ground="", public_summary="", names_checked=True, reason="",
-        lock=waits.lock, on=timezone.localdate(), actor=SYSTEM,
-    )  # fmt: skip
+    decide_publication(waits, publication="batch", publication_ground="", lock=waits.lock, on=today, actor=SYSTEM)
     opened, draft = a_draft()
     cancelled = cancel_incident(reported(opened.department), reason="重複して報告したため（見本）", actor=SYSTEM)
     told = Statement.objects.filter(kind="press-release", status="issued").get()
@@ -209,7 +207,8 @@ def incidents():
         Page("view_incident", "kokai-tanto", [told.incident_id]),
         Page("view_incident", "kokai-tanto", [opened.pk]),
         Page("draft_statement", "kokai-tanto", [opened.pk]),
-        Page("word_incident", "kokai-tanto", [opened.pk]),
+        Page("confirm_account", "kokai-tanto", [opened.pk], query="?for=incident-notice"),
+        Page("confirm_accounts", "kokai-tanto", query="?year=2024"),
         *[
             Page(f"{name}_statement", "kokai-tanto", [opened.pk, draft.pk])
             for name in ("view", "edit", "issue", "drop")
@@ -248,6 +247,7 @@ def _spreads(incident, department):
 def a_draft():
     """書類: a case of the office with a press release whose facts have changed since."""
     incident = accept_incident(reported(Department.objects.get(name="健康推進課")), actor=SYSTEM)
+    confirmed_account(incident)
     draft = draft_statement(incident, kind="press-release", law="", paper_day=date(2024, 5, 20), actor=SYSTEM)
     TimelineEvent(incident=incident, day="令和6年5月10日", text="判明").save_as(SYSTEM, action="edit_incident")
     return incident, draft

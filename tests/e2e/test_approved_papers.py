@@ -21,7 +21,7 @@ from tests.e2e import test_request_case as request
 from tests.e2e.filing import field, heading
 from tests.e2e.leading import Walk, follow, home_link
 from tests.e2e.rows import add_row
-from tests.e2e.test_incident_case import say_what_happened
+from tests.e2e.test_incident_case import write_account
 from tests.printing.papers import fold, text_of
 
 pytestmark = pytest.mark.sweep
@@ -186,7 +186,7 @@ def fill_statement(page):
         box.fill(box.input_value() or "見本")
     for box in page.locator("[name=measures_due_on]:visible").all():
         box.fill(DAY)
-    for choice in page.locator("[name=secondary_damage][value=none]:visible").all():
+    for choice in page.locator("[name=addressee]").all()[:1]:
         choice.check()
 
 
@@ -207,26 +207,29 @@ def test_a_contractors_ransomware_case_owes_more_when_its_count_grows(ward):
         page.get_by_role("group", name=label).locator("[value=no]").check()
     page.get_by_role("group", name="不正の目的のおそれ").get_by_label("あり").check()
     field(page, "発生元").select_option("contractor")
+    page.locator("[name=leakage]").select_option("feared")
     walk.next("報告")
     walk.next("この判定で確定")
     office.paper(fill_statement)
-    field(page, "問合せ先の電話番号").fill("03-0000-1234")
-    say_what_happened(page, "納付書の印刷用データ", "ransomware", "")
-    walk.next("この文で確定")
+    walk.next("対外説明を作成")
+    write_account(page, summary="委託先のサーバーが、ランサムウェアに感染しました。", data_items="氏名、住所、税額")
     office.paper(fill_statement)
     walk.next("「直ちに公表」に決定")
     page.get_by_role("link", name="発表せずに公表日を登録").click()
     walk.next("公表日を登録")
-    office.paper(fill_statement)
+    office.paper(fill_statement)  # the 確報, with which the cause becomes known
 
     incident = Incident.objects.latest("pk")
     page.goto(reverse("edit_incident", args=[incident.pk]))
     field(page, "対象の人数").fill("48213")
-    field(page, "訂正の理由").fill("調査で判明したため")
     office.press()
     expect(page.locator("main")).to_contain_text("未通知45,213人")
+    walk.next("対外説明を見直す")
+    page.locator("[name=tells_public][value=yes]").check()
+    walk.next("この内容で確定")
     office.paper(fill_statement)
     assert "訂正" in office.primary  # of the public page, which still has the first count
+    field(page, "訂正の理由").fill("調査で判明したため")
     office.press()
     office.paper(fill_statement)
     assert fold("48,213") in office.texts[-1]

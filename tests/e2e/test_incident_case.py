@@ -10,10 +10,19 @@ from playwright.sync_api import expect
 from incidents.models import Incident, Statement
 from nerima_core.common.wareki import format_date
 from tests.e2e.filing import field, heading
+from tests.e2e.leading import follow
 
 TITLE = "講座の受講者あての一斉メールの誤送信"
 SUMMARY = "受講者にメールを一斉送信する際、同報者のメールアドレスをBCCに設定すべきところ、TOに設定し、送信"
 CAUSE = "メール送信時の内容確認が不十分であったため"
+ACCOUNT = {
+    "title": "メールの誤送信について",
+    "summary": "受講者へのメールを、他の受信者のアドレスが見える状態で送信しました。",
+    "data_items": "メールアドレス",
+    "state": "受信した方に、メールの削除をお願いしました。",
+    "cause": "送信前の確認が不十分でした。",
+    "contact": "健康推進課\n電話　03-0000-1234",
+}
 
 
 def day(ago):
@@ -49,9 +58,7 @@ def take_over(page):
     page.get_by_role("button", name="受付").click()
     page.get_by_role("link", name="事故を編集").click()
     wait_for_the_form(page)
-    folded = page.locator("main details:not([open]) > summary:not(.btn):visible")  # a button would add a row
-    while folded.count():
-        folded.first.click()
+    unfold(page)
     field(page, "要配慮個人情報").select_option("含まない")
     field(page, "特定個人情報").select_option("含まない")
     field(page, "個人情報の項目").fill("メールアドレス")
@@ -69,18 +76,27 @@ def answer(page, persons):
     expect(page.get_by_text("報告義務の判定を保存しました。")).to_be_visible()
 
 
-def say_what_happened(page, what, way, whom):
-    """The parts of the sentence for outside."""
-    page.locator("[name=what]").fill(what)
-    page.locator("[name=way]").select_option(way)
-    if whom:
-        page.locator("[name=whom]").fill(whom)
-    else:
-        expect(page.locator("[name=whom]")).to_be_hidden()
+def unfold(page):
+    folded = page.locator("main details:not([open]) > summary:not(.btn):visible")  # a button would add a row
+    while folded.count():
+        folded.first.click()
+
+
+def write_account(page, **parts):
+    """Fill in what any paper needs of the account, and confirm it."""
+    button = page.get_by_role("button", name="この内容で確定")
+    button.wait_for()
+    for summary in page.locator("main details:not([open]):has([name=contact]) > summary").all():
+        summary.click()
+    for name, text in (ACCOUNT | parts).items():
+        page.locator(f"main [name={name}]").fill(text)
+    for choice in page.locator("[name=damage][value=none]").all():
+        choice.check()
+    follow(button)
 
 
 def draft(page, kind, law="", *, is_first_for_outside=False):
-    """A sheet drafted from the facts, on the page on which it is read."""
+    """A drafted sheet, on the page on which it is read. The first for outsiders leads to the account before."""
     page.get_by_role("link", name=re.compile(r"^書類( \d+)?$")).click()
     page.get_by_role("region", name="書類").get_by_role("link", name="書類を作成").click()
     field(page, "種類").select_option(kind)
@@ -88,27 +104,28 @@ def draft(page, kind, law="", *, is_first_for_outside=False):
         field(page, "法律").select_option(label=law)
     page.get_by_role("button", name="下書き作成").click()
     if is_first_for_outside:
-        field(page, "問合せ先の電話番号").fill("000-0000")
-        say_what_happened(page, "メールアドレス", "mail", "他の受信者")
-        page.get_by_role("button", name="この文で確定").click()
-        page.get_by_role("button", name="保存して確認").wait_for()
-        page.locator("#h-paper a").click()
-        page.get_by_role("button", name="最新の内容を反映").click()
+        write_account(page)
+        draft(page, kind)
     expect(page.locator(".chip", has_text="下書き").first).to_be_visible()
 
 
 def fill_gaps(page, words):
-    """Every empty box of the sheet gets `words`."""
-    page.get_by_role("link", name="編集", exact=True).click()
-    wait_for_the_form(page)
-    for box in page.locator("textarea").all():
+    """Every empty box of a report gets `words`. Any other paper lacks only its number and its addressee."""
+    url = page.url
+    is_report = page.get_by_role("link", name="報告フォームへ転記").count()
+    follow(page.get_by_role("link", name="編集", exact=True))
+    if is_report:
+        unfold(page)
+    for box in page.locator("textarea").all() if is_report else ():
         text = box.input_value()
         if not text.strip() or "調査中" in text or "（記入してください）" in text:
             box.fill(words)
+    for choice in page.locator("[name=addressee]").all()[:1]:
+        choice.check()
     for number in page.locator("input[name=number]").all():
         number.fill(f"見本第{Statement.objects.count()}号")  # one that is used twice is questioned
-    page.get_by_role("button", name="保存").click()
-    expect(page.locator(".chip", has_text="下書き").first).to_be_visible()
+    follow(page.get_by_role("button", name="保存").first)
+    page.goto(url)
 
 
 def issue(page):

@@ -29,7 +29,15 @@ from nerima_core.dispatches.models import Approval
 from nerima_core.history.memo import Memo
 from tests.dispatches import desk as papers
 from tests.home.dashboards import tasks
-from tests.incidents.course_steps import CAUSES, DEPARTMENT_KNEW, ITEMS, NOTICED, IncidentSteps, is_withdrawal
+from tests.incidents.course_outward import OutwardInvariants
+from tests.incidents.course_steps import (
+    CAUSES,
+    DEPARTMENT_KNEW,
+    ENVELOPES,
+    ITEMS,
+    NOTICED,
+    is_withdrawal,
+)
 from tests.incidents.test_statements import texts
 from tests.tasks.ownership import of_apps, ownerless
 
@@ -73,8 +81,8 @@ def cause_in(said):
 
 
 def undated(said):
-    """A release is dated when it leaves."""
-    return {key: text for key, text in said.items() if key != "when"}
+    """A release is dated when it leaves, and an empty section is left out then."""
+    return {key: text for key, text in said.items() if text and key != "when"}
 
 
 def is_notice(contact):
@@ -89,11 +97,12 @@ def verbs_in_view(user, case):
     return [verb.text_content() for verb in page.xpath(f"{rows}/h3", url=case.get_absolute_url())]
 
 
-class IncidentInvariants(IncidentSteps):
-    MEMORY = IncidentSteps.MEMORY | {"issued": {}, "sent_while_open": set(), "home_seen": None}
+class IncidentInvariants(OutwardInvariants):
+    MEMORY = OutwardInvariants.MEMORY | {"issued": {}, "sent_while_open": set(), "home_seen": None}
     opens_every_home = False  # else only where the duties, the state or the day have changed
 
     def check(self):
+        super().check()
         assert ownerless(of_apps("incidents", "dispatches")) == []
         self.the_groups_add_up()
         self.papers_say_what_was_entered()
@@ -122,7 +131,7 @@ class IncidentInvariants(IncidentSteps):
         # The steps tick no item as open, so its words tell, as in a paper of an earlier release.
         said = [text for final in finals.values() for text in texts(final).values()]
         is_incomplete = any("不明（理由" in text or text == "不明" for text in said)
-        is_unpublished = case.publication in (Publication.AT_ONCE, Publication.BATCH) and case.published_on.is_blank
+        is_unpublished = case.publication != Publication.WITHHELD and case.published_on.is_blank
         undone = [one.text for one in case.measures.all() if not (one.is_removed or one.done_on)]
         if case.substitute_measure and not case.measures.filter(text=case.substitute_measure, is_removed=False):
             undone.append(case.substitute_measure)
@@ -168,16 +177,16 @@ class IncidentInvariants(IncidentSteps):
         """Drafts too. A day, a number and an actor that stand in one line must be those of one contact."""
         memory = self.memory
         rows = StatementSection.objects.filter(statement__incident=self.case, is_removed=False)
-        for key, text in rows.exclude(key__in=SET_WORDS).values_list("key", "text"):
+        for key, text, law in rows.exclude(key__in=SET_WORDS).values_list("key", "text", "statement__law"):
             for day in DAY.finditer(text):
                 assert any(is_day(day, one) for one in memory.days), f"nobody entered {day[0]}: {text}"
             for found in NUMBER.finditer(NO_FIGURE.sub("", DAY.sub("", text))):
                 assert self.is_entered(found), f"nobody entered {found[0]}: {text}"
             assert actors_in(text) <= memory.actors, f"nobody entered this actor: {text}"
-            assert not STAND_IN.search(text), f"nobody entered this in place of a blank: {text}"
-            if key in ("person_response", "response"):
+            assert not (law and STAND_IN.search(text)), f"nobody entered this in place of a blank: {text}"
+            if key == "person_response":
                 for day, line in dated_lines(text):
-                    assert self.is_a_contact(day, line, is_report=key == "person_response"), f"no such contact: {line}"
+                    assert self.is_a_contact(day, line), f"no such contact: {line}"
 
     def is_entered(self, found):
         memory = self.memory
@@ -187,21 +196,21 @@ class IncidentInvariants(IncidentSteps):
             return number <= sum(calls) + sum(persons for _, persons, _ in memory.notices.values())
         if found["rest"]:
             return number <= max(memory.counts)
-        return number in {"名分": memory.counts, "名": memory.persons}.get(found["unit"], ())
+        envelopes = dict.fromkeys("Z件", (ENVELOPES,))  # outsiders do not get the department's unit
+        return number in {"名分": memory.counts, "名": memory.persons, **envelopes}.get(found["unit"], ())
 
-    def is_a_contact(self, day, line, is_report):
-        """A report says of each whether it is the notice. Any other paper has only those that were ticked."""
+    def is_a_contact(self, day, line):
+        """A report says of each whether it is the notice."""
         persons = next((number_of(found["number"]) for found in NUMBER.finditer(line)), None)
-        if is_report and "通知文" in line:
+        if "通知文" in line:
             return bool(self.memory.notices) and not actors_in(line)
         return any(
             is_day(day, one.day)
             and one.persons == persons
             and actors_in(line) == {one.made_by} - {"", ActorKind.WARD}
-            and ("実施者：区" in line) == (is_report and one.made_by == ActorKind.WARD)
-            and bool(NOTIFIED.search(line)) == (is_report and is_notice(one))
-            for pk, one in self.memory.contacts.items()
-            if is_report or pk in self.memory.ticked
+            and ("実施者：区" in line) == (one.made_by == ActorKind.WARD)
+            and bool(NOTIFIED.search(line)) == is_notice(one)
+            for one in self.memory.contacts.values()
         )
 
     def it_calls_no_more_notified_than_the_desk(self, said):
@@ -297,5 +306,5 @@ class IncidentInvariants(IncidentSteps):
         return found
 
     def is_told_in(self, said):
-        persons = int("".join(filter(str.isdecimal, said["persons"])))
+        persons = number_of(re.search(r"([\d,]+)名分", said["persons"])[1])
         return persons == self.memory.count and [one for one in ITEMS if one in said["data_items"]] == self.memory.items

@@ -1,5 +1,6 @@
 """The steps of an incident's state machine (tests/courses.py)."""
 
+import re
 from datetime import date, timedelta
 from typing import NamedTuple
 from unittest.mock import patch
@@ -11,41 +12,44 @@ from django.urls import resolve
 from django.utils import timezone
 
 from incidents import occurrence
-from incidents.cases import figures
+from incidents.account.facts import source_of
+from incidents.account.offers import offers_for
+from incidents.cases.figures import Figure
 from incidents.cases.services import measures, reporting, reversals
+from incidents.cases.services.items import ItemChange
 from incidents.duties.services import duties, tellings
 from incidents.duties.standing import duties_of
 from incidents.models import (
     ActorKind,
     Audience,
+    Certainty,
     DutyReply,
     IncidentStatus,
     Publication,
     Reach,
+    ReleasePosting,
     StatementKind,
     StatementStatus,
 )
 from incidents.models.choices import NoticeExemption
+from incidents.models.quantities import PERSONS
 from incidents.models.statements import DUTY_PAPERS, LEAK_REPORTS
 from incidents.publication.publishing import Period
-from incidents.publication.services import publishing
+from incidents.publication.services import postings, publishing
 from incidents.spreading.addressees import Whom
 from incidents.spreading.services import spreading
 from incidents.statements import services as statements
-from incidents.statements.choices import Choices
-from incidents.statements.completion import complete_statement
-from incidents.statements.telling_lines import offered_line
 from incidents.timeline import services as timeline
 from incidents.timeline.chronicle_reading import Line
 from nerima_core.common.wareki import PartialDate
 from nerima_core.dispatches.errors import NotApproved
-from nerima_core.dispatches.models import Dispatch
+from nerima_core.dispatches.models import Approval, Dispatch
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from tests.courses import Course, step, usually
 from tests.dispatches import desk as papers
 from tests.dispatches.sending import WHY, Sending
-from tests.incidents.factories import edited, spread
+from tests.incidents.factories import confirmed, spread
 from tests.incidents.test_statements import TODAY, complete, texts
 from tests.incidents.test_statements import edited as edited_paper
 from tests.incidents.test_steps import CLEAR
@@ -63,6 +67,36 @@ PERIOD = Period(date(2024, 4, 1), date(2024, 9, 30), "令和6年度上期")
 REASON = {"reason": WHY, "actor": SYSTEM}
 NO_YES = [False, True]
 REACHES = usually(Reach.OWED, Reach.TOLD, Reach.RETURNED)
+
+ENVELOPES = 7  # a further count, in a unit of the department's own
+OWN_TEXTS = {
+    "title": "メールの誤送信について",
+    "summary": "メールを誤って送信しました。",
+    "state": "削除を依頼しました。",
+    "damage_note": "不審なメールが届いています。",
+    "contact": "見本課\n電話　03-0000-0000",
+    **dict.fromkeys(("measures", "course", "actor_note", "advice"), ""),
+}
+COPIED_PARTS = ["cause", "state", "data_items", "measures", "course", "damage_note", "actor_note"]
+COLUMNS = ["summary", "title", "actor_note", "recovery_note", "secondary_damage_note", "finder", "media", "remarks"]
+# A change of one of these outdates the account, as does one of the figures, the timeline or the measures.
+FACTS = (
+    "summary", "occurred_on", "actor", "actor_note", "data_items", "cause", "leakage", "recovery", "recovery_note",
+    "secondary_damage", "secondary_damage_note",
+)  # fmt: skip
+
+
+def word(place, number=0):
+    """Return a word that only this text of a department has. Digits would be read as a figure."""
+    return "ZQ" + place.replace("_", "") + "".join("abcdefghij"[int(digit)] for digit in str(number))
+
+
+def words_in(*texts):
+    return set(re.findall("ZQ[a-z]+", " ".join(texts)))
+
+
+def typed_items(number):
+    return "、".join([word("items"), *ITEMS[:number]])
 
 
 class Contact(NamedTuple):
@@ -87,8 +121,13 @@ def is_draft(paper):
     return paper.status == StatementStatus.DRAFT
 
 
-def takes_lines(paper):
-    return is_draft(paper) and paper.kind not in DUTY_PAPERS
+def completed(paper):
+    """The account has given an outward paper all but its number."""
+    return complete(paper) if paper.law else edited_paper(paper)
+
+
+def is_posted(release):
+    return ReleasePosting.objects.filter(statement=release, is_removed=False).exists()
 
 
 def is_withdrawal(paper):
@@ -111,7 +150,8 @@ class IncidentSteps(Sending, Course):
         "exempted_for": (0, 0),
         "notices": {},
         "contacts": {},
-        "ticked": set(),
+        "copied": set(),
+        "confirmed_facts": None,
         "approved": {},
         "issues": [],
         # These only grow, because an older paper keeps the former facts.
@@ -160,21 +200,55 @@ class IncidentSteps(Sending, Course):
 
     @step(weight=5, count=COUNTS, items=[1, 2, 3], flag=FLAGS, value=[False, True, None], cause=usually(*CAUSES, ""))
     def edit_incident(self, case, count, items, flag, value, cause):
-        self.enter(case, count, cause, data_items="、".join(ITEMS[:items]), **{flag: value})
+        self.enter(case, count, cause, data_items=typed_items(items), **{flag: value})
         self.memory.items = ITEMS[:items]
 
     @step(actor=[ActorKind.CONTRACTOR, ActorKind.WARD], occurred=[occurrence.UNKNOWN, str(OCCURRED)])
     def edit_origin(self, case, actor, occurred):
-        values = {"actor": actor, "occurred_on": occurrence.parse(occurred)}
-        given = {"figures": figures.parse(f"{self.memory.count}名分"), "departments": None, "reason": "判明したため"}
-        reporting.edit_incident(case, values=values, lock=case.lock, **given, **self.by)
+        self.edit(case, actor=actor, occurred_on=occurrence.parse(occurred))
         self.memory.actors.add(actor)
 
+    @step(weight=2, leakage=["yes", "feared", "no"], recovery=["none", "all"], secondary_damage=["feared", "none"])
+    def edit_state(self, case, **values):
+        self.edit(case, **values)
+
+    @step(column=["all", *COLUMNS])
+    def type_into_the_report(self, case, column):
+        self.edit(case, **self.words_for(*COLUMNS if column == "all" else [column]))
+
+    def words_for(self, *places):
+        return {place: word(place, len(self.log)) for place in places}
+
     def enter(self, case, count, cause, **facts):
-        edited(case, f"{count}名分", reason="判明したため", cause=cause, **facts)
         self.memory.count = count
         self.memory.cause = cause
         self.memory.counts.add(count)
+        self.edit(case, cause=cause and cause + word("cause", CAUSES.index(cause)), **facts)
+
+    def edit(self, case, **values):
+        counts = [
+            Figure(self.memory.count, PERSONS, word("label"), Certainty.EXACT, is_breakdown=False),
+            Figure(ENVELOPES, word("unit"), "", Certainty.EXACT, is_breakdown=False),
+        ]
+        given = {"figures": counts, "departments": None, "item_change": ItemChange.ADDED}
+        reporting.edit_incident(case, values=values, lock=case.lock, **given, **self.by)
+
+    @step(weight=6, copies=usually("", *COPIED_PARTS))
+    def confirm_account(self, case, copies=""):
+        """The office writes its own words, and `copies` what is offered for one part."""
+        items = [*self.memory.items, *["個人番号"] * bool(case.has_my_number)]
+        parts = OWN_TEXTS | {"data_items": "、".join(items), "cause": self.memory.cause or "調査中"}
+        if copies and (offered := offers_for(source_of(case), self.today)[copies]):
+            parts[copies] = offered
+        confirmed(case, self.today, count_labels={}, **parts)
+        self.memory.copied |= words_in(*parts.values())
+        self.memory.confirmed_facts = self.present_facts()
+
+    def present_facts(self):
+        case = self.read(self.case.pk)
+        rows = [row.text for name in ("events", "measures") for row in getattr(case, name).in_use()]
+        counts = [str(row) for row in case.quantities.filter(is_removed=False)]
+        return [*(getattr(case, name) for name in FACTS), bool(case.has_my_number), counts, rows]
 
     @step(weight=2, unknown=[DutyReply.NO, DutyReply.UNKNOWN])
     def answer_duties(self, case, unknown):
@@ -209,9 +283,9 @@ class IncidentSteps(Sending, Course):
 
     @step(statements_of, is_draft, weight=0.5)
     def edit_statement(self, paper):
-        complete(paper)
+        completed(paper)
 
-    @step(statements_of, lambda row: is_draft(row) and row.kind in DUTY_PAPERS, weight=0.5)
+    @step(statements_of, lambda row: is_draft(row) and row.law, weight=0.5)
     def redraft_section(self, paper):
         statements.redraft_section(paper, key="data_items", actor=SYSTEM)
 
@@ -239,7 +313,7 @@ class IncidentSteps(Sending, Course):
         if checked:
             self.refresh_statement(paper)
         persons = persons if paper.kind == StatementKind.NOTICE else None
-        self.issue(self.approve(complete(paper), hasty), persons=persons, reach=reach)
+        self.issue(self.approve(completed(paper), hasty), persons=persons, reach=reach)
         if not later:
             self.record_sending(papers.dispatch_of(paper))
         if paper.kind == StatementKind.NOTICE:
@@ -249,7 +323,7 @@ class IncidentSteps(Sending, Course):
 
     def issue(self, paper, **given):
         paper.refresh_from_db()
-        statements.issue_statement(paper, lock=paper.lock, **given, **self.by)
+        statements.issue_statement(paper, lock=paper.lock, publishes=True, **given, **self.by)
         self.memory.issues.append(paper.pk)
 
     def approve(self, paper, is_hasty):
@@ -258,7 +332,7 @@ class IncidentSteps(Sending, Course):
             return paper
         if is_hasty:
             papers.approved(paper, self.office, self.today)
-            paper = complete(paper)
+            paper = completed(paper)
             with pytest.raises(NotApproved):
                 self.issue(paper, reach=Reach.OWED)
         papers.approved(paper, self.office, self.today)
@@ -267,8 +341,32 @@ class IncidentSteps(Sending, Course):
 
     @step(way=[Publication.WITHHELD, *Publication])
     def decide_publication(self, case, way, held_until=None):
-        given = {"publication_ground": "理由", "public_summary": "", "names_checked": True, "reason": ""}
-        publishing.decide_publication(case, publication=way, held_until=held_until, lock=case.lock, **given, **self.by)
+        given = {"publication": way, "publication_ground": "理由", "held_until": held_until}
+        publishing.decide_publication(case, lock=case.lock, **given, **self.by)
+
+    @step(statements_of, lambda row: is_draft(row) and row.kind not in DUTY_PAPERS)
+    def approve_statement(self, paper):
+        with transaction.atomic():
+            self.approve(completed(paper), is_hasty=False)
+
+    @step(statements_of, lambda row: is_draft(row) and papers.dispatch_of(row).approval == Approval.APPROVED)
+    def issue_as_approved(self, paper):
+        """The facts may have changed since. A letter needs its group, which `issue_statement` gives."""
+        if paper.kind not in DUTY_PAPERS:
+            self.issue(paper)
+
+    @step(when=lambda case: bool(case.published_on))
+    def correct_the_page(self, case):
+        given = {"publication": case.publication, "publication_ground": "理由", "reason": "訂正"}
+        publishing.decide_publication(case, lock=case.lock, **given, **self.by)
+
+    @step(statements_of, lambda row: row.kind == StatementKind.PRESS_RELEASE and row.sent_on and not is_posted(row))
+    def post_release(self, release):
+        postings.post_release(release, **self.by)
+
+    @step(statements_of, is_posted, weight=0.3)
+    def take_down_release(self, release):
+        postings.take_down_release(release, **REASON)
 
     @step(weight=0.5)
     def hold_publication(self, case):
@@ -282,17 +380,27 @@ class IncidentSteps(Sending, Course):
     def publish_batch(self, case):
         publishing.publish_batch(PERIOD, incidents=[case.pk], published_on=self.today, **self.by)
 
-    @step(weight=0.2)
+    @step(weight=0.5)
     def edit_timeline(self, case):
-        timeline.edit_timeline(case, lines=[Line(PartialDate.of(NOTICED), "", "連絡を受けた。")], actor=SYSTEM)
+        line = Line(PartialDate.of(NOTICED), *self.words_for("time", "event").values())
+        timeline.edit_timeline(case, lines=[line], actor=SYSTEM)
+
+    @step(weight=0.5)
+    def send_new_facts(self, case):
+        by = {"on": self.today, "actor": self.office.reporter}
+        timeline.send_new_facts(case, found_on=self.today, text=word("news", len(self.log)), **by)
+
+    @step(when=lambda case: case.events.in_use().filter(is_unread=True).exists())
+    def review_new_facts(self, case):
+        timeline.review_new_facts(case, seen=timeline.last_report_key(case), actor=SYSTEM)
 
     @step(in_use("events"), weight=0.2)
     def remove_event(self, event):
         timeline.remove_event(event, actor=SYSTEM)
 
-    @step(weight=0.2)
+    @step(weight=0.5)
     def edit_measures(self, case):
-        measures.edit_measures(case, values={"text": "封入を複数人で確認する。"}, **self.by)
+        measures.edit_measures(case, values=self.words_for("text", "by_whom"), **self.by)
 
     @step(in_use("measures"), weight=0.2, reason=[WHY, ""])
     def remove_measure(self, measure, reason):
@@ -320,23 +428,13 @@ class IncidentSteps(Sending, Course):
 
     def record_contact(self, case, reach, persons, made_by, **values):
         values |= {"told_on": PartialDate.of(self.today), "means": "phone", "persons": persons, "reach": reach}
-        values["note"] = f"連絡{len(self.log)}"
+        values |= self.words_for("name", "by_whom", "asked", "note")
         if made_by:
             values["made_by"] = made_by
         row = tellings.edit_tellings(case, values=values, **self.by)
         self.memory.contacts[row.pk] = Contact(self.today, persons, reach, made_by, "、".join(self.memory.items))
         self.memory.persons.add(persons)
         self.memory.actors.add(made_by)
-
-    @step(statements_of, takes_lines, weight=3, contact=[0, -1])
-    def tick_a_line(self, paper, contact):
-        rows = list(self.case.tellings.in_use())
-        if not rows:
-            return
-        row = rows[contact]
-        head = {"issuer": paper.issuer, "paper_day": paper.paper_day, "lock": paper.lock}
-        complete_statement(paper, texts={}, choices=Choices(tellings={row.pk: offered_line(row)}), **head, **self.by)
-        self.memory.ticked.add(row.pk)
 
     @step(in_use("tellings"), weight=0.3)
     def remove_telling(self, telling):
@@ -391,17 +489,20 @@ class IncidentSteps(Sending, Course):
                 case, measures="研修を行う。", due_on=self.today, **self.by
             ),
             "record_sending": lambda: self.record_sending(Dispatch.objects.get(pk=row)),
-            "decide_publication": lambda: self.withhold_or_correct(case),
+            "confirm_account": lambda: self.confirm_account(case),
+            "review_new_facts": lambda: self.review_new_facts(case),
+            "post_release": lambda: self.post_release(self.papers().get(pk=row)),
+            "decide_publication": lambda: self.settle_publication(case),
             "publish_incident": lambda: self.publish_incident(case),
         }[route.url_name]()
 
-    def withhold_or_correct(self, case):
-        if not case.published_facts:
-            return self.decide_publication(case, Publication.WITHHELD)
-        given = {"publication_ground": "理由", "public_summary": case.public_summary, "names_checked": True}
-        return publishing.decide_publication(
-            case, publication=case.publication, reason="訂正", lock=case.lock, **given, **self.by
-        )
+    def settle_publication(self, case):
+        if case.published_on:
+            self.correct_the_page(case)
+        elif self.papers().filter(kind=StatementKind.PRESS_RELEASE, status=StatementStatus.ISSUED).exists():
+            self.decide_publication(case, Publication.AT_ONCE)
+        else:
+            self.decide_publication(case, Publication.WITHHELD)
 
     def sent(self):
         return [one for one in self.papers().filter(status=StatementStatus.ISSUED) if one.sent_on]

@@ -92,7 +92,9 @@ def answered(incident: Incident, on: date, **replies: str) -> Incident:
     return answer_duties(incident, answers=answers, lock=incident.lock, on=on, actor=SYSTEM)
 
 
-def confirmed(incident: Incident, on: date | None = None, tells: bool = True, **parts: str) -> AccountVersion:
+def confirmed(
+    incident: Incident, on: date | None = None, tells: bool = True, count_labels: dict | None = None, **parts: str
+) -> AccountVersion:
     """A new version of its account, fit for any paper: `parts`, else the report's own words, else the offers.
 
     Whoever has had another version is to be told again, unless not `tells`. `incident` is read anew.
@@ -106,7 +108,7 @@ def confirmed(incident: Incident, on: date | None = None, tells: bool = True, **
     if incident.secondary_damage in HARMED:
         texts["damage_note"] = texts["damage_note"] or "見本の文です。"
     labels = {word: word for word in typed_labels(source.counts)}
-    wording = Wording(texts | parts, labels, damage=INVESTIGATED)
+    wording = Wording(texts | parts, labels if count_labels is None else count_labels, damage=INVESTIGATED)
     doubts = doubts_about(Account.of(version_from(wording, source, standing)), source, standing)
     answers = dict.fromkeys(READINGS, Answer(tells, "見本の理由"))
     wording = replace(wording, checked=[doubt.key for doubt in doubts], answers=answers)

@@ -5,24 +5,30 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 
+from incidents import occurrence
+from incidents.duties.standing import duties_of
 from incidents.models import Incident, Measure, Statement, StatementKind
+from incidents.publication.services.publishing import decide_publication
 from incidents.statements.checks import PartsMissing
+from nerima_core.common.wareki import format_date
+from nerima_core.common.working_days import rolled
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from tests.dispatches import desk as approval
+from tests.home.dashboards import tasks
 from tests.incidents.desk_user import DeskUser, officer_with_policy
-from tests.incidents.factories import IncidentKindFactory, answered, known, sent
+from tests.incidents.factories import IncidentKindFactory, answered, confirmed, edited, known, sent
 from tests.incidents.test_desk import TODAY, leak
 from tests.incidents.test_duties_on_the_home import in_view
 from tests.incidents.test_statements import complete, drafted, event, issued, texts
 from tests.incidents.test_steps import CLEAR
-from tests.organization.factories import DepartmentFactory, person
+from tests.organization.factories import DepartmentFactory, OrganFactory, person
 from tests.wards import shared
 from tests.writes import refused
 
 pytestmark = pytest.mark.django_db
 
-PROMPT, FINAL = StatementKind.PROMPT, StatementKind.FINAL
+PROMPT, FINAL, RELEASE = StatementKind.PROMPT, StatementKind.FINAL, StatementKind.PRESS_RELEASE
 FOUND, EARLIER = TODAY - timedelta(days=4), TODAY - timedelta(days=6)
 _rows, officer = shared(officer_with_policy)
 
@@ -74,14 +80,15 @@ def test_a_final_report_needs_the_answer_and_its_form_asks_for_it(officer):
     incident = leak(cause="確認不足")
     sent(incident, PROMPT, TODAY, "act")
     final = complete(drafted(incident, FINAL, "act", TODAY), answers_harm=False)
+    office = approval.office()
     with refused(PartsMissing, match="漏えい・滅失・毀損"):
-        approval.submitted(final, approval.office())
+        approval.submitted(final, office)
     desk = DeskUser(officer)
     desk.page = desk.open(reverse("complete_statement", args=[incident.pk, final.pk]))
     assert desk.page.root.xpath("//select[@name='fact_loss'][not(ancestor::details)]")
     desk.click("保存", fact_loss="yes")
     assert "事故の態様：個人情報の滅失" in texts(Statement.objects.get(pk=final.pk))["overview"]
-    approval.submitted(Statement.objects.get(pk=final.pk), approval.office())
+    approval.submitted(Statement.objects.get(pk=final.pk), office)
 
 
 def test_an_attack_that_took_nothing_is_entered_where_the_news_is_read(officer):
@@ -97,6 +104,41 @@ def test_an_attack_that_took_nothing_is_entered_where_the_news_is_read(officer):
     said = texts(drafted(incident, FINAL, "act", TODAY))
     assert "・事故の態様：漏えいなし（前回：漏えいのおそれ）" in said["changes"]
     assert "おそれ" not in said["overview"]
+
+
+def test_after_such_an_attack_no_later_paper_or_page_says_that_data_may_have_leaked(officer, client):
+    values = CLEAR | {"is_wrongful": True, "leakage": "feared", "actor": "contractor", "data_items": "氏名"}
+    incident = known(str(FOUND), figures="15000名分", summary="端末を遠隔操作された。", cause="偽の警告", **values)
+    incident = answered(incident, TODAY, rule43_3="yes", rule43_4="yes")
+    (_prompt, final) = duties_of(incident, TODAY).deadlines
+    assert final.last == rolled(FOUND + timedelta(days=59))
+    confirmed(incident)
+    by = {"on": TODAY, "actor": SYSTEM}
+    decide_publication(incident, publication="at_once", publication_ground="多数のため", lock=incident.lock, **by)
+    first = issued(complete(drafted(incident, RELEASE, day=TODAY)), TODAY, publishes=True)
+    page = reverse("public_entry", args=["incidents", incident.token])
+    assert all("漏えいしたおそれ" in text for text in (texts(first)["state"], client.get(page).text))
+
+    incident = edited(Incident.objects.get(), "15000名分", leakage="no")
+    assert [task.title for task in tasks(officer, "incident_updates")] == [incident.title]
+    confirmed(incident)
+    assert "公表内容の訂正" in DeskUser(officer).visit(incident).text
+    decide_publication(incident, publication="at_once", publication_ground="", reason="解析", lock=incident.lock, **by)
+    later = ["\n".join(texts(drafted(incident, kind, day=TODAY)).values()) for kind in (RELEASE, StatementKind.NOTICE)]
+    for text in (*later, client.get(page).text):
+        assert ("漏えいはありません" in text, "漏えいしたおそれ" in text) == (True, False)
+
+
+def test_a_board_of_educations_reports_say_that_papers_were_lost_within_a_period(officer):
+    school = DepartmentFactory(name="学務課", parent=OrganFactory(name="教育委員会"))
+    values = CLEAR | {"has_special_care": True, "loss": "yes", "recipient": "nobody", "recovery": "not_applicable"}
+    period = occurrence.parse(f"{format_date(EARLIER)}～{format_date(FOUND)}")
+    incident = known(str(FOUND), department=school, figures="1名分", occurred_on=period, **values)
+    incident = answered(incident, TODAY, rule43_1="yes")
+    for kind in (PROMPT, FINAL):
+        said = texts(drafted(incident, kind, "act", TODAY))
+        assert ("教育委員会" in said["reporter"], "～" in said["occurred"]) == (True, True)
+        assert said["overview"].splitlines()[1:] == ["事故の態様：個人情報の滅失（漏えいなし）"]
 
 
 def test_typed_lines_stay_apart_in_a_report(officer):

@@ -1,8 +1,8 @@
-"""An incident as a machine: in whatever order facts change and papers go out, no duty gets lost."""
+"""An incident as a machine: in whatever order facts change and papers go out, no duty or secret is lost."""
 
 import pytest
 
-from incidents.models import Incident, IncidentStatus, Publication
+from incidents.models import Incident, IncidentStatus, Publication, PublicationPolicy
 from incidents.models.choices import NoticeExemption
 from incidents.models.statements import DUTY_PAPERS
 from nerima_core.history.writing import SYSTEM
@@ -10,10 +10,12 @@ from nerima_core.organization.models import Role
 from tests.courses import every_write_refused
 from tests.dispatches import desk as papers
 from tests.incidents.course_invariants import IncidentInvariants
-from tests.incidents.course_steps import CAUSES, DEPARTMENT_KNEW, ITEMS, NOTICED, OCCURRED
+from tests.incidents.course_outward import DOORS, READERS
+from tests.incidents.course_steps import CAUSES, DEPARTMENT_KNEW, NOTICED, OCCURRED, typed_items, word
 from tests.incidents.factories import reported
 from tests.incidents.test_steps import CLEAR
 from tests.organization.factories import person
+from tests.public.factories import ward
 from tests.seeds import seed_layouts
 from tests.wards import shared
 
@@ -32,9 +34,12 @@ REPORTS_SENT = (
 def _office_with_layouts():
     seed_layouts(SYSTEM)
     papers.choose()
+    ward()
+    PublicationPolicy(basis="公表基準", by_decision=True).save_as(SYSTEM, action="load_demo")
     desk = papers.office()
     days = {"occurred_on": str(OCCURRED), "noticed_on": str(NOTICED), "department_knew_on": str(DEPARTMENT_KNEW)}
-    facts = CLEAR | days | {"data_items": ITEMS[0], "channel": "mail_cc"}
+    facts = CLEAR | days | {"data_items": typed_items(1), "channel": "mail_cc", "leakage": "feared"}
+    facts |= {"title": word("title"), "summary": word("summary"), "has_private_note": True}
     desk.starts = {"reported": reported(figures="40名分", **facts)}
     desk.reporter = person(Role.CLERK, desk.starts["reported"].department)
     return desk
@@ -47,15 +52,15 @@ class IncidentCourse(IncidentInvariants):
     ROUTES = (
         "reported cancel_incident",
         f"{FEW} edit_incident:count=40 hold_publication close_incident decide_publication:way=at_once",
-        f"{FEW} decide_publication:way=batch publish_batch",
+        f"{FEW} decide_publication:way=batch confirm_account publish_batch",
         f"{FEW} edit_incident:count=40 decide_publication:way=withheld close_incident",
-        f"{APOLOGY} call_the_commission draft_statement:kind=press-release tick_a_line",
-        f"{REPORTS_SENT} draft_statement:kind=incident-notice issue_statement:later=True record_sending:after=1"
-        f" edit_incident:cause={CAUSES[1]} close_incident cancel_dispatch",
+        f"{APOLOGY} call_the_commission confirm_account:copies=course draft_statement:kind=press-release",
+        f"{REPORTS_SENT} confirm_account draft_statement:kind=incident-notice issue_statement:later=True"
+        f" record_sending:after=1 edit_incident:cause={CAUSES[1]} close_incident cancel_dispatch",
         f"{REPORTS_SENT} exempt_notice:persons=20 edit_tellings:persons=280 edit_tellings:reach=undelivered"
         " edit_tellings:reach=told edit_tellings:reach=returned close_incident",
         f"{REPORTS_SENT} edit_measures exempt_notice:ground=not_disclosable decide_publication:way=at_once"
-        " close_incident report_measure publish_incident",
+        " close_incident report_measure confirm_account publish_incident",
         f"{PROMPT_SENT} edit_incident:count=40 answer_duties follow_the_page follow_the_page close_incident",
         f"{PROMPT_SENT} edit_incident:count=40 answer_duties decide_publication:way=withheld revoke_sending"
         " close_incident record_sending cancel_dispatch",
@@ -98,6 +103,28 @@ class IncidentCourse(IncidentInvariants):
         pytest.fail("the steps do not end")
 
 
+TYPED = f"{MANY} edit_state type_into_the_report edit_timeline edit_measures edit_tellings:reach= send_new_facts"
+DRAFTED = " ".join(f"draft_statement:kind={kind}" for kind in ("incident-report", "incident-notice", "press-release"))
+ANNOUNCED = f"{TYPED} confirm_account {DRAFTED} decide_publication:way=at_once issue_statement"
+
+
+class AccountCourse(IncidentCourse):
+    """Each text holds a word before the first account, and a fact changes while each way out is open."""
+
+    ROUTES = (
+        f"{TYPED} confirm_account decide_publication:way=batch edit_state:leakage=no",
+        f"{TYPED} confirm_account {DRAFTED} decide_publication:way=at_once approve_statement edit_state:leakage=no"
+        " confirm_account issue_as_approved",
+        f"{ANNOUNCED} edit_incident:count=8000 confirm_account:copies=cause {DRAFTED} correct_the_page issue_statement"
+        " post_release",
+    )
+    ENDS = (*(f"copied words reach {reader}" for reader in READERS), *(f"{door} is refused" for door in DOORS))
+
+
+def test_outsiders_read_only_a_confirmed_account_and_nothing_new_while_it_needs_review(office):
+    AccountCourse(office).run(1, walks=1, length=20).require_ends(AccountCourse.ENDS)
+
+
 def test_no_order_of_steps_closes_an_incident_with_a_duty_uncovered(office):
     IncidentCourse(office).run(1, walks=1, length=20).require_ends(IncidentCourse.ENDS)
 
@@ -105,6 +132,7 @@ def test_no_order_of_steps_closes_an_incident_with_a_duty_uncovered(office):
 @pytest.mark.sweep
 def test_every_kind_of_step_succeeds_and_long_walks_lose_no_duty(office):
     course = IncidentCourse(office)
+    course.ROUTES += AccountCourse.ROUTES
     course.opens_every_home = True
     tally = course.run(2, walks=9, length=30, every_step=True)
     tally.require_ends(course.ENDS)

@@ -12,13 +12,14 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
+from incidents.account.standing import standing_of
 from incidents.cases.services.reporting import cancel_incident
-from incidents.models import Incident, IncidentStatus, Quantity
+from incidents.models import AccountVersion, Incident, IncidentStatus, Quantity
 from incidents.models.quantities import totals
 from nerima_core.common.tables.writing import csv_bytes
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
-from tests.incidents.factories import reported
+from tests.incidents.factories import confirmed, reported
 from tests.incidents.pages import signed_in
 from tests.incidents.tables import HEADER, KINDS, RESTORED, TABLE, figures, ward_kinds
 from tests.organization.factories import DepartmentFactory
@@ -213,6 +214,16 @@ def test_the_statements_do_not_grow_with_the_rows(run):
             assert run(table, "--dry-run")[1] == 0
         counts.append(len(found))
     assert counts[0] == counts[1]
+
+
+def test_an_import_confirms_no_account_and_its_correction_changes_no_confirmed_word(run):
+    row = ("1", "誤送付", *FIRST[2:])
+    run([row])
+    assert not AccountVersion.objects.exists()
+    confirmed(Incident.objects.get())
+    answer, code = run([(*row[:3], "内部の調査の記録", row[4])])
+    standing = standing_of(Incident.objects.get())
+    assert (code, answer["changed"], standing.needs_review, standing.account.cause) == (0, 1, True, "確認不足")
 
 
 def test_a_count_beside_the_items_and_a_day_of_the_same_year(run):

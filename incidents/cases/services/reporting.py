@@ -104,8 +104,6 @@ def edit_incident(
     actor: Actor,
     handled: Sequence[Figure] | None = None,
     reason: str = "",
-    names_checked: bool = False,
-    fills_gaps: bool = False,
     item_change: str = "",
     moved_days: Sequence[tuple[PartialDate, PartialDate]] = (),
 ) -> Incident:

@@ -86,6 +86,11 @@ def last_years(w):
 
 
 @start(accepted)
+def worded(w):
+    factories.confirmed(w.incident, DAY)
+
+
+@start(accepted)
 def announced(w):
     PublicationPolicy(basis="公表基準").save_as(w.office, action="edit_reference")
     w.incident.store_as(w.office, action="publish_incident", publication="at_once", published_on=str(DAY))
@@ -138,7 +143,7 @@ PAIRS = [
     ),
     Pair(
         "draft_statement",
-        accepted,
+        worded,
         lambda w: statements.draft_statement(
             w.incident, kind=StatementKind.PRESS_RELEASE, law="", paper_day=DAY, actor=w.office
         ),

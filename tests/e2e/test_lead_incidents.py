@@ -56,12 +56,12 @@ def fill(walk, **texts):
         walk.page.locator(f"main [name={name}]:visible").fill(text)
 
 
-def save(office, head):
+def save(office, head, approval="決裁"):
     """Have the papers of the form approved here, if a head does that."""
     office.next("保存して決裁依頼" if head else "保存して確認")
     if head:
         visit(head)
-        head.next("決裁")
+        head.next(approval)
         visit(office)
 
 
@@ -102,7 +102,7 @@ def take_to_the_end(clerk, office, head, picture):
     fill(office, number="見本第2号")
     office.page.get_by_label("プレスリリースも併せて起案する").check()
     expect(office.page.locator("#paper .sheet")).to_have_count(2)
-    save(office, head)
+    save(office, head, "2件を決裁")
     issue(office, "郵送")
     issue(office, "ホームページ")
     fill(office, number="見本第3号", text_finder="メールの受信者")

@@ -28,6 +28,7 @@ from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from tests.dispatches import desk as approval
+from tests.ending import end_transaction
 from tests.incidents.desk_user import DeskUser, officer_with_policy
 from tests.incidents.factories import confirmed, edited
 from tests.incidents.test_desk import TODAY, leak
@@ -107,8 +108,9 @@ def test_nothing_that_the_department_typed_is_printed(officer, kind):
 
 
 def test_no_paper_is_drafted_without_an_account(officer):
+    incident = leak()
     with refused(AccountNotReady, match="確定していません"):
-        services.compose_statement(leak(), kind=LETTER, law="", paper_day=TODAY)
+        services.draft_statement(incident, kind=LETTER, law="", paper_day=TODAY, actor=SYSTEM)
 
 
 def test_a_letter_to_a_guardian_can_be_sent_as_it_is(officer):
@@ -237,6 +239,7 @@ def test_only_a_letter_rewords_a_part(officer, kind):
     user = DeskUser(officer)
     user.page = user.open(page("edit_statement", paper))
     assert not user.page.root.xpath("//*[@name='text_overview' or @name='text_cause' or @name='title']")
+    end_transaction()
     with nothing_written():
         user.click("プレビューを更新", text_attachment="別紙のとおり")
     assert "別紙のとおり" in user.page.root.get_element_by_id("paper").text_content()
@@ -273,7 +276,7 @@ def test_a_letter_that_has_left_is_recorded_with_its_words_whatever_has_changed(
     user.page = user.open(page("issue_statement", letter))
     assert "発出して印刷" not in user.text
     label = "この文面のまま" if is_confirmed_again else "送付済みとして登録"
-    user.click("既に送付した書類を登録").click(label, sent_on=str(EARLIER), way="letter")
+    user.click("既に送付した書類を登録").click(label, sent_on=str(EARLIER), means="letter")
     letter = fresh(letter)
     assert (letter.issued_on, letter.account_version.number, texts(letter)["cause"]) == (EARLIER, 1, PARTS["cause"])
 
@@ -291,7 +294,7 @@ def test_a_letter_and_a_release_go_for_approval_together(officer):
     assert fresh(incident).publication == "at_once"
     head = DeskUser(desk.head).visit(incident)
     assert all(paper.title in head.text for paper in (letter, release))
-    head.click("決裁")
+    head.click("2件を決裁")
     assert [issued(paper, TODAY).issued_on for paper in (letter, release)] == [TODAY] * 2
 
 

@@ -9,14 +9,13 @@ from incidents.account.facts import FIGURES, ITEMS, MY_NUMBER, Source
 from incidents.account.standing import Standing
 from incidents.account.versions import LABELS, PARTS, Account
 from incidents.cases.figures import UNITS
-from incidents.duties.coverage import names_my_number
+from incidents.duties.coverage import items_in, names_my_number
 from incidents.models import Counted
 from incidents.models.quantities import total_persons
 from incidents.publication.publishing import names_in
 from incidents.statements.staff_names import longer_words
 
 _FIGURE = re.compile(rf"([0-9][0-9,]{{0,12}}) ?(?:{'|'.join(UNITS)})")
-_BETWEEN_ITEMS = re.compile(r"[、,・/;。()\s]+|(?:およ|及)び|(?:なら|並)びに")
 # As departments, offices and bodies are called; a 所管 that ends otherwise may be a person.
 _BODY = re.compile(r"(?:部|課|室|係|担当|局|所|館|園|校|会|組合|本部|公社|財団|センター|プラザ|ホーム)\d*$")
 
@@ -73,16 +72,11 @@ def _unnamed(account: Account, standing: Standing) -> list[str]:
     added: list[str] = []
     for change in standing.changes:
         if change.label == ITEMS:
-            added += [item for item in _items_in(change.after) if item not in _items_in(change.before)]
+            added += [item for item in items_in(change.after) if item not in items_in(change.before)]
         elif change.label == MY_NUMBER and change.after:
             added.append("個人番号")
     unsaid = [item for item in dict.fromkeys(added) if item not in said]
     return [item for item in unsaid if not (names_my_number(item) and names_my_number(said))]
-
-
-def _items_in(text: str) -> list[str]:
-    items = _BETWEEN_ITEMS.split(unicodedata.normalize("NFKC", text))
-    return list(filter(None, (re.sub("(?:等|など)$", "", item) for item in items)))
 
 
 def _lost_my_number(account: Account, standing: Standing) -> bool:

@@ -23,9 +23,9 @@ from incidents.account.facts import (
 )
 from incidents.account.readings import PUBLIC, differences
 from incidents.account.versions import Account
-from incidents.audiences.accounts import owed_changes
 from incidents.audiences.conversion import REASON
 from incidents.audiences.messages import Log, logs_of
+from incidents.audiences.snapshots import owed_changes
 from incidents.duties.standing import duties_of
 from incidents.models import (
     AccountVersion,
@@ -192,7 +192,7 @@ def _untold(incident: Incident, log: Log, summary: str, day: date) -> Iterator[t
     if not log.messages or not (incident.status == IncidentStatus.OPEN or incident.owes_updates):
         return
     notice = duties_of(incident, day).notice
-    now = log.present_account(incident)
+    now = log.present_snapshot(incident)
     for audience, labels in ((Audience.PERSONS, _TOLD), (Audience.PRESS, {**_TOLD, "figures": FIGURES})):
         last = log.last_to(audience)
         is_duty = audience == Audience.PERSONS and notice.is_open and not notice.groups.told
@@ -200,7 +200,7 @@ def _untold(incident: Incident, log: Log, summary: str, day: date) -> Iterator[t
             continue
         told = last.record.facts
         if last.paper:
-            changes = [change for change in owed_changes(last.account, now) if change.name in labels]
+            changes = [change for change in owed_changes(last.snapshot, now) if change.name in labels]
             is_limited = audience == Audience.PERSONS and notice.groups.unaffected
             yield from ((labels[row.name], row.before) for row in changes if not (is_limited and row.name == "items"))
             if letters(told.get("content", summary)) != letters(summary):

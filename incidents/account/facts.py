@@ -20,6 +20,7 @@ from incidents.models import (
 )
 from incidents.models.incidents import HARMS
 from incidents.models.quantities import PERSONS, count_words, split_breakdown, total_persons
+from incidents.statements.particulars import occurred_words
 from nerima_core.common.wareki import Precision
 
 FIGURES = "件数・人数"
@@ -72,7 +73,7 @@ def facts_in(source: Source) -> dict[str, str]:
     return {
         "種別": incident.kind.name,
         "内容": incident.summary,
-        "発生日": _occurred(incident),
+        "発生日": occurred_words(incident),
         "発覚日": incident.noticed_on.told(),
         "知った日": _knew(incident),
         "所管": "、".join(share.name for share in source.shares),
@@ -112,7 +113,7 @@ def shown_in(source: Source, count_labels: Mapping[str, str]) -> dict[str, Any]:
     total = total_persons(counts)
     return {
         "kind": incident.kind.name,
-        "occurred": _occurred(incident),
+        "occurred": occurred_words(incident),
         "is_period": occurrence.ends_of(day) is not None,
         "noticed": incident.noticed_on.told(),
         "knew": _knew(incident),
@@ -134,11 +135,6 @@ def typed_labels(counts: Sequence[Quantity]) -> list[str]:
     """Return the department's words for what is counted, and its unusual units."""
     words = [word for row in counts for word in (row.of_what, "" if row.unit in UNITS else row.unit)]
     return list(dict.fromkeys(filter(None, words)))
-
-
-def _occurred(incident: Incident) -> str:
-    """The fiscal year in which a plain 不明 is counted was entered by nobody."""
-    return occurrence.UNKNOWN if incident.occurred_on.text == occurrence.UNKNOWN else incident.occurred_words
 
 
 def _knew(incident: Incident) -> str:

@@ -19,6 +19,7 @@ from incidents.account.versions import OUTWARD_KINDS, Account, public_actor
 from incidents.cases.views.answering import IncidentFormView
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, StatementKind
+from incidents.outward import drafts
 from incidents.publication import publishing, yearly
 from nerima_core.common import fiscal_year
 from nerima_core.common.text import row_number
@@ -66,7 +67,7 @@ class ConfirmAccountView(IncidentFormView):
         context: dict[str, Any] = {"tab": tab, "tabs": _TABS}
         if tab == PUBLIC:
             return context | {"page": page_items(form.account)}
-        return context | {"fragment": ""}
+        return context | {"fragment": drafts.preview(self.object, form.account, tab, self.today)}
 
 
 def page_items(account: Account) -> list[tuple[str, str]]:

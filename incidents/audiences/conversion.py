@@ -4,7 +4,6 @@ It reads as they did, so that the upgrade neither raises a duty nor drops one. N
 """
 
 import re
-import unicodedata
 from collections.abc import Iterator, Sequence
 from dataclasses import asdict, replace
 from datetime import UTC, datetime, timedelta
@@ -13,9 +12,9 @@ from typing import NamedTuple
 from django.db import transaction
 from django.db.models import Q
 
-from incidents.audiences.accounts import account_of
 from incidents.audiences.messages import COMMISSION
-from incidents.duties.coverage import names_my_number
+from incidents.audiences.snapshots import snapshot_of
+from incidents.duties.coverage import items_in, names_my_number
 from incidents.duties.past_facts import exemption_of
 from incidents.models import (
     Audience,
@@ -39,7 +38,6 @@ from nerima_core.history.sealed import STAND_IN
 from nerima_core.history.writing import SYSTEM
 
 REASON = "以前の版の記録の変換"
-_SEPARATORS = re.compile(r"[、,・/;。()\s]+|(?:およ|及)び|(?:なら|並)びに")
 _CALLS = Q(audience__in=(Audience.PERSONS, Audience.PRESS), fact_record=None)
 
 
@@ -74,8 +72,8 @@ def facts_at(incident: Incident, moment: datetime | None) -> tuple[object, ...]:
     """Return the named facts at a moment, or at present, and the other columns that a draft prints."""
     moment = moment or datetime.max.replace(tzinfo=UTC) - timedelta(days=1)
     then = _version_at(incident, moment)
-    account = account_of(then, _counts_at(incident, moment), _heads_at(incident, moment))
-    return account, then.contact, then.remarks, then.is_encrypted
+    snapshot = snapshot_of(then, _counts_at(incident, moment), _heads_at(incident, moment))
+    return snapshot, then.remarks, then.is_encrypted
 
 
 def _version_at(incident: Incident, moment: datetime) -> Incident:
@@ -110,18 +108,18 @@ def _sources(incident: Incident, own_lines: set[int]) -> Iterator[_Source]:
 def _store(source: _Source, now: Incident) -> None:
     record = source.record
     then = _version_at(now, source.moment)
-    account = account_of(then, _counts_at(now, source.moment), _heads_at(now, source.moment))
-    named = _items_in(then.data_items) or _typed_items(record.statement)
-    present = _items_in(now.data_items)
+    snapshot = snapshot_of(then, _counts_at(now, source.moment), _heads_at(now, source.moment))
+    named = items_in(then.data_items) or _typed_items(record.statement)
+    present = items_in(now.data_items)
     had_my_number = (now.has_my_number and names_my_number("".join(named))) or then.has_my_number
     coverage = replace(
-        account.coverage,
+        snapshot.coverage,
         item_additions=now.item_additions - bool(named and _added(named, present)),
         item_removals=now.item_removals - bool(present and _added(present, named)),
         has_my_number=had_my_number,
     )
     record.coverage = asdict(coverage)
-    record.facts = account.facts
+    record.facts = snapshot.facts
     record.is_converted = True
     record.save_as(SYSTEM, action="edit_incident", reason=REASON)
 
@@ -144,12 +142,7 @@ def _typed_items(paper: Statement | None) -> list[str]:
         return items
     section = paper.sections.filter(key="data_items", is_removed=False).first()
     is_erased = paper.key is not None and paper.key.erased_at
-    return _items_in(section.text) if section and not is_erased else []
-
-
-def _items_in(text: str) -> list[str]:
-    parts = _SEPARATORS.split(unicodedata.normalize("NFKC", text))
-    return [item for part in parts if (item := re.sub("(?:等|など)$", "", part))]
+    return items_in(section.text) if section and not is_erased else []
 
 
 def _added(before: Sequence[str], now: Sequence[str]) -> list[str]:
@@ -165,7 +158,7 @@ def _count_judged_items() -> None:
         judged = answer.judged_items
         if not judged and (last := answer.history.order_by("history_id").last()):
             judged = _version_at(incident, last.history_date).data_items
-        is_behind = bool(judged and _added(_items_in(judged), _items_in(incident.data_items)))
+        is_behind = bool(judged and _added(items_in(judged), items_in(incident.data_items)))
         answer.judged_items = judged
         answer.judged_additions = incident.item_additions - is_behind
         answer.save_as(SYSTEM, action="answer_duties", reason=REASON)

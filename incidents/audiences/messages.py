@@ -7,7 +7,7 @@ from datetime import date
 
 from django.db.models import Exists, OuterRef, Subquery
 
-from incidents.audiences.accounts import Account, account_of, compare
+from incidents.audiences.snapshots import Snapshot, snapshot_of
 from incidents.duties.coverage import has_new_items
 from incidents.duties.past_facts import records_of
 from incidents.models import (
@@ -48,8 +48,8 @@ class Message:
     is_posted: bool = False
 
     @property
-    def account(self) -> Account:
-        return Account.of_record(self.record)
+    def snapshot(self) -> Snapshot:
+        return Snapshot.of_record(self.record)
 
     @property
     def version(self) -> int | None:
@@ -64,8 +64,8 @@ class Log:
     messages: list[Message] = field(default_factory=list)
     counts: list[Quantity] = field(default_factory=list)
 
-    def present_account(self, incident: Incident) -> Account:
-        return account_of(incident, self.counts)
+    def present_snapshot(self, incident: Incident) -> Snapshot:
+        return snapshot_of(incident, self.counts)
 
     def to(self, audience: str) -> list[Message]:
         return [message for message in self.messages if message.audience == audience]
@@ -73,7 +73,7 @@ class Log:
     def last_to(self, audience: str, law: str = "") -> Message | None:
         """Return the last paper. For the persons, return the oldest notice that is still somebody's last."""
         if audience == Audience.PERSONS:
-            return next((message for message, _ in _last_notices(self.to(audience))), None)
+            return next((message for message, _ in self.last_notices()), None)
         papers = [message for message in self.to(audience) if message.paper and message.paper.law == law]
         return papers[-1] if papers else None
 
@@ -86,24 +86,13 @@ class Log:
         notices = [
             message
             for message in self.to(Audience.PERSONS)
-            if message.paper or message.reach == Reach.UNDELIVERED or message.account.coverage.is_cancelled
+            if message.paper or message.reach == Reach.UNDELIVERED or message.snapshot.coverage.is_cancelled
         ]
-        return next((notice for notice, _ in _last_notices(notices) if not notice.account.coverage.is_cancelled), None)
-
-    def sequel_readers(self, now: Account) -> list[tuple[Message, int]]:
-        """Return the notices that a further letter follows, each with its number of persons.
-
-        Whoever was told all the present facts is left out, unless that is everybody.
-        """
-        notices = _last_notices(self.to(Audience.PERSONS))
-        behind = [
-            (notice, size) for notice, size in notices if compare(notice.account, now, Audience.PERSONS, with_new=True)
-        ]
-        return behind or notices
+        return next((notice for notice, _ in _last_notices(notices) if not notice.snapshot.coverage.is_cancelled), None)
 
     def has_reached(self, persons: int) -> bool:
         """Return whether the notices so far have reached that many persons, as far as they were counted."""
-        return sum(size or persons for _, size in _last_notices(self.to(Audience.PERSONS))) >= persons
+        return sum(size or persons for _, size in self.last_notices()) >= persons
 
 
 def _last_notices(messages: Sequence[Message]) -> list[tuple[Message, int]]:
@@ -120,10 +109,10 @@ def _last_notices(messages: Sequence[Message]) -> list[tuple[Message, int]]:
 
 
 def _after_notice(groups: list[tuple[Message, int]], notice: Message) -> list[tuple[Message, int]]:
-    total = notice.account.coverage.counts.get(PERSONS, 0)
+    total = notice.snapshot.coverage.counts.get(PERSONS, 0)
     reached = sum(size for _, size in groups)
     # A new item makes everybody 未通知 again, so a notice to those goes to the same persons.
-    tells_more = any(has_new_items(earlier.account.coverage, notice.account.coverage) for earlier, _ in groups)
+    tells_more = any(has_new_items(earlier.snapshot.coverage, notice.snapshot.coverage) for earlier, _ in groups)
     # A counted notice to 未通知の本人 reaches them only beyond those who have had none.
     is_split = notice.reach == Reach.OWED and notice.persons and total
     is_for_readers = notice.reach in (Reach.TOLD, Reach.ADDED)

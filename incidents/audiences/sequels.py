@@ -7,8 +7,8 @@ from datetime import date
 from incidents.account.readings import differences
 from incidents.account.standing import standing_of
 from incidents.account.versions import Account, public_actor
-from incidents.audiences.accounts import Change, compare, was_printed
 from incidents.audiences.messages import AUDIENCE_OF, Log, Message, logs_of
+from incidents.audiences.snapshots import Change, compare, was_printed
 from incidents.duties.standing import duties_of
 from incidents.models import Audience, Incident, Reach, Statement, StatementKind
 from incidents.models.quantities import total_persons
@@ -94,10 +94,10 @@ def change_rows(statement: Statement, incident: Incident) -> list[ChangeRow]:
     last = last_paper(statement, incident)
     if last is None:
         return []
-    now = logs_of((incident.pk,))[incident.pk].present_account(incident)
+    now = logs_of((incident.pk,))[incident.pk].present_snapshot(incident)
     ticks = statement.change_rows or {}
     rows = []
-    for change in (*_heads_change(statement, last), *compare(last.account, now, last.audience, with_new=True)):
+    for change in (*_heads_change(statement, last), *compare(last.snapshot, now, with_new=True)):
         key = f"{incident.pk}-{change.name}"
         printed = change
         if change.name == "occurred":
@@ -107,7 +107,7 @@ def change_rows(statement: Statement, incident: Incident) -> list[ChangeRow]:
 
 
 def _heads_change(report: Statement, last: Message) -> Iterator[Change]:
-    before = _articles(last.account.coverage.heads, report.law)
+    before = _articles(last.snapshot.coverage.heads, report.law)
     after = _articles([head.code for head in facts_of(report.incident, report.paper_day).heads], report.law)
     if before != after:
         is_open = duties_of(report.incident, report.paper_day).is_unsettled_under(report.law)
@@ -130,7 +130,7 @@ def _may_be_quoted(change: Change, last: Message) -> bool:
         return False
     if change.name == "heads":  # a report prints each with its words
         return all(letters(article) in _printed(last.paper) for article in change.before.split("、"))
-    if not was_printed(change.name, last.account, last.audience):
+    if not was_printed(change.name, last.snapshot):
         return False
     return bool(letters(change.before) in _printed(last.paper))
 

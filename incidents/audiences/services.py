@@ -5,7 +5,7 @@ from datetime import date
 
 from django.db import transaction
 
-from incidents.audiences.accounts import Account, present_account
+from incidents.audiences.snapshots import Snapshot, present_snapshot
 from incidents.audiences.updates import REVIEW, updates_of
 from incidents.duties.coverage import coverage_of
 from incidents.duties.past_facts import exemption_of
@@ -24,10 +24,12 @@ def record_paper(paper: Statement, *, actor: Actor, action: str = "issue_stateme
     )
     for key, version in versions.items():
         incident = Incident.objects.get(pk=key)
-        account = present_account(incident)
+        snapshot = present_snapshot(incident)
         if not incident.data_items:  # 「調査中」 covers none of the items that are found later
-            account = replace(account, coverage=replace(account.coverage, item_additions=incident.item_additions - 1))
-        _store(FactRecord(incident=incident, statement=paper, account_version_id=version), account, actor, action)
+            snapshot = replace(
+                snapshot, coverage=replace(snapshot.coverage, item_additions=incident.item_additions - 1)
+            )
+        _store(FactRecord(incident=incident, statement=paper, account_version_id=version), snapshot, actor, action)
 
 
 def record_telling(telling: Telling, *, actor: Actor, action: str) -> None:
@@ -38,20 +40,20 @@ def record_telling(telling: Telling, *, actor: Actor, action: str) -> None:
         record.account_version = telling.incident.accounts.filter(
             confirmed_on__lte=telling.told_on.end or date.min
         ).last()
-        _store(record, present_account(telling.incident), actor, action)
+        _store(record, present_snapshot(telling.incident), actor, action)
 
 
 def record_exemption(incident: Incident, *, actor: Actor) -> None:
     record = FactRecord(incident=incident, exemption=exemption_of(incident))
     last = incident.fact_records.filter(exemption__isnull=False).last()
-    account = present_account(incident)
-    if last is None or (last.exemption, last.coverage) != (record.exemption, asdict(account.coverage)):
-        _store(record, account, actor, "exempt_notice")
+    snapshot = present_snapshot(incident)
+    if last is None or (last.exemption, last.coverage) != (record.exemption, asdict(snapshot.coverage)):
+        _store(record, snapshot, actor, "exempt_notice")
 
 
-def _store(record: FactRecord, account: Account, actor: Actor, action: str) -> None:
-    record.coverage = asdict(account.coverage)
-    record.facts = account.facts
+def _store(record: FactRecord, snapshot: Snapshot, actor: Actor, action: str) -> None:
+    record.coverage = asdict(snapshot.coverage)
+    record.facts = snapshot.facts
     record.save_as(actor, action=action)
 
 

@@ -9,8 +9,8 @@ from incidents.account.facts import CAUSE
 from incidents.account.readings import ITEMS, POSTING, PUBLIC, differences, only_adds
 from incidents.account.standing import Standing, standing_of
 from incidents.account.versions import Account
-from incidents.audiences import accounts
-from incidents.audiences.messages import AUDIENCE_OF, COMMISSION, Log, Message, logs_of
+from incidents.audiences.messages import COMMISSION, Log, Message, logs_of
+from incidents.audiences.snapshots import Change, Snapshot, compare, present_snapshot
 from incidents.duties.standing import Duties
 from incidents.models import AccountVersion, Audience, FactRecord, Incident, IncidentStatus, Statement, StatementKind
 from incidents.models.statements import disposed_incidents
@@ -42,7 +42,7 @@ class Update:
 
     incident: Incident
     audience: str
-    changes: Sequence[accounts.Change | ChangedFact]
+    changes: Sequence[Change | ChangedFact]
     last: Message | None = None
     kind: str = ""
     law: str = ""
@@ -147,7 +147,7 @@ def cancellation_updates(incident: Incident, log: Log | None = None) -> Iterator
         yield Update(incident, Audience.PERSONS, [change], letter)
     # The press gets no paper about a cancelled incident, so here a call replaces its release.
     release = log.last_to(Audience.PRESS)
-    if release and not log.to(Audience.PRESS)[-1].account.coverage.is_cancelled:
+    if release and not log.to(Audience.PRESS)[-1].snapshot.coverage.is_cancelled:
         yield Update(incident, Audience.PRESS, [change], release)
 
 
@@ -160,7 +160,7 @@ def _report_updates(incident: Incident, duties: Duties, log: Log) -> Iterator[Up
             continue
         if not all(follow_up.can_be_waived for follow_up in follow_ups):
             continue
-        changed = accounts.compare(last.account, log.present_account(incident), Audience.STATE)
+        changed = compare(last.snapshot, log.present_snapshot(incident))
         changes = [change for change in changed if change.is_owed or follow_ups]
         if changes:
             yield Update(incident, Audience.STATE, changes, last, last.paper.kind, str(law), is_duty=bool(follow_ups))
@@ -240,18 +240,10 @@ def is_still_true(release: Message, standing: Standing) -> bool:
     return all(map(only_adds, differences(standing.held(release.version), standing.account, POSTING)))
 
 
-def changes_since(paper: Statement) -> list[ChangedFact]:
-    """Return what has changed since a paper was issued: the facts of a report, or else the account."""
-    found: list[ChangedFact] = []
-    for record in paper.fact_records.select_related("incident__kind", "incident__partner"):
-        if paper.law:
-            now = accounts.present_account(record.incident)
-            changes = accounts.compare(accounts.Account.of_record(record), now, Audience.STATE)
-            found += [ChangedFact(change.label, change.before, change.after) for change in changes]
-            continue
-        standing = standing_of(record.incident)
-        if record.account_version_id and standing.account:
-            audience = AUDIENCE_OF.get(paper.kind, Audience.PRESS)
-            found += differences(standing.held(record.account_version_id), standing.account, audience)
-        found += standing.changes
-    return found
+def changes_since(report: Statement) -> list[ChangedFact]:
+    """Return the facts that have changed since a report to the Commission was issued."""
+    records = report.fact_records.select_related("incident__kind", "incident__partner")
+    found = [
+        row for record in records for row in compare(Snapshot.of_record(record), present_snapshot(record.incident))
+    ]
+    return [ChangedFact(change.label, change.before, change.after) for change in found]

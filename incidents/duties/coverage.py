@@ -1,6 +1,7 @@
 """What a notice or a report covers, and which of the present facts lie beyond it."""
 
 import re
+import unicodedata
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 
@@ -8,6 +9,7 @@ from incidents.models import Counted, Incident, IncidentStatus, Quantity
 from incidents.models.quantities import PERSONS, UPPER_BOUNDS, split_breakdown, total_persons
 from nerima_core.common.leaks import BY_CODE, Law
 
+_SEPARATORS = re.compile(r"[、,・/;。()\s]+|(?:およ|及)び|(?:なら|並)びに")
 _MY_NUMBER = re.compile("個人番号|マイナンバー")
 
 
@@ -63,6 +65,11 @@ def coverage_of(incident: Incident, quantities: Iterable[Quantity], heads: Itera
 def names_my_number(text: str) -> bool:
     """Whether a list of items has 個人番号, by either name."""
     return bool(_MY_NUMBER.search(text))
+
+
+def items_in(text: str) -> list[str]:
+    parts = _SEPARATORS.split(unicodedata.normalize("NFKC", text))
+    return [item for part in parts if (item := re.sub("(?:等|など)$", "", part))]
 
 
 def counts_of(figures: Iterable[Quantity]) -> dict[str, int]:

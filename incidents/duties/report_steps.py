@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
-from incidents.audiences.accounts import owed_changes
 from incidents.audiences.messages import logs_of
+from incidents.audiences.snapshots import owed_changes
 from incidents.cases.step_parts import PAPERS, StepParts
 from incidents.duties.clocks import Deadline
 from incidents.models import (
@@ -62,9 +62,9 @@ class ReportSteps(StepParts):
         log = logs_of((self.incident.pk,))[self.incident.pk]
         if (last := log.last_to(Audience.STATE, law)) is None:
             return ""
-        now = log.present_account(self.incident)
-        labels = [change.label for change in owed_changes(last.account, now, Audience.STATE)]
-        reported = {code for code in last.account.coverage.heads if BY_CODE[code].law == law}
+        now = log.present_snapshot(self.incident)
+        labels = [change.label for change in owed_changes(last.snapshot, now)]
+        reported = {code for code in last.snapshot.coverage.heads if BY_CODE[code].law == law}
         if reported != {head.code for head in self.duties.found if head.law == law}:
             labels.append("該当する事態")
         return "、".join(labels)

@@ -30,7 +30,7 @@ class FactRecord(TrackedModel):
     exemption = models.JSONField("通知しない判断", null=True, blank=True, editable=False)
     # The fields of incidents.duties.coverage.Coverage, which the law's duties read.
     coverage = models.JSONField("通知・報告の範囲", editable=False)
-    # By name, as incidents.audiences.accounts.account_of gives them.
+    # By name, as incidents.audiences.snapshots.snapshot_of gives them.
     facts = models.JSONField("伝えた内容", editable=False)
     # Only earlier releases wrote it.
     settled_cause = models.JSONField("再通知の確認が不要な原因", null=True, blank=True, editable=False)

@@ -3,7 +3,7 @@
 import re
 
 from incidents import occurrence
-from incidents.models import ActorKind, Incident
+from incidents.models import Incident
 from nerima_core.common.municipality import localize
 
 
@@ -17,14 +17,6 @@ def occurred_words(incident: Incident) -> str:
     if incident.occurred_on.text == occurrence.UNKNOWN:
         return occurrence.UNKNOWN
     return incident.occurred_words
-
-
-def ward_knew_on(incident: Incident) -> str:
-    """Return that day where the 発覚日 does not tell it. A contractor may have found it days before the ward knew."""
-    if not incident.noticed_on:
-        return incident.first_known_on.told()
-    day = incident.knew_first_on.told()
-    return "" if incident.actor == ActorKind.WARD or day == incident.noticed_on.told() else day
 
 
 def known_days(incident: Incident) -> list[str]:

@@ -66,9 +66,9 @@ def test_a_change_of_the_items_owes_what_it_owed(people, items, is_added, follow
     assert FactRecord.history.count() == written == 2
 
 
-def stored(figures="140名分", **values):
+def stored(figures="140名分", actor="ward", **values):
     """An incident as 1.0.0 left it."""
-    return as_released(leak(figures, **FACTS), predates_accounts=True, **values)
+    return as_released(leak(figures, actor=actor, **FACTS), predates_accounts=True, **values)
 
 
 def public_entry(incident):

@@ -4,11 +4,11 @@ import pytest
 from django.urls import reverse
 
 from incidents import occurrence
+from incidents.account.months import table_month
 from incidents.cases.step_parts import tab_url
 from incidents.models import Incident, YearlyTable
 from incidents.publication import yearly
 from incidents.publication.counts import by_years
-from incidents.publication.sheets import month_words
 from nerima_core.organization.models import Role
 from nerima_privacy.reports import incident_table
 from tests.incidents.factories import IncidentKindFactory, edited, reported
@@ -35,7 +35,7 @@ from tests.organization.factories import DepartmentFactory
 )
 def test_a_date_is_read_with_its_first_and_last_day(text, first, last, in_table):
     day = occurrence.parse(text)
-    assert (str(day.start), str(day.end), month_words(day)) == (first, last, in_table)
+    assert (str(day.start), str(day.end), table_month(day)) == (first, last, in_table)
 
 
 def test_a_range_that_runs_backwards_is_refused_and_a_fiscal_year_lends_its_year():

@@ -306,7 +306,7 @@ def test_a_release_that_was_not_ticked_is_not_submitted(officer):
     assert (standing(release).approval, fresh(incident).publication) == ("", "")
 
 
-def test_a_correction_is_made_from_the_present_account(officer):
+def test_a_correction_is_made_from_the_present_snapshot(officer):
     incident = accounted()
     letter = issued(reworded(draft(incident, LETTER), to="保護者の皆様", cause="照合の漏れ", other="説明会"), TODAY)
     confirm(incident, cause="設定を誤っていました。")

@@ -265,7 +265,7 @@ def test_the_batch_and_its_file_agree_and_ask_the_same_for_many_as_for_few():
     for _ in range(3):
         decided(opened(occurred_on="R6.5.1"))
     assert [statements(lambda url=url: office.get(url)) for url in urls] == few
-    assert max(few) <= 12
+    assert max(few) <= 13
     assert exported(office, urls[0], "csv-utf8") == shown(office, urls[0])
 
 

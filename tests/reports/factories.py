@@ -3,7 +3,9 @@
 from datetime import date
 from typing import Any
 
-from incidents.models import YearlyTable
+from incidents.account.standing import unready
+from incidents.models import IncidentStatus, YearlyTable
+from incidents.publication import yearly
 from incidents.publication.services.yearly_tables import edit_yearly_table
 from nerima_core.history.writing import SYSTEM, Actor
 from nerima_core.printing.models import SheetLayout
@@ -11,6 +13,7 @@ from nerima_privacy.reports.models import AnnualReport, CarriedOverYear, Commiss
 from nerima_privacy.reports.services.annual import issue_annual_report
 from nerima_privacy.reports.services.matters import record_matter
 from nerima_privacy.reports.services.moving_in import Completions, declare_registers, record_carried_over
+from tests.incidents.factories import confirmed
 from tests.seeds import seed_layouts
 
 TODAY = date(2025, 6, 2)
@@ -25,6 +28,8 @@ def layouts() -> None:
 def table_issued(year: int = 2024, on: date = TODAY, reason: str = "") -> YearlyTable:
     """表6 of a year, as the log is now."""
     layouts()
+    for incident in unready(list(yearly.worded(year).exclude(status=IncidentStatus.REPORTED))):
+        confirmed(incident, state="")
     lock = YearlyTable.objects.of_year(year).lock
     return edit_yearly_table(
         year, breaks="", note="", issued_on=on, reason=reason, lock=lock, on=on, actor=SYSTEM

@@ -31,5 +31,5 @@ def test_an_earlier_table_and_its_report_are_outdated_only_by_changed_facts():
     report = issued()
     assert corrections(report) == []
     incident.store_as(SYSTEM, action="edit_incident", cause="設定の誤り")
-    confirmed(incident)
+    confirmed(incident, summary="誤送付しました。")
     assert (outdated(YearlyTable.objects.all()), len(corrections(report))) == ([table], 1)

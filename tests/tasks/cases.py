@@ -284,7 +284,7 @@ REQUESTS = [
 @start(incidents.last_years)
 def table_outdated(w):
     publish_yearly_table(incidents.LAST_YEAR, on=DAY, actor=w.office)
-    cases.edited(cases.Incident.objects.get(), "70名分", reason=REASON)
+    cases.confirmed(cases.edited(cases.Incident.objects.get(), "70名分", reason=REASON), DAY)
 
 
 @start(incidents.accepted)
@@ -316,6 +316,7 @@ def closed_with_a_measure(w):
 
 @start(incidents.answered)
 def closed_with_a_draft(w):
+    cases.confirmed(w.incident, DAY)
     given = {"kind": StatementKind.PRESS_RELEASE, "law": "", "paper_day": DAY}
     draft_statement(w.incident, actor=w.office, **given)
     close_incident(w.incident, on=DAY, actor=w.office)
@@ -323,7 +324,8 @@ def closed_with_a_draft(w):
 
 @start(incidents.answered)
 def publication_decided(w):
-    given = {"publication_ground": REASON, "public_summary": "通知を誤って送付しました。", "names_checked": True}
+    cases.confirmed(w.incident, DAY)
+    given = {"publication_ground": REASON}
     decide_publication(
         w.incident, publication="at_once", reason="", lock=w.incident.lock, on=DAY, actor=w.office, **given
     )
@@ -343,13 +345,21 @@ def hold_ended(w):
 def publication_outdated(w):
     incident = cases.Incident.objects.get()
     incident = publish_incident(incident, published_on=DAY, lock=incident.lock, on=DAY, actor=w.office)
-    cases.edited(incident, "3名分", reason=REASON)
+    cases.confirmed(cases.edited(incident, "3名分", reason=REASON), DAY)
+
+
+@start(publication_decided)
+def account_outdated(w):
+    incident = cases.Incident.objects.get()
+    incident = publish_incident(incident, published_on=DAY, lock=incident.lock, on=DAY, actor=w.office)
+    cases.edited(incident, "2名分", cause="応援の職員の確認不足")
 
 
 @start(incidents.answered)
 def release_outdated(w):
+    cases.confirmed(w.incident, DAY)
     cases.sent(w.incident, StatementKind.PRESS_RELEASE, DAY)
-    cases.edited(w.incident, "3名分")
+    cases.confirmed(cases.edited(w.incident, "3名分"), DAY)
 
 
 INCIDENTS = [
@@ -359,7 +369,8 @@ INCIDENTS = [
     Case("incidents.NewFactsToReview", new_fact_sent, "office"),
     Case("incidents.IncidentsToClose", ready_to_close, "office"),
     Case("incidents.DraftsLeft", closed_with_a_draft, "office"),
-    Case("incidents.UpdatesOwed", publication_outdated, "office"),
+    Case("incidents.UpdatesOwed", publication_outdated, "office", typed={"reason": REASON}),
+    Case("incidents.UpdatesOwed", account_outdated, "office"),
     Case("incidents.MeasuresToDo", closed_with_a_measure, "clerk"),
     Case("incidents.PublicationsToDo", publication_decided, "office", press=["発表せずに公表日を登録"]),
     Case("incidents.HeldPublications", hold_ended, "office", typed={"publication_ground": REASON}),

@@ -6,7 +6,7 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from incidents.audiences.accounts import present_account
+from incidents.audiences.snapshots import present_snapshot
 from incidents.cases.services.rows import locked
 from incidents.duties.standing import duties_of
 from incidents.models import Incident
@@ -25,7 +25,7 @@ def limit_added_items(incident: Incident, *, persons: int, lock: int, on: date, 
     if persons > most:
         words = f"項目を追加する前の内容で通知した本人は{most:,}人です。{most:,}以下の数を入力してください。"
         raise ValidationError({"persons": words})
-    coverage = asdict(present_account(incident).coverage) if persons else None
+    coverage = asdict(present_snapshot(incident).coverage) if persons else None
     return incident.store_as(
         actor, action="limit_added_items", unaffected_persons=persons or None, unaffected_coverage=coverage
     )

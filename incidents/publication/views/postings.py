@@ -2,7 +2,7 @@
 
 from django.forms import BaseForm
 
-from incidents.audiences.updates import changes_since
+from incidents.outward.drafts import changes_since_issue
 from incidents.publication import postings
 from incidents.publication.forms.postings import NamesForm
 from incidents.publication.services import postings as services
@@ -29,7 +29,7 @@ class PostReleaseView(StatementView, ServiceFormView):
         return {
             "fragment": sheet_html(code_of(self.object), self.object),
             "names": postings.possible_names(self.object),
-            "changes": changes_since(self.object),
+            "changes": changes_since_issue(self.object),
         }
 
 

@@ -1,4 +1,4 @@
-"""The named facts of an incident at one moment, and the one comparison of two such accounts."""
+"""The named facts of an incident at one moment, and what a report to the Commission compares of two."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -9,7 +9,6 @@ from incidents.duties import found_heads
 from incidents.duties.coverage import Coverage, coverage_of, has_other_items, names_my_number
 from incidents.models import (
     ActorKind,
-    Audience,
     CauseCertainty,
     Certainty,
     Counted,
@@ -21,14 +20,11 @@ from incidents.models import (
     SecondaryDamage,
 )
 from incidents.models.quantities import PERSONS, count_words
-from incidents.publication import corrections, printed_lines
-from incidents.publication.wording import public_words
 from nerima_core.printing.prose.filling import letters
 
-PUBLIC = "public"
-POSTING = "posting"  # a press release that stands on the public page
-
-_SHARED = {
+_LABELS = {
+    "summary": "概要",
+    "figures": "件数・人数",
     "kind": "種別",
     "occurred": "発生日",
     "items": "個人情報の項目",
@@ -43,25 +39,17 @@ _SHARED = {
     "recipient": "漏えい先",
     "receivers": "受け取った相手の数",
     "recovery": "回収の状況",
-}
-_OF_THE_FORM = {"partner": "委託先", "actor_note": "発生元の補足", "finder": "発見者", "media": "媒体"}
-_CONTACT = {"telephone": "問合せ先の電話番号", "contact": "問合せ先"}
-_OF_A_RELEASE = {"content": "概要", "figures": "件数・人数", **_SHARED, **_CONTACT, "recovery_note": "回収・削除の経過"}
-# By audience, the names and labels of the facts that are compared.
-LABELS: dict[str, Mapping[str, str]] = {
-    Audience.STATE: {"summary": "概要", "figures": "件数・人数", **_SHARED, **_OF_THE_FORM},
-    Audience.PERSONS: {"content": "概要", **_SHARED, **_CONTACT},
-    Audience.PRESS: _OF_A_RELEASE,
-    POSTING: _OF_A_RELEASE,
-    PUBLIC: corrections.LABELS,
+    "partner": "委託先",
+    "actor_note": "発生元の補足",
+    "finder": "発見者",
+    "media": "媒体",
 }
 _RISKS = ("has_special_care", "risks_property", "is_wrongful")
-# No paper prints these, or only the Commission's form does. A further paper still names their change.
+# No report prints these. A further one still names their change.
 _UNPRINTED = ("kind", *_RISKS)
-_ONLY_REPORTED = ("actor", "recipient")
 # Once one of these is known, the page of an issued paper shows it as a change.
 _PENDING = ("figures", "occurred", "items", "cause")
-_PROSE = ("summary", "content", "cause", "damage", "recovery_note", "contact")
+_PROSE = ("summary", "cause", "damage")
 _CHOICES = {"actor": ActorKind, "recipient": Recipient, "recovery": Recovery}
 _PROGRESS = {
     (Recovery.NONE.value, Recovery.PART.value),
@@ -75,18 +63,13 @@ _PROGRESS = {
 
 
 @dataclass(frozen=True)
-class Account:
-    """The public page's account has only the facts of `corrections.LABELS`, in its own words."""
-
+class Snapshot:
     facts: Mapping[str, Any]
     coverage: Coverage = field(default_factory=Coverage)
 
     @classmethod
-    def of_record(cls, record: FactRecord) -> "Account":
+    def of_record(cls, record: FactRecord) -> "Snapshot":
         return cls(record.facts, Coverage(**record.coverage))
-
-    def with_lines(self, lines: Mapping[str, str]) -> "Account":
-        return Account({**self.facts, printed_lines.FACT: lines}, self.coverage)
 
     def words(self, name: str) -> str:
         value = self.facts[name]
@@ -115,16 +98,15 @@ class Change:
     name: str = ""
 
 
-def account_of(incident: Incident, counts: Sequence[Quantity], heads: Sequence[str] = ()) -> Account:
+def snapshot_of(incident: Incident, counts: Sequence[Quantity], heads: Sequence[str] = ()) -> Snapshot:
     """Return the present facts. `counts` are the affected figures."""
-    columns = ("summary", "cause", "actor", "actor_note", "recipient", "recovery", "recovery_note", "finder", "media")
+    columns = ("summary", "cause", "actor", "actor_note", "recipient", "recovery", "finder", "media")
     is_unknown = {
         "occurred": occurrence.is_unknown(incident.occurred_on),
         "cause": incident.cause_certainty == CauseCertainty.UNKNOWN,
     }
     facts = {
-        **{name: getattr(incident, name) for name in (*columns, *_RISKS, *_CONTACT)},
-        "content": public_words(incident),
+        **{name: getattr(incident, name) for name in (*columns, *_RISKS)},
         "figures": "、".join(count_words(counts)),
         "kind": incident.kind.name,
         "occurred": incident.occurred_words,
@@ -138,12 +120,12 @@ def account_of(incident: Incident, counts: Sequence[Quantity], heads: Sequence[s
         "partner": str(incident.partner or ""),
         "unknown": [name for name, is_so in is_unknown.items() if is_so],
     }
-    return Account(facts, coverage_of(incident, counts, heads))
+    return Snapshot(facts, coverage_of(incident, counts, heads))
 
 
-def present_account(incident: Incident) -> Account:
+def present_snapshot(incident: Incident) -> Snapshot:
     counts = list(incident.quantities.filter(counted=Counted.AFFECTED, is_removed=False))
-    return account_of(incident, counts, [head.code for head in found_heads(incident)])
+    return snapshot_of(incident, counts, [head.code for head in found_heads(incident)])
 
 
 def _item_words(incident: Incident) -> str:
@@ -153,33 +135,21 @@ def _item_words(incident: Incident) -> str:
     return "、".join(items)
 
 
-def compare(then: Account, now: Account, audience: str, *, with_new: bool = False) -> list[Change]:
-    """Return what has changed of the facts that this audience reads; `with_new` also each that was blank."""
+def compare(then: Snapshot, now: Snapshot, *, with_new: bool = False) -> list[Change]:
+    """Return what has changed; `with_new` also each fact that was blank."""
     changes = []
-    for name, label in LABELS[audience].items():
-        if audience == PUBLIC:
-            before = then.facts[name]
-            after = now.facts[name]
-            if letters(before) != letters(after):
-                changes.append(Change(label, before, after, is_owed=bool(before)))
-        elif _differs(name, then, now) or (with_new and _is_new(name, then, now)):
-            is_owed = was_printed(name, then, audience) and _is_untrue(name, then, now, audience)
+    for name, label in _LABELS.items():
+        if _differs(name, then, now) or (with_new and not then.words(name) and now.facts[name]):
+            is_owed = was_printed(name, then) and _is_untrue(name, then, now)
             changes.append(Change(label, then.words(name), now.words(name), name in _PROSE, is_owed, name))
-    if audience in (Audience.PRESS, POSTING) and printed_lines.FACT in now.facts:
-        lines = printed_lines.corrected(then.facts.get(printed_lines.FACT, {}), now.facts[printed_lines.FACT])
-        changes += [Change(label, before, after, is_prose=True, name=kind) for kind, label, before, after in lines]
     return changes
 
 
-def owed_changes(then: Account, now: Account, audience: str = Audience.STATE) -> list[Change]:
-    return [change for change in compare(then, now, audience) if change.is_owed]
+def owed_changes(then: Snapshot, now: Snapshot) -> list[Change]:
+    return [change for change in compare(then, now) if change.is_owed]
 
 
-def _is_new(name: str, then: Account, now: Account) -> bool:
-    return not then.words(name) and bool(now.facts[name]) and name not in _CONTACT
-
-
-def _differs(name: str, then: Account, now: Account) -> bool:
+def _differs(name: str, then: Snapshot, now: Snapshot) -> bool:
     before = then.words(name)
     after = now.words(name)
     if letters(before) == letters(after):
@@ -192,32 +162,23 @@ def _differs(name: str, then: Account, now: Account) -> bool:
         return not before or has_other_items(then.coverage, now.coverage)
     if name == "damage" and not then.facts[name]:
         return now.facts[name] in (SecondaryDamage.HAPPENED, SecondaryDamage.FEARED)
-    # The number is what counts. Only where it has no field of its own does the whole text stand for it.
-    if name in _CONTACT and (name == "telephone") != bool(now.facts["telephone"]):
-        return False
     return bool(before) or name in _PENDING
 
 
-def was_printed(name: str, then: Account, audience: str) -> bool:
-    if name in _UNPRINTED or (name in _ONLY_REPORTED and audience != Audience.STATE):
-        return False
-    return bool(then.facts[name]) and name not in then.facts["unknown"]
+def was_printed(name: str, then: Snapshot) -> bool:
+    return name not in _UNPRINTED and bool(then.facts[name]) and name not in then.facts["unknown"]
 
 
-def _is_untrue(name: str, then: Account, now: Account, audience: str) -> bool:
-    """Progress leaves a dated paper true. A posted release is read as the present state, so it does not leave that."""
+def _is_untrue(name: str, then: Snapshot, now: Snapshot) -> bool:
+    """Progress leaves a dated report true."""
     before = then.facts[name]
     after = now.facts[name]
     if name == "figures":
         return _has_other_figures(then.coverage, now.coverage)
     if name == "damage" and before == after:
         return bool(then.facts["damage_note"])
-    if audience == POSTING:
-        return True
     if name == "damage":
         return (before, after) != (SecondaryDamage.FEARED, SecondaryDamage.NONE)
-    if name == "recovery_note":
-        return False
     if name == "recovery":
         return (before, after) not in _PROGRESS
     return bool(letters(before) != letters(after))  # a presumed cause that is confirmed has the same words

@@ -64,7 +64,6 @@ urlpatterns = [
         path("<int:pk>/measures/<int:row>/remove/", measures.RemoveMeasureView.as_view(), name="remove_measure"),
         path("measures/<int:pk>/", measures.ReportMeasureView.as_view(), name="report_measure"),
         path("<int:pk>/statements/draft/", statements.DraftStatementView.as_view(), name="draft_statement"),
-        path("<int:pk>/statements/compare/", statements.compare_statements, name="compare_statements"),
         path("<int:pk>/statements/<int:number>/", statements.view_statement, name="view_statement"),
         path("<int:pk>/statements/<int:number>/print/", statements.print_statement, name="print_statement"),
         path("<int:pk>/statements/<int:number>.docx", statements.export_statement, name="export_statement"),

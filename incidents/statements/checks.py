@@ -1,5 +1,7 @@
 """書類の検査: whether a sheet about an incident is owed, of what day it is, and what keeps it from going out."""
 
+import re
+import unicodedata
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date
@@ -22,7 +24,6 @@ from incidents.models import (
 )
 from incidents.models.statements import OWN_WORDS
 from incidents.statements import completeness, composition, form_items, joint_releases
-from incidents.statements.comparison import numbers_in
 from incidents.statements.contacts import without_leavers
 from incidents.statements.facts import Facts, facts_of, quantities_of
 from incidents.statements.measure_notes import says_the_same
@@ -134,7 +135,7 @@ def require_same_figures(statement: Statement) -> None:
     """Raise DomainError where a figure of the case was typed over in a report."""
     figures = {row.value for row in quantities_of(statement.incident) if row.counted == Counted.AFFECTED}
     for section in statement.sections.filter(key="persons", is_removed=False):
-        if lost := sorted((numbers_in(section.drafted) & figures) - numbers_in(section.text)):
+        if lost := sorted((_numbers_in(section.drafted) & figures) - _numbers_in(section.text)):
             raise DomainError(
                 f"「{section}」に、事故に登録された数（{lost[0]:,}）がありません。"
                 "数は、書類ではなく事故の編集で変更してください。"
@@ -294,3 +295,8 @@ def layout_of(statement: Statement) -> SheetLayout:
 def _draft_layout(kind: str, day: date) -> SheetLayout:
     draft = Statement(kind=kind, paper_day=day)
     return sheets.layout_for(sheets.get(code_of(draft)), draft, today=day)
+
+
+def _numbers_in(text: str) -> set[int]:
+    """In whatever width and with or without the commas of thousands."""
+    return {int(found.replace(",", "")) for found in re.findall(r"[0-9][0-9,]*", unicodedata.normalize("NFKC", text))}

@@ -18,7 +18,7 @@ from django.views.decorators.http import require_GET
 from incidents.account.standing import AccountNotReady
 from incidents.account.versions import OUTWARD_KINDS
 from incidents.cases.step_parts import paper_url
-from incidents.cases.views.answering import IncidentFormView, find_incident
+from incidents.cases.views.answering import IncidentFormView
 from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, StatementKind, StatementStatus
 from incidents.outward import drafts
 from incidents.outward.views import WritePaperView
@@ -35,12 +35,11 @@ from incidents.statements.checks import (
     sections_to_edit,
     undecided_heads,
 )
-from incidents.statements.comparison import compare
 from incidents.statements.completion import complete_statement, rewrite_statement, unlisted_measures
 from incidents.statements.editors import DraftEditor, StatementView, find_statement
 from incidents.statements.forms import CompleteStatementForm, DraftStatementForm, StatementForm
 from incidents.statements.issue_form import IssueForm
-from incidents.statements.joint_releases import incidents_of, readable
+from incidents.statements.joint_releases import incidents_of
 from incidents.statements.left_report_form import LeftReportForm
 from incidents.statements.paper_kind import CANCELLED, STATEMENTS
 from incidents.statements.report_previews import completed
@@ -75,12 +74,10 @@ def statements_panel(incident: Incident, rows: list[Statement]) -> dict[str, Any
     """書類: each with its state and what it lacks."""
     prefetch_related_objects(rows, "sections")
     kept = [row for row in rows if not row.is_destroyed]
-    issued = [row for row in kept if row.status == StatementStatus.ISSUED]
     drafts = {row.pk for row in kept if row.status == StatementStatus.DRAFT}
     return {
         "statements": [(row, _lacking(row) if row.pk in drafts else []) for row in rows],
         "statements_mark": CANCELLED if incident.status == IncidentStatus.CANCELLED else "",
-        "may_compare": len(issued) > 1,
     }
 
 
@@ -406,22 +403,3 @@ class DropStatementView(StatementView, ServiceFormView):
     service = services.drop_statement
     heading = "書類の取りやめ"
     submit_label = "取りやめ"
-
-
-@require_GET
-def compare_statements(request: HttpRequest, pk: int) -> HttpResponse:
-    """書類の比較: two that went out, `?one=` and `?other=`; else the first and the last."""
-    incident = find_incident(request, "compare_statements", pk)
-    rows = readable(incident, request.user).filter(status=StatementStatus.ISSUED, is_destroyed=False)
-    issued = list(rows.prefetch_related("sections").order_by("issued_on", "pk"))
-    asked = {str(row.pk): row for row in issued}
-    one = asked.get(request.GET.get("one", ""), issued[0] if issued else None)
-    other = asked.get(request.GET.get("other", ""), issued[-1] if issued else None)
-    context = {
-        "incident": incident,
-        "issued": issued,
-        "one": one,
-        "other": other,
-        "sections": compare(one, other) if one and other else [],
-    }
-    return render(request, "incidents/compare_statements.html", context)

@@ -180,7 +180,6 @@ def test_a_notice_of_an_earlier_release_opens_until_the_disposal_whose_record_sa
     disposal = dispose(*office)
     assert {client.get(notices.page(name, row)).status_code for name in PAGES for row in (old, draft)} == {409}
     assert client.get(reverse("download_file", args=[old.file_id])).status_code == 409
-    assert TRACE not in client.get(reverse("compare_statements", args=[incident.pk])).text
     assert client.get(report.get_absolute_url()).status_code == 200
     record = client.get(reverse("disposal_record", args=[disposal.pk])).text
     assert "本人への通知2件の文面は、データベースと履歴に残る" in record

@@ -215,8 +215,6 @@ def incidents():
         ],
         *[Page(f"{name}_release", "kokai-tanto", [told.incident_id, told.pk]) for name in ("post", "take_down")],
         Page("view_statement", "kansa", [told.incident_id, told.pk]),
-        Page("compare_statements", "kansa", [told.incident_id]),
-        Page("compare_statements", "kokai-tanto", [opened.pk]),
         *_spreads(owed, incident.department),
     ]
 

@@ -167,6 +167,7 @@ def test_an_upper_bound_is_reportable_and_gives_way_to_the_persons_who_are_found
     incident.refresh_from_db()
     assert duties_of(incident, TODAY).notice.groups.owed == 212
     assert "212名分" in printed(incident, StatementKind.FINAL, "act")
+    confirmed(incident, summary="宛名ラベルを重ねて貼った荷物を送付しました。")
     decide_publication(incident, reason="人数が確定したため", lock=incident.lock, **public, **now)
     corrected = client.get(public_page).text
     assert ("212名分" in corrected, "1,450" in corrected) == (True, False)

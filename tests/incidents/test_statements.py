@@ -274,7 +274,7 @@ def test_papers_are_made_while_the_case_is_open():
 def test_pages_ask_the_same_for_many_papers_as_for_few(incident):
     visitor = Visitor(person(Role.OFFICE))
     issued(drafted(incident))
-    pages = [tab_url(incident, "statements"), reverse("compare_statements", args=[incident.pk])]
+    pages = [tab_url(incident, "statements")]
     pages.append(drafted(incident).get_absolute_url())
     issued(drafted(incident))
     end_transaction()

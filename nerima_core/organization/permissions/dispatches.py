@@ -43,7 +43,7 @@ OFFICE_HEAD_READS = frozenset(
         "visit_finding_list", "view_visitfinding",
         "incident_list", "view_incident", "similar_incident_list", "incident_figures", "incident_year",
         "print_incident_year", "export_incident_year", "view_statement", "print_statement", "export_statement",
-        "copy_statement", "compare_statements", "spread_list", "view_spread", "view_spreadanswer",
+        "copy_statement", "spread_list", "view_spread", "view_spreadanswer",
         "annual_report", "annual_report_trends", "annual_report_pictures", "print_annual_report",
         "export_annual_report", "carried_over_list", "view_carriedoveryear", "matter_list", "view_commissionmatter",
         "view_auditpaper", "print_audit_paper", "view_councilletter", "print_council_letter", "export_council_letter",

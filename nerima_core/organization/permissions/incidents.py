@@ -109,7 +109,6 @@ INCIDENTS: dict[str, Rule] = {
     "print_statement": Rule("書類の印刷", _SEE),
     "export_statement": Rule("書類のWord出力", _SEE),
     "copy_statement": Rule("漏えい等報告の転記", _SEE),
-    "compare_statements": Rule("書類の比較", _SEE),
     "edit_statement": Rule("書類の編集", _PAPERS, only=EDITS),
     "complete_statement": Rule("書類の必要事項の入力", _PAPERS, only=EDITS),
     "redraft_section": Rule("書類の項目の再作成", _PAPERS, only=EDITS),

@@ -134,7 +134,7 @@ class AgendaItem(CountedSaves, OfMeeting, TrackedModel):
     closed_ground = models.TextField("非公開の理由", blank=True, validators=[reason_text])
     is_removed = models.BooleanField("取りやめ", default=False)
     lock = models.PositiveIntegerField("保存回数", default=0)
-    # Of the form that added it, so that a double click adds one; null for what no form added.
+    # Null in new rows. It stays because the signed history holds it.
     token = models.UUIDField("送信票", unique=True, null=True, editable=False)
 
     class Meta:

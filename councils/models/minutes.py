@@ -134,7 +134,7 @@ class Utterance(CountedSaves, TrackedModel):
     remark = models.CharField("注記（印刷しない）", max_length=300, blank=True)
     is_removed = models.BooleanField("削除", default=False)
     lock = models.PositiveIntegerField("保存回数", default=0)
-    token = models.UUIDField("送信票", null=True, unique=True, editable=False)  # null: not typed on a page
+    token = models.UUIDField("送信票", null=True, unique=True, editable=False)  # null in new rows
 
     class Meta:
         verbose_name = "発言"

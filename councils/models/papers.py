@@ -45,7 +45,7 @@ class MeetingPaper(CountedSaves, OfMeeting, TrackedModel):
     on_desk = models.BooleanField("机上配布", default=False)
     is_removed = models.BooleanField("取りやめ", default=False)
     lock = models.PositiveIntegerField("保存回数", default=0)
-    # Of the form that added it, so that a double click adds one; null for what no form added.
+    # Null in new rows. It stays because the signed history holds it.
     token = models.UUIDField("送信票", unique=True, null=True, editable=False)
     source_note = models.CharField("備考", max_length=300, blank=True)
 

@@ -53,9 +53,10 @@ def typed_in(sent: Sent) -> list[tuple[str, str, str]]:
     found = {}  # two forms of a page may share a field
     for label, columns in _labels(sent):
         rows = zip_longest(*map(sent.getlist, columns), fillvalue="")
-        name, is_table = next(iter(columns)), any(columns.values())
+        is_table = any(columns.values())
         lines = [row_text(zip(columns.values(), row, strict=True)) if is_table else row[0] for row in rows]
         if text := "\n".join(lines).strip():
+            name = next(iter(columns))
             found[name] = (name, label, text)
     return list(found.values())
 

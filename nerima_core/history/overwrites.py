@@ -87,7 +87,7 @@ def _is_replaced(column: Field[Any, Any], shown: Model | None, stored: Model, sa
     before = getattr(shown, column.attname) if shown else column.get_default()
     present = getattr(stored, column.attname)
     ours = getattr(saved, column.attname)
-    if all(isinstance(one, dict) for one in (before, present, ours)):  # cells share it: choices, custom fields
+    if all(isinstance(value, dict) for value in (before, present, ours)):  # cells share it: choices, custom fields
         return any(_is_lost(before.get(key), present.get(key), ours.get(key)) for key in {*before, *present})
     return _is_lost(before, present, ours)
 

@@ -272,7 +272,7 @@ class FormStep(ServiceStep, FormMixin):
         """
         if self.has_own_lock() or not isinstance(form, BaseForm):
             return lambda row, name: False
-        typed = {name.partition("-")[0] for name in form.fields}
+        typed = {name.partition("-")[0] for name in form.fields if not _is_version_field(name)}
         rule = RULES.get(self.url_name)
         only_saves = rule is not None and effect_of(self.url_name, rule) is Effect.SAVE
         is_edit = bool(form.initial) or (rule is not None and rule.only is EDITS)

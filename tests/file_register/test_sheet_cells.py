@@ -16,6 +16,7 @@ from registry.file_register.interview.cells import AnswerSheet, placed_comments
 from registry.file_register.interview.steps import QUESTIONS, kind_of, tab_of, url_for
 from registry.file_register.kinds import EXCLUSIONS
 from registry.file_register.models import PersonalFileVersion
+from tests.ending import end_transaction
 from tests.file_register.factories import file_draft, registered_file
 from tests.file_register.test_interview import (
     CATEGORIES,
@@ -248,7 +249,10 @@ def test_a_further_cell_of_a_change_reaches_the_activity_unless_that_is_unticked
 
 @DRAFTS
 def test_a_cell_that_somebody_else_has_saved_shows_both_answers(clerk, department, make):
-    page = clerk.get(url_for("edit_cell_of", make(department), "items"))
+    url = url_for("edit_cell_of", make(department), "items")
+    end_transaction()
+    page = clerk.get(url)
     send(clerk, page, items="氏名", **CATEGORIES)
+    end_transaction()
     refused = send(clerk, page, items="住所", **CATEGORIES)
     assert [(row.before, row.after) for row in refused.context["differences"]] == [("氏名", "住所")]

@@ -56,6 +56,7 @@ def pages():
     def changed(name, **more):
         return {name: "見本", **more}, {name: "別の見本"}
 
+    report = {"kind": "leak-report-prompt", "law": "act", "is_voluntary": ["on"]}
     clerk, office = person(Role.CLERK, department), person(Role.OFFICE)
     return [
         (clerk, url("create_activity"), Activity, *changed("name")),
@@ -80,7 +81,7 @@ def pages():
         ),
         (office, url("record_matter"), CommissionMatter, *changed("subject")),
         (office, url("open_spread", incident), Spread, *changed("title", names="第一小学校", due_on=later)),
-        (office, url("draft_statement", incident), Statement, {"kind": "press-release"}, {"kind": "incident-report"}),
+        (office, url("draft_statement", incident), Statement, report, {"paper_day": str(today - timedelta(days=1))}),
         (person(Role.SECRETARIAT), url("create_meeting"), Meeting, *changed("place", term=str(term.pk))),
     ]
 
@@ -162,7 +163,7 @@ def test_the_draft_of_another_department_is_not_asked_about(clerk):
 
 @pytest.mark.django_db(transaction=True)
 def test_the_note_of_a_new_row_is_saved_with_it_or_not_at_all(clerk):
-    served = form_at(clerk, reverse("create_partner"))
+    served = form_at(clerk, reverse("create_proposal"))
 
     def break_down(execute, sql, params, many, context):
         if sql.startswith(f'INSERT INTO "{SharedNote._meta.db_table}"') and failing in str(params):
@@ -171,13 +172,13 @@ def test_the_note_of_a_new_row_is_saved_with_it_or_not_at_all(clerk):
 
     with connection.execute_wrapper(break_down):
         failing = "created:"
-        with pytest.raises(AssertionError, match="create_partner"):  # the server's error
-            served.send({"name": "見本"})
-        assert not Partner.objects.exists()
+        with pytest.raises(AssertionError, match="create_proposal"):  # the server's error
+            served.send({"title": "見本"})
+        assert not Proposal.objects.exists()
         failing = "press:"
-        assert is_taken(served.send({"name": "見本"}))
-    assert ASKED in served.send({"name": "見本"}).text
-    assert Partner.objects.count() == 1
+        assert is_taken(served.send({"title": "見本"}))
+    assert ASKED in served.send({"title": "見本"}).text
+    assert Proposal.objects.count() == 1
 
 
 def pressed_at_once(served, typed):

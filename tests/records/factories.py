@@ -104,7 +104,7 @@ _serial = itertools.count()
 
 
 def token() -> uuid.UUID:
-    """A submission token not used before in this run."""
+    """A token not used before in this run."""
     return uuid.UUID(int=next(_serial) + (8 << 96))
 
 

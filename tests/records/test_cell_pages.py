@@ -8,6 +8,7 @@ from registry.records.filings.links import question_url
 from registry.records.models import LinkageVersion
 from registry.records.proposals.services import drafting, steps
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
+from tests.ending import end_transaction
 from tests.organization.factories import person
 from tests.records.cells import send_cell
 from tests.records.factories import LINKAGE_VALUES, draft, the_record
@@ -78,16 +79,22 @@ def test_a_stale_edit_shows_ticked_boxes_in_the_words_of_the_form(client):
     use = the_record(draft(OUT_OF_PURPOSE))
     clerk = person(Role.CLERK, use.proposal.department)
     client.force_login(clerk)
+    end_transaction()
+    opened = client.tokens_for(question_url(use))
     drafting.edit_record(use, values={"kinds": ["health"]}, lock=use.lock, actor=clerk)
     typed = {"kinds": use.kinds, "sensitive_data": "no", "number_data": "none", "lock": use.lock}
-    answer = send_cell(client, use, "kinds", **typed)
+    end_transaction()
+    answer = send_cell(client, use, "kinds", **typed, **opened)
     shown = {(conflict.after, conflict.before) for conflict in answer.context["differences"]}
     assert ("戸籍等事項", "心身健康") in shown
 
 
 def test_a_stale_edit_shows_both_versions_and_loses_neither(client, clerk, record):
+    end_transaction()
+    opened = client.tokens_for(question_url(record))
     drafting.edit_record(record, values={"purpose": "先に保存した目的"}, lock=1, actor=clerk)
-    answer = send_cell(client, record, "purpose", purpose="あとから打った目的", lock=1)
+    end_transaction()
+    answer = send_cell(client, record, "purpose", purpose="あとから打った目的", lock=1, **opened)
     assert answer.status_code == 422
     assert "先に保存した目的" in answer.text
     assert "あとから打った目的" in answer.text

@@ -103,7 +103,7 @@ def test_a_cell_that_ones_own_other_tab_has_saved_shows_both_texts_and_blames_no
 @pytest.mark.django_db
 def test_two_choices_of_one_column_merge_and_two_answers_to_one_choice_conflict():
     record, _ = record_cells()
-    one, other = [question for question in all_questions(record) if question.key in ("logs", "erasure")]
+    one, other = [question for question in all_questions(record) if question.key in ("method", "logs")]
     first, second, third = (form_at(clerk(), question_url(record, question=it.key)) for it in (one, other, one))
     answers = {one: list(one.choices)[:1], other: list(other.choices)[:1]}
     assert is_taken(first.send({one.key: answers[one]}))

@@ -76,7 +76,7 @@ def activity_in(status: str, department: Department | None = None, **values: Any
 
 
 def token() -> uuid.UUID:
-    """A submission token not used before in this run."""
+    """A token not used before in this run."""
     return uuid.UUID(int=next(_serial) + (7 << 96))
 
 

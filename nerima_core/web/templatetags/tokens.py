@@ -29,5 +29,5 @@ def csrf_token(context: Context, url: str = "") -> str:
 
 
 def inline_route(context: Context) -> Route | None:
-    """Of a form inside another page (dispatches.desk)."""
+    """Return the route of a form that stands inside another page (dispatches.desk)."""
     return context.get("route") if context.get("inline") else None

@@ -25,7 +25,7 @@ _TOKENS = UUID("8a1f5c52-6b0e-4d0b-9c57-2e4f7d3a9b61")
 
 
 def token(*parts: object) -> UUID:
-    """The same submission token in every loading."""
+    """The same token in every loading."""
     return uuid5(_TOKENS, "/".join(map(str, parts)))
 
 

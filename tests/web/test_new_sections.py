@@ -41,8 +41,8 @@ def test_every_form_with_a_department_offers_it_but_not_to_who_keeps_no_chart(cl
 
 
 def test_it_is_added_with_the_step_and_once(client, officer):
-    for _ in range(2):
-        assert send(client, new_department="住民課").status_code == 303
+    for title in ("委託", "別の委託"):
+        assert send(client, title=title, new_department="住民課").status_code == 303
     added = Department.objects.get(name="住民課")
     assert [one.department for one in Proposal.objects.all()] == [added, added]
     assert (added.head_title, added.parent.name) == ("住民課長", "町長")

@@ -37,7 +37,7 @@ class Activities(Register):
     correct_abolition, undo_abolition = "correct_activity_abolition", "undo_activity_abolition"
     withdraw, undo_withdrawal = "withdraw_activity", "undo_activity_withdrawal"
 
-    def required(self, day: date | None = None) -> Sequence[str]:
+    def required(self) -> Sequence[str]:
         return services.REQUIRED_TO_SUBMIT
 
     def enact(self, version: Any, **arguments: Any) -> Any:

@@ -45,7 +45,7 @@ def _load_file(item: Mapping[str, Any], department: Department, used: list[Activ
         actor=SYSTEM,
         source_note=f"{SAMPLE}：名称を含むすべての項目。{item['note']}",
     )
-    version = services.submit_personal_file(version, actor=SYSTEM, on=starts)
+    version = services.submit_personal_file(version, actor=SYSTEM)
     version = services.register_personal_file(version, on=starts, actor=SYSTEM)
     _count_and_publish(version, item)
 

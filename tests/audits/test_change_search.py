@@ -78,7 +78,7 @@ def test_a_step_of_a_proposal_is_one_row_however_many_saves_it_takes(auditor):
     office = person(Role.OFFICE)
     with in_request():
         steps.request_approval(proposal, actor=person(Role.CLERK, proposal.department))
-    steps.approve_proposal(proposal, actor=SYSTEM)
+    steps.approve_proposal(proposal, actor=SYSTEM, on=timezone.localdate())
     with in_request():
         routes = dict.fromkeys(proposal.records(), Route.NOTIFICATION)
         settling.accept_proposal(proposal, actor=office, routes=routes)

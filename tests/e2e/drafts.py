@@ -87,7 +87,7 @@ def outsourcing_change():
     """A draft of 税務課 that changes its outsourcing once more."""
     record = OutsourcingVersion.objects.get(proposal__papers__layout_code="paper-outsourcing-change")
     clerk, title = person("zeimu-tanto"), record.proposal.title
-    return amending.revise_record(record, title=title, reason="業務の追加", actor=clerk)
+    return amending.revise_record(record, title=title, reason="業務の追加", actor=clerk, starts_on=None)
 
 
 def paper_of_a_change():
@@ -100,7 +100,7 @@ def paper_of_a_change():
 def send_to_the_office(record, section="shuno"):
     """Carry a filled draft past its head; `section` is how the section's accounts begin."""
     steps.request_approval(record.proposal, actor=person(f"{section}-tanto"))
-    steps.approve_proposal(record.proposal, actor=person(f"{section}-kacho"))
+    steps.approve_proposal(record.proposal, actor=person(f"{section}-kacho"), on=timezone.localdate())
 
 
 def filled_use():

@@ -75,7 +75,7 @@ def test_the_page_of_registration_has_the_reason_the_approval_and_the_words(offi
 def test_so_has_the_page_of_acceptance(office):
     proposal = made.change_of(made.the_record(made.decided(OUTSOURCING)), items=NEW, continues_from="令和6年4月1日")
     clerk, head = (person(role, proposal.department) for role in (Role.CLERK, Role.HEAD))
-    steps.approve_proposal(steps.request_approval(proposal, actor=clerk), actor=head)
+    steps.approve_proposal(steps.request_approval(proposal, actor=clerk), actor=head, on=timezone.localdate())
     said = facts(read(office, reverse("accept_proposal", args=[proposal.pk])))
     assert (said["変更の理由"], str(clerk) in said["提出者"]) == ("相手方の変更", True)
     assert str(head) in said["課長の承認"]

@@ -1,21 +1,29 @@
 """個人情報ファイルの提出: complete by the rules of the day, then out of the department's hands."""
 
 from datetime import date
+from unittest.mock import patch
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from registry.file_register.services import FileIncomplete, return_personal_file, submit_personal_file
 from tests.file_register.factories import file_draft, submitted_file
 from tests.organization.factories import DepartmentFactory, person
+from tests.reverses.running import clock
 from tests.wards import shared
 from tests.writes import refused, rolled_back
 
 pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 ACT, ORDINANCE = date(2023, 4, 1), date(2023, 3, 31)
 _rows, department = shared(DepartmentFactory)
+
+
+def submit_on(day, version):
+    with patch.object(timezone, "now", clock(day)):
+        return submit_personal_file(version, actor=SYSTEM)
 
 
 def test_hands_the_draft_to_the_office_and_clears_the_reason_of_an_earlier_return(department):
@@ -30,7 +38,7 @@ def test_needs_the_four_items_of_the_ordinance_on_every_day(name, department):
     for day in [ACT, ORDINANCE]:
         with rolled_back(day):
             with refused(FileIncomplete) as caught:
-                submit_personal_file(version, actor=SYSTEM, on=day)
+                submit_on(day, version)
             assert str(version._meta.get_field(name).verbose_name) in str(caught.value)
 
 
@@ -42,8 +50,8 @@ def test_needs_the_four_items_of_the_ordinance_on_every_day(name, department):
 def test_needs_the_items_of_the_law_since_the_law_only(name, empty, department):
     version = file_draft(department, **{name: empty})
     with refused(FileIncomplete):
-        submit_personal_file(version, actor=SYSTEM, on=ACT)
-    assert submit_personal_file(version, actor=SYSTEM, on=ORDINANCE).status == "submitted"
+        submit_on(ACT, version)
+    assert submit_on(ORDINANCE, version).status == "submitted"
 
 
 def test_page_of_an_incomplete_draft_says_what_is_missing(department, sign_in):

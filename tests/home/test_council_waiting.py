@@ -93,6 +93,6 @@ def test_a_submitted_file_has_the_days_left_until_the_papers_of_the_next_meeting
     for held_in, due_in, expected in ((3, -1, None), (12, 5, 5)):
         meeting_of(term, today + timedelta(days=held_in), papers_due_on=today + timedelta(days=due_in))
         assert days_left(groups(office, only="to_accept")[0].rows[0]) == expected
-    notification = approve_proposal(awaiting_head(), actor=SYSTEM)
+    notification = approve_proposal(awaiting_head(), actor=SYSTEM, on=timezone.localdate())
     rows = {row.url: row for row in groups(office, only="to_accept")[0].rows}
     assert "会議資料" not in rows[notification.get_absolute_url()].detail

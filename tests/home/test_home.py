@@ -247,7 +247,7 @@ def test_a_write_to_a_proposal_renews_only_the_tasks_that_read_proposals(client,
     proposal = files.draft(department=department)
     end_transaction()
     client.get(reverse("home"))
-    steps.approve_proposal(steps.request_approval(proposal, actor=SYSTEM), actor=SYSTEM)
+    steps.approve_proposal(steps.request_approval(proposal, actor=SYSTEM), actor=SYSTEM, on=timezone.localdate())
     end_transaction()
     with CaptureQueriesContext(connection) as statements:
         assert [task.title for task in listed(client.get(reverse("home")))["to_accept"]] == [proposal.title]

@@ -192,7 +192,7 @@ def test_a_clerks_home_sends_little_sql_after_each_step_of_a_filing(ward: BenchW
     sizes = []
     for step in (
         partial(steps.request_approval, actor=ward.clerk),
-        partial(steps.approve_proposal, actor=_one_of(Role.HEAD, ward)),
+        partial(steps.approve_proposal, actor=_one_of(Role.HEAD, ward), on=timezone.localdate()),
         partial(steps.return_proposal, reason="目的を具体的に", actor=ward.office),
     ):
         proposal = step(proposal)
@@ -204,7 +204,7 @@ def test_a_clerks_home_sends_little_sql_after_each_step_of_a_filing(ward: BenchW
 def _submit(ward: BenchWard) -> Proposal:
     head = _one_of(Role.HEAD, ward)
     proposal = steps.request_approval(ward.draft.proposal, actor=ward.clerk)
-    return steps.approve_proposal(proposal, actor=head)
+    return steps.approve_proposal(proposal, actor=head, on=timezone.localdate())
 
 
 def test_a_file_asks_as_much_for_six_sheets_as_for_two(ward: BenchWard) -> None:

@@ -61,7 +61,7 @@ def test_a_proposal_is_submitted_with_a_decision_on_paper_and_what_was_typed(cli
     proposal = written_by(officer, section("住民課"))
     url, typed = reverse("submit_proposal", args=[proposal.pk]), {"late_reason": "見本の理由"}
     with refused(PaperApprovalMissing):
-        submit_proposal(proposal, actor=officer)
+        submit_proposal(proposal, actor=officer, on=timezone.localdate())
     assert client.post(url, typed).context["fields"] == list(typed.items())
     assert "本日までの日" in client.post(url, typed | on_paper(days=1)).text
     early = client.post(url, typed | on_paper(days=-31))
@@ -84,7 +84,10 @@ def test_a_proposal_that_waits_for_a_head_is_approved_with_a_decision_on_paper(c
 def test_a_real_head_is_not_asked(officer):
     head = person(Role.HEAD, department := section("住民課"))
     assert (
-        SKIPPED not in submit_proposal(written_by(head, department), actor=head).history.latest().history_change_reason
+        SKIPPED
+        not in submit_proposal(written_by(head, department), actor=head, on=timezone.localdate())
+        .history.latest()
+        .history_change_reason
     )
 
 

@@ -147,7 +147,7 @@ def test_each_charge_holds_in_its_own_department_only():
     user = two_charges((Role.CLERK, clerks.department), (Role.HEAD, heads.department))
     assert list(rules.permitted(Proposal.objects.all(), user, "approve_proposal")) == [heads]
     with pytest.raises(rules.NotPermitted):
-        steps.approve_proposal(clerks, actor=user)
+        steps.approve_proposal(clerks, actor=user, on=timezone.localdate())
 
 
 def test_what_a_head_may_do_in_more_states_than_a_clerk_stays_in_the_heads_department():
@@ -186,7 +186,7 @@ def test_the_trail_names_the_charge_that_was_used(roles):
     proposal = awaiting_head(department=DepartmentFactory(name="収納課"))
     other = DepartmentFactory(name="税務課")
     user = two_charges((roles[0], other), (roles[1], proposal.department))
-    steps.approve_proposal(proposal, actor=user)
+    steps.approve_proposal(proposal, actor=user, on=timezone.localdate())
     row = proposal.history.latest()
     assert (row.actor_department, row.actor_role) == ("区民部 収納課", "所管課 課長")
 

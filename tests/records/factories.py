@@ -240,7 +240,7 @@ def carry_on(proposal: Proposal, status: Status) -> Proposal:
 def change_of(record: RecordVersion, **values: Any) -> Proposal:
     """A 変更 of a record in force, as a draft of its own with complete values."""
     clerk = person(Role.CLERK, record.proposal.department)
-    proposal = amending.revise_record(record, title="変更の案件", reason="相手方の変更", actor=clerk)
+    proposal = amending.revise_record(record, title="変更の案件", reason="相手方の変更", actor=clerk, starts_on=None)
     (version,) = proposal.records()
     drafting.edit_record(version, values=values, lock=version.lock, actor=SYSTEM)
     return proposal

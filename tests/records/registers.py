@@ -53,7 +53,7 @@ class Record:
             self.draft = records.the_record(change)
         proposal = steps.request_approval(self.draft.proposal, actor=SYSTEM)
         if not to_head:
-            steps.approve_proposal(proposal, actor=SYSTEM)
+            steps.approve_proposal(proposal, actor=SYSTEM, on=timezone.localdate())
 
     def url(self, step):
         routes = {"check": "request_approval", "approve": "approve_proposal", "accept": "accept_proposal"}

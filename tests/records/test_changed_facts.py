@@ -308,7 +308,7 @@ def test_a_sheet_in_force_stays_as_it_was_and_keeps_its_task_until_it_is_changed
 
 
 def accept(ward, proposal):
-    steps.approve_proposal(steps.request_approval(proposal, actor=ward.clerk), actor=ward.head)
+    steps.approve_proposal(steps.request_approval(proposal, actor=ward.clerk), actor=ward.head, on=timezone.localdate())
     settling.accept_proposal(proposal, routes={made.the_record(proposal): Route.NOTIFICATION}, actor=ward.office)
 
 
@@ -319,7 +319,7 @@ def test_a_proposal_is_neither_approved_nor_accepted_while_a_sheet_differs(ward,
     with refused(MisfitChanged, "対応不要にはできません"):
         dismiss_as_shown(sheet, rule="facts-outsourcing", reason=WHY, actor=ward.clerk)
     with refused(FactsChanged, "委託先の住所"):
-        steps.approve_proposal(proposal, actor=ward.head)
+        steps.approve_proposal(proposal, actor=ward.head, on=timezone.localdate())
     client.force_login(ward.head)
     for url in (proposal.get_absolute_url(), reverse("approve_proposal", args=[proposal.pk])):
         page = client.get(url).text
@@ -327,7 +327,7 @@ def test_a_proposal_is_neither_approved_nor_accepted_while_a_sheet_differs(ward,
     refresh_record(sheet, actor=ward.clerk)
     transfer(ward)
     assert printed(sheet) == (ward.other.full_name, "見本の担当課長")
-    steps.approve_proposal(proposal, actor=ward.head)
+    steps.approve_proposal(proposal, actor=ward.head, on=timezone.localdate())
     client.force_login(ward.office)
     url = reverse("accept_proposal", args=[proposal.pk])
     form = boxes(client, url) | version(client, url)
@@ -340,7 +340,9 @@ def test_a_proposal_is_neither_approved_nor_accepted_while_a_sheet_differs(ward,
 
 def test_no_packet_is_made_from_a_sheet_that_differs(ward, client):
     sheet = renew(ward, "change")
-    proposal = steps.approve_proposal(steps.request_approval(sheet.proposal, actor=ward.clerk), actor=ward.head)
+    proposal = steps.approve_proposal(
+        steps.request_approval(sheet.proposal, actor=ward.clerk), actor=ward.head, on=timezone.localdate()
+    )
     proposal = settling.accept_proposal(proposal, routes={fresh(sheet): Route.REPORT}, actor=ward.office)
     meeting = meeting_of(TermFactory(), held_on=TODAY + timedelta(days=9))
     put_on_agenda(meeting, proposal, kind=BlockKind.REPORT, actor=SYSTEM)

@@ -2,6 +2,7 @@
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization import rules
@@ -178,7 +179,7 @@ def test_the_pages_ask_as_much_for_many_comments_as_for_one():
 
     def asked(fields):
         steps.request_approval(file, actor=SYSTEM)
-        steps.approve_proposal(file, actor=SYSTEM)
+        steps.approve_proposal(file, actor=SYSTEM, on=timezone.localdate())
         for part in Proposal.objects.get().records():
             for place in places_of(part)[:fields]:
                 comment(file, office, WORDS, place.name, part)

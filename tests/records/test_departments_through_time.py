@@ -52,7 +52,7 @@ def test_the_printed_name_stays_and_the_clerk_of_today_sees_and_continues_the_ol
     clerk = person(Role.CLERK, collection)
     assert collection.full_name == "区民部 収納課"
     assert rules.may_on(clerk, "view_proposal", old.proposal)
-    proposal = amending.revise_record(old, title="変更", reason="相手方の変更", actor=clerk)
+    proposal = amending.revise_record(old, title="変更", reason="相手方の変更", actor=clerk, starts_on=None)
     change = the_record(proposal)
     assert (proposal.department, change.department_name) == (collection, "区民部 収納課")
     old.refresh_from_db()
@@ -66,7 +66,7 @@ def test_open_files_go_on_where_they_stand(tax):
     proposal = draft(department=tax)
     collection = renamed(tax)
     steps.request_approval(proposal, actor=person(Role.CLERK, collection))
-    proposal = steps.approve_proposal(proposal, actor=person(Role.HEAD, collection))
+    proposal = steps.approve_proposal(proposal, actor=person(Role.HEAD, collection), on=timezone.localdate())
     assert (proposal.status, proposal.department) == ("submitted", tax)
 
 
@@ -82,7 +82,7 @@ def test_after_a_split_a_change_is_filed_by_the_department_of_who_files_it(tax):
     parts = [NewDepartment(name, tax.parent) for name in ("収納課", "納税課")]
     _, second = reorganize([tax], parts, on=ON, actor=SYSTEM, reason=REASON)
     clerk = person(Role.CLERK, second)
-    proposal = amending.revise_record(old, title="変更", reason="変更", actor=clerk)
+    proposal = amending.revise_record(old, title="変更", reason="変更", actor=clerk, starts_on=None)
     assert proposal.department == second
 
 
@@ -123,14 +123,14 @@ def test_the_draft_of_who_left_is_the_successors_to_submit_and_says_who_wrote_it
     page = Client()
     page.force_login(coming)
     assert "引き継ぐ案件" in page.get(reverse("home")).content.decode()
-    sent = steps.submit_proposal(proposal, actor=coming)
+    sent = steps.submit_proposal(proposal, actor=coming, on=timezone.localdate())
     assert (sent.status, sent.written_by) == ("submitted", leaving)
 
 
 def test_a_head_who_took_nothing_over_does_not_submit_anothers_draft(tax):
     proposal = drafting.create_proposal(title="別の人の案件", department=tax, actor=person(Role.HEAD, tax))
     with pytest.raises(WrittenByAnother):
-        steps.submit_proposal(proposal, actor=person(Role.HEAD, tax))
+        steps.submit_proposal(proposal, actor=person(Role.HEAD, tax), on=timezone.localdate())
 
 
 def test_what_was_typed_and_not_saved_is_found_by_the_successor_and_gone_with_the_save(tax):

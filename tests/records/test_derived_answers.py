@@ -112,7 +112,7 @@ def missing(day=None):
 def test_a_sheet_that_is_left_out_is_named_to_the_office(client):
     proposal, _ = calling()
     answer_check(proposal, rule="F13", reason="別に提出するため", lock=0, actor=person(Role.CLERK, proposal.department))
-    steps.approve_proposal(steps.request_approval(proposal, actor=SYSTEM), actor=SYSTEM)
+    steps.approve_proposal(steps.request_approval(proposal, actor=SYSTEM), actor=SYSTEM, on=timezone.localdate())
     client.force_login(person(Role.OFFICE))
     page = client.get(reverse("accept_proposal", args=[proposal.pk]))
     note = html.fromstring(page.text).get_element_by_id("left-out")

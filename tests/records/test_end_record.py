@@ -177,7 +177,7 @@ def test_only_what_is_in_force_ends_and_only_once(running):
     with refused(Ended):
         end(record, clerk)
     with refused(Ended):
-        amending.revise_record(record, title="変更", reason=REASON, actor=clerk)
+        amending.revise_record(record, title="変更", reason=REASON, actor=clerk, starts_on=None)
 
 
 def test_what_is_not_yet_in_force_cannot_end():

@@ -310,7 +310,9 @@ def attempts(proposal, record, actor):
         "reopen_proposal": lambda: steps.reopen_proposal(proposal, reason=REASON, actor=actor),
         "undo_withdrawal": lambda: undoing.undo_withdrawal(proposal, reason=REASON, actor=actor),
         "withdraw_proposal": lambda: steps.withdraw_proposal(proposal, reason=REASON, actor=actor),
-        "revise_record": lambda: amending.revise_record(record, title="変更", reason=REASON, actor=actor),
+        "revise_record": lambda: amending.revise_record(
+            record, title="変更", reason=REASON, actor=actor, starts_on=None
+        ),
         "end_record": lambda: record_ends.end_record(
             record,
             title="終了",

@@ -4,6 +4,7 @@ from datetime import date
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Assignment, Role
@@ -123,7 +124,12 @@ def test_an_approval_by_who_asked_for_it_is_marked_until_another_person_approves
     client.force_login(clerk)
     proposal.refresh_from_db()
     take(client, "request_approval", proposal)
-    assert self_approver_of(steps.approve_proposal(proposal, actor=person(Role.HEAD, proposal.department))) == ""
+    assert (
+        self_approver_of(
+            steps.approve_proposal(proposal, actor=person(Role.HEAD, proposal.department), on=timezone.localdate())
+        )
+        == ""
+    )
     assert self_approver_of(made.submitted()) == ""
     client.force_login(person(Role.AUDITOR))
     end_transaction()

@@ -2,6 +2,7 @@
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 from nerima_core.history.errors import DomainError
 from nerima_core.notices.models import Notice
@@ -212,7 +213,7 @@ def test_the_pages_lead_from_the_question_to_its_end(signed_in, layouts):
     proposal = draft(LINKAGE)
     paper = paper_draft(proposal)
     proposal = steps.request_approval(proposal, actor=person(Role.CLERK, proposal.department))
-    proposal = steps.approve_proposal(proposal, actor=person(Role.HEAD, proposal.department))
+    proposal = steps.approve_proposal(proposal, actor=person(Role.HEAD, proposal.department), on=timezone.localdate())
     office, clerk = signed_in(person(Role.OFFICE)), signed_in(person(Role.CLERK, proposal.department))
     address = reverse("ask_inquiry", args=[proposal.pk])
     assert address in office.get(reverse("view_proposal", args=[proposal.pk])).text

@@ -4,6 +4,7 @@ import copy
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 from lxml import html
 
 from nerima_core.history.writing import SYSTEM
@@ -100,7 +101,7 @@ def test_no_page_shows_an_unconfirmed_answer_as_passed(client):
     pages = [client.get(url), client.get(reverse("proposal_checks", args=[proposal.pk]))]
     assert all(f'href="{question_url(record, question="outage")}">停止時の対応' in one.text for one in pages)
     assert ("1件 未確認" in pages[1].text, "指摘事項はありません" in pages[1].text) == (True, False)
-    steps.approve_proposal(steps.request_approval(proposal, actor=SYSTEM), actor=SYSTEM)
+    steps.approve_proposal(steps.request_approval(proposal, actor=SYSTEM), actor=SYSTEM, on=timezone.localdate())
     client.force_login(person(Role.OFFICE))
     for page in [pages[0], client.get(reverse("accept_proposal", args=[proposal.pk]))]:
         assert ("未確認 1件" in page.text, "指摘なし" in page.text) == (True, False)

@@ -53,7 +53,9 @@ def change(record, key, day=SOON, **typed):
 
 
 def accept(proposal):
-    proposal = steps.approve_proposal(steps.request_approval(proposal, actor=SYSTEM), actor=SYSTEM)
+    proposal = steps.approve_proposal(
+        steps.request_approval(proposal, actor=SYSTEM), actor=SYSTEM, on=timezone.localdate()
+    )
     for use in proposal.outofpurposeuseversions.all():
         steps.confirm_provision(use, actor=SYSTEM)
     settling.accept_proposal(proposal, actor=SYSTEM, routes=dict.fromkeys(proposal.records(), Route.NOTIFICATION))
@@ -99,7 +101,7 @@ def test_one_cell_alone_is_marked_for_everybody(code, is_older_layout):
     if is_older_layout and kind.has_grounds:
         return  # the ordinance's grounds have to be replaced before it is handed on
     office = person(Role.OFFICE)
-    steps.approve_proposal(steps.request_approval(draft.proposal, actor=SYSTEM), actor=SYSTEM)
+    steps.approve_proposal(steps.request_approval(draft.proposal, actor=SYSTEM), actor=SYSTEM, on=timezone.localdate())
     assert marked_cells(Visitor(office).open(reverse("accept_proposal", args=[draft.proposal_id]))) == {"responsible"}
     assert {key for key, _ in margin_credits(draft, office) - margin_credits(record, office)} - OWN_DAY == {
         "responsible"

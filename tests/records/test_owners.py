@@ -155,7 +155,7 @@ def test_an_undone_transfer_gives_back_what_was_revived_or_given_up_meanwhile(wa
     lasting = the_record(made.migrated(department=ward.old, business=ward.business, partner_name="別の相手方"))
     transfer = move(ward)
     undoing.undo_acceptance(ward.end, reason=REASON, actor=ward.office)
-    change = amending.revise_record(lasting, title="変更", reason=REASON, actor=ward.taker)
+    change = amending.revise_record(lasting, title="変更", reason=REASON, actor=ward.taker, starts_on=None)
     steps.withdraw_proposal(change, reason=REASON, actor=ward.taker)
     undo_activity_transfer(transfer, **WHY)
     assert {owner(ward.ended), fresh(ward.end).owner, fresh(change).owner} == {ward.old}

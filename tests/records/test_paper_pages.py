@@ -7,6 +7,7 @@ from urllib.parse import unquote
 import pytest
 from cryptography.fernet import Fernet
 from django.urls import reverse
+from django.utils import timezone
 from lxml import html
 
 from disclosures.cases.services.erasing import erase_request
@@ -201,6 +202,7 @@ def test_the_office_reads_a_submitted_paper_and_does_not_write_it(client, paper)
     steps.approve_proposal(
         steps.request_approval(paper.proposal, actor=person(Role.CLERK, paper.proposal.department)),
         actor=person(Role.HEAD, paper.proposal.department),
+        on=timezone.localdate(),
     )
     client.force_login(person(Role.OFFICE))
     assert client.get(address("view_paper", paper)).status_code == 200

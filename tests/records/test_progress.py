@@ -4,6 +4,7 @@ import re
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
@@ -43,7 +44,7 @@ def test_each_role_has_the_primary_button_in_its_turn():
     assert buttons() == ["承認依頼", None, None]
     steps.request_approval(proposal, actor=SYSTEM)
     assert buttons() == [None, "承認", None]
-    steps.approve_proposal(proposal, actor=SYSTEM)
+    steps.approve_proposal(proposal, actor=SYSTEM, on=timezone.localdate())
     assert buttons() == [None, None, None]
     assert "btn-p" not in people[2].get(reverse("accept_proposal", args=[proposal.pk])).text
     assert next_step(signed_in(person(Role.CLERK, provider_of(proposal))), proposal) == "確認"

@@ -2,6 +2,7 @@
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
@@ -209,7 +210,7 @@ def test_a_file_of_many_sheets_tells_of_each_what_its_card_would(client):
     for number in range(10):
         add_sheet(proposal, LINKAGE, activity_number="0101-01", partner_name=f"{number}銀行")
     steps.request_approval(proposal, actor=SYSTEM)
-    steps.approve_proposal(proposal, actor=SYSTEM)
+    steps.approve_proposal(proposal, actor=SYSTEM, on=timezone.localdate())
     use, provider = proposal.outofpurposeuseversions.get(), person(Role.HEAD, provider_of(proposal))
     steps.object_to_provision(use, reason="対象者が広すぎます。", actor=provider)
     text = page(client, person(Role.OFFICE), "view_proposal", proposal.pk).text

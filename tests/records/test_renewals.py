@@ -132,7 +132,7 @@ def test_the_unchanged_take_effect_together_and_an_undo_restores_the_register(wa
         approve_as_shown(batch, actor=ward.head)
 
     with rolled_back():
-        amending.revise_record(endless, title="変更", reason=WHY, actor=ward.clerk)
+        amending.revise_record(endless, title="変更", reason=WHY, actor=ward.clerk, starts_on=None)
         with refused(undoing.HasSuccessor):
             renewals.undo_renewal(batch, reason=WHY, actor=ward.head)
     with rolled_back():
@@ -170,7 +170,7 @@ def test_one_renewed_contract_is_undone_by_itself_and_can_end_early(ward, client
     assert url in client.get(batch.get_absolute_url()).text
     assert [client.post(url, {"reason": WHY}).status_code for _ in range(2)] == [303, 422]
     assert (due(ward.own), successor(ward.yearly).valid_from) == ([ward.endless], NEXT)
-    change = amending.revise_record(due(ward.own)[0], title="途中の変更", reason=WHY, actor=ward.clerk)
+    change = amending.revise_record(due(ward.own)[0], title="途中の変更", reason=WHY, actor=ward.clerk, starts_on=None)
     assert due(ward.own) == []
     assert successor(ward.endless).proposal.get_absolute_url() in client.get(TABLE).text, change
 
@@ -242,7 +242,7 @@ def test_what_happened_since_the_request_is_shown_and_left_out(client, ward):
     assert ("version", again.context["version"]) in refusal.context["fields"]
     assert [words in again.text for words in ("他の課に移管", "対象外2件")] == [True] * 2
     with rolled_back():
-        amending.revise_record(ward.endless, title="変更", reason=WHY, actor=ward.clerk)
+        amending.revise_record(ward.endless, title="変更", reason=WHY, actor=ward.clerk, starts_on=None)
         with refused(DomainError, "承認できる契約がありません"):
             approve_as_shown(batch, actor=ward.head)
     client.post(approve, {"version": again.context["version"]})
@@ -341,7 +341,7 @@ def test_a_draft_without_a_contract_left_is_a_task_until_it_is_withdrawn(ward, c
     marked(ward.own, ward.clerk)
     assert empty() == []
     for record in due(ward.own):
-        amending.revise_record(record, title="変更", reason="内容の変更", actor=ward.clerk)
+        amending.revise_record(record, title="変更", reason="内容の変更", actor=ward.clerk, starts_on=None)
     (url,) = empty()
     client.force_login(ward.clerk)
     typed = {field.name: field.value() or "対象がないため" for field in client.get(url).context["form"]}

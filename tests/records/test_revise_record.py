@@ -33,7 +33,7 @@ pytestmark = pytest.mark.django_db
 
 
 def call(proposal, actor, **changed):
-    arguments = {"title": "変更の案件", "reason": REASON, "actor": actor}
+    arguments = {"title": "変更の案件", "reason": REASON, "actor": actor, "starts_on": None}
     return revise_record(the_record(proposal), **arguments | changed)
 
 

@@ -3,6 +3,7 @@
 import pytest
 from django.contrib.messages import get_messages
 from django.urls import reverse
+from django.utils import timezone
 
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
@@ -107,7 +108,7 @@ def test_an_item_that_one_of_two_providers_declines_is_dropped_from_its_sheet_al
     first, second = two_uses()
     sign_in(client, first)
     name_second_provider(client, second)
-    steps.approve_proposal(steps.request_approval(first.proposal, actor=SYSTEM), actor=SYSTEM)
+    steps.approve_proposal(steps.request_approval(first.proposal, actor=SYSTEM), actor=SYSTEM, on=timezone.localdate())
     steps.confirm_provision(first, actor=SYSTEM)
     provider = person(Role.HEAD, stored(second).providing_department)
     steps.object_to_provision(second, reason="滞納の有無は提供できません。", actor=provider)
@@ -166,7 +167,7 @@ def test_a_choice_does_not_replace_what_was_typed_on_another_sheet(client):
 
 def test_a_correction_names_the_change_under_way_that_it_is_carried_into(client):
     record = the_record(decided())
-    revise_record(record, title="見本の変更", reason="見本", actor=SYSTEM)
+    revise_record(record, title="見本の変更", reason="見本", actor=SYSTEM, starts_on=None)
     client.force_login(person(Role.OFFICE))
     url = reverse("correct_record", args=[LINKAGE, record.pk])
     said = send(client, url, partner_address="見本市1-2-3", reason="誤記のため")

@@ -54,7 +54,7 @@ def test_the_head_and_then_the_providing_department_are_notified_of_what_they_mu
     clerk, head = (person(role, proposal.department) for role in (Role.CLERK, Role.HEAD))
     provider = person(Role.CLERK, the_record(proposal).providing_department)
     steps.request_approval(proposal, actor=clerk)
-    steps.approve_proposal(proposal, actor=head)
+    steps.approve_proposal(proposal, actor=head, on=timezone.localdate())
     told = {
         user: list(Notice.objects.filter(user=user).values_list("text", flat=True)) for user in (clerk, head, provider)
     }

@@ -5,6 +5,7 @@ from functools import partial
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 from lxml import html
 
 from nerima_core.history.page_tokens import FIELD
@@ -311,7 +312,7 @@ def test_a_reviewer_sees_what_was_mended_since_the_own_return_of_a_new_sheet(cli
         return [line.key for line in lines if line.earlier]
 
     assert shown(head, "approve_proposal") == ["items"]
-    steps.approve_proposal(proposal, actor=head)
+    steps.approve_proposal(proposal, actor=head, on=timezone.localdate())
     assert shown(office, "accept_proposal") == ["purpose", "items"]
 
 
@@ -333,7 +334,7 @@ def test_all_see_the_same_findings_and_a_reviewer_copies_one_into_a_comment(clie
     assert "業務登録" in seen
     steps.request_approval(proposal, actor=SYSTEM)
     assert findings(Role.HEAD, "approve_proposal") == seen
-    steps.approve_proposal(proposal, actor=SYSTEM)
+    steps.approve_proposal(proposal, actor=SYSTEM, on=timezone.localdate())
     assert findings(Role.OFFICE, "accept_proposal") == seen
     tokens = client.tokens_for(reverse("accept_proposal", args=[proposal.pk]))
     opened = client.post(reverse("review_proposal", args=[proposal.pk]), tokens | {"cell": "volume 1"})

@@ -107,7 +107,7 @@ class TestADecidedLinkage:
         new = DepartmentFactory(name="納税課")
         succeed([record.proposal.department], [new], on=timezone.localdate(), actor=SYSTEM, reason="組織改正による統合")
         clerk = person(Role.CLERK, new)
-        change = revise_record(record, title="変更", reason=REASON, actor=clerk)
+        change = revise_record(record, title="変更", reason=REASON, actor=clerk, starts_on=None)
         assert the_record(change).replaces == record
 
 

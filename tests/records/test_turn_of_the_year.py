@@ -3,6 +3,7 @@
 from datetime import date
 
 from django.urls import reverse
+from django.utils import timezone
 
 from nerima_core.common.wareki import PartialDate
 from nerima_core.history.errors import DomainError
@@ -85,7 +86,7 @@ def test_a_renewal_that_an_end_overtakes_is_void_everywhere(ward):
     ward.travel(LATE)
     office = person(Role.OFFICE)
     assert len(tasks(office, "watched_misfits", LATE)) == 2  # the end to be approved, and the inspection's fault
-    steps.approve_proposal(proposal, actor=SYSTEM)
+    steps.approve_proposal(proposal, actor=SYSTEM, on=timezone.localdate())
     assert len(tasks(office, "watched_misfits", LATE)) == 1
     assert "効力を生じないことになります" in text(office, reverse("accept_proposal", args=[proposal.pk]))
     settle(proposal)
@@ -147,7 +148,7 @@ def test_a_change_from_the_first_day_holds_when_the_head_approves_it_after_that_
     sheet = change(ward, record=renewed(ward, ward.record), partner_name=NEW)
     steps.request_approval(sheet.proposal, actor=SYSTEM)
     ward.travel(LATE)
-    settle(steps.approve_proposal(sheet.proposal, actor=SYSTEM))
+    settle(steps.approve_proposal(sheet.proposal, actor=SYSTEM, on=timezone.localdate()))
     assert OutsourcingVersion.objects.as_of(APRIL).get() == sheet
 
 

@@ -5,6 +5,7 @@ from datetime import date
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 from nerima_core.common.wareki import parse
 from nerima_core.history.writing import SYSTEM
@@ -128,10 +129,10 @@ def test_a_provision_may_demand_no_measure(client):
 
 
 def test_the_second_review_has_the_reason_of_the_return_and_the_way_to_a_consultation(client):
-    proposal = steps.approve_proposal(made.awaiting_head(LINKAGE), actor=SYSTEM)
+    proposal = steps.approve_proposal(made.awaiting_head(LINKAGE), actor=SYSTEM, on=timezone.localdate())
     office = person(Role.OFFICE)
     steps.return_proposal(proposal, reason="点検は毎月に", actor=office)
-    steps.approve_proposal(steps.request_approval(proposal, actor=SYSTEM), actor=SYSTEM)
+    steps.approve_proposal(steps.request_approval(proposal, actor=SYSTEM), actor=SYSTEM, on=timezone.localdate())
     client.force_login(office)
     page = client.get(reverse("accept_proposal", args=[proposal.pk]))
     assert "点検は毎月に" in dict(page.context["filing"].reasons)["前回の差戻し"]

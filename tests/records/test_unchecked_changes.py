@@ -51,7 +51,7 @@ def step_notes(client, proposal):
 def test_a_proposal_that_took_the_usual_way_is_not_listed(client):
     proposal = made.draft()
     steps.request_approval(proposal, actor=person(Role.CLERK, proposal.department))
-    steps.approve_proposal(proposal, actor=person(Role.HEAD, proposal.department))
+    steps.approve_proposal(proposal, actor=person(Role.HEAD, proposal.department), on=timezone.localdate())
     settling.accept_proposal(proposal, actor=(officer := person(Role.OFFICE)))
     client.force_login(officer)
     assert (listed(), step_notes(client, proposal)["課長の承認"].endswith("提出")) == ([], True)
@@ -59,7 +59,7 @@ def test_a_proposal_that_took_the_usual_way_is_not_listed(client):
 
 def test_a_head_s_own_filing_is_listed_and_does_not_read_as_approved(client):
     head = person(Role.HEAD, department := made.section("住民課"), name="住民課長")
-    proposal = steps.submit_proposal(written_by(head, department), actor=head)
+    proposal = steps.submit_proposal(written_by(head, department), actor=head, on=timezone.localdate())
     client.force_login(head)
     done = step_notes(client, proposal)
     assert ("課長の承認" in done, "承認依頼" in done) == (False, False)
@@ -73,7 +73,9 @@ def test_the_only_officer_s_paper_approval_is_listed_once_for_each_subject(clien
     choose_one_officer()
     officer = person(Role.OFFICE, department := made.section("総務課"))
     approval = PaperApproval(timezone.localdate(), "総務課長")
-    proposal = steps.submit_proposal(written_by(officer, department), actor=officer, on_paper=approval)
+    proposal = steps.submit_proposal(
+        written_by(officer, department), actor=officer, on_paper=approval, on=timezone.localdate()
+    )
     version = submit_activity(activity_draft(department), actor=officer)
     register_activity(version, on=timezone.localdate(), actor=officer, on_paper=approval)
     assert listed() == [("紙の決裁", "activityversion", version.pk), ("紙の決裁", "proposal", proposal.pk)]
@@ -143,7 +145,9 @@ def test_an_approval_that_was_typed_on_a_later_day_is_listed_apart():
     choose_one_officer()
     officer, today = person(Role.OFFICE, department := made.section("総務課")), timezone.localdate()
     approval = PaperApproval(today - timedelta(3), "総務課長")
-    proposal = steps.submit_proposal(written_by(officer, department), actor=officer, on_paper=approval)
+    proposal = steps.submit_proposal(
+        written_by(officer, department), actor=officer, on_paper=approval, on=timezone.localdate()
+    )
     choose(Mode.RECORDED)
     given = Particulars(approved_on=today - timedelta(3), approver="総務部長")
     convene_meeting(

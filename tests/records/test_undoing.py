@@ -168,7 +168,7 @@ def test_conditions_stand_on_the_record_and_in_the_notice_until_they_are_met(kin
 def test_a_rejection_beside_a_notified_sheet_is_undone(cast, internal_meeting):
     proposal = factories.draft(department=cast[0])
     asked = factories.add_sheet(proposal, OUTSOURCING)
-    steps.approve_proposal(steps.request_approval(proposal, actor=SYSTEM), actor=SYSTEM)
+    steps.approve_proposal(steps.request_approval(proposal, actor=SYSTEM), actor=SYSTEM, on=timezone.localdate())
     accept_proposal(proposal, routes={asked: Route.CONSULTATION}, actor=SYSTEM)
     assert carry_on(proposal, "rejected").status == "notified"
     undone = undo_decision(proposal, reason=REASON, actor=cast[2])

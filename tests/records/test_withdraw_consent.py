@@ -76,7 +76,7 @@ def test_the_use_ends_on_the_day_and_goes_on_after_the_undo_and_the_same_people_
     with refused(consents.AlreadyWithdrawn):
         withdraw(use, people["提供課"], date(2024, 5, 1))
     with refused(Ended):
-        amending.revise_record(use, title="変更", reason=REASON, actor=people["担当"])
+        amending.revise_record(use, title="変更", reason=REASON, actor=people["担当"], starts_on=None)
     use = consents.undo_consent_withdrawal(use, reason="別の記録票のため", actor=people["情報公開課"])
     assert (use.valid_to, use.consent_ends_on, use.consent_end_reason) == (None, None, "")
     assert told() == {people[who].pk for who in ("担当", "課長", "提供課")}
@@ -142,7 +142,7 @@ def test_a_rejected_change_cannot_be_revived_to_bring_the_use_back(ward):
 def test_a_change_that_the_provider_confirms_afterwards_is_a_new_consent(ward):
     use, people = ward
     change = steps.request_approval(made.change_of(use, continues_from="令和7年4月1日"), actor=SYSTEM)
-    steps.approve_proposal(change, actor=SYSTEM)
+    steps.approve_proposal(change, actor=SYSTEM, on=timezone.localdate())
     withdraw(use, people["提供課"])
     made.carry_on(change, "accepted")
     assert periods(use) == [(date(2023, 4, 3), AFTER), (date(2025, 4, 1), None)]
@@ -191,7 +191,7 @@ def test_no_correction_moves_a_version_past_the_next_one_and_the_end_of_the_cons
 def test_a_correction_leaves_the_route_of_the_change_under_way(ward):
     use, people = ward
     change = made.change_of(use, continues_from="令和6年4月1日")
-    steps.approve_proposal(steps.request_approval(change, actor=SYSTEM), actor=SYSTEM)
+    steps.approve_proposal(steps.request_approval(change, actor=SYSTEM), actor=SYSTEM, on=timezone.localdate())
     route = the_record(change).route
     correct(use, people, responsible="訂正した責任者")
     assert (the_record(change).responsible, the_record(change).route) == ("訂正した責任者", route)

@@ -3,6 +3,7 @@
 from urllib.parse import urldefrag, urljoin, urlsplit
 
 import pytest
+from django.utils import timezone
 
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
@@ -86,7 +87,7 @@ def ask_head(ward, row):
 
 def approve(ward, row):
     if hasattr(row, "proposal"):
-        steps.approve_proposal(row.proposal, actor=SYSTEM)
+        steps.approve_proposal(row.proposal, actor=SYSTEM, on=timezone.localdate())
     elif row.status == "awaiting_head":
         filings.approve(row, actor=ward.head)
 

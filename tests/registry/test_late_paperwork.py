@@ -198,7 +198,7 @@ def test_a_provision_that_was_filed_twice_is_warned_of_and_counted_once(ward):
 
     assert warned_of(ward.clerk, "request_approval", proposal) == [first.get_absolute_url()]
     assert warned_of(ward.clerk, "request_approval", other) == []
-    steps.approve_proposal(steps.request_approval(proposal, actor=SYSTEM), actor=SYSTEM)
+    steps.approve_proposal(steps.request_approval(proposal, actor=SYSTEM), actor=SYSTEM, on=timezone.localdate())
     assert warned_of(ward.office, "accept_proposal", proposal) == [first.get_absolute_url()]
     settling.accept_proposal(proposal, actor=SYSTEM, routes={made.the_record(proposal): Route.REPORT})
     double = made.the_record(settling.report_proposal(proposal, on=TODAY, actor=SYSTEM))

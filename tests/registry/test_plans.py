@@ -275,7 +275,9 @@ def test_the_provider_reads_the_merged_words_and_another_provider_gets_none_unse
     with rolled_back():
         change(ward, use, APRIL, ground_law="四月の法律")
         draft = draft_change(ward, use, FEBRUARY, purpose="二月の目的")
-        steps.approve_proposal(steps.request_approval(draft.proposal, actor=SYSTEM), actor=SYSTEM)
+        steps.approve_proposal(
+            steps.request_approval(draft.proposal, actor=SYSTEM), actor=SYSTEM, on=timezone.localdate()
+        )
         provider = Visitor(person(Role.CLERK, use.providing_department))
         assert "予定の根拠法令等：四月の法律" in text(provider.open(reverse("confirm_provision", args=[draft.pk])))
     other = {"providing_department": made.section("国保課"), "providing_activity": None, "providing_number": ""}

@@ -214,7 +214,9 @@ def test_an_undecided_contractor_is_a_task_before_the_first_day_until_a_change_n
 
 def test_the_office_is_warned_of_a_recipient_whose_end_it_accepts_and_the_file_then_drops_it(ward):
     pending = ending_a_provision(ward, ahead(60))
-    steps.approve_proposal(steps.request_approval(pending.proposal, actor=SYSTEM), actor=SYSTEM)
+    steps.approve_proposal(
+        steps.request_approval(pending.proposal, actor=SYSTEM), actor=SYSTEM, on=timezone.localdate()
+    )
     assert "「見守り協議会」" in warning(ward.office, "accept_proposal", pending.proposal)
     steps.return_proposal(pending.proposal, reason="確認のため", actor=ward.office)
     accept(pending)

@@ -231,7 +231,7 @@ def test_it_is_not_undone_once_the_new_department_has_gone_on(ward):
     for words, go_on in [
         (
             "変更の案件",
-            lambda: revise_record(ward.record, title="変更の案件", reason="変更", actor=ward.taker),
+            lambda: revise_record(ward.record, title="変更の案件", reason="変更", actor=ward.taker, starts_on=None),
         ),
         ("変更されています", lambda: records.carry_on(ward.draft, "accepted")),
         ("変更されています", lambda: files.abolish_personal_file(ward.file.replaced_by.get(), on=TODAY, **WHY)),

@@ -139,7 +139,7 @@ class Entry:
         return self.approve(proposal)
 
     def approve(self, proposal):
-        steps.approve_proposal(proposal, actor=SYSTEM)
+        steps.approve_proposal(proposal, actor=SYSTEM, on=timezone.localdate())
         for use in proposal.outofpurposeuseversions.filter(ends_on=None):
             steps.confirm_provision(use, actor=SYSTEM)
         routes = dict.fromkeys(proposal.records(), Route.NOTIFICATION)

@@ -197,7 +197,7 @@ def approved_by_one_officer():
     (record,) = add_records(proposal, kind=LINKAGE, activities=[], actor=officer)
     own = {"linked_on": SOON, "partner_name": "見本銀行", "partner_address": "練馬区見本町一丁目1番1号"}
     edit_record(record, values=LINKAGE_VALUES | own, lock=record.lock, actor=officer)
-    submit_proposal(proposal, actor=officer, on_paper=approval)
+    submit_proposal(proposal, actor=officer, on_paper=approval, on=timezone.localdate())
     choose_one_officer(has_one_officer=False)
     return proposal
 

@@ -9,6 +9,7 @@ import pytest
 from django.apps import apps
 from django.conf import settings
 from django.urls import get_resolver, reverse
+from django.utils import timezone
 
 from incidents.cases.views.case import AcceptIncidentView
 from nerima_core.history.dependants import Relation
@@ -175,7 +176,7 @@ class TestStalePosts:
         record = the_record(proposal)
         drafting.edit_record(record, values={"purpose": "別の目的"}, lock=record.lock, actor=clerk)
         steps.request_approval(proposal, actor=clerk)
-        steps.approve_proposal(proposal, actor=person(Role.HEAD, proposal.department))
+        steps.approve_proposal(proposal, actor=person(Role.HEAD, proposal.department), on=timezone.localdate())
         response = refusal(office, url, seen)
         assert (record.purpose, "別の目的") in differences(response).values()
         assert office.post(url, boxes(office, url) | version_in(response, url)).status_code != 409

@@ -4,6 +4,8 @@ from collections.abc import Mapping
 from datetime import timedelta
 from typing import Any
 
+from django.utils import timezone
+
 from nerima_core.common.tables.writing import csv_bytes
 from nerima_core.exchange import registers, services
 from nerima_core.exchange.exports import whole
@@ -59,11 +61,13 @@ def _change(scenario: Scenario, item: Mapping[str, Any]) -> Story:
         steps.request_approval(proposal, actor=actor, late_reason=late_reason)
     else:
         on_paper = PaperApproval(day - timedelta(days=item.get("days_on_paper", 0)), f"{MARK}総務部長")
-        steps.submit_proposal(proposal, actor=actor, late_reason=late_reason, on_paper=on_paper)
+        steps.submit_proposal(
+            proposal, actor=actor, on=timezone.localdate(), late_reason=late_reason, on_paper=on_paper
+        )
     _choose_one_officer(False)
     if role == Role.CLERK:
         head = yield Turn(Role.HEAD, day, department, hour=14)
-        steps.approve_proposal(proposal, actor=head)
+        steps.approve_proposal(proposal, actor=head, on=timezone.localdate())
     officer = yield Turn(Role.OFFICE, scenario.before(item["days"] - 1), hour=16)
     settling.accept_proposal(proposal, actor=officer)
 

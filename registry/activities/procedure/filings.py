@@ -71,20 +71,20 @@ def landing_url(version: FiledVersion) -> str:
 
 
 @transaction.atomic
-def submit(version: Version, *, actor: Actor, on: date | None = None, to: Status = Status.SUBMITTED) -> Version:
-    """提出 of the drafts; `on` (today) says whose rules they must satisfy. Raises NotPermitted, Incomplete."""
+def submit(version: Version, *, actor: Actor, to: Status = Status.SUBMITTED) -> Version:
+    """提出 of the drafts, which must satisfy today's rules. Raises NotPermitted, Incomplete."""
     version, parts = _locked(version, actor, "submit")
     for part in _open_to(actor, "submit", parts, version):
         its = register_of(part)
-        if not part.ends_on and (labels := _missing_labels(part, on)):
+        if not part.ends_on and (labels := _missing_labels(part)):
             raise its.incomplete(labels, f"{its.noun}「{part.name}」の" if len(parts) > 1 else "")
         store(part, Write(actor, its.submit, ""), status=to, return_reason="")
     return version
 
 
-def _missing_labels(version: FiledVersion, on: date | None) -> list[str]:
+def _missing_labels(version: FiledVersion) -> list[str]:
     register = register_of(version)
-    labels = [register.label(name) for name in empty_fields(version, register.required(on))]
+    labels = [register.label(name) for name in empty_fields(version, register.required())]
     return labels + custom_values.missing_labels(version)
 
 

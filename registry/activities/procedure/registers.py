@@ -272,8 +272,8 @@ class Register(Timeline):
         """The departments that a 廃止 from `on` concerns."""
         return [last.department]
 
-    def required(self, day: date | None = None) -> Sequence[str]:
-        """The fields that a submission needs on `day` (today), and that a correction may not empty."""
+    def required(self) -> Sequence[str]:
+        """The fields that a submission needs today, and that a correction may not empty."""
         raise NotImplementedError
 
     def enact(self, version: Any, **arguments: Any) -> Any:

@@ -47,8 +47,8 @@ class Files(Register):
     correct_abolition, undo_abolition = "correct_file_abolition", "undo_file_abolition"
     withdraw, undo_withdrawal = "withdraw_personal_file", "undo_file_withdrawal"
 
-    def required(self, day: date | None = None) -> Sequence[str]:
-        return steps.required_on(day or timezone.localdate())
+    def required(self) -> Sequence[str]:
+        return steps.required_on(timezone.localdate())
 
     def enact(self, version: Any, **arguments: Any) -> Any:
         return steps.register_personal_file(version, **arguments)

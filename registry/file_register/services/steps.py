@@ -41,12 +41,9 @@ def required_on(day: date) -> list[str]:
     return [name for name in EDITABLE if name in needed]
 
 
-def submit_personal_file(version: PersonalFileVersion, *, actor: Actor, on: date | None = None) -> PersonalFileVersion:
-    """個人情報ファイルの提出: to the disclosure office; `on` (today) says whose rules it must satisfy.
-
-    Raises NotPermitted, Incomplete.
-    """
-    return filings.submit(version, actor=actor, on=on)
+def submit_personal_file(version: PersonalFileVersion, *, actor: Actor) -> PersonalFileVersion:
+    """個人情報ファイルの提出: to the disclosure office. Raises NotPermitted, Incomplete."""
+    return filings.submit(version, actor=actor)
 
 
 def return_personal_file(version: PersonalFileVersion, *, reason: str, actor: Actor) -> PersonalFileVersion:

@@ -154,6 +154,7 @@ def _begin_change(item: Mapping[str, Any], changed: RecordVersion, data: Mapping
         reason=item["reason"],
         actor=SYSTEM,
         source_note=_note(item, data),
+        starts_on=None,
     )
 
 

@@ -89,7 +89,9 @@ def drafted(ward, kind=LINKAGE, **values):
 
 
 def submit(ward, record):
-    return steps.approve_proposal(steps.request_approval(record.proposal, actor=ward.clerk), actor=ward.head)
+    return steps.approve_proposal(
+        steps.request_approval(record.proposal, actor=ward.clerk), actor=ward.head, on=timezone.localdate()
+    )
 
 
 def accept(ward, record, route=Route.NOTIFICATION):
@@ -339,7 +341,7 @@ def test_the_approver_of_a_paper_approval_is_not_the_officer_who_typed_it(ward):
     choose_one_officer()
     officer = person(Role.OFFICE)
     approval = PaperApproval(contracts.TODAY, "紙の課長")
-    steps.approve_proposal(record.proposal, actor=officer, on_paper=approval)
+    steps.approve_proposal(record.proposal, actor=officer, on_paper=approval, on=timezone.localdate())
     renewals.submit_renewal(contracts.marked(ward.department, officer), actor=officer, on_paper=approval)
     for version, cell in [(record, "purpose"), (running.replaced_by.get(), "contract")]:
         assert "紙の課長決裁" in history_of(version, ward.auditor).cell(cell).panel[0].partition(" 承認 ")[2]

@@ -3,6 +3,7 @@
 from functools import partial
 
 from django.db import transaction
+from django.utils import timezone
 
 from nerima_core.history.writing import SYSTEM
 from registry.records.contracts.services import supervision
@@ -21,7 +22,9 @@ WINNER = "落札した事業者"
 def award(record, values, day, *, actor):
     """Draft, approve and accept the change. Before the Act it then waits for the council."""
     proposal = draft_change(record, lambda change: values, actor=actor)
-    proposal = steps.approve_proposal(steps.request_approval(proposal, actor=SYSTEM), actor=SYSTEM)
+    proposal = steps.approve_proposal(
+        steps.request_approval(proposal, actor=SYSTEM), actor=SYSTEM, on=timezone.localdate()
+    )
     notified = [sheet for sheet in proposal.records() if Route.NOTIFICATION in offered_routes(sheet, day)]
     return settling.accept_proposal(proposal, routes=dict.fromkeys(notified, Route.NOTIFICATION), actor=SYSTEM)
 

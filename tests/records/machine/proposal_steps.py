@@ -168,12 +168,13 @@ plain(
     steps.submit_proposal,
     "proposals",
     reason=False,
+    dated=True,
     when=is_own_draft,
     weight=8,
     undo=by(steps.return_proposal),
     after=DRAFTED,
 )
-plain(steps.approve_proposal, "proposals", reason=False, weight=14, after=["request_approval"])
+plain(steps.approve_proposal, "proposals", reason=False, dated=True, weight=14, after=["request_approval"])
 plain(steps.send_back_proposal, "proposals", after=["request_approval"])
 plain(steps.return_proposal, "proposals", weight=0.7, after=SUBMITTED)
 plain(steps.reopen_proposal, "proposals", when=lambda rows, one: rows.waits(one, Route.CONSULTATION), weight=1.5)
@@ -293,7 +294,7 @@ plain(reversals.undo_migration, "records", weight=0.2)
 
 @transaction.atomic
 def draft_change(record, words, *, actor):
-    proposal = amending.revise_record(record, title="変更", reason=REASON, actor=actor)
+    proposal = amending.revise_record(record, title="変更", reason=REASON, actor=actor, starts_on=None)
     (change,) = proposal.records()
     drafting.edit_record(change, values=words(change), lock=change.lock, actor=actor)
     return proposal

@@ -2,6 +2,8 @@
 
 from datetime import timedelta
 
+from django.utils import timezone
+
 from councils.agenda.candidates import ROUTES
 from councils.agenda.services import agenda
 from councils.meetings.services import attendance, meetings
@@ -54,7 +56,7 @@ def plan_meeting(ward, day):
 
 def submit(ward, proposal):
     steps.request_approval(proposal, actor=ward.clerk(proposal.department_id))
-    return steps.approve_proposal(proposal, actor=ward.head(proposal.department_id))
+    return steps.approve_proposal(proposal, actor=ward.head(proposal.department_id), on=timezone.localdate())
 
 
 def accepted(ward, activity, kind, route):

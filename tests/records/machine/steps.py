@@ -4,6 +4,8 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from functools import partial
 
+from django.utils import timezone
+
 REASON = "誤りのため"
 STEPS = {}
 
@@ -45,10 +47,15 @@ def step(table, *, name="", action="", **options):
     return declare
 
 
-def plain(service, table, *, reason=True, **options):
-    """Declare a service that takes its row and at most a reason."""
+def plain(service, table, *, reason=True, dated=False, **options):
+    """Declare a service that takes its row, and at most a reason and today as `on`."""
     given = {"reason": REASON} if reason else {}
-    step(table, name=service.__name__, **options)(lambda ward, row: partial(service, row, **given))
+
+    def call(ward, row):
+        day = {"on": timezone.localdate()} if dated else {}
+        return partial(service, row, **given, **day)
+
+    step(table, name=service.__name__, **options)(call)
 
 
 def by(service, row=lambda row, result: row, **values):

@@ -2,6 +2,8 @@
 
 from datetime import date, timedelta
 
+from django.utils import timezone
+
 from registry.activities.misfits import services as misfits
 from registry.activities.services import withdraw_activity
 from registry.records.papers.services import papers, supplements
@@ -55,7 +57,7 @@ def request_approval(w):
 
 
 def approve(w):
-    steps.approve_proposal(w.proposal, actor=w.head)
+    steps.approve_proposal(w.proposal, actor=w.head, on=timezone.localdate())
 
 
 def give_back(w):
@@ -220,7 +222,7 @@ PAIRS = [
     Pair(
         "submit_proposal",
         draft_of_the_head,
-        lambda w: steps.submit_proposal(w.proposal, actor=w.head),
+        lambda w: steps.submit_proposal(w.proposal, actor=w.head, on=timezone.localdate()),
         give_back,
         stays=RETURNED
         | ONCE_SUBMITTED

@@ -126,7 +126,7 @@ RECORDS = [
     Pair(
         "revise_record",
         outsourcing,
-        lambda w: amending.revise_record(w.record, title="見本の変更", reason=REASON, actor=w.clerk),
+        lambda w: amending.revise_record(w.record, title="見本の変更", reason=REASON, actor=w.clerk, starts_on=None),
         withdraw_result,
         stays=WITHDRAWN,
     ),

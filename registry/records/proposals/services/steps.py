@@ -4,7 +4,6 @@ from collections.abc import Iterable
 from datetime import date
 
 from django.db import transaction
-from django.utils import timezone
 
 from nerima_core.history.writing import Actor
 from nerima_core.organization import paper_approvals
@@ -67,7 +66,7 @@ def approve_proposal(
     proposal: Proposal,
     *,
     actor: Actor,
-    on: date | None = None,
+    on: date,
     late_reason: str = "",
     on_paper: PaperApproval | None = None,
 ) -> Proposal:
@@ -81,7 +80,7 @@ def submit_proposal(
     proposal: Proposal,
     *,
     actor: Actor,
-    on: date | None = None,
+    on: date,
     late_reason: str = "",
     on_paper: PaperApproval | None = None,
 ) -> Proposal:
@@ -107,17 +106,16 @@ def _tell_providers(proposal: Proposal, records: Iterable[RecordVersion], words:
 
 
 def _submit(
-    proposal: Proposal, *, actor: Actor, action: str, on: date | None, late_reason: str, on_paper: PaperApproval | None
+    proposal: Proposal, *, actor: Actor, action: str, on: date, late_reason: str, on_paper: PaperApproval | None
 ) -> Proposal:
     proposal.late_reason = late_reason.strip() or proposal.late_reason
-    day = on or timezone.localdate()
-    proposal.form_date = day  # the rules that hold are those of the day of submission
+    proposal.form_date = on  # the rules that hold are those of the day of submission
     records = proposal.records()
     require_complete(records)
     note = paper_approvals.note_of(actor, action, proposal, on_paper)
     providers = set()
     for record in records:
-        record.route = suggested_route(record, day)
+        record.route = suggested_route(record, on)
         is_asked = isinstance(record, OutOfPurposeUseVersion) and not record.is_end
         if is_asked and record.confirmation != Confirmation.PENDING:
             record.confirmation, record.confirmation_note = Confirmation.PENDING, ""
@@ -126,7 +124,7 @@ def _submit(
             providers.add(record.providing_department)
     for department in providers:
         ask_provider(proposal, department, actor=actor)
-    return move(proposal, Status.SUBMITTED, actor=actor, action=action, reason=note, form_date=day, records=records)
+    return move(proposal, Status.SUBMITTED, actor=actor, action=action, reason=note, form_date=on, records=records)
 
 
 @transaction.atomic

@@ -52,12 +52,13 @@ def revise_record(
     title: str,
     reason: str,
     actor: Actor,
+    starts_on: date | None,
     source_note: str = "",
-    starts_on: date | None = None,
 ) -> Proposal:
     """記録の変更の起案: a new file with a version that starts as a copy; the old one stays in force until then.
 
-    `starts_on`: the day from which the change holds, and whose version it copies.
+    `starts_on`: the day from which the change holds, and whose version it copies. With None the draft names no day
+    yet, like a change in a copied proposal.
     Raises ChangeUnderWay, AlreadyChanged, Ended, ChangeTooEarly.
     """
     record = locked_record(record, actor, "revise_record")

@@ -6,6 +6,7 @@ from django.db.models import Model, Q
 from disclosures import models
 from disclosures.models.requests import AboutRequest
 from nerima_core.dispatches.models import Dispatch, Status
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.files.models import KeptPaper
 from nerima_core.history.dependants import Relation
 from nerima_core.organization.strike_outs import StrikeOut
@@ -18,7 +19,7 @@ _NOT_LEFT: dict[type[Model], Q] = {
     **dict.fromkeys((models.RequestCorrection, models.ThirdParty), Q(is_removed=True) | Q(is_notice_unsent=True)),
     **dict.fromkeys((models.Application, models.Payment), Q(is_removed=True)),
     models.Outcome: Q(is_removed=True) | Q(notified_on=None),
-    models.Letter: ~Q(status=models.LetterStatus.ISSUED) | Q(pk__in=_NEVER_SENT),
+    models.Letter: ~Q(status=PaperStatus.ISSUED) | Q(pk__in=_NEVER_SENT),
 }
 _WAY_OUT = "相手方に行った手続がある請求は残します。その登録も誤りのときは、先にその登録や発出を取り消してください。"
 

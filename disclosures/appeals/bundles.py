@@ -5,9 +5,10 @@ A companion is written and approved before what it tells has happened, and is is
 
 from disclosures.appeals.rules import parties_of
 from disclosures.cases import related_rows
-from disclosures.models import Appeal, AppealParty, Letter, LetterKind, LetterStatus
+from disclosures.models import Appeal, AppealParty, Letter, LetterKind
 from nerima_core.common.regime import Regime
 from nerima_core.dispatches.models import Dispatch, Status
+from nerima_core.dispatches.papers import PaperStatus
 
 COMPANIONS: dict[str, LetterKind] = {
     LetterKind.CONSULTATION: LetterKind.CONSULTATION_TOLD,
@@ -30,7 +31,7 @@ def bundle_of(letter: Letter) -> list[Letter]:
 
 def drafts_beside(letter: Letter, kind: str) -> list[Letter]:
     """Return the drafts of a kind that the same 実施機関 has in the same appeal."""
-    wanted = (letter.appeal_id, letter.organ_id, kind, LetterStatus.DRAFT)
+    wanted = (letter.appeal_id, letter.organ_id, kind, PaperStatus.DRAFT)
     letters = related_rows.every(letter.case, "letters")
     drafts = [other for other in letters if (other.appeal_id, other.organ_id, other.kind, other.status) == wanted]
     return sorted(drafts, key=lambda draft: draft.pk)

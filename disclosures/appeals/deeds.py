@@ -9,9 +9,10 @@ from disclosures.appeals.notices import owed
 from disclosures.appeals.proceedings import open_oral_hearing, open_order, owes_forwarding, why_moot
 from disclosures.appeals.stays import owes_answer
 from disclosures.cases import related_rows
-from disclosures.models import Appeal, DisclosureRequest, LetterStatus, RequestStatus
+from disclosures.models import Appeal, DisclosureRequest, RequestStatus
 from nerima_core.common.regime import Regime
 from nerima_core.dispatches.models import Approval, Status
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.web.tasks.keys import paper_key
 
 _CONSULT = "審査会に諮問する"
@@ -85,5 +86,5 @@ def paper_fields(case: DisclosureRequest, appeals: Sequence[Appeal]) -> dict[str
             return {"verb": f"{name}を見直す", "step_url": desk, "state": ("returned", "差戻し"), "key": key}
         if letter.stage == Status.ISSUED:
             return {"verb": f"{name}を送付する", "button": "送付を登録", "step_url": desk, "key": key}
-    drafts = [letter for letter in letters if letter.stage == LetterStatus.DRAFT]
+    drafts = [letter for letter in letters if letter.stage == PaperStatus.DRAFT]
     return {"verb": f"{min(drafts, key=lambda draft: draft.pk).get_kind_display()}を作成する"} if drafts else {}

@@ -5,8 +5,9 @@ from datetime import date, timedelta
 from disclosures.appeals.rules import is_won, overturns, parties_of, rulings_on
 from disclosures.appeals.stays import last_stay, third_party_appeals
 from disclosures.cases import related_rows
-from disclosures.models import Appeal, AppealEvent, AppealParty, LetterKind, LetterStatus, Outcome, PartyRole
+from disclosures.models import Appeal, AppealEvent, AppealParty, LetterKind, Outcome, PartyRole
 from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.papers import PaperStatus
 
 NOTICE_PERIOD = timedelta(weeks=2)
 # 令和5年法律第63号 changed the method for notices from this day on (附則第2条), and kept the two weeks.
@@ -69,6 +70,6 @@ def why_ineffective(outcome: Outcome, day: date) -> str:
 
 def _is_being_served(appeal: Appeal) -> bool:
     return any(map(public_notice_of, parties_of(appeal))) or any(
-        letter.appeal_id == appeal.pk and letter.kind == LetterKind.RULING and letter.status != LetterStatus.DROPPED
+        letter.appeal_id == appeal.pk and letter.kind == LetterKind.RULING and letter.status != PaperStatus.DROPPED
         for letter in related_rows.every(appeal.case, "letters")
     )

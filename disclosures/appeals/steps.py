@@ -20,8 +20,9 @@ from disclosures.cases.steps.progress import Progress, day_text
 from disclosures.kinds import RequestKind
 from disclosures.letters.gaps import why_barred
 from disclosures.letters.subjects import PARTY_LETTERS, REPEATED, Subject
-from disclosures.models import Appeal, AppealParty, Letter, LetterKind, LetterStatus, OutcomeKind
+from disclosures.models import Appeal, AppealParty, Letter, LetterKind, OutcomeKind
 from nerima_core.dispatches.models import UNDELIVERED
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.web.steps import Button, Link, Step, Wait, awaited, current
 
 _UNEXAMINED = (OutcomeKind.ABSENT, OutcomeKind.EXISTENCE_REFUSED, OutcomeKind.DISMISSED)
@@ -137,7 +138,7 @@ def _draft_ruling(progress: Progress, appeal: Appeal, *, waits: bool) -> Iterato
 
 def _companion(progress: Progress, title: str, subject: Subject) -> Iterator[Step]:
     """A draft that shares another letter's 決裁 is never the next step before that letter."""
-    if draft := progress.letter(subject, LetterStatus.DRAFT):
+    if draft := progress.letter(subject, PaperStatus.DRAFT):
         note = f"{LetterKind(LEADS[draft.kind]).label}と併せて決裁を受け、その後に発出します。"
         yield Step(
             title, optional=True, note=note, paper=draft, links=progress.links("通知書を表示", "view_letter", draft.pk)
@@ -196,7 +197,7 @@ def _notices(progress: Progress, appeal: Appeal, *kinds: LetterKind) -> Iterator
                 links=progress.links("通知日のみ登録", "notify_party", party.pk),
             )
             if kind == LetterKind.RULING and not step.done:
-                yield _service(progress, step, progress.letter(subject, LetterStatus.ISSUED), party)
+                yield _service(progress, step, progress.letter(subject, PaperStatus.ISSUED), party)
             elif step.done or not why_barred(progress.case, kind):
                 yield step
 
@@ -273,8 +274,8 @@ def _new_decision(progress: Progress, appeal: Appeal) -> Iterator[Step]:
     title, subjects = "裁決に基づく決定の通知", progress.subjects(LetterKind.DECISION, appeal=appeal)
     is_barred = why_barred(progress.case, LetterKind.DECISION)
     is_owed = not is_barred and progress.case.appeals.filter(not_carried_out(), pk=appeal.pk).exists()
-    status = LetterStatus.DRAFT if is_owed else LetterStatus.ISSUED
-    begun = [one for one in subjects if progress.letter(one, status) or progress.letter(one, LetterStatus.ISSUED)]
+    status = PaperStatus.DRAFT if is_owed else PaperStatus.ISSUED
+    begun = [one for one in subjects if progress.letter(one, status) or progress.letter(one, PaperStatus.ISSUED)]
     if appeal == searches.redeciding(progress.case):
         yield from _answers(progress)
     if appeal.new_kind:

@@ -9,8 +9,9 @@ from disclosures.appeals.effect import NOTICE_PERIOD, public_notice_of
 from disclosures.appeals.proceedings import TIME_TO_REPLY, last_of, open_oral_hearing, open_order
 from disclosures.appeals.rules import parties_of
 from disclosures.cases import related_rows
-from disclosures.models import Appeal, AppealParty, EventKind, LetterStatus, PartyRole
+from disclosures.models import Appeal, AppealParty, EventKind, PartyRole
 from nerima_core.dispatches.models import Status
+from nerima_core.dispatches.papers import PaperStatus
 
 _TIME_TO_REVIEW = timedelta(days=90)  # the 審査会 has no deadline; the office may move this day
 
@@ -73,4 +74,4 @@ def public_notice_wait(party: AppealParty) -> AppealWait | None:
 def paper_stages(appeal: Appeal) -> set[str]:
     """Return the stages of its letters that are begun and have not left."""
     letters = [letter for letter in related_rows.every(appeal.case, "letters") if letter.appeal_id == appeal.pk]
-    return {letter.stage for letter in letters if letter.status == LetterStatus.DRAFT or letter.stage == Status.ISSUED}
+    return {letter.stage for letter in letters if letter.status == PaperStatus.DRAFT or letter.stage == Status.ISSUED}

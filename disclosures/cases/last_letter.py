@@ -13,18 +13,9 @@ from disclosures.cases.services.closing import awaited_executions, close_request
 from disclosures.decisions.outcomes import ACCEPTING, SHOWING
 from disclosures.execution.accounts import accounts_of
 from disclosures.execution.plans import plans_of
-from disclosures.models import (
-    Appeal,
-    DisclosureRequest,
-    Execution,
-    Letter,
-    LetterKind,
-    LetterStatus,
-    Outcome,
-    Payment,
-    RequestStatus,
-)
+from disclosures.models import Appeal, DisclosureRequest, Execution, Letter, LetterKind, Outcome, Payment, RequestStatus
 from nerima_core.dispatches.models import UNDELIVERED, Status
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 
@@ -92,7 +83,7 @@ def _lacks_only(case: DisclosureRequest, point: str) -> bool:
 
 def has_open_letters(case: DisclosureRequest, besides: Letter | None = None) -> bool:
     others = [letter for letter in related_rows.every(case, "letters") if letter != besides]
-    return any(other.status == LetterStatus.DRAFT or other.stage in (Status.ISSUED, UNDELIVERED) for other in others)
+    return any(other.status == PaperStatus.DRAFT or other.stage in (Status.ISSUED, UNDELIVERED) for other in others)
 
 
 def is_finished(case: DisclosureRequest, on: date) -> bool:

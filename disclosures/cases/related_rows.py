@@ -12,10 +12,11 @@ from typing import Any, TypeVar, cast
 from django.db.models import Exists, ForeignKey, Model, OuterRef, Prefetch, QuerySet, prefetch_related_objects
 
 from disclosures.deadlines.renewals import renewal_count
-from disclosures.models import DisclosureRequest, Letter, LetterStatus
+from disclosures.models import DisclosureRequest, Letter
 from disclosures.models.requests import AboutRequest
 from nerima_core.common.repeated_reads import read_once, remember
 from nerima_core.dispatches.models import Status
+from nerima_core.dispatches.papers import PaperStatus
 
 # By the name of the relation, what is joined to its rows.
 RELATIONS = {
@@ -143,7 +144,7 @@ def of(parent: Any, name: str) -> list[Any]:
 
 def issued(case: DisclosureRequest, kind: str, **about: Model | None) -> list[Letter]:
     """The letters of a kind `about` these rows that were issued and not cancelled, the latest first."""
-    found = [one for one in every(case, "letters") if one.kind == kind and one.status == LetterStatus.ISSUED]
+    found = [one for one in every(case, "letters") if one.kind == kind and one.status == PaperStatus.ISSUED]
     keys = {f"{name}_id": row and row.pk for name, row in about.items()}
     found = [one for one in found if all(getattr(one, name) == key for name, key in keys.items())]
     return [one for one in reversed(found) if one.stage != Status.CANCELLED]

@@ -33,13 +33,14 @@ from disclosures.letters.paper_kind import LETTERS, stored_letter
 from disclosures.letters.services import SHEET, words_of
 from disclosures.letters.subjects import letter_of
 from disclosures.letters.views import gaps_to_mend
-from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, Method, OutcomeKind, RequestStatus
+from disclosures.models import DisclosureRequest, Letter, LetterKind, Method, OutcomeKind, RequestStatus
 from disclosures.requesters.services.people import note_visit
 from disclosures.requesters.views.guarding import confidential
 from nerima_core.common.repeated_reads import remember, shares_reads
 from nerima_core.common.views import go_to
 from nerima_core.dispatches.desk import CHANGE, Desk, leading
 from nerima_core.dispatches.models import Approval, Status
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services.approvals import Standing
 from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
@@ -125,7 +126,7 @@ class RequestDesk(Desk[Letter]):
         name, letter = Route.of(button.url).name, step.paper
         if name == "execute_disclosure":
             return self.step_at(button.url, ExecuteAndClose)
-        is_draft = letter and letter.status == LetterStatus.DRAFT
+        is_draft = letter and letter.status == PaperStatus.DRAFT
         if not (is_draft or name in ("decide_request", "draft_letter")):
             return super().form_step(step, button)
         decides = name == "decide_request" or bool(letter and letter == letter_of(draft_of(self.case)))
@@ -164,7 +165,7 @@ class RequestDesk(Desk[Letter]):
     @property
     def issued(self) -> Letter | None:
         """The letter that was asked for, once it is issued."""
-        return self.asked if self.asked and self.asked.status == LetterStatus.ISSUED else None
+        return self.asked if self.asked and self.asked.status == PaperStatus.ISSUED else None
 
     def _opened(self, url: str) -> str:
         return f"{self.case.get_absolute_url()}?{_OPEN}={url}" if Route.of(url).name in _RECEIPTS else url
@@ -191,7 +192,7 @@ class RequestDesk(Desk[Letter]):
         title = step.name if (step := awaited(steps)) else "処理の経過"
         note_visit(self.case, purpose=f"{letter.get_kind_display()}の表示（{title}）", actor=self.request.user)
         letter.opened_words = words_of(letter)
-        paper = LETTERS.page(letter, {}) if letter.status == LetterStatus.DRAFT else sheet_html(SHEET, letter)
+        paper = LETTERS.page(letter, {}) if letter.status == PaperStatus.DRAFT else sheet_html(SHEET, letter)
         return {"has_paper": True, "letter": letter, "paper": paper}
 
 

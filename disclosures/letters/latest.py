@@ -4,9 +4,10 @@ from collections.abc import Sequence
 
 from disclosures.cases import related_rows
 from disclosures.letters.paper_kind import LETTERS
-from disclosures.models import DisclosureRequest, Letter, LetterStatus, RequestStatus
+from disclosures.models import DisclosureRequest, Letter, RequestStatus
 from nerima_core.common.repeated_reads import read_once
 from nerima_core.dispatches.models import Status
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.steps import UNDER_WAY
 
 
@@ -24,9 +25,9 @@ def offered_letter(case: DisclosureRequest, letters: Sequence[Letter]) -> Letter
     keeps_sent = case.status == RequestStatus.DECIDED
     live = [one for one in letters if one.stage in UNDER_WAY or (keeps_sent and one.outcome_id and one.sent_on)]
     live = [one for one in live if one.pk not in marks_in(case) and one.stage != Status.REPLACED]
-    issued = {one.pk: one for one in live if one.status == LetterStatus.ISSUED}
+    issued = {one.pk: one for one in live if one.status == PaperStatus.ISSUED}
     if len(issued) > 1:  # neither their dates nor their keys are in the order of issue
-        last = Letter.history.filter(id__in=issued, status=LetterStatus.ISSUED).latest("history_id").id
+        last = Letter.history.filter(id__in=issued, status=PaperStatus.ISSUED).latest("history_id").id
         issued = {last: issued[last]}
-    drafts = [one for one in live if one.status == LetterStatus.DRAFT]
+    drafts = [one for one in live if one.status == PaperStatus.DRAFT]
     return max([*issued.values(), *drafts], key=lambda one: one.pk, default=None)

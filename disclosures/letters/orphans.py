@@ -9,13 +9,14 @@ from disclosures.deadlines.renewals import renewals_of, tells_renewal
 from disclosures.letters.drafting import RECIPIENT
 from disclosures.letters.gaps import why_barred
 from disclosures.letters.subjects import subjects_of
-from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, RequestStatus
+from disclosures.models import DisclosureRequest, Letter, LetterKind, RequestStatus
+from nerima_core.dispatches.papers import PaperStatus
 
 
 def orphans_among(letters: QuerySet[Letter]) -> Iterator[Letter]:
     """One query where there is no draft."""
     drafts: dict[DisclosureRequest, list[Letter]] = {}
-    for letter in letters.filter(status=LetterStatus.DRAFT, case__key__erased_at=None).select_related("case__key"):
+    for letter in letters.filter(status=PaperStatus.DRAFT, case__key__erased_at=None).select_related("case__key"):
         drafts.setdefault(letter.case, []).append(letter)
     for case, own in drafts.items():
         subjects = subjects_of(case)

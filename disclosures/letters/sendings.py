@@ -20,10 +20,11 @@ from disclosures.letters.subjects import ABOUT, PARTY_LETTERS, REPEATED, subject
 from disclosures.letters.told import told_in
 from disclosures.letters.visit_days import granted_day, time_to_come
 from disclosures.letters.waiting import EXECUTION
-from disclosures.models import Letter, LetterKind, LetterStatus
+from disclosures.models import Letter, LetterKind
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.models import Dispatch
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services.rows import of_draft
 from nerima_core.history.errors import DomainError
 
@@ -34,7 +35,7 @@ _PERIODS = (*_REPLY_PERIODS, "apply_by", "last_day", "execute_on")
 
 def replaced_by(letter: Letter) -> Dispatch | None:
     """The paper that it corrects, or that came back."""
-    if letter.status == LetterStatus.DRAFT:
+    if letter.status == PaperStatus.DRAFT:
         return of_draft(kinds.get(Letter.PAPER_KIND), letter).replaces if letter.pk else None
     own = Dispatch.objects.of(Letter.PAPER_KIND, letter.pk).exclude(replaces=None).first()
     return own.replaces if own else None

@@ -21,13 +21,14 @@ from disclosures.letters.places import PLACES
 from disclosures.letters.revisions import as_notified
 from disclosures.letters.sendings import replaced_by
 from disclosures.letters.subjects import subjects_of
-from disclosures.models import Letter, LetterKind, LetterStatus
+from disclosures.models import Letter, LetterKind
 from disclosures.redaction import letters as redaction
 from disclosures.redaction.quotations import hidden_in
 from disclosures.requesters.services.people import person_of
 from nerima_core.common.repeated_reads import reading_once
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.models import UNDELIVERED, Dispatch, Status
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.facts import ChangedFact, Fact, changes, snapshot
 from nerima_core.organization.municipality import organ_name, signature
 from nerima_core.printing.errors import BrokenLayout, NoLayout
@@ -94,7 +95,7 @@ def _known(letter: Letter, words: Words, name: str) -> str:
 @reading_once()
 def changes_of(letter: Letter, words: Words) -> list[ChangedFact]:
     """What the request says otherwise than when the draft was made. The caller logs the look before it shows this."""
-    if letter.status != LetterStatus.DRAFT:
+    if letter.status != PaperStatus.DRAFT:
         return []
     subjects = subjects_of(letter.case, with_own=letter.kind == LetterKind.OWN)
     writers = [subject.organ for subject in subjects if subject.is_told_by(letter)]

@@ -23,7 +23,6 @@ from disclosures.models import (
     DisclosureRequest,
     Letter,
     LetterKind,
-    LetterStatus,
     Outcome,
     OutcomeKind,
     RecipientNotice,
@@ -34,6 +33,7 @@ from disclosures.models import (
 from nerima_core.common.regime import Regime
 from nerima_core.common.repeated_reads import read_once, reading_once
 from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.organization.municipality import organ_name
 from nerima_core.printing.models import SheetLayout
 
@@ -134,7 +134,7 @@ def _is_superseded(case: DisclosureRequest, subject: Subject) -> bool:
 def letter_of(draft: Outcome | None) -> Letter | None:
     """The letter that goes to 決裁 with the draft of a decision."""
     letters = related_rows.every(draft.case, "letters") if draft and draft.pk else []
-    return next((one for one in letters if one.outcome_id == draft.pk and one.status == LetterStatus.DRAFT), None)
+    return next((one for one in letters if one.outcome_id == draft.pk and one.status == PaperStatus.DRAFT), None)
 
 
 def _by_writer(case: DisclosureRequest, subjects: Sequence[Subject]) -> list[Subject]:

@@ -7,10 +7,11 @@ from disclosures.letters.carrying import FACTS
 from disclosures.letters.drafting import Words
 from disclosures.letters.facts import facts_of
 from disclosures.letters.places import PLACES
-from disclosures.models import Letter, LetterStatus
+from disclosures.models import Letter
 from disclosures.requesters.services.people import person_of
 from nerima_core.dispatches.kinds import LayoutUse
 from nerima_core.dispatches.omissions import lines_in, quoted
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.printing import parts
 from nerima_core.printing.catalog import Layout
 from nerima_core.printing.prose.filling import letters
@@ -25,7 +26,7 @@ _ENTERED = [name for name in PLACES if name not in _STANDARD]
 
 
 def layout_use(letter: Letter) -> LayoutUse | None:
-    if letter.status != LetterStatus.DRAFT or letter.case.key.erased_at:
+    if letter.status != PaperStatus.DRAFT or letter.case.key.erased_at:
         return None
 
     def render(layout: Layout) -> str:

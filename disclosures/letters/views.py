@@ -29,13 +29,14 @@ from disclosures.letters.sendings import replaced_by
 from disclosures.letters.sheets.enclosures import enclosure_html, enclosure_of
 from disclosures.letters.sheets.letters import ADDRESS, LETTER
 from disclosures.letters.subjects import subjects_of
-from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, RequestStatus
+from disclosures.models import DisclosureRequest, Letter, LetterKind, RequestStatus
 from disclosures.redaction.letters import why_unsendable
 from disclosures.requesters.moves import present_addressee
 from disclosures.requesters.views.guarding import ConfidentialMixin, confidential
 from nerima_core.common.repeated_reads import shares_reads
 from nerima_core.dispatches.models import Approval, Mode, Status, approval_mode
 from nerima_core.dispatches.numbers import show_last_number
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.steps import SUBMIT
 from nerima_core.dispatches.views.mixins import IssueMixin, SubmitMixin
 from nerima_core.organization import rules
@@ -93,7 +94,7 @@ def view_letter(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     """通知書等: the sheet as it prints, and what keeps a draft from going out."""
     letter = _find(request, "view_letter", pk, number)
     letter.opened_words, telling = services.check_letter(letter, purpose="表示", actor=request.user)
-    is_draft = letter.status == LetterStatus.DRAFT
+    is_draft = letter.status == PaperStatus.DRAFT
     context = {
         "case": letter.case,
         "letter": letter,
@@ -161,7 +162,7 @@ def print_address(request: HttpRequest, pk: int, number: int) -> HttpResponse:
 
 def _refusal(request: HttpRequest, letter: Letter, *, is_for_post: bool = False) -> HttpResponse | None:
     """An issued letter itself is a record and always prints; its label and its enclosure do not."""
-    if letter.case.key.erased_at or not (is_for_post or letter.status == LetterStatus.DRAFT):
+    if letter.case.key.erased_at or not (is_for_post or letter.status == PaperStatus.DRAFT):
         return None
     words = services.words_of(letter)
     found = sources.changes_of(letter, words) or sources.new_addressee(letter, words)
@@ -230,7 +231,7 @@ class EditLetterView(SubmitMixin, LetterFormView):
 
     def page_context(self, form: Any) -> dict[str, Any]:
         letter = self.object
-        if letter.status != LetterStatus.DRAFT:
+        if letter.status != PaperStatus.DRAFT:
             return {}
         return {"outdated": why_outdated(letter, services.words_of(letter))}
 

@@ -20,7 +20,7 @@ from disclosures.models.choices import (
 from disclosures.models.ends import EndReminder, EndStep, Erasure
 from disclosures.models.handling import Document, Outcome, Referral, RequestCorrection, Withholding
 from disclosures.models.handovers import Handover
-from disclosures.models.letters import Letter, LetterKind, LetterStatus
+from disclosures.models.letters import Letter, LetterKind
 from disclosures.models.name_searches import NameSearch
 from disclosures.models.notes import WISH_NOTES, CaseNote, NoteKind
 from disclosures.models.ordinances import ClosedDay, ExecutionPolicy, FeeSchedule
@@ -85,7 +85,6 @@ __all__ = [
     "Intake",
     "Letter",
     "LetterKind",
-    "LetterStatus",
     "Look",
     "Mark",
     "MarkState",

@@ -38,9 +38,6 @@ class LetterKind(models.TextChoices):
     OWN = "own", "その他の通知書"
 
 
-LetterStatus = PaperStatus
-
-
 class Letter(Dispatched, CountedSaves, AboutRequest, FrozenOnceIssued):
     """通知書等: one sheet about a request; `words` are the texts of its sections, which nothing changes once issued."""
 
@@ -75,7 +72,7 @@ class Letter(Dispatched, CountedSaves, AboutRequest, FrozenOnceIssued):
     extension_round = models.PositiveSmallIntegerField("先に通知した延長の回数", default=0)
     # Of a letter that the office added itself.
     layout_code = models.SlugField("様式", max_length=60, blank=True)
-    status = models.CharField("状態", max_length=8, choices=LetterStatus, default=LetterStatus.DRAFT)
+    status = models.CharField("状態", max_length=8, choices=PaperStatus, default=PaperStatus.DRAFT)
     number = models.CharField("文書番号", max_length=40, blank=True)
     paper_day = models.DateField("書類の日付")
     # JSON: all that the sheet says (disclosures.letters.drafting), the addressee with name and address among it.

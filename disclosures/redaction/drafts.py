@@ -11,12 +11,13 @@ from django.urls import reverse
 from django.utils import timezone
 
 from disclosures.appeals.decisions import in_force
-from disclosures.models import Copy, CopyPolicy, CopyState, Document, LetterKind, LetterStatus, MarkState, Reading
+from disclosures.models import Copy, CopyPolicy, CopyState, Document, LetterKind, MarkState, Reading
 from disclosures.models.redaction import HANDED
 from disclosures.redaction.comparison import Finding, findings_of
 from disclosures.redaction.marks import keyed, marks_of, pages_of
 from disclosures.redaction.parts import Basis, basis_of
 from nerima_core.common import municipality
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.writing import Actor
 from nerima_core.notices import jobs
 from nerima_core.notices.models import Job
@@ -140,7 +141,7 @@ class Draft:
         """The same as the issued notice of the decision in force has it; empty where that names no pages."""
         if self.document.outcome_id is None:
             return []
-        letters = self.case.letters.filter(kind=LetterKind.DECISION, status=LetterStatus.ISSUED)
+        letters = self.case.letters.filter(kind=LetterKind.DECISION, status=PaperStatus.ISSUED)
         for letter in letters.filter(outcome=self.document.outcome_id, appeal=self.basis.appeal).order_by("-pk"):
             rows = json.loads(letter.opened("words")).get("marks", [])
             if own := [row for row in rows if row[0] == self.document.pk]:

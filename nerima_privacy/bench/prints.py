@@ -22,9 +22,10 @@ from disclosures.kinds import RequestKind
 from disclosures.letters.services import draft_letter
 from disclosures.letters.sheets.letters import LETTER
 from disclosures.letters.subjects import subjects_of
-from disclosures.models import Letter, LetterStatus, OutcomeKind
+from disclosures.models import Letter, OutcomeKind
 from incidents.models import YearlyTable
 from incidents.publication import sheets as yearly_table
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.files import issued
 from nerima_core.files.models import KeptPaper
 from nerima_core.history.writing import SYSTEM
@@ -97,7 +98,7 @@ def _issued_letter(kind: OutcomeKind, serial: int) -> Letter:
     sample = Sample(RequestKind.DISCLOSURE, person, True, LETTER_DAY, kind, LETTER_DAY, TEXTS)
     (outcome,) = write_samples([sample], "測定用", first_serial=serial)
     letter = draft_letter(outcome.case, about=subjects_of(outcome.case)[0].key, paper_day=LETTER_DAY, actor=SYSTEM)
-    letter.number, letter.status, letter.issued_on = f"測定用第{serial}号", LetterStatus.ISSUED, LETTER_DAY
+    letter.number, letter.status, letter.issued_on = f"測定用第{serial}号", PaperStatus.ISSUED, LETTER_DAY
     return letter.save_as(SYSTEM, action="issue_letter")
 
 

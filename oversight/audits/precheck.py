@@ -27,8 +27,8 @@ from oversight.audits.independence import same_work
 from oversight.audits.models import AuditItem, Register, Training
 from registry.activities.misfits import queries
 from registry.activities.misfits.rules import Misfit
+from registry.activities.models import ActivityStatus
 from registry.file_register import duties
-from registry.file_register.kinds import FileStatus
 from registry.file_register.models import PersonalFileVersion
 from registry.file_register.publication import Outcome
 from registry.records.contracts.inspections import overdue_inspections
@@ -124,7 +124,7 @@ def _fault(misfit: Misfit) -> Fault:
 
 def files_without_entry(departments: Iterable[int], day: date) -> QuerySet:
     """イ: files held by the department that the law wants something of; `duties.judged` says what."""
-    held = PersonalFileVersion.objects.as_of(day).filter(department__in=departments, status=FileStatus.REGISTERED)
+    held = PersonalFileVersion.objects.as_of(day).filter(department__in=departments, status=ActivityStatus.REGISTERED)
     return duties.with_facts(held.select_related("department"), day).filter(
         duties.open_duty(day), entry_register__isnull=True
     )

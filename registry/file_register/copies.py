@@ -15,10 +15,9 @@ from nerima_core.history.writing import Write
 from nerima_core.organization.models import Department, Succession, Ward
 from registry.activities.copies.departments import Units, cause_of, is_written_for
 from registry.activities.copies.sources import Cause, Line, Outdated, Source, register
-from registry.activities.models import ActivityTransfer
+from registry.activities.models import ActivityStatus, ActivityTransfer
 from registry.activities.transfers.undo_log import UndoLog
 from registry.file_register.defaults import COUNTERS, settings_office
-from registry.file_register.kinds import FileStatus
 from registry.file_register.models import FilePolicy, PersonalFileVersion, PublicEntry
 from registry.file_register.services import publishing, transfers
 from registry.file_register.services.corrections import FILES
@@ -132,7 +131,7 @@ class Counters(FileSource):
 
 def _common_texts(name: str, moment: datetime, least: int = 1) -> set[str]:
     """What most files had said by `moment`. It was the source while nothing was saved, as it is for a new file."""
-    said = PersonalFileVersion.history.filter(history_date__lt=moment, status=FileStatus.REGISTERED)
+    said = PersonalFileVersion.history.filter(history_date__lt=moment, status=ActivityStatus.REGISTERED)
     said = said.exclude(**{name: ""}).order_by()
     files, counts = Count("file_id", distinct=True), dict[str, int]()
     for text, count in said.values_list(name).annotate(count=files):

@@ -23,7 +23,6 @@ from registry.activities.impact import (
     shortened,
 )
 from registry.activities.models import ActivityStatus, ActivityVersion
-from registry.file_register.kinds import FileStatus
 from registry.file_register.models import FileActivity, PersonalFile, PersonalFileVersion
 
 FILES = Group(
@@ -87,7 +86,7 @@ def _file(user: User, pk: int, day: date) -> Subject:
 
 
 def _registered(day: date) -> QuerySet:
-    return PersonalFileVersion.objects.as_of(day).filter(status=FileStatus.REGISTERED)
+    return PersonalFileVersion.objects.as_of(day).filter(status=ActivityStatus.REGISTERED)
 
 
 def _files(subject: Subject, day: date) -> QuerySet:

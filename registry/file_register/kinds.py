@@ -3,9 +3,6 @@
 from django.db import models
 
 from nerima_core.common import regime
-from registry.activities.models import ActivityStatus
-
-FileStatus = ActivityStatus  # both registers store the same states
 
 
 class FileKind(models.TextChoices):

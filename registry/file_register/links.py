@@ -5,12 +5,12 @@ from datetime import date
 from django.db.models import QuerySet
 
 from registry.activities.links import LinkKind, register_link_count
-from registry.file_register.kinds import FileStatus
+from registry.activities.models import ActivityStatus
 from registry.file_register.models import FileActivity, PersonalFileVersion
 
 
 def _in_force(day: date) -> QuerySet:
-    versions = PersonalFileVersion.objects.as_of(day).filter(status=FileStatus.REGISTERED)
+    versions = PersonalFileVersion.objects.as_of(day).filter(status=ActivityStatus.REGISTERED)
     return FileActivity.objects.filter(version__in=versions.values("pk"), is_linked=True)
 
 

@@ -18,7 +18,8 @@ from nerima_core.exchange.lives import ACTION, Faults, Life, LifeWriter
 from nerima_core.history.bulk import create_all_as, save_all_as
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
-from registry.file_register.kinds import FileStatus, WithheldPart
+from registry.activities.models import ActivityStatus
+from registry.file_register.kinds import WithheldPart
 from registry.file_register.models import FileActivity, FileCount, PersonalFile, PersonalFileVersion
 from registry.file_register.services.counting import COUNTED_AHEAD
 
@@ -32,7 +33,7 @@ class FileWriter(LifeWriter):
 
     version = PersonalFileVersion
     link = "file"
-    registered = FileStatus.REGISTERED
+    registered = ActivityStatus.REGISTERED
     sample_identity = PersonalFile()
 
     def new_identity(self, life: Life) -> PersonalFile:

@@ -17,7 +17,6 @@ from registry.activities.models import ActivityStatus, ActivityVersion
 from registry.activities.plans.menu import Option, actions_of, change_menu
 from registry.activities.procedure.pages import Button, EntryPage, buttons_to, in_sight
 from registry.file_register import duties, sheets
-from registry.file_register.kinds import FileStatus
 from registry.file_register.models import FileActivity, FileCount, PersonalFile, PersonalFileVersion, PublicEntry
 from registry.file_register.reading import differences, lines_beside, old_lines, withheld_lines
 from registry.file_register.scans import SCANS
@@ -114,7 +113,7 @@ class FilePage(EntryPage):
 
 def _lacks_department(last: PersonalFileVersion, today: date) -> bool:
     """Whether only a renaming can give it one. A change that this person may not see is under way all the same."""
-    goes_on = last.status == FileStatus.REGISTERED and not (last.file.abolished_on or last.under_way)
+    goes_on = last.status == ActivityStatus.REGISTERED and not (last.file.abolished_on or last.under_way)
     return goes_on and not last.department.exists_on(today)
 
 

@@ -6,9 +6,10 @@ from nerima_core.history.conflicts import Difference
 from nerima_core.history.conflicts import conflicts as fields_in_conflict
 from registry.activities.custom_fields import values as custom_values
 from registry.activities.custom_fields.forms import custom_conflicts
+from registry.activities.models import ActivityStatus
 from registry.activities.reading import Line, custom_lines
 from registry.file_register.activity_lines import as_lines
-from registry.file_register.kinds import EXCLUSIONS, FileKind, FileStatus, WithheldPart
+from registry.file_register.kinds import EXCLUSIONS, FileKind, WithheldPart
 from registry.file_register.models import PersonalFileVersion
 from registry.file_register.services.drafting import EDITABLE
 
@@ -51,7 +52,7 @@ def old_lines(version: PersonalFileVersion) -> list[Line]:
 def lines_beside(version: PersonalFileVersion) -> list[Line]:
     """Return what is filled in beside the standard items of the 単票."""
     labels = {name: str(_field(name).verbose_name) for name in _BESIDE}
-    if version.status == FileStatus.WITHDRAWN:
+    if version.status == ActivityStatus.WITHDRAWN:
         labels["held_from"] = "届け出た保有開始日"
     found = [Line(label, shown(name, getattr(version, name))) for name, label in labels.items()]
     found += custom_lines(version)

@@ -9,8 +9,7 @@ from nerima_core.organization.models import Department, Succession
 from nerima_core.search.documents import DocumentKind, register
 from nerima_core.search.versioned import Versioned
 from registry.activities.custom_fields import values as custom_values
-from registry.activities.models import Activity, CustomField
-from registry.file_register.kinds import FileStatus
+from registry.activities.models import Activity, ActivityStatus, CustomField
 from registry.file_register.models import FileActivity, PersonalFile, PersonalFileVersion
 
 KIND, PLACE = "file", 2
@@ -73,7 +72,7 @@ VERSIONS = Versioned(
     kind=KIND,
     model=PersonalFileVersion,
     identity="file",
-    decided=frozenset({FileStatus.REGISTERED}),
+    decided=frozenset({ActivityStatus.REGISTERED}),
     view="view_personalfileversion",
     fields=FIELDS,
     texts=_texts,
@@ -83,5 +82,5 @@ VERSIONS = Versioned(
     page="view_personalfile",
     related=["file", "department__parent"],
     long=["purpose", "items", "scope", "remarks"],
-    kept=Q(is_published_copy=False) & (~Q(status=FileStatus.WITHDRAWN) | Q(moved=False, ends_on=None)),
+    kept=Q(is_published_copy=False) & (~Q(status=ActivityStatus.WITHDRAWN) | Q(moved=False, ends_on=None)),
 )

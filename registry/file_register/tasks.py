@@ -12,11 +12,11 @@ from nerima_core.organization.models import Role
 from nerima_core.web.tasks import Drafts, Priority, Task, TaskSource, register
 from nerima_core.web.tasks.sources import RETURNED_FIRST
 from registry.activities.copies.queries import taken_care_of
+from registry.activities.models import ActivityStatus
 from registry.file_register import duties
 from registry.file_register.copies import SectionNames, TransferredNames
 from registry.file_register.duties import Duty, DutyKind
 from registry.file_register.duty_days import arose_on, with_duty_days
-from registry.file_register.kinds import FileStatus
 from registry.file_register.models import FileActivity, PersonalFileVersion
 from registry.file_register.publication import Outcome
 
@@ -147,7 +147,7 @@ class FilesToApprove(FiledFiles):
     form = "approve_personal_file"
     assumed_days = 7
     actions, can_return, end_verb = ("approve_personal_file",), True, "ファイルの廃止を承認する"
-    list_url = reverse_lazy("personal_file_list", query={"state": FileStatus.AWAITING_HEAD})
+    list_url = reverse_lazy("personal_file_list", query={"state": ActivityStatus.AWAITING_HEAD})
 
 
 @register
@@ -156,7 +156,7 @@ class FilesToRegister(FiledFiles):
     priority = Priority.REVIEW
     verb, button, form, assumed_days = "ファイルを審査する", "審査", "register_personal_file", 14
     actions, can_return, end_verb = ("register_personal_file",), True, "ファイルの廃止を審査する"
-    list_url = reverse_lazy("personal_file_list", query={"state": FileStatus.SUBMITTED})
+    list_url = reverse_lazy("personal_file_list", query={"state": ActivityStatus.SUBMITTED})
 
 
 @register
@@ -164,4 +164,4 @@ class FileDrafts(FiledFiles, Drafts):
     code, title, order = "file_drafts", "作成中の個人情報ファイル", 93
     verb, button, form = "ファイルを作成して提出する", "再開", "resume_personal_file"
     actions = ("submit_personal_file",)
-    list_url = reverse_lazy("personal_file_list", query={"state": FileStatus.DRAFT})
+    list_url = reverse_lazy("personal_file_list", query={"state": ActivityStatus.DRAFT})

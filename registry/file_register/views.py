@@ -31,10 +31,10 @@ from nerima_core.web.word import sheet_word
 from registry.activities.coming_lists import COMING, RegisterListView
 from registry.activities.custom_fields.lists import with_custom_columns
 from registry.activities.misfits.queries import marks
-from registry.activities.models import UNDECIDED, Activity
+from registry.activities.models import UNDECIDED, Activity, ActivityStatus
 from registry.activities.procedure.lists import STATES, USUAL_STATE, state_conditions
 from registry.file_register import duties, listing, presenting, sheets
-from registry.file_register.kinds import FileStatus, PublicRegister
+from registry.file_register.kinds import PublicRegister
 from registry.file_register.models import PersonalFile, PersonalFileVersion
 from registry.file_register.search import VERSIONS
 
@@ -109,11 +109,11 @@ class PersonalFileListView(RegisterListView):
 
     def filter_queryset(self, rows: QuerySet) -> QuerySet:
         """State and duty last: their chips count the rows that the other filters leave."""
-        newer = PersonalFileVersion.objects.filter(replaces=OuterRef("pk")).exclude(status=FileStatus.WITHDRAWN)
+        newer = PersonalFileVersion.objects.filter(replaces=OuterRef("pk")).exclude(status=ActivityStatus.WITHDRAWN)
         rows = duties.with_facts(rows.annotate(has_newer=Exists(newer)), self.day)
         self.found = self.apply_filters(rows, without=("state", "duty"))
         states = state_conditions(self.day, abolished=Q(file__abolished_on__lte=self.day, has_newer=False))
-        states[FileStatus.WITHDRAWN] &= Q(is_published_copy=False)
+        states[ActivityStatus.WITHDRAWN] &= Q(is_published_copy=False)
         self.conditions = {("state", code): one for code, one in states.items()}
         self.conditions["duty", "1"] = duties.waiting(self.day)  # also of a file that is held no longer
         self.shown = ("duty", "1") if "duty" in self.values else ("state", self.values.get("state", USUAL_STATE))

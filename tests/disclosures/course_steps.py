@@ -25,11 +25,12 @@ from disclosures.execution.services import executing, fees, payments, recipients
 from disclosures.letters import services as letters
 from disclosures.letters.services.decisions import rule_with_letter
 from disclosures.letters.subjects import course_subjects
-from disclosures.models import LetterStatus, OutcomeKind, PartyRole, Ruling
+from disclosures.models import OutcomeKind, PartyRole, Ruling
 from disclosures.models.appeals import EventKind
 from disclosures.requesters.services import people, representation
 from nerima_core.dispatches.bundles import submitted_with
 from nerima_core.dispatches.models import Approval
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services import approvals
 from nerima_core.dispatches.services.issues import Particulars
 from nerima_core.printing.prose.filling import TO_FILL
@@ -58,7 +59,7 @@ def subjects(course):
 
 
 def is_draft(letter):
-    return letter.status == LetterStatus.DRAFT
+    return letter.status == PaperStatus.DRAFT
 
 
 def is_running(appeal):
@@ -383,7 +384,7 @@ class RequestSteps(Sending, Course):
     def drop_letter(self, letter):
         letters.drop_letter(letter, actor=self.actor)
 
-    @step(papers, lambda row: row.stage in (LetterStatus.DRAFT, Approval.RETURNED), weight=4)
+    @step(papers, lambda row: row.stage in (PaperStatus.DRAFT, Approval.RETURNED), weight=4)
     def submit_dispatch(self, letter):
         approvals.submit_paper(letter.PAPER_KIND, letter, **self.by)
 

@@ -9,8 +9,9 @@ from disclosures.decisions.services.documents import Found, undecided
 from disclosures.letters.latest import offered_letter
 from disclosures.letters.services.decisions import draft_notice
 from disclosures.letters.subjects import letter_of
-from disclosures.models import LetterKind, LetterStatus, OutcomeKind, RequestStatus
+from disclosures.models import LetterKind, OutcomeKind, RequestStatus
 from nerima_core.dispatches.models import Approval
+from nerima_core.dispatches.papers import PaperStatus
 from tests.courses import step
 from tests.disclosures.course_steps import standing
 from tests.disclosures.steps import all_titles, documented, name_withheld
@@ -49,12 +50,12 @@ class DraftSteps:
         assert len(found) <= (case.status == RequestStatus.OPEN)
         assert not case.documents.filter(outcome__is_draft=True).exists()
         for letter in case.letters.standing().filter(outcome__is_draft=True).with_dispatch():
-            assert letter.status == LetterStatus.DRAFT or not letter.sent_on
+            assert letter.status == PaperStatus.DRAFT or not letter.sent_on
             assert letter.stage != Approval.APPROVED
 
     def the_desk_offers_what_was_issued_last(self, case):
         """Of the decisions' notices; before `memory.issued` learns of this step."""
         letters = list(case.letters.with_dispatch())
-        for new in (one for one in letters if one.status == LetterStatus.ISSUED and one.pk not in self.memory.issued):
+        for new in (one for one in letters if one.status == PaperStatus.ISSUED and one.pk not in self.memory.issued):
             offered = offered_letter(case, letters)
-            assert offered in (new, None) or offered.status == LetterStatus.DRAFT or new.kind != LetterKind.DECISION
+            assert offered in (new, None) or offered.status == PaperStatus.DRAFT or new.kind != LetterKind.DECISION

@@ -12,19 +12,11 @@ from disclosures.letters.gaps import AFTER_LAPSE
 from disclosures.letters.services import words_of
 from disclosures.letters.subjects import ABOUT
 from disclosures.letters.told import told_by
-from disclosures.models import (
-    AT_THE_COUNTER,
-    DisclosureRequest,
-    LetterKind,
-    LetterStatus,
-    OutcomeKind,
-    Proves,
-    RequestStatus,
-    Ruling,
-)
+from disclosures.models import AT_THE_COUNTER, DisclosureRequest, LetterKind, OutcomeKind, Proves, RequestStatus, Ruling
 from disclosures.requesters.services.people import Proof, person_of
 from disclosures.requesters.views.reading import documents_shown
 from nerima_core.dispatches.models import Dispatch, Status
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
@@ -185,7 +177,7 @@ class RequestCourse(DraftSteps, EntrySteps, HandoverSteps, NoticeSteps, Revision
 
     def no_live_draft_has_a_dead_subject(self, case):
         """Read from the rows, and not from the list of subjects that the services use."""
-        for letter in case.letters.filter(status=LetterStatus.DRAFT):
+        for letter in case.letters.filter(status=PaperStatus.DRAFT):
             assert case.status not in (RequestStatus.WITHDRAWN, RequestStatus.DECEASED)
             assert not case.lapsed_on or letter.kind in AFTER_LAPSE
             assert not any(row.is_removed for name in ABOUT if (row := getattr(letter, name)))
@@ -196,7 +188,7 @@ class RequestCourse(DraftSteps, EntrySteps, HandoverSteps, NoticeSteps, Revision
                 won = letter.outcome.appeals.standing().filter(ruling__in=UPHOLDING, is_by_third_party=True)
                 assert letter.appeal or not won
         pending = Dispatch.objects.filter(kind="letter", case=case.pk, status=Status.DRAFT).values("row")
-        assert not case.letters.filter(pk__in=pending).exclude(status=LetterStatus.DRAFT)
+        assert not case.letters.filter(pk__in=pending).exclude(status=PaperStatus.DRAFT)
 
     def the_withheld_parts_shown_are_those_in_force(self, case):
         documents = case.documents.standing()
@@ -209,7 +201,7 @@ class RequestCourse(DraftSteps, EntrySteps, HandoverSteps, NoticeSteps, Revision
             assert ("裁決" in shown.note, "取下げ" in shown.note) == (bool(won), is_withdrawn and not won)
 
     def issued_letters_were_approved_and_stay(self, case):
-        issued = list(case.letters.filter(status=LetterStatus.ISSUED))
+        issued = list(case.letters.filter(status=PaperStatus.ISSUED))
         now = {one.pk: said(one) for one in issued}
         for letter in (one for one in issued if one.pk not in self.memory.issued):
             assert undated(letter) == self.memory.approved.get(letter.pk)

@@ -28,10 +28,11 @@ from disclosures.letters import services as letters
 from disclosures.letters.gaps import gaps_of
 from disclosures.letters.sheets.enclosures import enclosure_html, enclosure_of
 from disclosures.letters.subjects import subjects_of
-from disclosures.models import Intake, LetterKind, LetterStatus, OutcomeKind, Proves, Ruling
+from disclosures.models import Intake, LetterKind, OutcomeKind, Proves, Ruling
 from disclosures.requesters.services.people import Proof
 from disclosures.requesters.services.representation import report_authority_loss, revoke_authority_loss
 from disclosures.statistics.reading import figures_of
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.files import issued as kept
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import User
@@ -481,7 +482,7 @@ def test_a_draft_of_an_earlier_release_or_of_other_days_is_drafted_again(case):
     with pytest.raises(letters.Outdated, match="以前の様式"):
         issued(old)
     new = letters.redraft_letter(old, actor=SYSTEM)
-    assert (new.number, "仮" in page(new), issued(new).status) == (old.number, False, LetterStatus.ISSUED)
+    assert (new.number, "仮" in page(new), issued(new).status) == (old.number, False, PaperStatus.ISSUED)
 
 
 def test_the_office_sends_a_letter_of_its_own_and_a_wrong_placeholder_is_named(case):

@@ -11,10 +11,11 @@ from disclosures.letters import blanks, services
 from disclosures.letters.cautions import warnings_of
 from disclosures.letters.gaps import gaps_of
 from disclosures.letters.services import words_of
-from disclosures.models import LetterStatus, Proves
+from disclosures.models import Proves
 from disclosures.requesters.services.people import Proof
 from disclosures.requesters.services.representation import report_authority_loss, revoke_authority_loss
 from nerima_core.dispatches.errors import NoLongerDraft
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.printing.models import SheetLayout
@@ -82,7 +83,7 @@ def test_no_decision_is_sent_to_a_representative_who_has_lost_authority(office):
     with pytest.raises(services.AuthorityLost, match="令第22条第5項"):
         drafted(case)
     revoke_authority_loss(case, reason="誤り", actor=SYSTEM)
-    assert issued(drafted(again(case))).status == LetterStatus.ISSUED
+    assert issued(drafted(again(case))).status == PaperStatus.ISSUED
 
 
 def test_a_letter_without_a_title_gets_one_in_the_editor_before_it_goes_out(office):

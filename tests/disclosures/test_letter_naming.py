@@ -7,7 +7,8 @@ from django.urls import reverse
 
 from disclosures.letters.naming import telling
 from disclosures.letters.services import TellsWhoAsks
-from disclosures.models import LetterKind, LetterStatus
+from disclosures.models import LetterKind
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.organization.models import Role
 from tests.disclosures.dump import whole_database
 from tests.disclosures.letters import drafted, edited, issued, on_the_way, ward
@@ -74,10 +75,10 @@ class TestALetterThatNamesWhoAsks:
             answer = office.post(url, typed | {"is_harmless": ""} | given)
             assert (answer.status_code, words in answer.content.decode()) == (422, True)
         letter.refresh_from_db()
-        assert letter.status == LetterStatus.DRAFT
+        assert letter.status == PaperStatus.DRAFT
         assert office.post(url, typed | {"is_harmless": "on", "harmless": reason}).status_code == 303
         letter.refresh_from_db()
-        assert letter.status == LetterStatus.ISSUED
+        assert letter.status == PaperStatus.ISSUED
         assert letter.history.first().history_change_reason == reason
         assert "見本　花子" not in whole_database()
 

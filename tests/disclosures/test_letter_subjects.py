@@ -11,7 +11,8 @@ from disclosures.execution.services.executing import NotExecutable
 from disclosures.kinds import RequestKind
 from disclosures.letters.services import words_of
 from disclosures.letters.subjects import subjects_of
-from disclosures.models import Appeal, LetterKind, LetterStatus, OutcomeKind, ThirdParty
+from disclosures.models import Appeal, LetterKind, OutcomeKind, ThirdParty
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.printing.prose.filling import TO_FILL
@@ -66,7 +67,7 @@ def refusal(office, letter, paper_day):
     left = {"issuing": "left", "sent_on": paper_day, "means": "letter"}
     answer = office.post(url, left | {"lock": letter.lock, "is_harmless": "on", "harmless": "題名の一部であるため。"})
     letter.refresh_from_db()
-    assert (answer.status_code, letter.status) == (422, LetterStatus.DRAFT)
+    assert (answer.status_code, letter.status) == (422, PaperStatus.DRAFT)
     return answer.content.decode()
 
 
@@ -149,7 +150,7 @@ def test_a_decision_that_was_taken_back_is_told_to_no_third_party(office, case):
     issued(letter)
     again = drafted(case, LetterKind.THIRD_PARTY_TOLD)
     remove_outcome(letter.outcome, reason="誤り", actor=SYSTEM)
-    assert case.letters.get(pk=again.pk).status == LetterStatus.DROPPED
+    assert case.letters.get(pk=again.pk).status == PaperStatus.DROPPED
 
 
 def test_a_complaint_that_is_ruled_upon_is_put_to_nobody(office, case):
@@ -158,14 +159,14 @@ def test_a_complaint_that_is_ruled_upon_is_put_to_nobody(office, case):
     appeal = case.appeals.get()
     appeal.ruled_on, appeal.ruling = LATER, "withdrawn"
     appeal.save_as(SYSTEM, action="rule_appeal")
-    assert case.letters.get(pk=letter.pk).status == LetterStatus.DROPPED
+    assert case.letters.get(pk=letter.pk).status == PaperStatus.DROPPED
 
 
 def test_an_extension_that_was_taken_back_is_not_told(office, case):
     on_the_way(LetterKind.EXTENSION, case=case)
     letter = drafted(case, LetterKind.EXTENSION)
     office.post(reverse("take_back_extension", args=[case.pk]), {"reason": "誤り", "is_false_entry": "on"})
-    assert case.letters.get(pk=letter.pk).status == LetterStatus.DROPPED
+    assert case.letters.get(pk=letter.pk).status == PaperStatus.DROPPED
 
 
 def test_a_correction_has_a_notice_to_its_recipients_that_says_nothing_of_who_asked():
@@ -176,7 +177,7 @@ def test_a_correction_has_a_notice_to_its_recipients_that_says_nothing_of_who_as
     words = words_of(letter)
     assert (words["to_name"], words["to_postcode"], words["to_address"]) == ("見本市長　様", "", "")
     assert ("第97条" in words["lead"], "花子" in str(words)) == (True, False)
-    assert issued(letter).status == LetterStatus.ISSUED
+    assert issued(letter).status == PaperStatus.ISSUED
 
 
 def test_a_dismissal_cites_the_article_of_the_request_and_none_for_itself(case):

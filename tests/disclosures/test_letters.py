@@ -12,8 +12,9 @@ from disclosures.kinds import RequestKind
 from disclosures.letters import services
 from disclosures.letters.services import HEAD, words_of
 from disclosures.letters.subjects import subjects_of
-from disclosures.models import Letter, LetterKind, LetterStatus, OutcomeKind
+from disclosures.models import Letter, LetterKind, OutcomeKind
 from nerima_core.dispatches.errors import NoLongerDraft
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.errors import IssuedIsFrozen, StaleEdit
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
@@ -120,7 +121,7 @@ def test_nothing_goes_out_on_a_day_to_come(letter):
 def test_what_a_letter_tells_counts_as_told_from_its_day(kind, day, letter, rows):
     draft = letter if kind == LetterKind.DECISION else drafted(on_the_way(kind, case=rows["asked"]), kind)
     sent = Letter.objects.get(pk=issued(draft).pk)
-    assert (sent.status, sent.issued_on, day(sent)) == (LetterStatus.ISSUED, TOLD_ON, TOLD_ON)
+    assert (sent.status, sent.issued_on, day(sent)) == (PaperStatus.ISSUED, TOLD_ON, TOLD_ON)
 
 
 def test_a_consultation_gives_the_complaint_its_day(rows):
@@ -135,7 +136,7 @@ def test_a_day_other_than_the_registered_one_is_refused_and_nothing_changes(rows
     letter = edited(drafted(case, LetterKind.EXTENSION, TOLD_ON + timedelta(days=1)))
     with pytest.raises(services.OtherDay, match="令和6年6月25日に通知した"):
         services.issue_letter(letter, lock=letter.lock, on=LATER, actor=SYSTEM)
-    assert Letter.objects.get(pk=letter.pk).status == LetterStatus.DRAFT
+    assert Letter.objects.get(pk=letter.pk).status == PaperStatus.DRAFT
 
 
 def test_what_went_out_never_changes_and_reprints_word_for_word(letter, office):
@@ -211,7 +212,7 @@ def test_on_screen_from_the_request_to_the_letter_that_went_out(case, office):
     left = {"issuing": "left", "sent_on": "R6.6.25", "means": "letter"}
     assert office.post(url, boxes(office, url) | left).headers["Location"] == letter_url
     letter.refresh_from_db()
-    assert (letter.status, letter.number) == (LetterStatus.ISSUED, "6練総情第999号")
+    assert (letter.status, letter.number) == (PaperStatus.ISSUED, "6練総情第999号")
     page = tab(office, case, "letters")
     assert "発出済" in page
     assert PERSON["name"] not in page
@@ -220,7 +221,7 @@ def test_on_screen_from_the_request_to_the_letter_that_went_out(case, office):
 def test_a_draft_is_dropped_on_its_page(letter, office):
     office.post(reverse("drop_letter", args=[letter.case_id, letter.pk]))
     letter.refresh_from_db()
-    assert letter.status == LetterStatus.DROPPED
+    assert letter.status == PaperStatus.DROPPED
 
 
 def test_the_forms_of_requests_print_blank_and_filled(office, case):

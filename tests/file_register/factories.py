@@ -7,9 +7,10 @@ from typing import Any
 
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Department, Role
+from registry.activities.models import ActivityStatus
 from registry.activities.procedure import filings
 from registry.file_register import services
-from registry.file_register.kinds import FileStatus, PublicRegister
+from registry.file_register.kinds import PublicRegister
 from registry.file_register.models import FilePolicy, PersonalFileVersion, PublicEntry, PublishedState
 from tests.organization.factories import DepartmentFactory, person
 
@@ -77,21 +78,21 @@ def withdrawn_file(department: Department | None = None, **values: Any) -> Perso
 
 def awaiting_file(department: Department | None = None, **values: Any) -> PersonalFileVersion:
     """課長承認待ち."""
-    return filings.submit(file_draft(department, **values), actor=SYSTEM, to=FileStatus.AWAITING_HEAD)
+    return filings.submit(file_draft(department, **values), actor=SYSTEM, to=ActivityStatus.AWAITING_HEAD)
 
 
 MAKERS = {
-    FileStatus.AWAITING_HEAD: awaiting_file,
-    FileStatus.DRAFT: file_draft,
-    FileStatus.SUBMITTED: submitted_file,
-    FileStatus.REGISTERED: registered_file,
-    FileStatus.WITHDRAWN: withdrawn_file,
+    ActivityStatus.AWAITING_HEAD: awaiting_file,
+    ActivityStatus.DRAFT: file_draft,
+    ActivityStatus.SUBMITTED: submitted_file,
+    ActivityStatus.REGISTERED: registered_file,
+    ActivityStatus.WITHDRAWN: withdrawn_file,
 }
 
 
 def file_in(status: str, department: Department | None = None, **values: Any) -> PersonalFileVersion:
     """A version in `status`."""
-    return MAKERS[FileStatus(status)](department, **values)
+    return MAKERS[ActivityStatus(status)](department, **values)
 
 
 def change_of(version: PersonalFileVersion, **values: Any) -> PersonalFileVersion:

@@ -6,9 +6,9 @@ from datetime import date
 import pytest
 
 from nerima_core.history.writing import SYSTEM
+from registry.activities.models import ActivityStatus
 from registry.file_register import duties
 from registry.file_register.duties import DutyKind
-from registry.file_register.kinds import FileStatus
 from registry.file_register.models import PersonalFileVersion, PublishedState
 from registry.file_register.services import abolish_personal_file, correct_file_entry, remove_file_entry
 from tests.file_register.factories import changed_file, counted, entry_of_old, policy, published, registered_file
@@ -106,7 +106,7 @@ def test_the_lists_filter_finds_exactly_the_files_that_have_a_duty(department):
             entry_of_old(version, register=register)
         if persons == "1,000人":
             changed_file(version, date(2026, 4, 1), scope="教職員")
-    rows = PersonalFileVersion.objects.as_of(DAY).filter(status=FileStatus.REGISTERED)
+    rows = PersonalFileVersion.objects.as_of(DAY).filter(status=ActivityStatus.REGISTERED)
     for small in [True, False, None]:
         with rolled_back(small):
             if small is not None:

@@ -13,7 +13,7 @@ from nerima_privacy.public import setting
 from nerima_privacy.public.models import PublicPolicy, SiteExport
 from nerima_privacy.public.site import catalog, services
 from registry.activities.models import Activity, ActivityStatus, ActivityVersion, CollectingForm
-from registry.file_register.kinds import FileStatus, PublicRegister
+from registry.file_register.kinds import PublicRegister
 from registry.file_register.models import FileCount, PersonalFile, PersonalFileVersion, PublicEntry, PublishedState
 from tests.file_register.factories import token
 
@@ -104,7 +104,7 @@ def collecting_form(version: ActivityVersion, **values: Any) -> CollectingForm:
 
 def file_version(file: PersonalFile, department: Any, actor: Any, reason: str, **values: Any) -> PersonalFileVersion:
     """個人情報ファイルの登録 past the steps; registered where nothing else is said."""
-    usual = {"status": FileStatus.REGISTERED, "valid_from": STARTS, "kind": "computer"}
+    usual = {"status": ActivityStatus.REGISTERED, "valid_from": STARTS, "kind": "computer"}
     row = PersonalFileVersion(file=file, department=department, **usual | values)
     return row.save_as(actor, action="register_personal_file", reason=reason)
 

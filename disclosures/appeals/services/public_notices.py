@@ -13,9 +13,10 @@ from disclosures.appeals.services.parties import notify_party
 from disclosures.cases import related_rows
 from disclosures.cases.services.entries import write
 from disclosures.cases.services.rows import locked_row, require_day
-from disclosures.models import AppealEvent, AppealParty, EventKind, Letter, LetterKind, LetterStatus
+from disclosures.models import AppealEvent, AppealParty, EventKind, Letter, LetterKind
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.models import Dispatch, Way
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services.afterwards import record_sending
 from nerima_core.history.writing import Actor
 
@@ -26,7 +27,7 @@ def begin_public_notice(party: AppealParty, *, happened_on: date, note: str, on:
     party = _unserved(party, actor, "begin_public_notice")
     if public_notice_of(party):
         raise OutOfTurn("公示送達を開始済みです。日付の誤りは、「処理の経過」で登録を取り消してから改めます。")
-    if party.letters.filter(kind=LetterKind.RULING, status=LetterStatus.DRAFT).exists():
+    if party.letters.filter(kind=LetterKind.RULING, status=PaperStatus.DRAFT).exists():
         raise OutOfTurn("裁決書が下書きです。発出してから、登録してください。")
     require_day(party.case, "公示を始めた日", happened_on, on)
     first = owed(party)[RULING_TOLD]

@@ -12,7 +12,8 @@ from disclosures.appeals.stays import is_stayed, third_party_appeals
 from disclosures.cases.services.closing import close_as_before, resume_for_appeal
 from disclosures.cases.services.entries import take_back
 from disclosures.cases.services.rows import locked_row, settled_status
-from disclosures.models import Appeal, EventKind, LetterKind, LetterStatus, RequestStatus
+from disclosures.models import Appeal, EventKind, LetterKind, RequestStatus
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.writing import Actor
 
 _ACTION = "undo_appeal_ruling"
@@ -60,7 +61,7 @@ def _unmake(appeal: Appeal, draft: str, actor: Actor, reason: str) -> None:
     appeal.draft_ruling = draft
     appeal.follows_approval = False
     # A decision whose letter was returned with the 裁決書 stays, as a draft.
-    if not (draft and appeal.letters.filter(kind=LetterKind.DECISION, status=LetterStatus.DRAFT).exists()):
+    if not (draft and appeal.letters.filter(kind=LetterKind.DECISION, status=PaperStatus.DRAFT).exists()):
         appeal.new_kind = ""
         appeal.seal(new_reason="")
         for row in appeal.case.new_withholdings.standing().filter(appeal=appeal):

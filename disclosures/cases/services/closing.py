@@ -21,10 +21,11 @@ from disclosures.execution.handovers import (
     present_application,
     told_disclosures,
 )
-from disclosures.models import DisclosureRequest, Handover, LetterStatus, Outcome, RequestStatus
+from disclosures.models import DisclosureRequest, Handover, Outcome, RequestStatus
 from nerima_core.common.repeated_reads import reading_once
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.models import UNDELIVERED, Status
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 
@@ -114,7 +115,7 @@ def unfinished(case: DisclosureRequest, on: date) -> list[str]:
     if case.fee_owed:
         found.append("未受領の手数料があります")
     letters = related_rows.every(case, "letters")
-    if any(one.status == LetterStatus.DRAFT for one in letters):
+    if any(one.status == PaperStatus.DRAFT for one in letters):
         found.append("下書きのままの通知書等があります（発出するか、取りやめてください）")
     if any(one.stage in (Status.ISSUED, UNDELIVERED) for one in letters):
         found.append("未送付または返戻の通知書等があります（送付するか、送付が不要なときは書類を取り消してください）")

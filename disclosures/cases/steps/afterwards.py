@@ -17,9 +17,10 @@ from disclosures.execution.remedies import Remedy, remedies_of
 from disclosures.execution.services.third_parties import is_told
 from disclosures.kinds import RequestKind
 from disclosures.letters.gaps import why_barred
-from disclosures.models import ENDINGS, LetterKind, LetterStatus, Outcome, OutcomeKind, Referral
+from disclosures.models import ENDINGS, LetterKind, Outcome, OutcomeKind, Referral
 from disclosures.models.requests import DisclosureRequest
 from nerima_core.dispatches.models import Status
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.web.steps import Link, Step
 
 _TIME_TO_REMEDY = timedelta(days=7)
@@ -38,7 +39,7 @@ def notices(progress: Progress) -> Iterator[Step]:
                 yield step
     for letter in progress.letters:
         if letter.stage not in _GONE and (why := why_barred(progress.case, letter.kind)):
-            paper, undo = ("下書き", "取りやめ") if letter.status == LetterStatus.DRAFT else ("書類", "取消し")
+            paper, undo = ("下書き", "取りやめ") if letter.status == PaperStatus.DRAFT else ("書類", "取消し")
             button = progress.button(f"{paper}を確認", "view_letter", letter.pk)
             yield Step(f"{paper}の{undo}（{letter.get_kind_display()}）", note=why, button=button)
 

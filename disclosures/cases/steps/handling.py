@@ -22,7 +22,6 @@ from disclosures.letters.subjects import letter_of
 from disclosures.models import (
     ENDINGS,
     LetterKind,
-    LetterStatus,
     Outcome,
     OutcomeKind,
     Referral,
@@ -35,6 +34,7 @@ from disclosures.requesters.services.people import unproven
 from nerima_core.common import municipality
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.models import LAPSED, UNDELIVERED, Approval
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services.approvals import present_stage
 from nerima_core.web.steps import Button, Link, Step
 
@@ -209,7 +209,7 @@ def longer_term(progress: Progress) -> Iterator[Step]:
         for step in _letters(progress, title, kind, day, is_owed) if day else ():
             if case.is_notice_unsent and (not progress.is_open or is_late):
                 step = replace(step, optional=True, note="期限までに送付していない通知は、算入しません。")
-                if not any(one.kind == kind and one.status == LetterStatus.ISSUED for one in progress.letters):
+                if not any(one.kind == kind and one.status == PaperStatus.ISSUED for one in progress.letters):
                     step = replace(step, button=progress.button("登録を取消し", "take_back_extension"))
             yield replace(step, optional=(step.optional or is_overtaken) and not step.done)
 

@@ -14,9 +14,10 @@ from disclosures.deadlines.notices import ACTS, is_of_earlier_term
 from disclosures.deadlines.renewals import renewals_of
 from disclosures.execution.plans import Plan, plans_of
 from disclosures.letters.subjects import Subject, course_subjects
-from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, RequestStatus
+from disclosures.models import DisclosureRequest, Letter, LetterKind, RequestStatus
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.models import UNDELIVERED, Status
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.steps import UNDER_WAY, paper_step
 from nerima_core.organization.municipality import organ_name
 from nerima_core.web.steps import Button, Link, Step
@@ -70,13 +71,13 @@ class Progress:
         """The letters of a kind that can be written about these rows: one for each 実施機関."""
         return [one for one in self._subjects if one.kind == kind and rows.items() <= one.rows.items()]
 
-    def letter(self, subject: Subject, status: LetterStatus) -> Letter | None:
+    def letter(self, subject: Subject, status: PaperStatus) -> Letter | None:
         """The latest letter about `subject` in that state."""
         return next(reversed(self._letters(subject, status)), None)
 
-    def _letters(self, subject: Subject, status: LetterStatus) -> list[Letter]:
+    def _letters(self, subject: Subject, status: PaperStatus) -> list[Letter]:
         found = [one for one in self.letters if one.status == status and subject.is_told_by(one)]
-        if subject.correction and status == LetterStatus.ISSUED:
+        if subject.correction and status == PaperStatus.ISSUED:
             found = [letter for letter in found if letter.extension_round == renewals_of(subject.correction)]
         if subject.is_one_of_several:
             found = [one for one in found if one.organ_id == (subject.organ and subject.organ.pk)]
@@ -95,7 +96,7 @@ class Progress:
     ) -> Step:
         """Done once the letter is sent or `told_on` is registered. `paper_day`: the day that it must bear."""
         title = f"{title}（{organ_name(subject.organ)}）" if subject.is_one_of_several else title
-        issued = self._letters(subject, LetterStatus.ISSUED)
+        issued = self._letters(subject, PaperStatus.ISSUED)
         if subject.kind in ACTS:  # whose day follows the sending
             issued = [one for one in issued if not is_of_earlier_term(self.case, one)]
         elif not any(one.paper_day >= (paper_day or date.min) for one in issued):  # an approval moves its date on
@@ -111,7 +112,7 @@ class Progress:
         elif told_on is not None:
             return Step(title, done=True, note=day_text(told_on))
         step = Step(title, note=note, links=links)
-        if draft := self.letter(subject, LetterStatus.DRAFT):
+        if draft := self.letter(subject, PaperStatus.DRAFT):
             if draft.stage in UNDER_WAY:
                 return self._under_way(Step(title), draft, paper)
             button = self.button(f"{paper}の下書きを確認", "issue_letter", draft.pk)
@@ -133,7 +134,7 @@ class Progress:
 
     def _under_way(self, step: Step, letter: Letter, paper: str) -> Step:
         url = self._url("issue_letter", letter.pk) if "issue_letter" in self.may else ""
-        dispatch = letter.dispatch_key if self.compares or letter.status != LetterStatus.DRAFT else None
+        dispatch = letter.dispatch_key if self.compares or letter.status != PaperStatus.DRAFT else None
         step = replace(step, paper=letter)
         return paper_step(step, letter.stage, dispatch, paper=paper, url=letter.get_absolute_url(), issue_url=url)
 

@@ -14,8 +14,9 @@ from disclosures.decisions.outcomes import DECIDED_APART, draft_of, under_revisi
 from disclosures.decisions.services import deciding
 from disclosures.decisions.services.deciding import Particulars, Scope
 from disclosures.decisions.services.documents import undecided_rows
-from disclosures.models import DisclosureRequest, Document, Letter, LetterStatus, Outcome, OutcomeKind, RequestStatus
+from disclosures.models import DisclosureRequest, Document, Letter, Outcome, OutcomeKind, RequestStatus
 from nerima_core.dispatches.models import SUBMITTED, Status
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services import approvals
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
@@ -89,7 +90,7 @@ def is_changeable(outcome: Outcome) -> bool:
     case = outcome.case
     if outcome.kind in DECIDED_APART or outcome.notified_on or case.lapsed_on or draft_of(case):
         return False
-    issued = [one for one in related_rows.every(case, "letters") if one.status == LetterStatus.ISSUED]
+    issued = [one for one in related_rows.every(case, "letters") if one.status == PaperStatus.ISSUED]
     told = [one.told_on for one in related_rows.standing(case, "third_parties") if one.told_on]
     has_left = any(one.outcome_id == outcome.pk and one.stage != Status.CANCELLED for one in issued)
     return not has_left and max(told, default=date.min) < outcome.decided_on
@@ -101,7 +102,7 @@ def reopen_decision(outcome: Outcome, *, actor: Actor) -> Outcome:
     outcome = locked_row(outcome, actor, "remove_outcome")
     if not is_changeable(outcome):
         raise DomainError("この決定は、書類を発出済みのため変更できません。「決定の見直し」から改めてください。")
-    for letter in outcome.letters.filter(status=LetterStatus.DRAFT).with_dispatch():
+    for letter in outcome.letters.filter(status=PaperStatus.DRAFT).with_dispatch():
         if letter.stage in SUBMITTED:  # a return stays, with its comment
             approvals.void(Letter.PAPER_KIND, letter, actor=actor, action="edit_letter")
     return return_to_draft(outcome, actor, "通知前の決定の変更")

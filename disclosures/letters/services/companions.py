@@ -13,9 +13,10 @@ from disclosures.letters.drafting import Words
 from disclosures.letters.services.drafts import draft_letter, locked_draft, move_day
 from disclosures.letters.services.texts import seal_words, words_of
 from disclosures.letters.subjects import subjects_of
-from disclosures.models import Appeal, Letter, LetterKind, LetterStatus
+from disclosures.models import Appeal, Letter, LetterKind
 from disclosures.requesters.services.people import person_of
 from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services import approvals
 from nerima_core.history.writing import Actor
 
@@ -40,7 +41,7 @@ def companions_dated(lead: Letter, actor: Actor, action: str) -> Iterator[None]:
     drafts = bundles.drafts_beside(lead, bundles.COMPANIONS[lead.kind])
     drafted_before = {draft.pk: _drafted(draft) for draft in drafts}
     yield
-    for letter in Letter.objects.filter(pk__in=drafted_before, status=LetterStatus.DRAFT):
+    for letter in Letter.objects.filter(pk__in=drafted_before, status=PaperStatus.DRAFT):
         if letter.appeal:
             words = words_of(letter)
             carrying.replace_lines(words, drafted_before[letter.pk], _drafted(letter))

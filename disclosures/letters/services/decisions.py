@@ -23,10 +23,11 @@ from disclosures.letters.services.companions import companions_dated
 from disclosures.letters.services.drafts import compose, date_for_issue, move_day
 from disclosures.letters.services.texts import seal_words, words_of
 from disclosures.letters.subjects import letter_of
-from disclosures.models import Appeal, Letter, LetterKind, LetterStatus, Outcome, OutcomeKind
+from disclosures.models import Appeal, Letter, LetterKind, Outcome, OutcomeKind
 from disclosures.requesters.services.people import look_at_requester, person_of
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.models import SUBMITTED, Approval, Dispatch
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services import approvals
 from nerima_core.history.errors import DomainError, StaleEdit
 from nerima_core.history.writing import Actor
@@ -62,7 +63,7 @@ def draft_notice(draft: Outcome, *, lock: int | None, on: date, actor: Actor) ->
 def redecide_with_notice(appeal: Appeal, *, kind: OutcomeKind, on: date, actor: Actor, **values: Any) -> Appeal:
     """`redecide_appeal`; its draft letter follows with its number and all that was typed, and needs a new 決裁."""
     case = locked(appeal.case, actor, "redecide_appeal")
-    drafts = case.letters.filter(appeal=appeal, kind=LetterKind.DECISION, status=LetterStatus.DRAFT)
+    drafts = case.letters.filter(appeal=appeal, kind=LetterKind.DECISION, status=PaperStatus.DRAFT)
     for letter in drafts.all():  # first, or one of another result would end with its subject
         write(letter, actor, "edit_letter", {"layout_code": drafting.decision_code(kind)}, {})
     appeal = redecide_appeal(appeal, kind=kind, on=on, actor=actor, **values)
@@ -77,7 +78,7 @@ def rule_with_letter(appeal: Appeal, *, on: date, actor: Actor, **values: Any) -
 
 
 def _redrafted(appeal: Appeal, kind: LetterKind, actor: Actor) -> Appeal:
-    for letter in appeal.case.letters.filter(appeal=appeal, kind=kind, status=LetterStatus.DRAFT).with_dispatch():
+    for letter in appeal.case.letters.filter(appeal=appeal, kind=kind, status=PaperStatus.DRAFT).with_dispatch():
         letter.case, letter.appeal = appeal.case, appeal
         words = compose(letter, look_at_requester(appeal.case, purpose=f"{kind.label}の作成", actor=actor))
         carrying.carry_over(words_of(letter), words, letter.paper_day)
@@ -104,7 +105,7 @@ def follow_approval(letter: Letter, dispatch: Dispatch, on: date, actor: Actor) 
         if not outcome.is_draft and is_changeable(outcome):
             with suppress(DomainError), transaction.atomic():  # it stays where something rests on it
                 return_to_draft(outcome, actor, "決裁後の差戻し")
-    elif letter.status == LetterStatus.ISSUED:
+    elif letter.status == PaperStatus.ISSUED:
         write(outcome, actor, "record_approval", {"decided_on": day}, {})
     elif outcome.is_draft or is_changeable(outcome):
         decide_with(letter, day, on, actor, follows_approval=True)
@@ -116,7 +117,7 @@ def _follow_ruling(letter: Letter, appeal: Appeal, day: date | None, actor: Acto
     appeal.case = letter.case
     if not (appeal.draft_ruling or (appeal.follows_approval and _is_first_approved(letter))):
         return False
-    if letter.status == LetterStatus.ISSUED:
+    if letter.status == PaperStatus.ISSUED:
         write(appeal, actor, "record_approval", {"ruled_on": day or appeal.ruled_on}, {})
         return False
     returned_with_it = Dispatch.objects.filter(kind=Letter.PAPER_KIND, lead__row=letter.pk, approval=Approval.RETURNED)
@@ -157,7 +158,7 @@ def _follow_after_ruling(letter: Letter, appeal: Appeal, day: date | None, on: d
     if not (appeal.has_draft or (drafted_on(appeal) and _is_first_approved(letter))):
         return False
     is_told = appeal.parties.standing().filter(disclosure_told_on__gte=appeal.new_decided_on or date.max).exists()
-    is_issued = letter.status == LetterStatus.ISSUED
+    is_issued = letter.status == PaperStatus.ISSUED
     if not (is_issued or appeal.has_draft) and (is_told or why_not_redecidable(appeal)):
         return False
     if day is None or is_issued:
@@ -195,6 +196,6 @@ def _is_first_approved(letter: Letter) -> bool:
     """Neither a correction nor another 実施機関's letter moves a decision that has its 決裁."""
     notices = Letter.objects.with_dispatch().filter(kind=letter.kind)
     others = notices.filter(outcome=letter.outcome, appeal=letter.appeal).exclude(pk=letter.pk)
-    if letter.status == LetterStatus.ISSUED:
+    if letter.status == PaperStatus.ISSUED:
         return not others.issued().filter(pk__lt=letter.pk).exists()
     return all(one.stage != Approval.APPROVED for one in others)

@@ -17,11 +17,12 @@ from disclosures.letters.services.errors import NothingToTell, refuse_barred
 from disclosures.letters.services.texts import seal_words, words_of
 from disclosures.letters.subjects import ABOUT, Subject, subjects_of
 from disclosures.letters.told import told_in
-from disclosures.models import DisclosureRequest, Letter, LetterStatus
+from disclosures.models import DisclosureRequest, Letter
 from disclosures.requesters.services.people import look_at_requester
 from nerima_core.common.repeated_reads import reading_once
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.models import UNDELIVERED, Dispatch
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services import approvals, issues
 from nerima_core.dispatches.services.afterwards import correct_dispatch, correction_sentence, note_correction
 from nerima_core.history.errors import DomainError
@@ -303,5 +304,5 @@ def _counted_days(letter: Letter, words: Words) -> dict[str, date | None]:
 
 def _standing_draft(case: DisclosureRequest, subject: Subject) -> Letter | None:
     """The draft about the same, so that two clicks make one letter."""
-    drafts = case.letters.filter(status=LetterStatus.DRAFT, organ=subject.organ)
+    drafts = case.letters.filter(status=PaperStatus.DRAFT, organ=subject.organ)
     return next(filter(subject.is_told_by, drafts), None)

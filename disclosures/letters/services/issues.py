@@ -28,11 +28,12 @@ from disclosures.letters.services.errors import (
 )
 from disclosures.letters.services.texts import seal_words, texts_of, words_of
 from disclosures.letters.subjects import ABOUT
-from disclosures.models import Appeal, Letter, LetterKind, LetterStatus
+from disclosures.models import Appeal, Letter, LetterKind
 from disclosures.requesters.services.people import look_at_requester
 from nerima_core.common.repeated_reads import reading_once
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.models import Mode, approval_mode
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services import issues
 from nerima_core.dispatches.services.issues import NO_PARTICULARS, Particulars
 from nerima_core.files import issued
@@ -63,7 +64,7 @@ def issue_letter(
     reason = _checked(row, harmless, actor)
     _require_tellable(row, on, actor, checks_step=not is_sent_as_dated)
     with issues.issue(Letter.PAPER_KIND, row, on=on, actor=actor, particulars=particulars):
-        row.store_as(actor, action="issue_letter", reason=reason, status=LetterStatus.ISSUED, issued_on=row.paper_day)
+        row.store_as(actor, action="issue_letter", reason=reason, status=PaperStatus.ISSUED, issued_on=row.paper_day)
     issued.keep(SHEET, row, actor=actor, key=row.case.key)
     return row
 

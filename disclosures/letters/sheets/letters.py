@@ -16,8 +16,9 @@ from disclosures.letters import drafting, guidance, layout_blanks, offer, scopes
 from disclosures.letters.services import SHEET, open_letter
 from disclosures.letters.subjects import ABOUT
 from disclosures.letters.visit_days import rule_of
-from disclosures.models import Letter, LetterStatus
+from disclosures.models import Letter
 from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.files import issued
 from nerima_core.history.writing import SYSTEM
 from nerima_core.printing.prose.cleaning import clean
@@ -40,10 +41,10 @@ _ESSENTIALS = (
 
 def values(letter: Letter) -> Mapping[str, Any]:
     """The words of a letter that was opened (disclosures.letters.drafting.draft), with `mark`, `number` and `day`."""
-    is_issued = letter.status == LetterStatus.ISSUED
+    is_issued = letter.status == PaperStatus.ISSUED
     return letter.opened_words | {
         "mark": "" if is_issued else letter.get_status_display(),
-        "date_rule": rule_of(letter, letter.opened_words) if letter.status == LetterStatus.DRAFT else "",
+        "date_rule": rule_of(letter, letter.opened_words) if letter.status == PaperStatus.DRAFT else "",
         "number": letter.number,
         "day": format_date(letter.paper_day),
     }
@@ -111,7 +112,7 @@ def address_context(values: Mapping[str, Any], layout: Mapping[str, Any], baseli
 
 
 def _rows() -> QuerySet[Letter]:
-    rows = Letter.objects.exclude(status=LetterStatus.DROPPED)
+    rows = Letter.objects.exclude(status=PaperStatus.DROPPED)
     return rows.select_related("case__key", *ABOUT).order_by("pk")
 
 

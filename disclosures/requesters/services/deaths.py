@@ -7,7 +7,8 @@ from django.db import transaction
 
 from disclosures.cases.services.rows import locked, require_day
 from disclosures.decisions.services.deciding import end_by_death, remove_outcome
-from disclosures.models import DisclosureRequest, LetterKind, LetterStatus, OutcomeKind, RequestStatus
+from disclosures.models import DisclosureRequest, LetterKind, OutcomeKind, RequestStatus
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 
@@ -22,7 +23,7 @@ def record_death(case: DisclosureRequest, *, death_known_on: date, on: date, act
     if case.lapsed_on is not None:
         raise DomainError("本人の死亡または代理人の資格喪失を登録済みです。誤りのときは、先に取り消してください。")
     require_day(case, "死亡を確認した日", death_known_on, on)
-    drafts = case.letters.filter(kind=LetterKind.DECISION, status=LetterStatus.DRAFT).values("outcome")
+    drafts = case.letters.filter(kind=LetterKind.DECISION, status=PaperStatus.DRAFT).values("outcome")
     for outcome in case.outcomes.standing().filter(pk__in=drafts, notified_on=None).order_by("-pk"):
         with suppress(DomainError):  # it stays where a letter has left or something rests on it
             case = remove_outcome(outcome, reason="通知の前に本人の死亡を確認したため", actor=actor).case

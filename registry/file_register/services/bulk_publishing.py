@@ -14,8 +14,9 @@ from nerima_core.history.bulk import create_all_as
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
+from registry.activities.models import ActivityStatus
 from registry.file_register import duties
-from registry.file_register.kinds import FileStatus, PublicRegister
+from registry.file_register.kinds import PublicRegister
 from registry.file_register.models import PersonalFile, PersonalFileVersion, PublicEntry, PublishedState
 from registry.file_register.publication import Outcome
 from registry.file_register.services.publishing import refuse_ahead
@@ -57,7 +58,7 @@ def candidates(day: date) -> list[Candidate]:
     rows = PersonalFileVersion.objects.as_of(day).filter(
         Exists(PersonalFileVersion.objects.filter(is_migrated=True, **same_file)),
         ~Exists(PublicEntry.objects.filter(**same_file)),
-        status=FileStatus.REGISTERED,
+        status=ActivityStatus.REGISTERED,
     )
     judged = duties.with_facts(rows.select_related("department__parent"), day)
     return [_candidate(version, day) for version in judged.order_by("department__name", "name", "pk")]

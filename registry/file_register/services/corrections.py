@@ -17,7 +17,7 @@ from nerima_core.organization import modules
 from nerima_core.organization.models import Department
 from registry.activities.coming import TIMELINES, Plan
 from registry.activities.corrections import ACTIVITIES
-from registry.activities.models import UNDECIDED, Activity, ActivityVersion
+from registry.activities.models import UNDECIDED, Activity, ActivityStatus, ActivityVersion
 from registry.activities.procedure import corrections, effects, filings, withdrawals
 from registry.activities.procedure.effects import Effect, named
 from registry.activities.procedure.registers import Register
@@ -25,7 +25,6 @@ from registry.activities.procedure.steps import store
 from registry.activities.signals import row_rewriting
 from registry.activities.transfers.services import forget_move, move_revived
 from registry.file_register import duties, reading
-from registry.file_register.kinds import FileStatus
 from registry.file_register.models import FileActivity, PersonalFileVersion
 from registry.file_register.services import steps
 from registry.file_register.services.drafting import COPIED, EDITABLE, follow_split, link_activities
@@ -135,8 +134,8 @@ class Files(Register):
         while last.moved and on <= last.valid_from:
             forget_move(last, last.valid_from, write)
             before = last.replaces
-            store(last, write, status=FileStatus.WITHDRAWN, valid_from=None, valid_to=None, replaces=None)
-            for draft in last.replaced_by.exclude(status=FileStatus.WITHDRAWN):
+            store(last, write, status=ActivityStatus.WITHDRAWN, valid_from=None, valid_to=None, replaces=None)
+            for draft in last.replaced_by.exclude(status=ActivityStatus.WITHDRAWN):
                 store(draft, write, replaces=before)
             last = self.last(last)
         return last
@@ -258,10 +257,10 @@ def _of_abolition(last: PersonalFileVersion) -> Iterator[Effect]:
 
 def _of_activity(version: ActivityVersion) -> Iterator[Effect]:
     """What was registered with it goes back with it; any other file stands in the way of a first one's undo."""
-    for file in version.companions.filter(status=FileStatus.REGISTERED):
+    for file in version.companions.filter(status=ActivityStatus.REGISTERED):
         for effect in corrections.registration_effects(FILES, file):
             yield replace(effect, text=f"個人情報ファイル「{file.name}」：{effect.text}")
-    files = PersonalFileVersion.objects.all().serving(version.activity_id).exclude(status=FileStatus.WITHDRAWN)
+    files = PersonalFileVersion.objects.all().serving(version.activity_id).exclude(status=ActivityStatus.WITHDRAWN)
     # A file that was already under way before the registration does not rest on it.
     since = version.history.filter(status=version.status).order_by("history_id").values("history_date")[:1]
     earlier = PersonalFileVersion.history.filter(history_date__lt=since).values("id")

@@ -8,9 +8,9 @@ from typing import Any
 
 from nerima_core.history.writing import Write
 from registry.activities.custom_fields.values import public_values, with_internal_values
+from registry.activities.models import ActivityStatus
 from registry.activities.procedure.steps import store
 from registry.file_register import sheets
-from registry.file_register.kinds import FileStatus
 from registry.file_register.models import PersonalFileVersion, PublicEntry, PublishedState
 
 
@@ -23,7 +23,7 @@ def keep_published_words(row: PersonalFileVersion, write: Write, fields: Sequenc
         if version == row and not is_same:
             copy = PersonalFileVersion(
                 **{name: getattr(version, name) for name in fields}, file_id=row.file_id, replaces=version,
-                department_id=version.department_id, status=FileStatus.WITHDRAWN, is_published_copy=True,
+                department_id=version.department_id, status=ActivityStatus.WITHDRAWN, is_published_copy=True,
             )  # fmt: skip
             _point(version, store(copy, write, custom_values=with_internal_values(version, row)), write)
         elif version.is_published_copy and version.replaces_id == row.pk:

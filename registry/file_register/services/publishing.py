@@ -18,8 +18,9 @@ from nerima_core.history.writing import Actor, Write
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
 from registry.activities.custom_fields.values import public_values
+from registry.activities.models import ActivityStatus
 from registry.file_register import duties, sheets
-from registry.file_register.kinds import FileStatus, PublicRegister
+from registry.file_register.kinds import PublicRegister
 from registry.file_register.models import FilePolicy, PersonalFile, PersonalFileVersion, PublicEntry, PublishedState
 from registry.file_register.publication import Decision, Outcome
 from registry.file_register.services.errors import (
@@ -187,7 +188,7 @@ def refuse_old_section(version: PersonalFileVersion, day: date) -> None:
 
 def in_force(file: PersonalFile, day: date) -> PersonalFileVersion:
     """The registration whose words are published on `day`. Raises NotInForce."""
-    version = file.versions.as_of(day).filter(status=FileStatus.REGISTERED).order_by("-pk").first()
+    version = file.versions.as_of(day).filter(status=ActivityStatus.REGISTERED).order_by("-pk").first()
     if version is None:
         raise NotInForce
     return version

@@ -9,9 +9,8 @@ from nerima_core.history.writing import Actor
 from nerima_core.organization.locks import locked
 from nerima_core.organization.models import Department
 from nerima_core.organization.models.departments import successors_on
-from registry.activities.models import UNDECIDED
+from registry.activities.models import UNDECIDED, ActivityStatus
 from registry.file_register.defaults import organ_name as default_organ_name
-from registry.file_register.kinds import FileStatus
 from registry.file_register.models import PersonalFileVersion
 from registry.file_register.services.drafting import COPIED, link_activities
 from registry.file_register.services.errors import NoSuccessor
@@ -51,7 +50,7 @@ def rename_file_section(
         file=file,
         department=department,
         replaces=version,
-        status=FileStatus.REGISTERED,
+        status=ActivityStatus.REGISTERED,
         valid_from=on,
         registered_on=on,
         source_note=version.source_note,

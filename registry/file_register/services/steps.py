@@ -18,11 +18,10 @@ from nerima_core.organization.locks import locked
 from nerima_core.organization.models.departments import heir_for
 from nerima_core.organization.paper_approvals import PaperApproval
 from registry.activities.coming import lasting
-from registry.activities.models import UNDECIDED, Activity, ActivityVersion
+from registry.activities.models import UNDECIDED, Activity, ActivityStatus, ActivityVersion
 from registry.activities.procedure import filings, steps
 from registry.activities.procedure.registers import notify_departments
 from registry.file_register.defaults import organ_name
-from registry.file_register.kinds import FileStatus
 from registry.file_register.models import PersonalFileVersion
 from registry.file_register.services.counting import count_today
 from registry.file_register.services.drafting import COPIED, EDITABLE, follow_split, link_activities
@@ -143,7 +142,7 @@ def request_file_abolition(version: PersonalFileVersion, *, on: date, reason: st
 
 def files_to_follow(activity: int, actor: Actor) -> QuerySet[PersonalFileVersion]:
     """The last versions of the actor's files that serve the business and have no end."""
-    newest = PersonalFileVersion.objects.all().serving(activity).filter(status=FileStatus.REGISTERED, valid_to=None)
+    newest = PersonalFileVersion.objects.all().serving(activity).filter(status=ActivityStatus.REGISTERED, valid_to=None)
     return rules.permitted(newest.order_by("pk"), actor, "request_file_abolition")
 
 
@@ -162,7 +161,9 @@ def follow_abolition(request: ActivityVersion, actor: Actor) -> None:
         raise ChangeUnderWay(obstacle)
     for version in files:
         others = [one for one in version.activities if one != request.activity]
-        if ActivityVersion.objects.filter(activity__in=others, status=FileStatus.REGISTERED, valid_to=None).exists():
+        if ActivityVersion.objects.filter(
+            activity__in=others, status=ActivityStatus.REGISTERED, valid_to=None
+        ).exists():
             _draft_after(version, replace(write, action="revise_personal_file"), others, request)
         else:
             _draft_after(version, write, version.activities, request, request.ends_on)
@@ -227,5 +228,5 @@ def refuse_unless_newest(version: PersonalFileVersion, under_way: PersonalFileVe
         raise Abolished
     if under_way is not None:
         raise ChangeUnderWay
-    if version.replaced_by.exclude(status=FileStatus.WITHDRAWN).exists():
+    if version.replaced_by.exclude(status=ActivityStatus.WITHDRAWN).exists():
         raise AlreadyChanged

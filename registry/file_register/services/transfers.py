@@ -7,9 +7,8 @@ from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from nerima_core.organization.reassignment import Transferring
-from registry.activities.models import ActivityVersion
+from registry.activities.models import ActivityStatus, ActivityVersion
 from registry.activities.procedure.steps import store
-from registry.file_register.kinds import FileStatus
 from registry.file_register.models import FileActivity, PersonalFileVersion
 from registry.file_register.services.drafting import COPIED, link_activities
 from registry.file_register.services.renaming import names_of
@@ -42,16 +41,18 @@ def change_from(version: PersonalFileVersion, values: Mapping[str, object], tran
         transferring.change(version, **values)
         return
     kept = {name: getattr(version, name) for name in (*COPIED, "file", "valid_to", "registered_on", "source_note")}
-    moved = store(PersonalFileVersion(**kept | values, status=FileStatus.REGISTERED, valid_from=on, moved=True), write)
-    transferring.created(moved, status=FileStatus.WITHDRAWN, valid_from=None, valid_to=None)
+    moved = store(
+        PersonalFileVersion(**kept | values, status=ActivityStatus.REGISTERED, valid_from=on, moved=True), write
+    )
+    transferring.created(moved, status=ActivityStatus.WITHDRAWN, valid_from=None, valid_to=None)
     link_activities(moved, version.activities, actor=write.actor, action=write.action, reason=write.reason)
     # A version is replaced once: those that follow it make room first.
-    for follower in version.replaced_by.exclude(status=FileStatus.WITHDRAWN):
+    for follower in version.replaced_by.exclude(status=ActivityStatus.WITHDRAWN):
         transferring.change(follower, replaces_id=moved.pk)
     transferring.change(moved, replaces_id=version.pk)
     transferring.change(version, valid_to=on)
 
 
 def _from(day: date) -> QuerySet:
-    rows = PersonalFileVersion.objects.exclude(status=FileStatus.WITHDRAWN)
+    rows = PersonalFileVersion.objects.exclude(status=ActivityStatus.WITHDRAWN)
     return rows.filter(Q(valid_to=None) | Q(valid_to__gt=day))

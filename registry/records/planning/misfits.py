@@ -10,8 +10,7 @@ from nerima_core.common import regime
 from nerima_core.organization import modules
 from nerima_core.web.tasks.arrivals import first_of, first_written, local_day
 from registry.activities.misfits.rules import OFFICE, Misfit, Remedy, Rule, lasts, register, remedy
-from registry.activities.models import ActivityVersion
-from registry.file_register.kinds import FileStatus
+from registry.activities.models import ActivityStatus, ActivityVersion
 from registry.file_register.models import FileActivity, PersonalFile
 from registry.records.misfits import AUDITED_IN, RecordRule
 from registry.records.models import OutOfPurposeUseVersion, Proposal, RecordVersion
@@ -97,7 +96,7 @@ class PlannedFiles(Rule):
     def _sheets(self, proposals: Sequence[Proposal], day: date) -> Iterator[RecordVersion]:
         """Each knows whether its activity has a file that was begun after the proposal."""
         links = FileActivity.objects.filter(activity=OuterRef("activity"), is_linked=True)
-        links = links.exclude(version__status=FileStatus.WITHDRAWN)
+        links = links.exclude(version__status=ActivityStatus.WITHDRAWN)
         begun = links.annotate(begun_at=first_of(PersonalFile.history.filter(id=OuterRef("version__file"))))
         has_file = Exists(begun.filter(begun_at__gte=OuterRef("proposed_at")))
         proposed_at = first_of(Proposal.history.filter(id=OuterRef("proposal")))

@@ -8,8 +8,7 @@ from django.urls import reverse
 
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
-from registry.activities.models import Activity, ActivityVersion
-from registry.file_register.kinds import FileStatus
+from registry.activities.models import Activity, ActivityStatus, ActivityVersion
 from registry.file_register.models import PersonalFile, PersonalFileVersion
 from registry.records.models import Proposal
 
@@ -37,11 +36,11 @@ def activity_entries(versions: Sequence[ActivityVersion]) -> list[Entry]:
 def file_entries(activity: Activity, proposal: Proposal, user: User) -> list[Entry]:
     """The business's files that were begun after the proposal: an older one is not the new file that it plans."""
     linked = PersonalFileVersion.objects.serving(activity.pk).filter(file__abolished_on=None, is_migrated=False)
-    rows = rules.permitted(linked.exclude(status=FileStatus.WITHDRAWN), user, "view_personalfileversion")
+    rows = rules.permitted(linked.exclude(status=ActivityStatus.WITHDRAWN), user, "view_personalfileversion")
     created = proposal.history.aggregate(at=Min("history_date"))["at"]
     older = PersonalFile.history.filter(id__in=rows.values("file"), history_date__lt=created).values("id")
     # Of each file its last registered version, else the one under way.
-    versions = sorted(rows.exclude(file__in=older), key=lambda row: (row.status == FileStatus.REGISTERED, row.pk))
+    versions = sorted(rows.exclude(file__in=older), key=lambda row: (row.status == ActivityStatus.REGISTERED, row.pk))
     return [
         Entry(one.name, one.get_status_display(), reverse("view_personalfile", args=[one.file_id]))
         for one in {one.file_id: one for one in versions}.values()

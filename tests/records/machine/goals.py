@@ -6,7 +6,6 @@ from dataclasses import dataclass, field
 
 from councils.models import BlockKind, MeetingStatus, MinutesStatus, Result
 from registry.activities.models import ActivityStatus
-from registry.file_register.kinds import FileStatus
 from registry.records.states import UNDECIDED, Route, Status
 from tests.records.machine import (  # noqa: F401
     company_steps,
@@ -29,7 +28,7 @@ STATES = {
     "proposals": ("status", Status, UNDECIDED),
     "outcomes": ("result", Result, ()),
     "activities": ("status", ActivityStatus, UNDECIDED),
-    "files": ("status", FileStatus, UNDECIDED),
+    "files": ("status", ActivityStatus, UNDECIDED),
     "meetings": ("status", MeetingStatus, AHEAD),
     "minutes": ("status", MinutesStatus, (MinutesStatus.DRAFT, MinutesStatus.CHECKING)),
 }

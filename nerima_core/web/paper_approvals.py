@@ -75,6 +75,6 @@ def ask_for_approval(request: HttpRequest, missing: PaperApprovalMissing) -> Htt
     if missing.problem and form.is_bound:
         form.ask(missing.problem)
     own = {"csrfmiddlewaretoken", page_tokens.FIELD, *form.fields}
-    fields = [(name, one) for name, values in request.POST.lists() for one in values if name not in own]
+    fields = [(name, value) for name, values in request.POST.lists() for value in values if name not in own]
     context = {"form": form, "fields": fields, "step": localize(RULES[missing.action].label)}
     return render(request, "web/paper_approval.html", context, status=422)

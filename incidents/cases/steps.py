@@ -42,7 +42,9 @@ class Progress(ReportSteps, NoticeSteps, PublicationSteps):
         closing = self._closing()
         further_words = [*self._updates(Audience.PERSONS, Audience.PRESS), self._publication()]
         further_reports = list(self._updates(Audience.STATE))
+        account = list(self._account())
         if self._is_closed and not closing.done:  # what the law asks for needs the reopening, so that leads
+            account = [replace(step, optional=True) for step in account]
             further_words = [replace(step, optional=True) for step in further_words]
             further_reports = [replace(step, optional=True) for step in further_reports]
         return [
@@ -55,7 +57,7 @@ class Progress(ReportSteps, NoticeSteps, PublicationSteps):
             *self._severity(),
             *self._reports(StatementKind.PROMPT),
             *self._guideline_report(),
-            *self._account(),
+            *account,
             self._notice(),
             *self._release(),
             *further_words,

@@ -12,7 +12,7 @@ from incidents.models import (
     StatementSection,
     StatementStatus,
 )
-from incidents.models.choices import RECOVERED
+from incidents.models.choices import RECOVERED, Harm
 from incidents.models.quantities import total_persons
 from incidents.models.statements import OWN_WORDS
 from incidents.publication import postings
@@ -20,6 +20,7 @@ from incidents.statements.changes import day_at_issue
 from incidents.statements.completeness import states_a_fact
 from incidents.statements.contacts import leavers_in
 from incidents.statements.facts import facts_of
+from incidents.statements.harm import has_harm
 
 _CIRCUMSTANCES = re.compile("滞納|差押|生活保護|虐待")
 
@@ -72,31 +73,33 @@ def _about_other_numbers(statement: Statement) -> Iterator[str]:
 def _about_harmless_report(report: Statement, sections: Sequence[StatementSection]) -> Iterator[str]:
     """A head and the sentence that nothing leaked contradict each other, unless the office explains them."""
     incident = report.incident
-    if not incident.is_harmless or not facts_of(incident, day_at_issue(report.paper_day)).heads:
+    is_harmless = incident.leakage == Harm.NO and not has_harm(incident)
+    if not is_harmless or not facts_of(incident, day_at_issue(report.paper_day)).heads:
         return
     explanations = [section.text for section in sections if section.key in (OWN_WORDS, "other")]
     if not any(map(states_a_fact, explanations)):
         yield (
-            "「該当する事態」と「漏えい、滅失および毀損はありません」の両方を記載します。"
+            "「該当する事態」と、漏えいがなかったことの両方を記載します。"
             "報告の対象とした理由（おそれがあった期間など）を、報告の説明か「その他参考となる事項」に記載してください。"
         )
 
 
 def _about_former_note(report: Statement, sections: Sequence[StatementSection]) -> Iterator[str]:
-    """It may still say 「見つかっていない」, right above the sentence about the recovery."""
+    """It may still say 「見つかっていない」 or 「おそれがある」, right above the sentence that says otherwise."""
     note = report.incident.summary
     is_printed = not sections or any(note in section.text for section in sections)
     if is_printed and _has_former_note(report):
-        yield f"回収の状況が変わりましたが、概要の「{note}」は前回の報告のままです。現在も正しいか、確認してください。"
+        yield f"事故の態様または回収の状況が変わりましたが、概要の「{note}」は前回の報告のままです。現在も正しいか、確認してください。"
 
 
 def _has_former_note(report: Statement) -> bool:
-    """Return whether the data were recovered since the last report, while the 内容 that it printed is as it was."""
+    """Return whether the harm has changed or data were recovered since the last report, while its 内容 is as it was."""
     last = last_paper(report, report.incident)
-    if last is None or report.incident.recovery not in RECOVERED:
+    if last is None:
         return False
-    then = last.account.facts
-    return bool(then["recovery"] != report.incident.recovery and then["summary"] == report.incident.summary)
+    incident, then = report.incident, last.account.facts
+    has_recovered = incident.recovery in RECOVERED and then["recovery"] != incident.recovery
+    return then["summary"] == incident.summary and (has_recovered or then["harm"] not in ("", incident.harm_words))
 
 
 def _about_contact(sections: Sequence[StatementSection]) -> Iterator[str]:

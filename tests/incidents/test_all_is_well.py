@@ -9,6 +9,7 @@ from incidents import occurrence
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, Measure, Statement, StatementKind
 from incidents.publication.services.publishing import decide_publication
+from incidents.statements.cautions import cautions_of
 from incidents.statements.checks import PartsMissing
 from nerima_core.common.wareki import format_date
 from nerima_core.common.working_days import rolled
@@ -101,7 +102,9 @@ def test_an_attack_that_took_nothing_is_entered_where_the_news_is_read(officer):
     desk = DeskUser(officer).visit(incident).click("内容を確認した", leakage="no", recovery="not_applicable")
     assert desk.present_step != "追加の報告の確認"
     incident.refresh_from_db()
-    said = texts(drafted(incident, FINAL, "act", TODAY))
+    final = drafted(incident, FINAL, "act", TODAY)
+    said, cautions = texts(final), "".join(cautions_of(final))
+    assert ("前回の報告のまま" in cautions, "報告の対象とした理由" in cautions) == (True, True)
     assert "・事故の態様：漏えいなし（前回：漏えいのおそれ）" in said["changes"]
     assert "おそれ" not in said["overview"]
 

@@ -112,7 +112,7 @@ class AccountCourse(IncidentCourse):
     """Each text holds a word before the first account, and a fact changes while each way out is open."""
 
     ROUTES = (
-        f"{TYPED} confirm_account decide_publication:way=batch edit_state:leakage=no",
+        f"{FEW} edit_incident:count=40 confirm_account decide_publication:way=batch edit_state:leakage=no",
         f"{TYPED} confirm_account {DRAFTED} decide_publication:way=at_once approve_statement edit_state:leakage=no"
         " confirm_account issue_as_approved",
         f"{ANNOUNCED} edit_incident:count=8000 confirm_account:copies=cause {DRAFTED} correct_the_page issue_statement"

@@ -15,6 +15,7 @@ EVENT_BUTTONS = {
     ("approve_proposal", "承認"): "",
     ("approve_renewal", "承認"): "RenewalBatch.approved_on",
     ("approve_self_check", "承認"): "SelfCheck.submitted_on",
+    ("confirm_account", "この内容で確定"): "AccountVersion.confirmed_on",
     ("confirm_disposal", "廃棄してよいことを確認"): "DisposalItem.confirmed_on",
     ("confirm_improvement", "改善を確認"): "",
     ("confirm_provision", "確認"): "",
@@ -50,7 +51,10 @@ EVENT_BUTTONS = {
     ("review_new_facts", "内容を確認した"): "",
     ("run_meeting", "未記録の報告#件を「報告（了承）」で記録"): "Outcome.decided_on",
     ("settle_audit", "結果を確定"): "",
-    ("settle_incident", "この内容で受け付けて終了"): "DutyAnswer.answered_on Incident.ended_on",
+    (
+        "settle_incident",
+        "この内容で受け付けて終了",
+    ): "AccountVersion.confirmed_on DutyAnswer.answered_on Incident.ended_on",
     ("settle_request_correction", "補正を受け付けた"): "RequestCorrection.corrected_on",
     ("stay_disclosure", "執行停止を登録"): "AppealEvent.happened_on",
     ("tell_third_party", "通知した日を登録"): "ThirdParty.told_on",
@@ -125,8 +129,9 @@ OWN_ACTS = {
 
 # {why a choice may be made beforehand: {route: its fields}}
 PRESETS = {
-    "a report's type, its publication and its changed values follow from what is stored": dict.fromkeys(
-        ("complete_statement", "draft_statement", "issue_statement"), "change_rows text_publication text_report_type"
+    "a report's type, its harm, its publication and its changed values follow from what is stored": dict.fromkeys(
+        ("complete_statement", "draft_statement", "issue_statement"),
+        "change_rows fact_leakage text_publication text_report_type",
     ),
     "it shows what somebody has entered before": {
         "answer_activity": "item_kinds",
@@ -146,7 +151,7 @@ PRESETS = {
         "edit_visit_finding": "department",
         "redecide_appeal": "withheld.ground",
         "renew_contracts": "choice_#",
-        "report_related_incident": "actor channel is_wrongful kind",
+        "report_related_incident": "actor channel is_wrongful kind leakage",
         "save_minutes": "item-#",
     },
     "it is known from the user, the link or the case, or computed": {

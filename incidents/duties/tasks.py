@@ -144,7 +144,7 @@ class ReportsOwed(TaskSource):
             since = _changed_on(case)
         day = min((deadline.last for deadline in duties.awaited), default=None)
         task = self._task(case, "judgement", _unjudged_words(duties), day=day, since=since, **step)
-        task = replace(task, is_guideline=any(one.is_guideline and one.last == day for one in duties.awaited))
+        task = replace(task, is_guideline=any(due.is_guideline and due.last == day for due in duties.awaited))
         if case.status == IncidentStatus.REPORTED:
             task = replace(task, key=self.key_of(case, TO_ACCEPT))
         if duties.running:

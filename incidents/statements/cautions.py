@@ -89,7 +89,7 @@ def _about_former_note(report: Statement, sections: Sequence[StatementSection]) 
     note = report.incident.summary
     is_printed = not sections or any(note in section.text for section in sections)
     if is_printed and _has_former_note(report):
-        yield f"事故の態様または回収の状況が変わりましたが、概要の「{note}」は前回の報告のままです。現在も正しいか、確認してください。"
+        yield f"態様か回収の状況が変わりましたが、概要の「{note}」は前回の報告のままです。確認してください。"
 
 
 def _has_former_note(report: Statement) -> bool:
@@ -97,7 +97,8 @@ def _has_former_note(report: Statement) -> bool:
     last = last_paper(report, report.incident)
     if last is None:
         return False
-    incident, then = report.incident, last.account.facts
+    incident = report.incident
+    then = last.snapshot.facts
     has_recovered = incident.recovery in RECOVERED and then["recovery"] != incident.recovery
     return then["summary"] == incident.summary and (has_recovered or then["harm"] not in ("", incident.harm_words))
 

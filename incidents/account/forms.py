@@ -18,6 +18,7 @@ from incidents.account.standing import stamp_of, standing_of
 from incidents.account.versions import HARMED, INVESTIGATED, LABELS, PARTS, Account, required_parts
 from incidents.audiences.questions import Question, possible_questions, questions_about
 from incidents.models import AccountVersion, Audience, Incident, SecondaryDamage, StatementKind
+from incidents.models.quantities import total_persons
 from nerima_core.common.validators import long_text
 from nerima_core.printing.prose.cleaning import clean
 from nerima_core.web.forms import StepForm, text_box
@@ -33,7 +34,7 @@ _CONCERNED = {
     "data_items": (facts.ITEMS, facts.MY_NUMBER),
     "course": (facts.COURSE, "発生日", "発覚日", "知った日"),
     "actor_note": ("発生元", "発生元の補足"),
-    "advice": ("漏えい", facts.MY_NUMBER, "財産的被害のおそれ"),
+    "advice": (facts.MY_NUMBER, "財産的被害のおそれ"),
     "title": ("種別", "所管"),
 }
 _QUESTIONS: dict[str, tuple[str, str]] = {
@@ -68,7 +69,9 @@ class AccountFields(StepForm):
         self._stored, labels = opening_texts(self.source, self.standing.last)
         self._words = {f"label_{number}": word for number, word in enumerate(typed_labels(self.source.counts))}
         self.needed = frozenset(required_parts(purposes, incident.secondary_damage))
+        others = set(self.fields)  # the closing has its own `measures`
         self._add_parts(names)
+        self._parts = self.fields.keys() - others
         for name, word in self._words.items():
             self.fields[name] = forms.CharField(label=f"件数・人数の名称（{word}）", required=False, max_length=40)
             self.initial[name] = labels.get(word, "")
@@ -89,12 +92,17 @@ class AccountFields(StepForm):
                 self.fields[name] = forms.CharField(label=LABELS[name], required=False, max_length=most)
             else:
                 self.fields[name] = text_box(LABELS[name], 2, required=False, validators=[long_text])
+            self.fields[name].widget.attrs |= (
+                {"placeholder": " "} if name == "damage_note" else {}
+            )  # hidden while empty
             self.fields[name].help_text = _NOTES.get(name, "")
-            is_proposed = name in self.needed and name in ("title", "contact")
+            is_proposed = (
+                name in ("title", "contact") and name in self.needed or (name == "title" and not self.standing.last)
+            )
             self.initial[name] = self._stored[name] or (self._proposed[name] if is_proposed else "")
 
     def _take_copy(self) -> None:
-        for name in self.fields if self.is_bound else ():
+        for name in (*self._parts, *self._words) if self.is_bound else ():
             for offer in self._offers(name):
                 if offer.key == self.data.get(COPY):
                     typed: Any = copy(self.data)
@@ -119,7 +127,7 @@ class AccountFields(StepForm):
         return str(clean(self[name].value() or "")).strip() if name in self.fields else ""
 
     def wording(self, **more: Any) -> Wording:
-        parts = self._stored | {name: self._typed(name) for name in PARTS if name in self.fields}
+        parts = self._stored | {name: self._typed(name) for name in PARTS if name in self._parts}
         labels = {word: self._typed(name) for name, word in self._words.items()}
         damage = self._typed("damage") if self._typed("damage") in (*SecondaryDamage.values, INVESTIGATED) else ""
         checked = self["checked"].value() or () if "checked" in self.fields else ()
@@ -139,7 +147,7 @@ class AccountFields(StepForm):
         return [Offer(f"{key}-{number}", label, text) for number, (label, text) in enumerate(texts) if text]
 
     def _boxes(self, names: Sequence[str]) -> list[Box]:
-        return [Box(self[name], self._offers(name)) for name in names if name in self.fields]
+        return [Box(self[name], self._offers(name)) for name in names if name in (*self._parts, *self._words)]
 
     @property
     def boxes(self) -> list[Box]:
@@ -160,7 +168,8 @@ class AccountFields(StepForm):
             concerned = (facts.FIGURES,) if field.name in self._words else _CONCERNED.get(field.name, ())
             is_new = field.name in self.needed and not self._stored[field.name]
             is_copied = any(offer.key == self.data.get(COPY) for offer in offers)
-            if is_new or is_copied or field.errors or changed & set(concerned):
+            is_baseless = field.name == "advice" and changed and self._stored["advice"] and not offers
+            if is_new or is_copied or is_baseless or field.errors or changed & set(concerned):
                 return True
         return False
 
@@ -186,6 +195,9 @@ class AccountForm(AccountFields):
         if question.update.persons:
             whom += f"（{question.update.persons:,}名）"
         self.fields[f"tells_{key}"] = _choice(whom, [("yes", deed), ("no", "行わない")])
+        total = total_persons(self.source.counts)
+        if total and total.value and question.update.persons > total.value:
+            self.fields[f"tells_{key}"].help_text = "対象から外れた方を含みます。その方への連絡も判断してください。"
         self.fields[f"reason_{key}"] = text_box(f"行わない理由（{_QUESTIONS[key][0]}）", 1, required=False)
         reason = "公開しません" if key in (PUBLIC, POSTING) else "経過が加わったのみの場合は不要"
         self.optional_notes = self.optional_notes | {f"tells_{key}": "文を改めた場合に選択", f"reason_{key}": reason}

@@ -13,7 +13,7 @@ from django.views.decorators.http import require_http_methods
 from incidents.account import services
 from incidents.account.forms import COPY, AccountForm
 from incidents.account.readings import PUBLIC, reading
-from incidents.account.standing import unready
+from incidents.account.standing import standing_of, unready
 from incidents.account.steps import papers_ahead
 from incidents.account.versions import OUTWARD_KINDS, Account, public_actor
 from incidents.cases.views.answering import IncidentFormView
@@ -21,6 +21,7 @@ from incidents.duties.standing import duties_of
 from incidents.models import Incident, StatementKind
 from incidents.outward import drafts
 from incidents.publication import publishing, yearly
+from incidents.statements.joint_releases import statements_about
 from nerima_core.common import fiscal_year
 from nerima_core.common.text import row_number
 from nerima_core.common.views import answer_form, go_to
@@ -40,7 +41,7 @@ _MOST_AT_ONCE = 30  # with all their boxes they stay below Django's limit of fie
 
 
 class ConfirmAccountView(IncidentFormView):
-    """`?for=` names a kind of paper whose parts are required, besides those of the papers that are owed."""
+    """`?for=` names a kind of paper whose parts are required, besides the papers that are owed or made."""
 
     form_class = AccountForm
     form_takes = {"incident": "object", "day": "today", "purposes": "purposes"}
@@ -54,7 +55,10 @@ class ConfirmAccountView(IncidentFormView):
     @cached_property
     def purposes(self) -> list[str]:
         asked = [kind for kind in OUTWARD_KINDS if kind == self.request.GET.get("for")]
-        return [*asked, *papers_ahead(self.object, duties_of(self.object, self.today))]
+        account = standing_of(self.object).account
+        made = statements_about(self.object).standing().filter(kind__in=OUTWARD_KINDS).values_list("kind", flat=True)
+        kept = [kind for kind in made if not account.lacking(kind)] if account else []
+        return [*asked, *papers_ahead(self.object, duties_of(self.object, self.today)), *kept]
 
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         if request.POST.keys() & {_PREVIEW, COPY}:

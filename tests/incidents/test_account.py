@@ -198,7 +198,7 @@ def test_eighteen_feared_prove_to_be_seven_leaked_and_each_audience_is_asked_onc
 
     at_account(office, incident).click(PRESS, status=422, state="7通とも回収しました。")
     assert "「何が起きたか」の18は変更前の数" in office.text
-    assert "連絡済みの本人（18名）" in office.text
+    assert all(words in office.text for words in ("連絡済みの本人（18名）", "対象から外れた方を含みます"))
     answers = {"tells_persons": "no", "tells_press": "yes", "tells_public": "yes"}
     office.click(PRESS, status=422, summary="別の方の書類を同封しました。", **answers)
     assert "改めて伝えない理由を入力" in office.text

@@ -89,7 +89,7 @@ def send_next(office, incident, label):
 def test_items_that_the_department_finds_later_are_judged_and_told_to_everybody_once(people):
     office = people[0]
     officer = person(Role.OFFICE)
-    incident = leak("140名分", **FACTS)
+    incident = leak("140名分", leakage="yes", **FACTS)
     incident.store_as(SYSTEM, action="publish_incident", publication="at_once", published_on=str(TODAY))
     confirmed(incident)
     for kind, law in ((StatementKind.PROMPT, "act"), (LETTER, ""), (RELEASE, "")):

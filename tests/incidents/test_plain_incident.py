@@ -99,7 +99,8 @@ def test_it_closes_in_six_screens_from_the_two_homes():
     home = office.open(reverse("home"))
     office.page = office.press(home, home.root.xpath("//main//a[starts-with(@href, $url)]", url=url)[0])
     office.click(PRESS, measures="2人で確認する", done_on=str(TODAY), cause=CAUSE)
-    assert standing_of(Incident.objects.get()).is_ready()
+    standing = standing_of(Incident.objects.get())
+    assert (standing.is_ready(), standing.account.measures) == (True, "")
     assert Incident.objects.get(status="closed").measures.values_list("due_on", "done_on").get() == (None, TODAY)
 
 

@@ -28,6 +28,7 @@ _IN_VIEW = ("summary", "state", "damage", "damage_note", "cause", "measures")
 _INTERNAL = "所管課の記載（内部用）"
 _PROPOSED = "文案"
 _WITHOUT_TYPED_TEXT = ("title", "summary", "advice", "contact")
+_FILLED_IN = ("title", "contact")
 _NOTES = {"state": "回収した、ページを削除した、漏えいはなかった など", "cause": "不明の間は「調査中」"}
 # The folded parts that a changed fact concerns.
 _CONCERNED = {
@@ -96,10 +97,10 @@ class AccountFields(StepForm):
                 {"placeholder": " "} if name == "damage_note" else {}
             )  # hidden while empty
             self.fields[name].help_text = _NOTES.get(name, "")
-            is_proposed = (
-                name in ("title", "contact") and name in self.needed or (name == "title" and not self.standing.last)
+            is_proposed = name in self.needed or (name == "title" and not self.standing.last)
+            self.initial[name] = self._stored[name] or (
+                self._proposed[name] if is_proposed and name in _FILLED_IN else ""
             )
-            self.initial[name] = self._stored[name] or (self._proposed[name] if is_proposed else "")
 
     def _take_copy(self) -> None:
         for name in (*self._parts, *self._words) if self.is_bound else ():

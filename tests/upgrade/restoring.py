@@ -17,7 +17,7 @@ from django.db import transaction
 from django.db.models.signals import pre_migrate
 from django.utils import timezone
 
-from tests.upgrade import contents, finishing, kept_pdfs
+from tests.upgrade import contents, finishing, kept_pdfs, outward
 
 DERIVED = ("search_", "audits_indexedchange")  # an upgrade may build these tables again from the others
 CONVERTED = "records_editbuffer"  # its rows are encrypted into another table, and `finishing` looks for their texts
@@ -119,6 +119,7 @@ def restore(backup):
     cases = work_under_way(backup)
     recorded = json.loads(contents_file(backup).read_text())
     with finishing.day_of_backup(cases) if cases else nullcontext():  # a later day brings tasks of its own
+        incidents = outward.read()
         news = first_round()
         outdated = outdated_copies()
     return {
@@ -128,6 +129,7 @@ def restore(backup):
         "decrypted": contents.decrypted(recorded["decrypted"]),
         "pdfs": kept_pdfs.digests(),
         "figures": json.loads(figures.getvalue()),
+        "incidents": incidents,
         "news": news,
         "outdated": outdated,
         "stranded": finishing.stranded(cases, recorded["version"]) if cases else {},  # from here on it writes

@@ -119,6 +119,8 @@ def test_a_released_backup_opens_whole_after_the_migrations(backup, tmp_path):
         assert {"letter", "incident-notice", "convocation"} <= {paper.split()[0] for paper in now["pdfs"]}
         assert now["figures"] == figures_of(backup)
         assert now["news"] == []
+        for outward in HERE.glob(f"{backup.name.partition('-')[0]}-incidents.json"):
+            assert now["incidents"] == json.loads(outward.read_text())
         assert now["outdated"] == {}
         assert now["exposed"] == EXPOSED.get(then["version"], [])
         assert not now["stranded"], "\n".join(f"{name}\n{pages}" for name, pages in now["stranded"].items())

@@ -30,7 +30,7 @@ from incidents.cases.services.reporting import close_incident
 from incidents.duties.services.tellings import edit_tellings
 from incidents.models import Incident, Publication, Statement
 from incidents.publication.services.postings import post_release
-from incidents.publication.services.publishing import decide_publication, publish_incident, word_incident
+from incidents.publication.services.publishing import decide_publication, publish_incident
 from incidents.statements.completeness import OPEN_KEYS
 from incidents.statements.services import Words, draft_statement, edit_statement, issue_statement
 from nerima_core.dispatches.models import Way
@@ -89,7 +89,7 @@ from tests.councils.factories import meeting_of
 from tests.disclosures import letters, steps
 from tests.disclosures.factories import received
 from tests.file_register.factories import changed_file, registered_file
-from tests.incidents.factories import answered, edited, known, sent
+from tests.incidents.factories import answered, confirmed, edited, known, sent
 from tests.organization.one_officer import choose_one_officer
 from tests.records import factories as records
 from tests.records.factories import LINKAGE_VALUES
@@ -295,13 +295,9 @@ def large_leak(title):
 
 def published_incident():
     case, by = large_leak("催告書の誤送付（見本）"), {"on": TODAY, "actor": user("kokai-tanto")}
-    words = {
-        "publication_ground": "対象者が多いため（見本）",
-        "public_summary": "3000名分の催告書を誤って送付しました。（見本）",
-    }
-    case = decide_publication(
-        case, publication=Publication.AT_ONCE, **words, names_checked=True, reason="", lock=case.lock, **by
-    )
+    confirmed(case, summary="3000名分の催告書を誤って送付しました。（見本）")
+    way = {"publication": Publication.AT_ONCE, "publication_ground": "対象者が多いため（見本）"}
+    case = decide_publication(case, **way, lock=case.lock, **by)
     return publish_incident(case, published_on=TODAY, lock=case.lock, **by)
 
 
@@ -592,8 +588,6 @@ def incident_with_apology():
     officer = user("kokai-tanto")
     facts = {
         "has_private_note": True,  # as the page stores a report; the factory's default is that of an early release
-        "contact": "練馬区　区民部　収納課",
-        "telephone": "03-0000-0000（見本）",
         "data_items": "氏名、住所、口座番号",
         "has_my_number": False,
         "recovery": "part",
@@ -610,12 +604,10 @@ def incident_with_apology():
     issue_statement(report, lock=report.lock, on=TODAY, actor=officer, records_telling=True, particulars=posted)
     case.refresh_from_db()
     case = edited(case, "160名分", cause="宛名と中身の照合漏れ（見本）", actor=officer)
-    words = {
-        "public_title": APOLOGIZED,
-        "public_summary": "口座振替の通知を、別の方の封筒に入れて送付しました。（見本）",
-        "contact": case.contact,
-    }
-    return word_incident(case, **words, names_checked=True, lock=case.lock, on=TODAY, actor=officer)
+    confirmed(
+        case, title=APOLOGIZED, summary="口座振替の通知を、別の方の封筒に入れて送付しました。（見本）", tells=False
+    )
+    return case
 
 
 def announced_incident():
@@ -628,8 +620,6 @@ def announced_incident():
         "has_private_note": True,
         "summary": "封入機の設定を誤り、別の方の通知書を同封した。人事の担当に連絡済み。（見本）",
         "cause": "封入機の設定を1人で変更したため（見本）",
-        "contact": "練馬区　区民部　収納課",
-        "telephone": "03-0000-0000（見本）",
         "data_items": "氏名、住所、税額",
         "has_my_number": False,
         "recovery": "part",
@@ -640,10 +630,9 @@ def announced_incident():
     }
     case = incident(ANNOUNCED, "1200名分", facts, rule43_4="yes")
     summary = "納税通知書を、別の方の通知書と同じ封筒に入れて送付しました。（見本）"
-    checked = {"public_summary": summary, "names_checked": True}
-    case = word_incident(case, public_title=ANNOUNCED, contact=case.contact, **checked, lock=case.lock, **by)
+    confirmed(case, title=ANNOUNCED, summary=summary)
     way = {"publication": Publication.AT_ONCE, "publication_ground": "対象者が多いため（見本）"}
-    case = decide_publication(case, **way, **checked, reason="", lock=case.lock, **by)
+    case = decide_publication(case, **way, lock=case.lock, **by)
     case = publish_incident(case, published_on=TODAY, lock=case.lock, **by)
     release = approved_statement("press-release", None, "", ANNOUNCED)
     posted = Particulars(sent_on=TODAY, way=Way.LETTER)

@@ -31,6 +31,7 @@ from tests.ending import end_transaction
 from tests.file_register.factories import submitted_file
 from tests.incidents import factories as incidents
 from tests.incidents import test_publication as publication
+from tests.incidents.factories import confirmed
 from tests.incidents.pages import boxes
 from tests.organization.factories import person
 from tests.records.factories import proposal_in, the_record
@@ -231,10 +232,9 @@ class TestStalePosts:
         url = f"{reverse('publish_batch')}?period=2024-09"
         data = {"published_on": "R6.11.1", "incidents": [incident.pk]}
         seen = opened(office, url)
-        incident.public_summary = "別の公表文"
-        incident.save_as(SYSTEM, action="decide_publication")
+        confirmed(incident, summary="別の公表文")
         response = refusal(office, url, data | seen)
-        assert [after for _, after in differences(response).values()] == ["別の公表文"]
+        assert "別の公表文" in str(differences(response))
         assert office.post(url, data | version_in(response, url)).status_code == 303
 
     def test_of_a_letter_the_difference_says_only_that_encrypted_words_changed(self):

@@ -76,7 +76,8 @@ class AccountFields(StepForm):
         for name, word in self._words.items():
             self.fields[name] = forms.CharField(label=f"件数・人数の名称（{word}）", required=False, max_length=40)
             self.initial[name] = labels.get(word, "")
-        self._take_copy()
+        if self.is_bound:
+            self._take_copy()
 
     def _add_parts(self, names: Sequence[str]) -> None:
         incident = self.source.incident
@@ -103,7 +104,7 @@ class AccountFields(StepForm):
             )
 
     def _take_copy(self) -> None:
-        for name in (*self._parts, *self._words) if self.is_bound else ():
+        for name in (*self._parts, *self._words):
             for offer in self._offers(name):
                 if offer.key == self.data.get(COPY):
                     typed: Any = copy(self.data)

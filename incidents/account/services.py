@@ -15,7 +15,6 @@ from incidents.account.standing import Standing, stamp_of, standing_of
 from incidents.account.versions import INVESTIGATED, LABELS, PARTS, Account, required_parts
 from incidents.audiences.questions import Question, questions_about
 from incidents.models import AccountVersion, Incident, IncidentStatus, SecondaryDamage, StatementKind
-from incidents.publication.publishing import is_published
 from incidents.statements.staff_names import NamesStaff, staff_names
 from nerima_core.history.errors import StalePage
 from nerima_core.history.writing import Actor
@@ -94,8 +93,6 @@ def confirm_account(incident: Incident, *, wording: Wording, on: date, actor: Ac
     version.no_names = [*last.no_names, *(doubt.key for doubt in doubts if doubt.is_name)]
     version.asked = sorted({*last.asked, *(question.update.key for question in questions)})
     version.number = 1 + sum(row.number is not None for row in standing.rows)
-    # An imported incident may have its day of publication before it has an account.
-    version.is_on_page = is_published(incident) and standing.page is None
     version.store_as(actor, action=ACTION, confirmed_on=on)
     _store_answers(incident, questions, wording.answers, actor)
     return version

@@ -35,14 +35,13 @@ def questions_about(incident: Incident, account: Account, standing: Standing, on
     asked = last.asked if last else []
     answered = []
     if last:
-        answered = [
-            update.values for update in account_updates(incident, duties, log, standing, Account.of(last), asked)
-        ]
+        former = account_updates(incident, duties, log, standing, Account.of(last), asked)
+        answered = [(update.key, update.values) for update in former]
     # A paper of an earlier release has no version either, but it told the facts that it was issued with.
     if standing.may_be_untrue or not any(message.paper and not message.version for message in log.messages):
         asked = [Audience.PERSONS, Audience.PRESS, POSTING]
     updates = account_updates(incident, duties, log, standing, account, asked)
-    news = [update for update in updates if update.values not in answered and not update.waiver]
+    news = [update for update in updates if (update.key, update.values) not in answered and not update.waiver]
     return [Question(update, _needs_reason(update, account, standing)) for update in news]
 
 

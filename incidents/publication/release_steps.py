@@ -62,8 +62,6 @@ class PublicationSteps(StepParts):
             note = "公表した後に、対外説明が変わりました。公表ページは、訂正を公表するまで変わりません。"
             button = self._after_account(self._button("公表内容を訂正", "decide_publication"))
             return Step("公表内容の訂正", note=note, links=self._waiver_links, button=button, is_urgent=True)
-        if is_published(incident) and self._standing.page is None:
-            return Step(title, optional=True, note="対外説明を確定すると、公表ページに掲載します。")
         if is_published(incident):
             return self._published(title)
         if incident.held_until:

@@ -80,7 +80,7 @@ def _in_words(row: Mapping[str, Any] | None) -> str:
 
 
 def _row_of(line: yearly.Line, table: YearlyTable) -> dict[str, Any]:
-    """Of a case that is kept back, or has no account yet, the table says only that there is one."""
+    """The table says only that there is a case where it is kept back, or has no account yet."""
     is_withheld = line.incident.publication == Publication.WITHHELD
     if line.account and not is_withheld:
         return _cells(line.account, table)

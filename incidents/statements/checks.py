@@ -31,7 +31,6 @@ from incidents.statements.particulars import without_receivers
 from incidents.statements.sheets import code_of, values
 from nerima_core.common.repeated_reads import read_once, reading_once
 from nerima_core.common.wareki import PartialDate, format_date
-from nerima_core.dispatches import kinds, register
 from nerima_core.history.errors import DomainError
 from nerima_core.printing import sheets
 from nerima_core.printing.models import SheetLayout
@@ -145,13 +144,6 @@ def require_same_figures(statement: Statement) -> None:
 def missing_parts(statement: Statement) -> list[Obstacle]:
     """What keeps a draft from being issued, each with its field."""
     return completeness.missing_parts(statement, sections_to_edit(statement), has_letterhead=has_letterhead(statement))
-
-
-def with_same_number(statement: Statement) -> Statement | None:
-    """Of the register's paper with the same 文書番号, the statement if it is one; it does not bar issuing."""
-    twin = register.with_same_number(kinds.get(Statement.PAPER_KIND), statement, {})
-    is_other = twin is not None and twin.kind == Statement.PAPER_KIND and twin.row != statement.pk
-    return Statement.objects.get(pk=twin.row) if is_other else None
 
 
 def has_letterhead(statement: Statement) -> bool:

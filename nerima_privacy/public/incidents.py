@@ -132,7 +132,7 @@ def _once_published(day: date) -> QuerySet:
 
 
 def _with_version() -> QuerySet:
-    """An imported incident may have a day of publication, but has no page until the office confirms its account."""
+    """The incident gives its address, its day and its state. Every word comes from the version on the page."""
     found = Incident.objects.filter(pk__in=_SHOWN.values("incident")).only("token", "status", "published_on")
     return found.prefetch_related(Prefetch("accounts", _SHOWN.defer("facts"), to_attr="shown_versions"))
 

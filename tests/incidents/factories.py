@@ -12,7 +12,7 @@ from incidents.account.checks import doubts_about
 from incidents.account.facts import source_of, typed_labels
 from incidents.account.offers import offers_for
 from incidents.account.readings import READINGS
-from incidents.account.services import Answer, Wording, confirm_account, version_from
+from incidents.account.services import Answer, Wording, confirm_account, put_on_page, version_from
 from incidents.account.standing import standing_of
 from incidents.account.versions import HARMED, INVESTIGATED, Account
 from incidents.audiences.services import record_paper
@@ -23,6 +23,7 @@ from incidents.cases.services.reporting import EDITABLE, accept_incident, edit_i
 from incidents.duties.services.duties import answer_duties
 from incidents.duties.standing import duties_of
 from incidents.models import AccountVersion, DutyReply, Incident, IncidentKind, Spread, Statement, StatementStatus
+from incidents.publication.publishing import is_published
 from incidents.spreading.addressees import Whom
 from incidents.spreading.services.spreading import open_spread
 from nerima_core.files.models import StoredFile
@@ -113,6 +114,8 @@ def confirmed(
     answers = dict.fromkeys(READINGS, Answer(tells, "見本の理由"))
     wording = replace(wording, checked=[doubt.key for doubt in doubts], answers=answers)
     version = confirm_account(incident, wording=wording, on=on, actor=SYSTEM)
+    if is_published(incident) and standing.page is None:  # the test has stored its day of publication
+        put_on_page(version, actor=SYSTEM, action="publish_incident")
     incident.refresh_from_db()
     return version
 

@@ -136,7 +136,7 @@ def test_an_issued_table_stays_as_true_as_it_was_and_a_later_import_is_confirmed
     row = {"number": 1, "kind": "誤送付", "month": "6年5月", "actor": "", "summary": incident.public_summary}
     row |= {"figures": ["2名分"], "cause": "確認不足", "departments": [incident.department.name]}
     table = as_released(YearlyTable(fiscal_year=2024, issued_on=TODAY, printed={"rows": [row]}))
-    imported = reported(occurred_on="R5.5.10", publication="batch", published_on="R5.11.1")
+    imported = reported(occurred_on="R5.5.10")
     after_migrate(DEFAULT_DB_ALIAS)
     assert outdated([table]) == []
     assert not imported.accounts.exists()

@@ -205,8 +205,8 @@ def test_a_reused_document_number_is_warned_of_and_no_telling_is_recorded_unaske
     second = complete(drafted(first.incident, StatementKind.NOTICE))
     assert not first.incident.tellings.exists()
     assert "同じ文書番号" in office.get(page("issue_statement", second)).content.decode()
-    second.number = "6練総情第13号"
-    assert checks.with_same_number(second) is None
+    second.store_as(SYSTEM, action="edit_statement", number="6練総情第13号")
+    assert "同じ文書番号" not in office.get(page("issue_statement", second)).content.decode()
 
 
 def test_the_file_of_the_figures_keeps_its_released_words(office):

@@ -47,7 +47,7 @@ _IN_PLACE = (
     "answer_duties", "review_knowing_day", "review_new_facts",
 )  # fmt: skip
 _ONE_CLICK = ("decide_publication", "reopen_incident")
-_CHANGING = ("draft_statement", "complete_statement", "decide_publication", "publish_incident")
+_CHANGING = ("draft_statement", "complete_statement", "confirm_account", "decide_publication", "publish_incident")
 _ISSUE = "issue"  # in the query: the form of issue, though the paper waits for its approval
 _unkept = cache_control(private=True, no_store=True)  # a browser's copy of a 本人通知 would outlast the 廃棄
 
@@ -217,7 +217,8 @@ class IncidentDesk(Desk[Statement]):
         if self.progress:
             context["due_now"] = list(self._due_now(steps))
             context["related_links"] = list(related_links(self.case, self.request.user))
-        if context["tab"] == "steps" and not (row or (shown and self.papers)):
+        is_writing = shown or (now and now.button and Route.of(now.button.url).name == "confirm_account")
+        if context["tab"] == "steps" and not (row or (is_writing and self.papers)):
             context |= similar_panel(self.request, self.case)
         return context
 

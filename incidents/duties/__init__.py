@@ -7,8 +7,10 @@ from incidents.duties.asking import is_my_number_leak
 from incidents.duties.scope import read_scope
 from incidents.models import DutyReply, Incident
 from nerima_core.common.leaks import BY_CODE, Head, Law
+from nerima_core.common.repeated_reads import read_once
 
 
+@read_once
 def found_heads(incident: Incident) -> list[Head]:
     """あたるとされた号, in the order of the laws; none of what is still being looked into."""
     found = set(incident.duty_answers.filter(reply=DutyReply.YES).values_list("head", flat=True))

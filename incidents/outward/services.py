@@ -89,10 +89,11 @@ def _tie(release: Statement, letter: Statement | None, actor: Actor) -> None:
 
 
 def remake(draft: Statement, actor: Actor) -> None:
-    """Make a locked draft anew from the present versions. Raises AccountNotReady, SectionRefused.
+    """Make a draft anew from the present versions. Raises AccountNotReady, SectionRefused.
 
     It keeps its addressee and its number. What the office wrote stays in removed sections, to be shown beside it.
     """
+    draft = services.locked_draft(draft, actor, "redraft_section")
     dispatch = of_draft(kinds.get(Statement.PAPER_KIND), draft)
     draft.paper_day = facts_day(draft, dispatch)
     issuer_facts = [fact for fact in head_facts(draft) if fact.name == "issuer"]

@@ -5,6 +5,7 @@ from django.utils import timezone
 
 from incidents.audiences.messages import logs_of
 from incidents.audiences.sequels import sequel_readers
+from incidents.duties.facts import persons_of
 from incidents.duties.groups import Groups
 from incidents.duties.standing import duties_of
 from incidents.models import Certainty, Incident, Reach, Statement
@@ -38,7 +39,17 @@ def _sequel_readers(incident: Incident) -> int:
     return sum(sizes) if all(sizes) else 0
 
 
-def checked_reach(statement: Statement, reach: str, persons: int | None) -> str:
+def addressed_by(notice: Statement, recipients: int | None, reach: str) -> dict[str, object]:
+    """Return its `coverage`: the group, and the number unless it goes to all."""
+    counted = persons_of(notice.incident.quantities.filter(is_removed=False))
+    reach = _checked_reach(notice, reach, recipients)
+    least = counted.least or counted.most if counted else None  # an upper bound has no least
+    # Only the correction of an earlier release's notice has no group.
+    is_for_all = not reach and least and recipients and recipients >= least
+    return {"reach": reach, "recipients": None if is_for_all else recipients or None}
+
+
+def _checked_reach(statement: Statement, reach: str, persons: int | None) -> str:
     """What a notice is issued with. Raises ValidationError without a group, or for more persons than it has."""
     if replaced := _replaced(statement):
         reach = (Statement.objects.get(pk=replaced.row).coverage or {}).get("reach", "")

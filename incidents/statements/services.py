@@ -47,12 +47,12 @@ from incidents.statements.checks import (
     undecided_heads,
 )
 from incidents.statements.contacts import without_leavers
-from incidents.statements.coverage import addressed_by
 from incidents.statements.files import NOTICE, STATEMENT
 from incidents.statements.joint_releases import incidents_of
 from incidents.statements.merging import refreshed
 from incidents.statements.notice_keys import give_key
 from incidents.statements.paper_names import require_no_names
+from incidents.statements.recipients import addressed_by
 from incidents.statements.report_contacts import departure_options
 from incidents.statements.sheets import code_of
 from nerima_core.common.wareki import format_date
@@ -178,7 +178,7 @@ def edit_statement(
     Sections that the layout has gained are added. An issuer that nobody has changed follows the day to its head.
     Raises NoLongerDraft, WrongPaperDay, OtherLayout (a day whose layout has other sections), StaleEdit.
     """
-    row = _locked(statement, actor, "edit_statement")
+    row = locked_draft(statement, actor, "edit_statement")
     row.check_lock(lock)
     _require_account_kept(row, title, words)
     if paper_day != row.paper_day:
@@ -241,7 +241,7 @@ def redraft_section(statement: Statement, *, key: str, actor: Actor) -> Statemen
 
     Raises NoLongerDraft, NoSuchSection, SectionRefused.
     """
-    row = _locked(statement, actor, "redraft_section")
+    row = locked_draft(statement, actor, "redraft_section")
     section = row.sections.filter(is_removed=False, key=key).first()
     now = {one.key: one for one in drafted_now(row)}.get(key)
     if section is None or now is None:
@@ -257,16 +257,16 @@ def redraft_section(statement: Statement, *, key: str, actor: Actor) -> Statemen
 @transaction.atomic
 def refresh_statement(statement: Statement, *, on: date, actor: Actor) -> Statement:
     """`refresh_dispatch`, also for a draft of an earlier release, which has no Dispatch. Raises NoLongerDraft."""
-    row = _locked(statement, actor, "redraft_section")
+    row = locked_draft(statement, actor, "redraft_section")
     if not _dispatch(row).pk:
         approvals.note_facts(row.PAPER_KIND, row, actor=actor, action="refresh_dispatch")
     approvals.refresh_dispatch(_dispatch(row), on=on, actor=actor)
-    return _locked(row, actor, "redraft_section")
+    return locked_draft(row, actor, "redraft_section")
 
 
 def take_facts(statement: Statement, actor: Actor) -> None:
     """For `refresh_dispatch`, of a report. Raises NoLongerDraft, OtherLayout, SectionRefused."""
-    row = _locked(statement, actor, "redraft_section")
+    row = locked_draft(statement, actor, "redraft_section")
     dispatch = _dispatch(row)
     day = facts_day(row, dispatch)
     require_same_sections(row, day)
@@ -326,7 +326,7 @@ def issue_statement(
     PartsMissing, NamesStaff, LooksLikeName, AccountNotReady, FactsChanged, HeadsUndecided, NotApproved, MissingGlyphs,
     and ValidationError for an impossible day or more `persons` than the group has.
     """
-    row = _locked(statement, actor, "issue_statement")
+    row = locked_draft(statement, actor, "issue_statement")
     row.check_lock(lock)
     _require_fit(row, on, names_checked=names_checked, is_new=particulars.sent_on is None)
     if row.account_version_id and not has_left(row, _dispatch(row)):  # a later version may read the same
@@ -368,7 +368,7 @@ def _require_nothing_later(row: Statement, left_on: date | None, on: date) -> No
 def require_ready(statement: Statement, on: date, actor: Actor) -> None:
     """Raise as `issue_statement` would today, or on the later day that the paper bears. Names are confirmed then."""
     day = max(on, statement.paper_day)
-    _require_fit(_locked(statement, actor, "issue_statement"), day, names_checked=True, is_new=True)
+    _require_fit(locked_draft(statement, actor, "issue_statement"), day, names_checked=True, is_new=True)
 
 
 def _require_fit(row: Statement, on: date, *, names_checked: bool, is_new: bool) -> None:
@@ -396,7 +396,7 @@ def _require_fit(row: Statement, on: date, *, names_checked: bool, is_new: bool)
 @transaction.atomic
 def drop_statement(statement: Statement, *, reason: str, actor: Actor) -> Statement:
     """書類の取りやめ: it stays with its reason. Raises NoLongerDraft, ReasonRequired."""
-    row = _locked(statement, actor, "drop_statement")
+    row = locked_draft(statement, actor, "drop_statement")
     return issues.drop(row, actor=actor, action="drop_statement", reason=reason)
 
 
@@ -456,7 +456,7 @@ def save_section(section: StatementSection, actor: Actor, action: str) -> None:
     section.save_as(actor, action=action)
 
 
-def _locked(statement: Statement, actor: Actor, action: str) -> Statement:
+def locked_draft(statement: Statement, actor: Actor, action: str) -> Statement:
     """The draft, held until the end of the transaction, with its case."""
     row = Statement.objects.select_for_update(of=("self",)).select_related("incident").get(pk=statement.pk)
     rules.require(actor, action, row.incident)

@@ -40,7 +40,7 @@ def report(walk):
     field(page, "個人情報の項目").fill("氏名、住所、税額")
     for label in ("要配慮個人情報", "特定個人情報", "財産的被害のおそれ", "不正の目的のおそれ"):
         page.get_by_role("group", name=label).locator("[value=no]").check()
-    page.locator("[name=leakage][value=yes]").check()
+    page.locator("[name=leakage]").select_option("yes")
     assert walk.primary("情報公開課に報告").evaluate("one => one.getBoundingClientRect().bottom + scrollY") <= 768
     walk.next("情報公開課に報告")
 

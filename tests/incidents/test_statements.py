@@ -138,7 +138,8 @@ def complete(statement, answers_harm=True):
     statement.incident.refresh_from_db()
     if answers_harm and lacks_harm(statement):
         statement.incident.store_as(SYSTEM, action="edit_incident", leakage="yes")
-        services.redraft_section(statement, key="overview", actor=SYSTEM)
+        for key in texts(statement).keys() & {"overview", "changes"}:
+            services.redraft_section(statement, key=key, actor=SYSTEM)
     if not statement.law:
         return edited(statement)
     words = {key: text.replace("（記入してください）", "03-0000-0000") for key, text in texts(statement).items()}

@@ -7,12 +7,12 @@ from django.urls import reverse
 from django.utils import timezone
 
 from incidents.cases.step_parts import tab_url
-from incidents.models import Incident, Publication, PublicationPolicy, Statement, StatementKind
+from incidents.models import Incident, PublicationPolicy, Statement, StatementKind
 from incidents.statements import checks, services
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.web.steps import current
-from tests.incidents.factories import answered, edited, known, reported, sent
+from tests.incidents.factories import answered, confirmed, edited, known, reported, sent
 from tests.incidents.pages import boxes, signed_in
 from tests.incidents.test_laws_by_body import assembly
 from tests.incidents.test_statements import case, complete, drafted, issued, page, texts
@@ -62,6 +62,8 @@ def test_one_click_confirms_what_the_facts_suggest_unless_they_changed_meanwhile
     assert set(incident.duty_answers.filter(reply="yes").values_list("head", flat=True)) == {"rule43-3", "rule43-4"}
     assert step(office, incident).button.label == "速報を作成"
     sent(incident, "leak-report-prompt", timezone.localdate(), law="act")
+    assert step(office, incident).button.label == "対外説明を作成"
+    confirmed(incident)
     assert step(office, incident).button.label == "通知文を作成"
     assert step(signed_in(Role.AUDITOR), incident) is None
 
@@ -83,6 +85,7 @@ def test_a_head_that_applies_leads_to_every_report_while_another_is_unknown(offi
     assert incident.duty_answers.get(head="rule43-3").reply == "unknown"
     assert step(office, incident).button.label == "速報を作成"
     sent(incident, StatementKind.PROMPT, today, law="act")
+    confirmed(incident)
     sent(incident, StatementKind.NOTICE, today)
     assert press(office, incident, "「直ちに公表」に決定").status_code == 303
     publication = listed(office, incident)["公表"]
@@ -112,7 +115,7 @@ def test_a_my_number_leak_counts_down_until_it_is_judged_and_then_leaves_the_not
     assert all(theft[f"個人情報保護委員会への{paper}"].due for paper in ("速報", "確報"))
     small = listed(office, answered(known(**CLEAR | {"has_my_number": True}), timezone.localdate()))
     notice = small["本人への通知"]
-    assert (notice.is_open, notice.optional, notice.button.label) == (True, True, "通知文を作成")
+    assert (notice.is_open, notice.optional, notice.button.label) == (True, True, "対外説明を作成")
     assert "個人情報保護委員会への確報" not in small
 
 
@@ -144,20 +147,13 @@ def test_incidents_are_numbered_as_they_are_accepted_and_every_tab_opens(office)
     assert "事故の受付" in said
 
 
-def test_the_gaps_of_a_draft_become_facts_of_the_case_and_issuing_records_who_was_told(office):
-    incident = case(cause="")
+def test_a_letter_is_asked_for_until_it_is_whole_and_issuing_records_who_was_told(office):
+    incident = case()
     notice = drafted(incident, StatementKind.NOTICE)
     url, issue = page("complete_statement", notice), page("issue_statement", notice)
-    given = boxes(office, url) | {"text_cause": "確認不足", "text_data_items": "氏名", "secondary_damage": "none"}
-    assert "text_overview" not in given
-    assert office.post(url, given | {"text_cause": "同上"}).status_code == 422
-    assert office.post(url, given).headers["Location"] == url
-    rest = {"number": "6総第1号", "text_other": "なし", "blank_contact_1": "内線100"}
-    assert office.post(url, boxes(office, url) | rest).headers["Location"] == issue
-    incident.refresh_from_db()
-    assert (incident.cause, incident.data_items, incident.secondary_damage) == ("確認不足", "氏名", "none")
-    assert texts(notice)["secondary_damage"] == "現時点で、二次被害は確認されていません。"
-    assert texts(notice)["contact"].endswith("\n電話　内線100")
+    given = {"addressee": "対象となる皆様"}
+    assert office.post(url, boxes(office, url) | given).headers["Location"] == url
+    assert office.post(url, boxes(office, url) | given | {"number": "6総第1号"}).headers["Location"] == issue
     assert fold(f"受付番号　{incident.receipt_number}") in fold(office.get(issue).content.decode())
     assert (
         office.post(
@@ -188,16 +184,6 @@ def test_a_report_asks_for_the_day_of_discovery_as_a_date_and_stores_it_with_the
     assert (incident.noticed_on.start, texts(report)["discovered"]) == (date(2024, 5, 11), "令和6年5月11日（土）")
     assert [str(row) for row in incident.quantities.all()] == ["3名分"]
     assert not checks.behind_the_facts(Statement.objects.get())
-
-
-def test_a_cause_reaches_a_case_that_is_to_be_published_unless_it_may_name_somebody(office):
-    incident = case(cause="")
-    incident.publication = Publication.AT_ONCE
-    incident.save_as(SYSTEM, action="decide_publication")
-    for cause, stored in (("山田さんの確認不足", ""), ("確認不足", "確認不足")):
-        url = page("complete_statement", drafted(incident, StatementKind.NOTICE))
-        assert office.post(url, boxes(office, url) | {"text_cause": cause}).status_code == 303
-        assert Incident.objects.get().cause == stored
 
 
 def test_a_reused_document_number_is_warned_of_and_no_telling_is_recorded_unasked(office):

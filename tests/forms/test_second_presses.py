@@ -17,7 +17,7 @@ from nerima_core.organization.models import Role
 from tests.councils.sittings import sitting, told
 from tests.forms.served import form_at
 from tests.incidents.desk_user import officer_with_policy
-from tests.incidents.test_plain_incident import plain
+from tests.incidents.test_plain_incident import CAUSE, plain
 from tests.organization.factories import person
 from tests.seeds import seed_layouts
 from tests.visiting import Visitor
@@ -46,9 +46,9 @@ def test_only_the_same_served_form_with_the_same_values_is_a_second_press():
 @pytest.mark.django_db
 def test_the_second_press_on_a_closed_incident_leads_to_it():
     served = form_at(Visitor(officer_with_policy()), reverse("settle_incident", args=[plain().pk]))
-    first = served.send()
+    first = served.send({"cause": CAUSE})
     with nothing_written():
-        second = served.send()
+        second = served.send({"cause": CAUSE})
     assert (second.status_code, second["Location"]) == (303, first["Location"])
     assert Incident.objects.get().status == "closed"
 

@@ -28,13 +28,13 @@ from incidents.models import (
     SpreadAnswer,
     SpreadStatus,
     Statement,
-    StatementStatus,
     TimelineEvent,
     YearlyTable,
 )
 from incidents.plain.conditions import looks_plain
 from incidents.publication.publishing import overtaken, periods, policy_on, suggestion, unpublished
 from nerima_core.common.publication import awaits_upload
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.models import TrackedModel
 from nerima_core.organization.models import Role
 from nerima_core.web.tasks import Calendar, Priority, Task, TaskSource, department_names, register
@@ -149,7 +149,7 @@ class DraftsLeft(Incidents):
     arose = "ended_on"
 
     def rows(self) -> QuerySet:
-        drafts = Statement.objects.filter(incident=OuterRef("pk"), status=StatementStatus.DRAFT)
+        drafts = Statement.objects.filter(incident=OuterRef("pk"), status=PaperStatus.DRAFT)
         return Incident.objects.filter(Exists(drafts), ended_on__gt=self.day - timedelta(days=365))
 
     def task(self, row: Incident) -> Task:

@@ -27,13 +27,13 @@ from incidents.models import (
     Means,
     Quantity,
     Statement,
-    StatementStatus,
     Telling,
 )
 from incidents.models.quantities import count_words
 from incidents.models.tellings import ReportKind
 from incidents.statements.joint_releases import statements_about
 from nerima_core.dispatches.models import Dispatch
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.sealed import STAND_IN
 from nerima_core.history.writing import SYSTEM
 
@@ -54,7 +54,7 @@ def convert() -> None:
     _name_the_commission()
     _count_judged_items()
     _total_published_figures()
-    papers = Statement.objects.filter(status=StatementStatus.ISSUED, fact_records=None)
+    papers = Statement.objects.filter(status=PaperStatus.ISSUED, fact_records=None)
     excused = Incident.history.filter(action="exempt_notice").exclude(id__in=_with_exemption_record())
     own_lines = _own_lines()
     keys = {
@@ -92,9 +92,9 @@ def _own_lines() -> set[int]:
 
 
 def _sources(incident: Incident, own_lines: set[int]) -> Iterator[_Source]:
-    papers = statements_about(incident).filter(status=StatementStatus.ISSUED).exclude(fact_records__incident=incident)
+    papers = statements_about(incident).filter(status=PaperStatus.ISSUED).exclude(fact_records__incident=incident)
     for paper in papers:
-        if issue := paper.history.filter(status=StatementStatus.ISSUED).order_by("history_id").first():
+        if issue := paper.history.filter(status=PaperStatus.ISSUED).order_by("history_id").first():
             yield _Source(issue.history_date, FactRecord(incident=incident, statement=paper))
     for telling in incident.tellings.in_use().filter(_CALLS):
         numbered = telling.history.filter(reach=telling.reach, persons=telling.persons).order_by("history_id").first()

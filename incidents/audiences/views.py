@@ -12,7 +12,8 @@ from incidents.audiences.updates import REVIEW, Update, updates_of
 from incidents.cases.step_parts import paper_url
 from incidents.cases.views.answering import IncidentFormView
 from incidents.duties.standing import duties_of
-from incidents.models import IncidentStatus, StatementStatus
+from incidents.models import IncidentStatus
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.web.forms import LockedForm, text_box
 from nerima_core.web.steps import Link
 
@@ -61,7 +62,7 @@ class WaiveUpdateView(IncidentFormView):
         if incident.status == IncidentStatus.CLOSED:
             return Link("対応中に戻して書類を作成", reverse("reopen_incident", args=[incident.pk]))
         papers = incident.statements.filter(kind=update.kind, law=update.law)
-        if begun := papers.filter(status=StatementStatus.DRAFT).last() or papers.unsent().last():
+        if begun := papers.filter(status=PaperStatus.DRAFT).last() or papers.unsent().last():
             return Link("作成した書類を確認", paper_url(incident, begun))
         query = {"kind": update.kind, "law": update.law}
         return Link("書類を作成", reverse("draft_statement", args=[incident.pk], query=query))

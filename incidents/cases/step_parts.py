@@ -12,18 +12,12 @@ from incidents.account.steps import account_button
 from incidents.account.versions import OUTWARD_KINDS
 from incidents.audiences.updates import Update, updates_of
 from incidents.duties.standing import Duties
-from incidents.models import (
-    Incident,
-    IncidentStatus,
-    PublicationPolicy,
-    Statement,
-    StatementKind,
-    StatementStatus,
-)
+from incidents.models import Incident, IncidentStatus, PublicationPolicy, Statement, StatementKind
 from nerima_core.common.leaks import OUTSIDE_68
 from nerima_core.common.municipality import localize
 from nerima_core.common.regime import Body
 from nerima_core.common.wareki import format_date, month_day
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.steps import UNDER_WAY, paper_step
 from nerima_core.web.steps import Button, Link, Step
 
@@ -116,7 +110,7 @@ class StepParts:
 
     def _sent(self, title: str, day: date, kinds: Collection[str], law: str = "") -> Step:
         """Lead to the last paper, and to each 続報 that has followed a 速報."""
-        sent = [row for row in self._papers(StatementStatus.ISSUED, kinds, law) if row.sent_on]
+        sent = [row for row in self._papers(PaperStatus.ISSUED, kinds, law) if row.sent_on]
         links = []
         for row in [row for row in sent if not row.is_interim_report][-1:]:
             pdf = reverse("print_statement", args=[self.incident.pk, row.pk])
@@ -132,7 +126,7 @@ class StepParts:
         """Follow a paper that nothing asks for, if the office has begun one. It leads only once it is under way."""
         papers = [row for row in self.statements if (row.kind, row.law) == (kind, law)]
         is_under_way = any(row.stage in UNDER_WAY for row in papers)
-        if not is_under_way and all(row.status != StatementStatus.DRAFT for row in papers):
+        if not is_under_way and all(row.status != PaperStatus.DRAFT for row in papers):
             return None
         return replace(self._to_send(title, note, kind, law), optional=not is_under_way)
 
@@ -151,7 +145,7 @@ class StepParts:
         if kind in OUTWARD_KINDS and not self._standing.is_ready(kind):
             button = account_button(self.incident, self._standing, kind)
             return Step(title, note=f"{note}先に、対外説明を確定します。", button=button)
-        if drafts := self._papers(StatementStatus.DRAFT, [kind], law):
+        if drafts := self._papers(PaperStatus.DRAFT, [kind], law):
             url = reverse("complete_statement", args=[self.incident.pk, drafts[-1].pk])
             button = Button(f"{_name_of(drafts[-1])}を確認して発出", url)
             return Step(title, note=f"{note}下書きは作成済みです。", button=button, paper=drafts[-1])

@@ -20,11 +20,11 @@ from incidents.models import (
     Quantity,
     Statement,
     StatementSection,
-    StatementStatus,
     Telling,
     TimelineEvent,
 )
 from nerima_core.common.wareki import BLANK, parse
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization import rules
 from nerima_core.organization.demo import read_fixture, write
@@ -96,7 +96,7 @@ def _load_statement(incident: Incident, item: Mapping[str, Any], note: str) -> S
     statement = write(
         Statement(
             incident=incident,
-            status=StatementStatus.ISSUED,
+            status=PaperStatus.ISSUED,
             token=uuid.uuid5(incident.token, item["kind"]),
             source_note=note,
             paper_day=date.fromisoformat(item["paper_day"]),

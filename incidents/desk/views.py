@@ -18,7 +18,7 @@ from incidents.cases.views.case import case_context
 from incidents.cases.views.similar import similar_panel
 from incidents.desk.bends import BENDS
 from incidents.desk.paper_form import WriteReport
-from incidents.models import LEAK_REPORTS, AccountVersion, Statement, StatementKind, StatementStatus, TimelineEvent
+from incidents.models import LEAK_REPORTS, AccountVersion, Statement, StatementKind, TimelineEvent
 from incidents.outward.views import WritePaperView
 from incidents.statements.checks import missing_parts
 from incidents.statements.editors import DraftEditor
@@ -31,6 +31,7 @@ from nerima_core.common.repeated_reads import remember, shares_reads
 from nerima_core.dispatches.desk import CHANGE, Desk
 from nerima_core.dispatches.forms import ISSUING, LEFT
 from nerima_core.dispatches.models import Approval
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services.approvals import Standing, present_stage
 from nerima_core.dispatches.steps import UNDER_WAY
 from nerima_core.organization import rules
@@ -83,7 +84,7 @@ class IncidentDesk(Desk[Statement]):
         rows: Sequence[Any] = self.progress.statements if self.progress else []
         self.papers = [row for row in rows if not row.is_destroyed]
         self.may_issue = "draft_statement" in self.may
-        drafts = [row for row in self.papers if row.status == StatementStatus.DRAFT]
+        drafts = [row for row in self.papers if row.status == PaperStatus.DRAFT]
         if request.method != "POST":  # a service reads its own
             prefetch_related_objects(drafts, "sections")
         for draft in drafts:
@@ -96,7 +97,7 @@ class IncidentDesk(Desk[Statement]):
         """Offer a report that was made on the Commission's site its own way, before any text is written."""
         if not (self.may_issue and step.is_open):
             return step
-        if step.paper and step.paper.status == StatementStatus.DRAFT:
+        if step.paper and step.paper.status == PaperStatus.DRAFT:
             kind = step.paper.kind
             law = step.paper.law
         elif step.button:
@@ -179,7 +180,7 @@ class IncidentDesk(Desk[Statement]):
         if name == "draft_statement" and button.post:
             kind, law = str(button.fields["kind"]), str(button.fields["law"])
             row = compose_statement(self.case, kind=kind, law=law, paper_day=self.progress.duties.day)
-        if row and row.status == StatementStatus.DRAFT:
+        if row and row.status == PaperStatus.DRAFT:
             return self._paper_step(row)
         if button.post and name in _ONE_CLICK and self.request.method != "POST":
             return self.step_at(
@@ -241,7 +242,7 @@ class IncidentDesk(Desk[Statement]):
 
 
 def _sheet(row: Statement) -> str:
-    return STATEMENTS.page(row, {}) if row.status == StatementStatus.DRAFT else sheet_html(code_of(row), row)
+    return STATEMENTS.page(row, {}) if row.status == PaperStatus.DRAFT else sheet_html(code_of(row), row)
 
 
 def _held(steps: list[Step]) -> Iterator[Step]:

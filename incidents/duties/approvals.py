@@ -5,8 +5,9 @@ from collections.abc import Collection
 
 from django.db.models import QuerySet
 
-from incidents.models import Incident, Statement, StatementStatus
+from incidents.models import Incident, Statement
 from nerima_core.dispatches.models import Approval
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.web.tasks import TaskSource
 from nerima_core.web.tasks.keys import approval_key
 
@@ -20,7 +21,7 @@ def awaited_approvals(source: TaskSource, case: Incident, kinds: Collection[str]
 
 
 def _papers_to_approve() -> dict[tuple[int, str, str], list[str]]:
-    drafts: QuerySet = Statement.objects.filter(status=StatementStatus.DRAFT).with_dispatch()
+    drafts: QuerySet = Statement.objects.filter(status=PaperStatus.DRAFT).with_dispatch()
     requested = drafts.filter(dispatch_stage=Approval.REQUESTED)
     found: dict[tuple[int, str, str], list[str]] = defaultdict(list)
     for incident, kind, law, dispatch in requested.values_list("incident", "kind", "law", "dispatch_pk"):

@@ -7,14 +7,10 @@ from incidents.audiences.messages import logs_of
 from incidents.audiences.snapshots import owed_changes
 from incidents.cases.step_parts import PAPERS, StepParts
 from incidents.duties.clocks import Deadline
-from incidents.models import (
-    LEAK_REPORTS,
-    Audience,
-    StatementKind,
-    StatementStatus,
-)
+from incidents.models import LEAK_REPORTS, Audience, StatementKind
 from nerima_core.common.leaks import BY_CODE, Law
 from nerima_core.common.wareki import month_day
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.steps import UNDER_WAY
 from nerima_core.web.steps import Link, Step
 
@@ -75,7 +71,7 @@ class ReportSteps(StepParts):
         if self.duties.guideline_report:
             asking.append(Law.MY_NUMBER)
         for law in Law:
-            days = [row.sent_on for row in self._papers(StatementStatus.ISSUED, [kind], law) if row.sent_on]
+            days = [row.sent_on for row in self._papers(PaperStatus.ISSUED, [kind], law) if row.sent_on]
             if days and law not in asking:
                 title = _REPORT.format(PAPERS[kind])
                 yield self._sent(title if law == Law.ACT else f"{title}（{law.label}）", min(days), [kind], law)

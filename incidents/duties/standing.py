@@ -30,7 +30,6 @@ from incidents.models import (
     Reach,
     Statement,
     StatementKind,
-    StatementStatus,
     Telling,
 )
 from incidents.models.statements import DUTY_PAPERS, disposed_incidents
@@ -38,6 +37,7 @@ from nerima_core.common.leaks import BY_CODE, GUIDELINE, HEADS, NOTICE_ARTICLES,
 from nerima_core.common.repeated_reads import read_once
 from nerima_core.common.wareki import format_date, month_day
 from nerima_core.dispatches.models import Dispatch, Status
+from nerima_core.dispatches.papers import PaperStatus
 
 _FIRST_LAW = min(head.first for head in HEADS)
 _OUTGROWN = "通知しないと判断した後に、本人の数または項目が増えたか、本人が特定されました。"
@@ -265,7 +265,7 @@ def duties_of(incident: Incident, day: date) -> Duties:
 
 def may_owe(incidents: QuerySet[Incident]) -> QuerySet[Incident]:
     """Those under way, and the ended ones whose facts can have outgrown what was done about them."""
-    papers = Statement.objects.filter(status=StatementStatus.ISSUED, kind__in=DUTY_PAPERS).values("incident")
+    papers = Statement.objects.filter(status=PaperStatus.ISSUED, kind__in=DUTY_PAPERS).values("incident")
     was_handled = Q(pk__in=papers) | (Q(has_my_number=True) & ~Q(closed_under=""))
     ended = (Q(status=IncidentStatus.CLOSED) | Q(ended_on__isnull=False)) & was_handled
     ended &= ~Q(pk__in=disposed_incidents().values("document"))

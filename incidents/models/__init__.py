@@ -27,7 +27,6 @@ from incidents.models.statements import (
     Statement,
     StatementKind,
     StatementSection,
-    StatementStatus,
     Style,
     YearlyTable,
 )
@@ -74,7 +73,6 @@ __all__ = [
     "Statement",
     "StatementKind",
     "StatementSection",
-    "StatementStatus",
     "Strand",
     "Style",
     "Telling",

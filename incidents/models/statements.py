@@ -53,9 +53,6 @@ LEAK_REPORTS = (StatementKind.PROMPT, StatementKind.FINAL)
 DUTY_PAPERS = (*LEAK_REPORTS, StatementKind.NOTICE)
 
 
-StatementStatus = PaperStatus
-
-
 def disposed_incidents() -> models.QuerySet:
     """The lines of the 廃棄予定一覧 whose `document`, an incident, was destroyed."""
     return DisposalItem.objects.filter(kind=DISPOSAL_KIND, status=ItemStatus.DISPOSED).order_by()
@@ -97,7 +94,7 @@ class Statement(Dispatched, CountedSaves, SealableRow, FrozenOnceIssued):
     has_particulars = models.BooleanField("詳細の記載", default=False, editable=False)
     # Which default wording the `drafted` texts of a draft are in. The upgrade brings it to WORDING_EDITION.
     wording_edition = models.PositiveSmallIntegerField("文案の版", default=0, editable=False)
-    status = models.CharField("状態", max_length=8, choices=StatementStatus, default=StatementStatus.DRAFT)
+    status = models.CharField("状態", max_length=8, choices=PaperStatus, default=PaperStatus.DRAFT)
     # The day on the paper, which chooses its layout; its Dispatch has the day on which it was sent.
     paper_day = models.DateField("書類の日付")
     title = SealableCharField("件名", max_length=200)
@@ -247,7 +244,7 @@ class StatementSection(SealableRow):
 
     def save(self, *args: Any, **kwargs: Any) -> None:
         """As its sheet; one that was taken over from paper gets its sections after itself. Raises IssuedIsFrozen."""
-        sheets = Statement.objects.filter(pk=self.statement_id, status=StatementStatus.ISSUED)
+        sheets = Statement.objects.filter(pk=self.statement_id, status=PaperStatus.ISSUED)
         if (sheets.exclude(file=None) if self._state.adding else sheets).exists():
             raise IssuedIsFrozen(str(self))
         super().save(*args, **kwargs)

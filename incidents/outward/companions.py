@@ -4,11 +4,12 @@ from datetime import date
 
 from incidents.account.standing import standing_of
 from incidents.duties import found_heads
-from incidents.models import AccountVersion, Incident, Publication, Statement, StatementKind, StatementStatus
+from incidents.models import AccountVersion, Incident, Publication, Statement, StatementKind
 from incidents.publication.publishing import policy_on
 from incidents.statements.joint_releases import statements_about
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.models import SUBMITTED, Dispatch, Status
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services.rows import of_draft
 
 _RELEASE = StatementKind.PRESS_RELEASE
@@ -16,7 +17,7 @@ _RELEASE = StatementKind.PRESS_RELEASE
 
 def release_draft(incident: Incident) -> Statement | None:
     """Return the last one about this incident alone."""
-    drafts = Statement.objects.filter(incident=incident, kind=_RELEASE, status=StatementStatus.DRAFT, joint=None)
+    drafts = Statement.objects.filter(incident=incident, kind=_RELEASE, status=PaperStatus.DRAFT, joint=None)
     found: Statement | None = drafts.order_by("pk").last()
     return found
 
@@ -40,7 +41,7 @@ def release_offer(letter: Statement, today: date) -> str:
 
 def _is_beyond_drafting(release: Statement, version: AccountVersion) -> bool:
     """Return whether it has told that version, is with its approver, or is one that a letter cannot take along."""
-    if release.status == StatementStatus.ISSUED:
+    if release.status == PaperStatus.ISSUED:
         return bool(release.account_version_id in (None, version.pk))
     return release.stage in SUBMITTED or release != release_draft(version.incident)
 

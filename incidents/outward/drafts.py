@@ -10,7 +10,7 @@ from incidents.account.facts import facts_of
 from incidents.account.standing import AccountNotReady, require_account, standing_of
 from incidents.account.versions import Account
 from incidents.audiences import sequels
-from incidents.models import AccountVersion, Incident, Statement, StatementKind, StatementSection, StatementStatus
+from incidents.models import AccountVersion, Incident, Statement, StatementKind, StatementSection
 from incidents.outward import composition
 from incidents.outward.composition import ADDRESSEE, ANNOUNCED, Occasion, Subject, is_part
 from incidents.statements import form_items
@@ -21,6 +21,7 @@ from incidents.statements.joint_releases import incidents_of
 from nerima_core.common import municipality
 from nerima_core.dispatches.kinds import LayoutUse
 from nerima_core.dispatches.models import Dispatch
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.facts import ChangedFact, Fact, changes
 from nerima_core.organization.models.departments import successors_on
 from nerima_core.printing.catalog import Layout
@@ -154,7 +155,7 @@ def _changed_sections(paper: Statement) -> Iterator[ChangedFact]:
     now = {section.key: section.drafted for section in new_sections(paper, subjects_of(paper))}
     labels = {section.key: label_of(section) for section in sections}
     for key in now | drafted:
-        is_compared = is_part(key) or paper.status == StatementStatus.DRAFT
+        is_compared = is_part(key) or paper.status == PaperStatus.DRAFT
         if is_compared and key not in (ADDRESSEE, ANNOUNCED) and drafted.get(key, "") != now.get(key, ""):
             yield ChangedFact(labels.get(key, "本文"), drafted.get(key, ""), now.get(key, ""))
 

@@ -7,15 +7,12 @@ from django.urls import reverse
 
 from incidents.account.readings import PUBLIC
 from incidents.cases.step_parts import PAPERS, StepParts
-from incidents.models import (
-    Publication,
-    StatementKind,
-    StatementStatus,
-)
+from incidents.models import Publication, StatementKind
 from incidents.publication import publishing
 from incidents.publication.publishing import is_published
 from incidents.publication.steps import batch_wait, hold_step, hold_url
 from nerima_core.common.publication import pending_note
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.web.steps import Button, Link, Step
 
 
@@ -31,12 +28,12 @@ class PublicationSteps(StepParts):
     def _release(self) -> Iterator[Step]:
         """List a release that has gone out. Until then it is part of the step 公表."""
         kind = StatementKind.PRESS_RELEASE
-        if days := [row.sent_on for row in self._papers(StatementStatus.ISSUED, [kind], "") if row.sent_on]:
+        if days := [row.sent_on for row in self._papers(PaperStatus.ISSUED, [kind], "") if row.sent_on]:
             yield self._sent(PAPERS[kind], max(days), [kind])
 
     def _announcement(self, step: Step) -> Step:
         """Return 公表 as its press release, whose sending also records the day of publication."""
-        if any(row.sent_on for row in self._papers(StatementStatus.ISSUED, [StatementKind.PRESS_RELEASE], "")):
+        if any(row.sent_on for row in self._papers(PaperStatus.ISSUED, [StatementKind.PRESS_RELEASE], "")):
             button = self._after_account(self._button("公表日を登録", "publish_incident"))
             return replace(step, note="発表済みですが、公表ページには掲載していません。", button=button)
         without_release = self._links("発表せずに公表日を登録", "publish_incident")
@@ -110,7 +107,7 @@ class PublicationSteps(StepParts):
         note += pending_note("public_entry", "incidents", incident.token)
         url = reverse("public_entry", args=["incidents", incident.token])
         links = [Link("公表ページ", url)]
-        releases = self._papers(StatementStatus.ISSUED, [StatementKind.PRESS_RELEASE], "")
+        releases = self._papers(PaperStatus.ISSUED, [StatementKind.PRESS_RELEASE], "")
         if releases and "decide_publication" in self.may:
             links.append(Link("プレスリリースの掲載", f"{releases[-1].get_absolute_url()}#posting"))
         return Step(title, done=True, note=note, links=links)

@@ -4,14 +4,7 @@ import re
 from collections.abc import Iterator, Sequence
 
 from incidents.audiences.sequels import last_paper
-from incidents.models import (
-    Audience,
-    Channel,
-    Statement,
-    StatementKind,
-    StatementSection,
-    StatementStatus,
-)
+from incidents.models import Audience, Channel, Statement, StatementKind, StatementSection
 from incidents.models.choices import RECOVERED, Harm
 from incidents.models.quantities import total_persons
 from incidents.models.statements import OWN_WORDS
@@ -21,12 +14,13 @@ from incidents.statements.completeness import states_a_fact
 from incidents.statements.contacts import leavers_in
 from incidents.statements.facts import facts_of
 from incidents.statements.harm import has_harm
+from nerima_core.dispatches.papers import PaperStatus
 
 _CIRCUMSTANCES = re.compile("滞納|差押|生活保護|虐待")
 
 
 def cautions_of(statement: Statement) -> list[str]:
-    if statement.status != StatementStatus.DRAFT:
+    if statement.status != PaperStatus.DRAFT:
         return []
     sections = list(statement.sections.all()) if statement.pk else []
     if statement.kind == StatementKind.PRESS_RELEASE:

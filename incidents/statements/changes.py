@@ -5,11 +5,12 @@ from datetime import date
 
 from django.utils import timezone
 
-from incidents.models import Statement, StatementStatus
+from incidents.models import Statement
 from incidents.outward import drafts
 from incidents.statements import composition, form_items
 from incidents.statements.checks import behind_the_facts, has_letterhead, no_longer_true, wording_of
 from nerima_core.dispatches.models import Approval, Dispatch, Mode, approval_mode
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.facts import ChangedFact, Fact, changes
 from nerima_core.organization.municipality import organ_name
 
@@ -48,7 +49,7 @@ def head_facts(statement: Statement) -> list[Fact]:
 
 def changes_of(statement: Statement, dispatch: Dispatch, day: date) -> list[ChangedFact]:
     """Of a draft that is to bear `day`. Each section records what it was drafted from itself."""
-    if statement.status != StatementStatus.DRAFT or (statement.key and statement.key.erased_at):
+    if statement.status != PaperStatus.DRAFT or (statement.key and statement.key.erased_at):
         return []
     then = dated(statement, day)
     if not statement.law:  # one that has left is recorded with the words that it had

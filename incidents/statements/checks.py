@@ -19,7 +19,6 @@ from incidents.models import (
     Statement,
     StatementKind,
     StatementSection,
-    StatementStatus,
     Style,
 )
 from incidents.models.statements import OWN_WORDS
@@ -31,6 +30,7 @@ from incidents.statements.particulars import without_receivers
 from incidents.statements.sheets import code_of, values
 from nerima_core.common.repeated_reads import read_once, reading_once
 from nerima_core.common.wareki import PartialDate, format_date
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.errors import DomainError
 from nerima_core.printing import sheets
 from nerima_core.printing.models import SheetLayout
@@ -227,7 +227,7 @@ def drafted_from(facts: Facts, report: Statement, wording: Mapping) -> list[comp
 
 def _additions(facts: Facts, report: Statement) -> list[composition.Drafted]:
     """The sections that follow from an earlier report, in whatever layout."""
-    if report.status != StatementStatus.DRAFT or report.incident.status == IncidentStatus.CANCELLED:
+    if report.status != PaperStatus.DRAFT or report.incident.status == IncidentStatus.CANCELLED:
         return []
     keys = {section.key for section in report.sections.all()} if report.pk else set()
     is_later = sequels.SECTION in keys if keys else sequels.last_paper(report, facts.incident)
@@ -245,7 +245,7 @@ def later_sections(changes: str) -> list[composition.Drafted]:
 def behind_the_facts(statement: Statement) -> list[StatementSection]:
     """A report's sections whose facts have changed since they were drafted, each with `now`."""
     sections = [row for row in statement.sections.all() if not row.is_removed]
-    if statement.status == StatementStatus.DROPPED or not any(row.drafted for row in sections):
+    if statement.status == PaperStatus.DROPPED or not any(row.drafted for row in sections):
         return []
     now = {one.key: one.text for one in drafted_now(statement)}
     for row in sections:
@@ -278,7 +278,7 @@ def finished_page(statement: Statement, sections: Sequence[StatementSection] | N
 
 def layout_of(statement: Statement) -> SheetLayout:
     """That of the paper's day. Raises NoLayout."""
-    if statement.status == StatementStatus.DRAFT:
+    if statement.status == PaperStatus.DRAFT:
         return _draft_layout(statement.kind, statement.paper_day)
     return sheets.layout_for(sheets.get(code_of(statement)), statement, today=statement.paper_day)
 

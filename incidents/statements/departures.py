@@ -6,11 +6,12 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from incidents.cases.services.rows import locked
-from incidents.models import Incident, Statement, StatementStatus
+from incidents.models import Incident, Statement
 from incidents.statements import services
 from incidents.statements.checks import known_day, require_same_sections
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches import kinds
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services import approvals, issues
 from nerima_core.dispatches.services.rows import describe, of_draft, save
 from nerima_core.history.writing import Actor
@@ -33,7 +34,7 @@ def begin_left_report(
     """Return the report's draft, a new one if there is none, as of `sent_on`."""
     incident = locked(incident, actor, "draft_statement")
     _require_possible(incident, sent_on, on)
-    draft = incident.statements.filter(kind=kind, law=law, status=StatementStatus.DRAFT).order_by("pk").last()
+    draft = incident.statements.filter(kind=kind, law=law, status=PaperStatus.DRAFT).order_by("pk").last()
     if draft is None:
         draft = services.draft_statement(incident, kind=kind, law=law, paper_day=sent_on, actor=actor)
     return note_departure(draft, sent_on=sent_on, means=means, on=on, actor=actor)

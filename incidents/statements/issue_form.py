@@ -5,10 +5,11 @@ from typing import Any
 from django import forms
 
 from incidents.duties.forms.tellings import MOST_PERSONS
-from incidents.models import LEAK_REPORTS, Reach, Statement, StatementStatus
+from incidents.models import LEAK_REPORTS, Reach, Statement
 from incidents.statements.paper_kind import RECIPIENTS
 from incidents.statements.paper_names import doubtful_words
 from incidents.statements.recipients import notice_recipients
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.web.forms import CaseForm
 
 
@@ -25,7 +26,7 @@ class IssueForm(CaseForm):
         super().__init__(*args, **kwargs)
         if statement.kind in RECIPIENTS:
             self._ask_about_telling(statement)
-        if statement.status == StatementStatus.DRAFT and (words := "」「".join(doubtful_words(statement))):
+        if statement.status == PaperStatus.DRAFT and (words := "」「".join(doubtful_words(statement))):
             label = f"「{words}」は、氏名や、伏せるべき学校名ではない"
             self.fields["names_checked"] = forms.BooleanField(label=label, required=False)
 

@@ -5,17 +5,10 @@ from typing import Any
 
 from django.db.models import Q, QuerySet
 
-from incidents.models import (
-    Incident,
-    IncidentStatus,
-    JointIncident,
-    Publication,
-    Statement,
-    StatementKind,
-    StatementStatus,
-)
+from incidents.models import Incident, IncidentStatus, JointIncident, Publication, Statement, StatementKind
 from incidents.models.statements import StatementQuerySet
 from nerima_core.common.repeated_reads import read_once
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 
@@ -66,4 +59,4 @@ def readable_about(incidents: QuerySet[Incident], actor: Actor) -> StatementQuer
 
 
 def _unreadable(actor: Actor) -> QuerySet[Any, Any]:
-    return hidden_from(actor).exclude(statement__status=StatementStatus.ISSUED).values("statement")
+    return hidden_from(actor).exclude(statement__status=PaperStatus.ISSUED).values("statement")

@@ -14,13 +14,14 @@ from django.urls import reverse
 
 from incidents.audiences.updates import paper_updates
 from incidents.duties.standing import Duties
-from incidents.models import LEAK_REPORTS, Incident, Statement, StatementKind, StatementStatus, Telling
+from incidents.models import LEAK_REPORTS, Incident, Statement, StatementKind, Telling
 from incidents.models.tellings import ReportKind
 from incidents.statements.changes import has_left
 from nerima_core.common.leaks import Law
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.forms import ISSUING, LEFT
 from nerima_core.dispatches.models import Dispatch, Status
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services.issues import Particulars
 from nerima_core.dispatches.services.rows import of_draft
 
@@ -102,7 +103,7 @@ def _covers(paper: Statement, contact: Telling) -> bool:
 
 def _is_begun(paper: Statement) -> bool:
     """Return whether it is issued and waits for its day of sending, or is the draft of a report that has left."""
-    return paper.stage == Status.ISSUED or (paper.status == StatementStatus.DRAFT and is_left_report(paper))
+    return paper.stage == Status.ISSUED or (paper.status == PaperStatus.DRAFT and is_left_report(paper))
 
 
 def contact_for(report: Statement, day: date, *, is_left: bool = False) -> Telling | None:
@@ -121,7 +122,7 @@ def contact_for(report: Statement, day: date, *, is_left: bool = False) -> Telli
 
 def is_left_report(report: Statement) -> bool:
     """Return whether the office has said that it went out before it was entered here."""
-    if report.status == StatementStatus.DRAFT:
+    if report.status == PaperStatus.DRAFT:
         return has_left(report, of_draft(kinds.get(report.PAPER_KIND), report))
     return any(has_left(report, dispatch) for dispatch in Dispatch.objects.of(report.PAPER_KIND, report.pk))
 

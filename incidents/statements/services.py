@@ -13,15 +13,7 @@ from django.db.models import Model
 from incidents.audiences import sequels
 from incidents.audiences.services import record_paper
 from incidents.cases.services.receipts import receipt_number_of
-from incidents.models import (
-    Incident,
-    IncidentStatus,
-    JointIncident,
-    Statement,
-    StatementKind,
-    StatementSection,
-    StatementStatus,
-)
+from incidents.models import Incident, IncidentStatus, JointIncident, Statement, StatementKind, StatementSection
 from incidents.models.statements import PROMPT_MARK, SEQUEL_MARK, WORDING_EDITION
 from incidents.outward import drafts
 from incidents.outward.composition import ANNOUNCED, announced_on, is_part
@@ -58,6 +50,7 @@ from incidents.statements.sheets import code_of
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.models import Dispatch
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services import approvals, issues
 from nerima_core.dispatches.services.issues import NO_PARTICULARS, Particulars
 from nerima_core.dispatches.services.rows import of_draft
@@ -345,7 +338,7 @@ def issue_statement(
         redate(row, actor, "issue_statement")
         for section in (part for part in row.sections.all() if part.is_left_out and not part.is_removed):
             section.store_as(actor, action="issue_statement", is_removed=True)
-        row.status, row.issued_on = StatementStatus.ISSUED, issued_on
+        row.status, row.issued_on = PaperStatus.ISSUED, issued_on
         with imprint.using(author=organ_name(form_items.sender(row))):
             pdf = output.print_rows(sheets.get(code_of(row)), [row], today=issued_on, allow_missing=allow_missing)
         if row.key is None:

@@ -12,12 +12,13 @@ from typing import Any
 
 from django.db.models import QuerySet
 
-from incidents.models import LEAK_REPORTS, Statement, StatementKind, StatementSection, StatementStatus, Style
+from incidents.models import LEAK_REPORTS, Statement, StatementKind, StatementSection, Style
 from incidents.models.statements import CHANGES, OWN_WORDS
 from incidents.statements.joint_sections import CASE, layout_key
 from incidents.statements.measure_notes import NOTE
 from incidents.timeline import printed_rows
 from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.files import issued
 from nerima_core.printing.letterhead import NO_SEAL, Letterhead
 from nerima_core.printing.prose.cleaning import clean
@@ -35,7 +36,7 @@ def values(statement: Statement, sections: Iterable[StatementSection] | None = N
     sections [{key, heading, style, text}] in their order. `sections`: unsaved ones, for a preview.
     """
     return {
-        "mark": "" if statement.status == StatementStatus.ISSUED else statement.get_status_display(),
+        "mark": "" if statement.status == PaperStatus.ISSUED else statement.get_status_display(),
         "day": statement.paper_day,
         "title": statement.title,
         "number": statement.number,
@@ -46,7 +47,7 @@ def values(statement: Statement, sections: Iterable[StatementSection] | None = N
         "sections": [
             {"key": row.key, "heading": row.heading, "style": row.style, "text": row.printed_text}
             for row in (statement.sections.all() if sections is None else sections)
-            if not row.is_removed and (statement.status != StatementStatus.DRAFT or not row.is_left_out)
+            if not row.is_removed and (statement.status != PaperStatus.DRAFT or not row.is_left_out)
         ],
     }
 

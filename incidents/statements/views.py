@@ -19,7 +19,7 @@ from incidents.account.standing import AccountNotReady
 from incidents.account.versions import OUTWARD_KINDS
 from incidents.cases.step_parts import paper_url
 from incidents.cases.views.answering import IncidentFormView
-from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, StatementKind, StatementStatus
+from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, StatementKind
 from incidents.outward import drafts
 from incidents.outward.views import WritePaperView
 from incidents.publication.postings import is_postable_sequel, possible_names
@@ -50,6 +50,7 @@ from nerima_core.common.views import go_to
 from nerima_core.dispatches.desk import CHANGE
 from nerima_core.dispatches.forms import ISSUING, LEFT
 from nerima_core.dispatches.models import Mode
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services.approvals import Standing
 from nerima_core.dispatches.steps import SUBMIT
 from nerima_core.dispatches.views.mixins import IssueMixin, SubmitMixin
@@ -74,7 +75,7 @@ def statements_panel(incident: Incident, rows: list[Statement]) -> dict[str, Any
     """書類: each with its state and what it lacks."""
     prefetch_related_objects(rows, "sections")
     kept = [row for row in rows if not row.is_destroyed]
-    drafts = {row.pk for row in kept if row.status == StatementStatus.DRAFT}
+    drafts = {row.pk for row in kept if row.status == PaperStatus.DRAFT}
     return {
         "statements": [(row, _lacking(row) if row.pk in drafts else []) for row in rows],
         "statements_mark": CANCELLED if incident.status == IncidentStatus.CANCELLED else "",
@@ -152,7 +153,7 @@ def view_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
         if own := rules.permitted(Incident.objects.filter(pk__in=joint), request.user, "view_statement").first():
             return redirect("view_statement", own.pk, number)
         raise
-    is_draft = statement.status == StatementStatus.DRAFT
+    is_draft = statement.status == PaperStatus.DRAFT
     incidents = incidents_of(statement)
     # An issued joint release is public; the other incidents, and what has changed in them since, are not.
     visible = [one for one in incidents if len(incidents) == 1 or rules.may_on(request.user, "view_incident", one)]
@@ -206,7 +207,7 @@ def copy_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     statement = find_statement(request, "copy_statement", pk, number)
     if statement.kind not in LEAK_REPORTS:
         raise Http404
-    is_draft = statement.status == StatementStatus.DRAFT
+    is_draft = statement.status == PaperStatus.DRAFT
     standing = Standing.of(STATEMENTS, statement)
     changes = standing.changes if is_draft else STATEMENTS.changes_since_issue(statement)
     items = [row for row in statement.sections.all() if row.heading and not (row.is_removed or row.is_left_out)]
@@ -329,7 +330,7 @@ class IssueStatementView(IssueMixin, StatementView, ServiceFormView):
     def _unready_account(self) -> str:
         """Why nothing new can be issued."""
         try:
-            if not self.object.law and self.object.status == StatementStatus.DRAFT:
+            if not self.object.law and self.object.status == PaperStatus.DRAFT:
                 drafts.require_current(self.object)
         except AccountNotReady as refusal:
             return str(refusal)
@@ -389,11 +390,11 @@ class IssueStatementView(IssueMixin, StatementView, ServiceFormView):
         return {
             "statement": statement,
             "fragment": STATEMENTS.page(statement, {}),
-            "missing": missing_parts(statement) if statement.status == StatementStatus.DRAFT else [],
+            "missing": missing_parts(statement) if statement.status == PaperStatus.DRAFT else [],
             "may": {"edit_statement"},
             "is_leak_report": statement.kind in LEAK_REPORTS,
             "unready_account": "" if self.has_left else self._unready_account,
-            "former_words": drafts.former_words(statement) if statement.status == StatementStatus.DRAFT else [],
+            "former_words": drafts.former_words(statement) if statement.status == PaperStatus.DRAFT else [],
             "undecided": str(undecided_heads(statement, self.today) or ""),
         }
 

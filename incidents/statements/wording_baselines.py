@@ -5,15 +5,7 @@ from datetime import datetime
 from django.db import transaction
 
 from incidents.audiences.conversion import REASON, facts_at
-from incidents.models import (
-    Measure,
-    Statement,
-    StatementKind,
-    StatementSection,
-    StatementStatus,
-    Telling,
-    TimelineEvent,
-)
+from incidents.models import Measure, Statement, StatementKind, StatementSection, Telling, TimelineEvent
 from incidents.models.statements import WORDING_EDITION
 from incidents.statements.changes import has_left, is_fixed
 from incidents.statements.checks import behind_the_facts
@@ -21,6 +13,7 @@ from incidents.statements.joint_releases import incidents_of
 from incidents.statements.merging import CONFLICT, merged
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.models import SUBMITTED, Dispatch
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services.approvals import note_facts
 from nerima_core.dispatches.services.rows import of_draft
 from nerima_core.history.errors import DomainError
@@ -34,7 +27,7 @@ def adopt_wording() -> None:
     A draft that somebody may have approved or sent keeps its text. Any other report takes today's wording,
     and any other outward paper is to be made anew from an account.
     """
-    drafts = Statement.objects.filter(status=StatementStatus.DRAFT, wording_edition__lt=WORDING_EDITION)
+    drafts = Statement.objects.filter(status=PaperStatus.DRAFT, wording_edition__lt=WORDING_EDITION)
     for draft in drafts.filter(key__erased_at=None):
         dispatch = of_draft(kinds.get(Statement.PAPER_KIND), draft)
         keeps_text = is_fixed(dispatch) or has_left(draft, dispatch)

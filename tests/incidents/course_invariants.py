@@ -12,20 +12,12 @@ from django.urls import reverse
 from lxml import html
 
 from incidents.duties.standing import duties_of
-from incidents.models import (
-    ActorKind,
-    DutyReply,
-    IncidentStatus,
-    Publication,
-    Reach,
-    StatementKind,
-    StatementSection,
-    StatementStatus,
-)
+from incidents.models import ActorKind, DutyReply, IncidentStatus, Publication, Reach, StatementKind, StatementSection
 from incidents.models.choices import NoticeExemption
 from nerima_core.common.leaks import BY_CODE
 from nerima_core.common.working_days import rolled
 from nerima_core.dispatches.models import Approval
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.memo import Memo
 from tests.dispatches import desk as papers
 from tests.home.dashboards import tasks
@@ -106,7 +98,7 @@ class IncidentInvariants(OutwardInvariants):
         assert ownerless(of_apps("incidents", "dispatches")) == []
         self.the_groups_add_up()
         self.papers_say_what_was_entered()
-        for one in self.papers().filter(status=StatementStatus.ISSUED).exclude(pk__in=self.memory.issued):
+        for one in self.papers().filter(status=PaperStatus.ISSUED).exclude(pk__in=self.memory.issued):
             self.it_tells_the_present_facts(said := texts(one))
             self.it_calls_no_more_notified_than_the_desk(said)
         self.the_home_names_each_duty()
@@ -280,13 +272,13 @@ class IncidentInvariants(OutwardInvariants):
     def issued_papers_stay(self):
         now = {
             one.pk: (one.title, one.number, one.paper_day, one.file_id, one.coverage, texts(one))
-            for one in self.case.statements.filter(status=StatementStatus.ISSUED)
+            for one in self.case.statements.filter(status=PaperStatus.ISSUED)
         }
         assert {pk: now.get(pk) for pk in self.memory.issued} == self.memory.issued
         self.memory.issued = now
 
     def issued_papers_were_approved(self):
-        for one in self.case.statements.filter(status=StatementStatus.ISSUED):
+        for one in self.case.statements.filter(status=PaperStatus.ISSUED):
             went_first = one.kind == StatementKind.PROMPT and papers.dispatch_of(one).approval == Approval.REQUESTED
             assert went_first or undated(self.memory.approved.get(one.pk, {})) == undated(texts(one))
 

@@ -6,9 +6,10 @@ the stored facts, and not by the code that decides it.
 
 from django.urls import reverse
 
-from incidents.models import ReleasePosting, StatementStatus, YearlyTable
+from incidents.models import ReleasePosting, YearlyTable
 from incidents.publication.sheets import as_it_stands
 from nerima_core.common import fiscal_year
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.memo import Memo
 from tests.client import Client
 from tests.incidents.course_steps import NOTICED, OCCURRED, IncidentSteps, words_in
@@ -63,7 +64,7 @@ class OutwardInvariants(IncidentSteps):
                 yield route, Client().get(reverse(route, args=args)).getvalue().decode()
 
     def gone_out(self):
-        found = {f"{row.kind} {row.pk}" for row in self.outward_papers().filter(status=StatementStatus.ISSUED)}
+        found = {f"{row.kind} {row.pk}" for row in self.outward_papers().filter(status=PaperStatus.ISSUED)}
         found |= {f"posting {row.pk}" for row in ReleasePosting.objects.filter(is_removed=False)}
         if self.case.published_on:
             found |= {"publication", *(f"page {row.number}" for row in self.case.accounts.filter(is_on_page=True))}

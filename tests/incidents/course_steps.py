@@ -29,7 +29,6 @@ from incidents.models import (
     Reach,
     ReleasePosting,
     StatementKind,
-    StatementStatus,
 )
 from incidents.models.choices import NoticeExemption
 from incidents.models.quantities import PERSONS
@@ -44,6 +43,7 @@ from incidents.timeline.chronicle_reading import Line
 from nerima_core.common.wareki import PartialDate
 from nerima_core.dispatches.errors import NotApproved
 from nerima_core.dispatches.models import Approval, Dispatch
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from tests.courses import Course, step, usually
@@ -118,7 +118,7 @@ def statements_of(course):
 
 
 def is_draft(paper):
-    return paper.status == StatementStatus.DRAFT
+    return paper.status == PaperStatus.DRAFT
 
 
 def completed(paper):
@@ -499,13 +499,13 @@ class IncidentSteps(Sending, Course):
     def settle_publication(self, case):
         if case.published_on:
             self.correct_the_page(case)
-        elif self.papers().filter(kind=StatementKind.PRESS_RELEASE, status=StatementStatus.ISSUED).exists():
+        elif self.papers().filter(kind=StatementKind.PRESS_RELEASE, status=PaperStatus.ISSUED).exists():
             self.decide_publication(case, Publication.AT_ONCE)
         else:
             self.decide_publication(case, Publication.WITHHELD)
 
     def sent(self):
-        return [one for one in self.papers().filter(status=StatementStatus.ISSUED) if one.sent_on]
+        return [one for one in self.papers().filter(status=PaperStatus.ISSUED) if one.sent_on]
 
     def last_reports(self):
         """An older draft may leave after a newer one."""

@@ -22,10 +22,11 @@ from incidents.cases.services.items import ItemChange
 from incidents.cases.services.reporting import EDITABLE, accept_incident, edit_incident, report_incident
 from incidents.duties.services.duties import answer_duties
 from incidents.duties.standing import duties_of
-from incidents.models import AccountVersion, DutyReply, Incident, IncidentKind, Spread, Statement, StatementStatus
+from incidents.models import AccountVersion, DutyReply, Incident, IncidentKind, Spread, Statement
 from incidents.publication.publishing import is_published
 from incidents.spreading.addressees import Whom
 from incidents.spreading.services.spreading import open_spread
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.files.models import StoredFile
 from nerima_core.history.writing import SYSTEM, Actor
 from nerima_core.organization.models import Department
@@ -135,7 +136,7 @@ def sent_by_earlier_release(
         incident=incident,
         kind=kind,
         law=law,
-        status=StatementStatus.ISSUED,
+        status=PaperStatus.ISSUED,
         paper_day=on,
         issued_on=on,
         title="見本の書類の件名",

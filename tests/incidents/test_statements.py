@@ -24,7 +24,6 @@ from incidents.models import (
     Statement,
     StatementKind,
     StatementSection,
-    StatementStatus,
     TimelineEvent,
 )
 from incidents.statements import checks, services
@@ -34,6 +33,7 @@ from incidents.statements.recipients import notice_recipients
 from incidents.statements.services import Words
 from incidents.statements.staff_names import NamesStaff
 from nerima_core.dispatches.errors import NoLongerDraft
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services.afterwards import record_sending
 from nerima_core.dispatches.services.issues import Particulars
 from nerima_core.files.services import content_of
@@ -304,7 +304,7 @@ def test_the_day_on_a_paper_lies_between_the_day_of_knowing_and_the_day_of_issue
     given = {"title": statement.title, "issuer": statement.issuer, "words": {}, "lock": statement.lock}
     with pytest.raises(checks.WrongPaperDay):
         services.edit_statement(statement, paper_day=date(2013, 1, 17), actor=SYSTEM, **given)
-    assert issued(statement, on=KNOWN + timedelta(days=2)).status == StatementStatus.ISSUED
+    assert issued(statement, on=KNOWN + timedelta(days=2)).status == PaperStatus.ISSUED
 
 
 def test_a_day_with_a_layout_of_other_sections_is_refused_and_drops_none():
@@ -344,7 +344,7 @@ class TestADraftForTheCouncil:
             with pytest.raises(IssuedIsFrozen):
                 row.save_as(SYSTEM, action="edit_statement")
         statement.refresh_from_db()
-        assert (statement.status, statement.issued_on) == (StatementStatus.ISSUED, KNOWN)
+        assert (statement.status, statement.issued_on) == (PaperStatus.ISSUED, KNOWN)
         assert fold(statement.title) in fold(text_of(content_of(statement.file)))
         for step in (
             lambda: edited(statement, overview="あとから"),
@@ -378,7 +378,7 @@ class TestADraftForTheCouncil:
         statement = edited(
             statement, own_words="石神井 太郎 教育長は「お詫びしたい。」とした。保育課長が指定管理者に確認した。"
         )
-        assert issued(statement).status == StatementStatus.ISSUED
+        assert issued(statement).status == PaperStatus.ISSUED
 
     @pytest.mark.parametrize("day", [KNOWN - timedelta(days=1), TODAY + timedelta(days=1)])
     def test_a_paper_goes_out_between_the_day_of_knowing_and_today(self, day, statement):
@@ -394,7 +394,7 @@ class TestADraftForTheCouncil:
     def test_a_paper_is_dropped_with_a_reason(self, statement):
         with pytest.raises(ReasonRequired):
             services.drop_statement(statement, reason=" ", actor=SYSTEM)
-        assert services.drop_statement(statement, reason="不要になった", actor=SYSTEM).status == StatementStatus.DROPPED
+        assert services.drop_statement(statement, reason="不要になった", actor=SYSTEM).status == PaperStatus.DROPPED
         with pytest.raises(NoLongerDraft):
             issued(statement)
 
@@ -455,7 +455,7 @@ class TestAFinalReport:
         for text in ANSWERS:
             with rolled_back(text):
                 checks.require_fit(with_cause(final, text))
-        assert issued(edited(final, cause=ANSWERS[0])).status == StatementStatus.ISSUED
+        assert issued(edited(final, cause=ANSWERS[0])).status == PaperStatus.ISSUED
 
     def test_facts_that_changed_since_are_looked_at_before_the_paper_goes_out(self, office, final):
         count(final.incident, parse("150名分"), Counted.AFFECTED, SYSTEM, "edit_incident")
@@ -483,4 +483,4 @@ class TestAPromptReport:
         with pytest.raises(checks.NotOwed):
             issued(prompt)
         prompt.refresh_from_db()
-        assert prompt.status == StatementStatus.DRAFT
+        assert prompt.status == PaperStatus.DRAFT

@@ -9,11 +9,12 @@ from django.urls import reverse
 from django.utils import timezone
 from docx import Document
 
-from incidents.models import Statement, StatementKind, StatementStatus
+from incidents.models import Statement, StatementKind
 from nerima_core.common import fiscal_year
 from nerima_core.common.leaks import Law
 from nerima_core.common.protection import Level
 from nerima_core.common.tables.reading import read_table
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.errors import StaleEdit
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
@@ -108,7 +109,7 @@ def test_the_yearly_questions_are_answered_from_the_registers(of):
 
 def told_the_commission(incident, on, law=Law.ACT):
     """The 速報 of a case, as it went out on a day."""
-    words = {"kind": StatementKind.PROMPT, "law": law, "status": StatementStatus.ISSUED, "title": "漏えい等報告"}
+    words = {"kind": StatementKind.PROMPT, "law": law, "status": PaperStatus.ISSUED, "title": "漏えい等報告"}
     row = Statement(incident=incident, paper_day=on, issued_on=on, token=uuid.uuid4(), **words)
     return row.save_as(SYSTEM, action="issue_statement")
 

@@ -7,9 +7,10 @@ from incidents.cases.promises import Promise, promises_of
 from incidents.cases.services import reporting
 from incidents.cases.views.answering import IncidentFormView
 from incidents.duties.standing import duties_of
-from incidents.models import StatementSection, StatementStatus
+from incidents.models import StatementSection
 from incidents.statements.completion import unlisted_measures
 from incidents.statements.joint_releases import readable
+from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.steps import UNDER_WAY
 
 
@@ -28,7 +29,7 @@ class CloseIncidentView(IncidentFormView):
         for row in papers.with_dispatch().filter(dispatch_stage__in=UNDER_WAY):
             step = "送付" if row.issued_on else "発出（終了後に発出するには、対応中に戻す必要があります）"
             promises.append(Promise(f"{row.kind_name}の{step}", "", None, "確認", row.get_absolute_url()))
-        standing = papers.filter(status__in=(StatementStatus.DRAFT, StatementStatus.ISSUED), is_destroyed=False)
+        standing = papers.filter(status__in=(PaperStatus.DRAFT, PaperStatus.ISSUED), is_destroyed=False)
         sections = StatementSection.objects.filter(statement__in=standing, key="measures")
         return {
             "promises": promises,

@@ -101,7 +101,7 @@ def _rows_of(source: Source, log: Log, tables: Sequence[YearlyTable]) -> list[Ac
     changes = differences(Account.of(page), Account.of(present), PUBLIC)
     was_task = _was_page_task(incident, changes)
     if was_task:
-        present.facts["内容"] = page.summary if page.summary != incident.summary else ""
+        present.facts["内容"] = _former_summary(page.summary, incident)
     if not changes:
         page.facts = present.facts
         return [page]
@@ -187,6 +187,11 @@ def _was_page_task(incident: Incident, changes: Sequence[Any]) -> bool:
     return bool(owed - {(label, letters(after)) for label, _before, after in waived})
 
 
+def _former_summary(told: str, incident: Incident) -> str:
+    """Return what stands for an outdated summary among the facts. It must differ from the present 内容."""
+    return "" if told.split() == incident.summary.split() else told
+
+
 def _untold(incident: Incident, log: Log, summary: str, day: date) -> Iterator[tuple[str, str]]:
     """Yield the facts as a letter or a release told them, where that was a task. The account is then 要見直し."""
     if not log.messages or not (incident.status == IncidentStatus.OPEN or incident.owes_updates):
@@ -204,7 +209,7 @@ def _untold(incident: Incident, log: Log, summary: str, day: date) -> Iterator[t
             is_limited = audience == Audience.PERSONS and notice.groups.unaffected
             yield from ((labels[row.name], row.before) for row in changes if not (is_limited and row.name == "items"))
             if letters(told.get("content", summary)) != letters(summary):
-                yield "内容", told["content"]
+                yield "内容", _former_summary(told["content"], incident)
         known = {letters(told["cause"]), letters((last.record.settled_cause or {"text": incident.cause})["text"]), ""}
         if audience == Audience.PERSONS and notice.articles and letters(incident.cause) not in known:
             yield CAUSE, told["cause"]

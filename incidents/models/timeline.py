@@ -21,7 +21,7 @@ from nerima_core.organization.scoping import DepartmentScoped
 
 
 class Strand(models.TextChoices):
-    """経緯の筋: one paper tells them under headings of their own."""
+    """経緯の筋: of the lines of an import or an earlier release. Any new line is of the first."""
 
     COURSE = "course", "経緯"
     USAGE = "usage", "使用状況"

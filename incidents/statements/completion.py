@@ -56,7 +56,7 @@ def unknown_facts(statement: Statement) -> set[str]:
     facts = facts_of(incident, statement.paper_day)
     is_unknown = {
         **{key: not getattr(incident, column) for key, column in COLUMNS.items()},
-        "events": not any(facts.strands.values()),
+        "events": not facts.events,
         "measures": not facts.measures,
         "discovered": not incident.first_known_on,
         "persons": not facts.figures[Counted.AFFECTED],

@@ -15,9 +15,7 @@ from incidents.models import (
     Quantity,
     Statement,
     StatementKind,
-    Strand,
     Telling,
-    TimelineEvent,
 )
 from incidents.models.quantities import count_words
 from incidents.statements.joint_releases import statements_about
@@ -29,11 +27,11 @@ from nerima_core.dispatches.models import Dispatch
 
 @dataclass(frozen=True)
 class Facts:
-    """事実: the case, its timeline by strand, its figures, measures, tellings and heads of the law."""
+    """事実: the case, its timeline, its figures, measures, tellings and heads of the law."""
 
     incident: Incident
     day: date
-    strands: dict[str, list[Entry]]
+    events: Sequence[Entry]
     figures: dict[str, list[str]]
     measures: Sequence[str]
     tellings: Sequence[Telling]
@@ -62,7 +60,6 @@ def facts_of(incident: Incident, day: date) -> Facts:
 
     The paper itself is no fact of it: who is told by it is left out (the press at all, the council on that day).
     """
-    events = list(incident.events.in_use())
     quantities = quantities_of(incident)
     figures = {counted: count_words(row for row in quantities if row.counted == counted) for counted in Counted.values}
     papers = _sent_papers(incident, day)
@@ -73,7 +70,7 @@ def facts_of(incident: Incident, day: date) -> Facts:
     return Facts(
         incident=incident,
         day=day,
-        strands={strand: _strand(events, strand, day) for strand in Strand.values},
+        events=_events(incident, day),
         figures=figures,
         counts=[quantity for quantity in quantities if quantity.counted == Counted.AFFECTED],
         measures=[one.text for one in measures],
@@ -95,9 +92,8 @@ def _sent_papers(incident: Incident, day: date) -> list[Statement]:
     return list(papers.annotate(**{name: Subquery(dispatch.values(name)[:1]) for name in ("options", "way")}))
 
 
-def _strand(events: Sequence[TimelineEvent], strand: str, day: date) -> list[Entry]:
-    own = [one for one in events if one.strand == strand]
-    lines = in_order(Entry(event.day, event.time, event.text) for event in own)
+def _events(incident: Incident, day: date) -> list[Entry]:
+    lines = in_order(Entry(event.day, event.time, event.text) for event in incident.events.in_use())
     begun, found = True, []
     for line in lines:  # a line without a day belongs to the one above it
         begun = line.day.start <= day if line.day.start else begun

@@ -22,7 +22,6 @@ from incidents.models import (
     Statement,
     StatementKind,
     StatementSection,
-    Strand,
 )
 from incidents.models.choices import Harm
 from incidents.models.statements import NOT_STATED, UNKNOWN_YET
@@ -30,7 +29,6 @@ from incidents.statements import citing
 from incidents.statements.facts import Facts
 from incidents.statements.harm import has_harm
 from incidents.statements.particulars import known_days, occurred_words
-from incidents.timeline import printed_rows
 from nerima_core.common import municipality
 from nerima_core.common.leaks import GUIDELINE, HEADS, LAWS_OF, NOTICE_ARTICLES, Law
 from nerima_core.common.regime import Body
@@ -208,9 +206,9 @@ def _with_prime_contractor(incident: Incident, name: str) -> str:
 
 
 def _events(facts: Facts) -> str:
-    """All strands in the order of time, each line with its whole date, as a web form takes them."""
+    """Each line with its whole date, as a web form takes them."""
     lines, day = [], ""
-    for entry in printed_rows.in_order(entry for strand in Strand.values for entry in facts.strands[strand]):
+    for entry in facts.events:
         day = entry.day.told() or day
         lines.append("・" + "　".join(filter(None, [day, entry.time, *entry.text.splitlines()[:1]])))
         lines += filter(None, entry.text.splitlines()[1:])

@@ -21,5 +21,5 @@ def layout_use(report: Statement) -> LayoutUse:
 def _entered(facts: Facts) -> list[object]:
     incident = facts.incident
     texts = [getattr(incident, field.attname) for field in incident._meta.concrete_fields if not field.choices]
-    events = [entry.text for entries in facts.strands.values() for entry in entries]
+    events = [entry.text for entry in facts.events]
     return [texts, events, facts.figures, facts.measures]

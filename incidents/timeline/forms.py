@@ -6,7 +6,7 @@ from django import forms
 
 from incidents.cases.forms.facts import day_box
 from incidents.cases.stamps import stamp
-from incidents.models import Incident, Strand, TimelineEvent
+from incidents.models import Incident, TimelineEvent
 from incidents.timeline.chronicle import last_day
 from incidents.timeline.chronicle_reading import LONGEST_TIME, Line, Told, is_time, read
 from incidents.timeline.services import EVENT_FIELDS
@@ -24,7 +24,6 @@ class EnterLinesForm(CaseForm):
         help_text="1行に「日付 時刻 内容」。例：R3.11.30 午後4時40分 保護者から連絡。"
         "日付のない行は上の行と同じ日、年のない日付は事故に最も近い日になります。氏名は使わず、「保育士Ａ」のように入力します。",
     )
-    strand = forms.ChoiceField(label="区分", choices=Strand, initial=Strand.COURSE, required=False)
     told: Told
 
     def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
@@ -38,10 +37,6 @@ class EnterLinesForm(CaseForm):
         if self.told.faults:
             raise forms.ValidationError(list(self.told.faults))
         return list(self.told.lines)
-
-    def clean_strand(self) -> str:
-        """経緯 where nothing was chosen."""
-        return self.cleaned_data["strand"] or Strand.COURSE
 
 
 class EditEventForm(CaseForm):
@@ -57,7 +52,6 @@ class EditEventForm(CaseForm):
         help_text="例：午後4時40分～午後6時、午後7時30分頃から翌日",
     )
     text = text_box("内容", 4, help_text="氏名は使わず、「保育士Ａ」のように入力します。")
-    strand = forms.ChoiceField(label="区分", choices=Strand)
     is_key = forms.BooleanField(label="重要", required=False)
     lock = forms.IntegerField(widget=forms.HiddenInput)
 

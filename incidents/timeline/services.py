@@ -18,7 +18,7 @@ from django.utils import timezone
 
 from incidents.cases.services.rows import locked, locked_row
 from incidents.cases.stamps import check_stamp
-from incidents.models import Incident, IncidentStatus, Strand, TimelineEvent
+from incidents.models import Incident, IncidentStatus, TimelineEvent
 from incidents.timeline.chronicle import days_of, in_order, is_same_day, place_of
 from incidents.timeline.chronicle_reading import Line
 from nerima_core.common.wareki import PartialDate
@@ -29,19 +29,17 @@ from nerima_core.organization import rules
 from nerima_core.organization.charge_holders import holders
 from nerima_core.organization.models import Role
 
-EVENT_FIELDS = ("day", "time", "text", "strand", "is_key")
+EVENT_FIELDS = ("day", "time", "text", "is_key")
 
 
 @transaction.atomic
-def edit_timeline(
-    incident: Incident, *, lines: Sequence[Line], actor: Actor, strand: str = Strand.COURSE
-) -> list[TimelineEvent]:
+def edit_timeline(incident: Incident, *, lines: Sequence[Line], actor: Actor) -> list[TimelineEvent]:
     """経緯の編集: `lines` are entered; one that stands already, word for word, is not entered again (two clicks).
 
     Answers the new rows. Raises NotPermitted, ValidationError.
     """
     incident = locked(incident, actor, "edit_timeline")
-    return _add_lines(incident, lines, actor, "edit_timeline", strand)
+    return _add_lines(incident, lines, actor, "edit_timeline")
 
 
 @transaction.atomic
@@ -81,19 +79,17 @@ def _alert_office(incident: Incident) -> None:
         tell(user, text, reverse("review_new_facts", args=[incident.pk]), [("new_facts", incident)])
 
 
-def _add_lines(
-    incident: Incident, lines: Sequence[Line], actor: Actor, action: str, strand: str = Strand.COURSE
-) -> list[TimelineEvent]:
+def _add_lines(incident: Incident, lines: Sequence[Line], actor: Actor, action: str) -> list[TimelineEvent]:
     rows = list(incident.events.in_use())
     is_first_account = action == "edit_timeline" and not rows and incident.status == IncidentStatus.OPEN
     # The first 経緯 completes the report, unless a paper was written without it.
     is_news = _is_news(incident, actor) and (not is_first_account or incident.statements.exists())
-    standing = {(row.day.start, row.day.end, row.time, row.text, row.strand) for row in rows}
-    fresh = [line for line in lines if (line.day.start, line.day.end, line.time, line.text, strand) not in standing]
+    standing = {(row.day.start, row.day.end, row.time, row.text) for row in rows}
+    fresh = [line for line in lines if (line.day.start, line.day.end, line.time, line.text) not in standing]
     by_day = in_order(days_of(rows)) and in_order([line.day for line in fresh])
     new = []
     for line in fresh:
-        row = TimelineEvent(incident=incident, strand=strand, is_unread=is_news, **line._asdict())
+        row = TimelineEvent(incident=incident, is_unread=is_news, **line._asdict())
         rows.insert(place_of(line, days_of(rows)) if by_day else len(rows), row)
         new.append(row)
     _number(rows, actor, action)

@@ -132,9 +132,7 @@ def incidents():
     """事故: those of the yearly table, and one that its department has just reported."""
     incident = reported(Department.objects.get(name="健康推進課"))
     closed = Incident.objects.exclude(pk=incident.pk).first()
-    event, _ = edit_timeline(
-        incident, lines=read("R6.5.10 午後4時40分 判明\n5/11 通知").lines, strand="course", actor=SYSTEM
-    )
+    event, _ = edit_timeline(incident, lines=read("R6.5.10 午後4時40分 判明\n5/11 通知").lines, actor=SYSTEM)
     today = timezone.localdate()
     told = {"audience": "persons", "told_on": PartialDate.of(today), "persons": 2, "asked": "書類の返送"}
     telling = edit_tellings(incident, values=told, on=today, actor=SYSTEM)

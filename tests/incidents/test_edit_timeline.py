@@ -48,7 +48,7 @@ def page(incident, name="edit_timeline", *row):
 
 def test_a_clerk_types_the_course_checks_what_was_understood_and_saves_it(incident):
     clerk = signed_in(Role.CLERK, incident.department)
-    typed = {"lines": "R3.11.19 依頼\r\n11/30 午後4時40分 判明\r\n12/1 通知", "strand": "course"}
+    typed = {"lines": "R3.11.19 依頼\r\n11/30 午後4時40分 判明\r\n12/1 通知"}
     checked = clerk.post(page(incident), typed | {"do": "preview"})
     words = checked.content.decode()
     assert (checked.status_code, "令和3年11月30日（火）" in words, "この内容で保存" in words) == (200, True, True)

@@ -47,7 +47,7 @@ def told_case():
         department, title="医療費通知の封入誤り", kind=kind, summary="二つ折りの葉書を同封", cause_code=cause,
         cause="二重点検をしていない", partner=partner, data_items="被保険者番号", actor_note="区内病院",
     )  # fmt: skip
-    edit_timeline(incident, lines=read("R6.5.10 差出人から電話").lines, strand="course", actor=SYSTEM)
+    edit_timeline(incident, lines=read("R6.5.10 差出人から電話").lines, actor=SYSTEM)
     edit_measures(incident, values={"text": "窓開き封筒に改める"}, on=TODAY, actor=SYSTEM)
     values = {"audience": "persons", "told_on": PartialDate.of(date(2024, 5, 11)), "asked": "葉書の返送"}
     telling = edit_tellings(incident, values=values, on=TODAY, actor=SYSTEM)

@@ -155,8 +155,7 @@ QUANTITY = Fields(
 )
 EVENT = Fields(
     shown="day time text",
-    left_out={INTERNAL: "is_key is_unread", FORMER: "public_text is_worded"},
-    steers={"it orders the lines of one day": "strand"},
+    left_out={INTERNAL: "is_key is_unread strand", FORMER: "public_text is_worded"},
 )
 TELLING = Fields(
     shown="name told_on means persons asked by_whom made_by",

@@ -196,7 +196,6 @@ PRESETS = {
         "designate_staff": "kind",
         "draft_statement": "kind seal",
         "edit_letter": "seal",
-        "edit_timeline": "strand",
         "end_activity_records": "records",
         "issue_statement": "seal",
         "plan_audit": "fiscal_year kind",

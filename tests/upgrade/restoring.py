@@ -34,6 +34,11 @@ def work_under_way(backup):
     return json.loads(path.read_text()) if path.exists() else None
 
 
+def is_changed(column, old, new):
+    """A queued task's path may gain the package into which its app has moved."""
+    return old != new and not (column == "task_path" and new.endswith(f".{old}"))
+
+
 def losses(before, after, edited):
     """The tables, columns, rows and values that are gone; `edited` holds (table, key) of rows that may differ."""
     for name, then in before.items():
@@ -54,7 +59,7 @@ def losses(before, after, edited):
             yield f"{name}: {len(gone)} rows deleted"
         kept = [(row, now.rows[key]) for key, row in then.rows.items() if key not in gone and (name, key) not in edited]
         for column in sorted(then.columns & now.columns):
-            if changed := sum(old[column] != new[column] for old, new in kept):
+            if changed := sum(is_changed(column, old[column], new[column]) for old, new in kept):
                 yield f"{name}.{column}: {changed} values changed"
 
 

@@ -7,6 +7,7 @@ from typing import Any
 from incidents import occurrence
 from incidents.account.months import page_month, table_month
 from incidents.cases.figures import UNITS
+from incidents.cases.standing_rows import rows_of
 from incidents.models import (
     ActorKind,
     CauseCertainty,
@@ -47,15 +48,13 @@ class Source:
 def sources_of(incidents: Sequence[Incident]) -> dict[int, Source]:
     """Return them by key, in four queries for any number."""
     sources = {incident.pk: Source(incident) for incident in incidents}
-    tables = {
-        "shares": IncidentDepartment.objects.filter(is_removed=False),
-        "counts": Quantity.objects.filter(is_removed=False, counted=Counted.AFFECTED),
-        "events": TimelineEvent.objects.in_use(),
-        "measures": Measure.objects.in_use(),
-    }
-    for name, rows in tables.items():
-        for row in rows.filter(incident__in=list(sources)):
+    tables = {"shares": IncidentDepartment, "counts": Quantity, "events": TimelineEvent, "measures": Measure}
+    for name, model in tables.items():
+        for row in rows_of(model, tuple(sources)):
             getattr(sources[row.incident_id], name).append(row)
+    for source in sources.values():
+        source.counts[:] = [row for row in source.counts if row.counted == Counted.AFFECTED]
+        source.measures[:] = [row for row in source.measures if not row.is_substitute]
     return sources
 
 

@@ -8,6 +8,7 @@ from datetime import date
 from django.db.models import Exists, OuterRef, Subquery
 
 from incidents.audiences.snapshots import Snapshot, snapshot_of
+from incidents.cases.standing_rows import rows_of
 from incidents.duties.coverage import has_new_items
 from incidents.duties.past_facts import records_of
 from incidents.models import (
@@ -141,8 +142,9 @@ def logs_of(keys: tuple[int, ...]) -> dict[int, Log]:
     logs: dict[int, Log] = defaultdict(Log)
     for message in sorted(_messages(records_of(keys)), key=lambda message: (message.day, message.record.pk)):
         logs[message.record.incident_id].messages.append(message)
-    for count in Quantity.objects.filter(incident__in=list(logs), counted=Counted.AFFECTED, is_removed=False):
-        logs[count.incident_id].counts.append(count)
+    for count in rows_of(Quantity, tuple(logs)):
+        if count.counted == Counted.AFFECTED:
+            logs[count.incident_id].counts.append(count)
     return logs
 
 

@@ -23,7 +23,9 @@ _HEAD = ("title", "issuer", "paper_day", "number", "seal")
 
 class OutwardPaperForm(CaseForm):
     addressee = forms.ChoiceField(label="宛名", required=False, widget=forms.RadioSelect)
-    text_to = text_box("その他の宛名", 1, required=False, help_text="個人の氏名や住所は入力しません。")
+    text_to = forms.CharField(
+        label="その他の宛名", max_length=200, required=False, help_text="個人の氏名や住所は入力しません。"
+    )
     number = forms.CharField(label="文書番号", max_length=40, required=False)
     title = forms.CharField(label="件名", max_length=200)
     issuer = forms.CharField(label="発出者", max_length=200, required=False, help_text="連名は「／」で区切ります。")

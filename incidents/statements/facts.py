@@ -6,16 +6,19 @@ from datetime import date
 
 from django.db.models import OuterRef, Subquery
 
+from incidents.cases.standing_rows import rows_of
 from incidents.duties import found_heads
 from incidents.models import (
     ActorKind,
     Audience,
     Counted,
     Incident,
+    Measure,
     Quantity,
     Statement,
     StatementKind,
     Telling,
+    TimelineEvent,
 )
 from incidents.models.quantities import count_words
 from incidents.statements.joint_releases import statements_about
@@ -48,10 +51,9 @@ class Facts:
     counts: Sequence[Quantity] = ()  # the affected figures
 
 
-@read_once
 def quantities_of(incident: Incident) -> list[Quantity]:
     """Its figures as they stand."""
-    return list(incident.quantities.filter(is_removed=False))
+    return rows_of(Quantity, (incident.pk,))
 
 
 @read_once
@@ -64,7 +66,7 @@ def facts_of(incident: Incident, day: date) -> Facts:
     figures = {counted: count_words(row for row in quantities if row.counted == counted) for counted in Counted.values}
     papers = _sent_papers(incident, day)
     releases = [paper for paper in papers if paper.kind == StatementKind.PRESS_RELEASE]
-    standing = list(incident.measures.filter(is_removed=False))
+    standing = rows_of(Measure, (incident.pk,))
     measures = [measure for measure in standing if not measure.is_substitute]
     done = [measure for measure in standing if measure.done_on and measure.done_on <= day]
     return Facts(
@@ -93,7 +95,7 @@ def _sent_papers(incident: Incident, day: date) -> list[Statement]:
 
 
 def _events(incident: Incident, day: date) -> list[Entry]:
-    lines = in_order(Entry(event.day, event.time, event.text) for event in incident.events.in_use())
+    lines = in_order(Entry(event.day, event.time, event.text) for event in rows_of(TimelineEvent, (incident.pk,)))
     begun, found = True, []
     for line in lines:  # a line without a day belongs to the one above it
         begun = line.day.start <= day if line.day.start else begun

@@ -87,6 +87,17 @@ def _lacking(draft: Statement) -> list[Obstacle]:
     return completeness.missing_parts(draft, list(draft.sections.all()), has_letterhead=bool(draft.seal))
 
 
+def _to_the_account(request: HttpRequest, incidents: list[Incident], kind: str) -> HttpResponse | None:
+    """Lead to the first account from which no paper of this kind can be made yet."""
+    try:
+        for incident in incidents if kind in OUTWARD_KINDS else ():
+            drafts.version_for(incident, kind)
+    except AccountNotReady as refusal:
+        messages.warning(request, f"{refusal}書類は、その後に作成します。")
+        return go_to(request, refusal.url)
+    return None
+
+
 class DraftStatementView(IncidentFormView):
     form_class = DraftStatementForm
     form_takes = {"incident": "object"}
@@ -126,15 +137,8 @@ class DraftStatementView(IncidentFormView):
         return departures.begin_left_report(self.object, on=self.today, actor=self.user, **form.arguments())
 
     def form_valid(self, form: Any) -> HttpResponse:
-        """A paper for outsiders begins with the account."""
-        kind = form.cleaned_data.get("kind")
-        try:
-            if kind in OUTWARD_KINDS:
-                drafts.version_for(self.object, kind)
-        except AccountNotReady as refusal:
-            messages.warning(self.request, f"{refusal}書類は、その後に作成します。")
-            return go_to(self.request, refusal.url)
-        return super().form_valid(form)
+        kind = form.cleaned_data.get("kind", "")
+        return _to_the_account(self.request, [self.object], kind) or super().form_valid(form)
 
     def get_next_url(self, result: Any) -> Any:
         """The desk has the further steps."""
@@ -287,6 +291,9 @@ class CompleteStatementView(SubmitMixin, ReportEditor):
 class RedraftSectionView(StatementView, ActionView):
     service = services.refresh_statement
     success_message = "最新の内容を反映しました。本文を確認してください。変更前の文は履歴に残ります。"
+
+    def post(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
+        return _to_the_account(request, incidents_of(self.object), self.object.kind) or super().post(request, **kwargs)
 
     def get_next_url(self, result: Statement) -> Any:
         """What the office had written is shown beside the form, to be copied."""

@@ -1,6 +1,7 @@
 """A letter, a release and a council's paper print one confirmed account, and nothing else that was typed."""
 
 from datetime import timedelta
+from uuid import uuid4
 
 import pytest
 from django.urls import reverse
@@ -9,7 +10,7 @@ from lxml import html
 from incidents import occurrence
 from incidents.account.facts import source_of
 from incidents.account.offers import offers_for
-from incidents.account.standing import AccountNotReady
+from incidents.account.standing import AccountNotReady, account_url
 from incidents.cases.services.measures import edit_measures
 from incidents.models import Incident, Statement, StatementKind
 from incidents.outward.drafts import former_words
@@ -111,6 +112,18 @@ def test_no_paper_is_drafted_without_an_account(officer):
     incident = leak()
     with refused(AccountNotReady, match="確定していません"):
         services.draft_statement(incident, kind=LETTER, law="", paper_day=TODAY, actor=SYSTEM)
+
+
+def test_a_new_paper_and_a_stored_draft_lead_to_the_account_that_they_lack(officer):
+    incident = leak()
+    stored = Statement(incident=incident, kind=RELEASE, paper_day=TODAY, title="以前の件名", token=uuid4())
+    user = DeskUser(officer)
+    for url, label, typed in (
+        (reverse("draft_statement", args=[incident.pk]), "下書き作成", {"kind": RELEASE}),
+        (stored.save_as(SYSTEM, action="load_demo").get_absolute_url(), "最新の内容を反映", {}),
+    ):
+        user.page = user.open(url)
+        assert user.click(label, **typed).page.url == account_url(incident, RELEASE)
 
 
 def test_a_letter_to_a_guardian_can_be_sent_as_it_is(officer):

@@ -35,6 +35,7 @@ def test_a_department_registers_a_work_once_and_nobody_else_sees_it():
     file = registered_file(department, name="予防接種台帳").file
     url = reverse("register_assessed_work")
     given = boxes(clerk, url) | {"name": "予防接種に関する事務", "files": "予防接種台帳", "department": department.pk}
+    given |= clerk.tokens_for(url)
     answers = [clerk.post(url, given) for _click in range(2)]
     row = AssessedWork.objects.get()
     assert [answer.headers["Location"] for answer in answers] == [row.get_absolute_url()] * 2

@@ -39,6 +39,7 @@ def test_the_office_plans_an_audit_once_however_often_it_clicks(office):
         "planned_on": today.isoformat(),
         "with_security": "on",
     }
+    given |= office.tokens_for(page)
     assert [office.post(page, given).status_code for _ in range(2)] == [303, 303]
     audit = Audit.objects.get()
     assert (audit.fiscal_year, audit.name, audit.with_security) == (fiscal_year.of(today), "区民部 税務課", True)

@@ -72,6 +72,7 @@ def test_page_leads_to_the_draft_where_the_rest_is_filled_in(ward):
 
 def test_page_sent_twice_makes_one_file(ward):
     client, data = ward.client("担当"), sent(ward.department)
+    data |= client.tokens_for(URL)
     assert client.post(URL, data)["Location"] == client.post(URL, data)["Location"]
     assert PersonalFile.objects.count() == 1
 

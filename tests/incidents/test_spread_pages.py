@@ -50,6 +50,7 @@ def test_the_office_asks_from_the_cases_page_and_two_clicks_make_one_inquiry(dep
     assert url("open_spread", incident.pk) in text(office, incident.get_absolute_url())
     given = boxes(office, url("open_spread", incident.pk))
     given |= {"all_departments": "on", "all_partners": "", "units": [], "names": "第一小学校\r\n\r\n第一小学校"}
+    given |= office.tokens_for(url("open_spread", incident.pk))
     answers = [office.post(url("open_spread", incident.pk), given) for _click in range(2)]
     made = Spread.objects.get()
     assert [answer.headers["Location"] for answer in answers] == [made.get_absolute_url()] * 2

@@ -1,6 +1,7 @@
 """入力らんの文字: what stands in the boxes of a form, right or wrong, as a person reads it."""
 
 from collections.abc import Iterable
+from copy import copy
 from typing import Any
 
 from django import forms
@@ -32,8 +33,15 @@ def one_text(field: BoundField) -> str:
 
 def typed_in(form: forms.BaseForm) -> list[tuple[str, str]]:
     """Label and text of every box in which something was typed, to be copied where it can no longer be saved."""
-    texts = [(str(field.label), _typed_text(field)) for field in form if not field.is_hidden]
-    return [(label, text) for label, text in texts if text]
+    texts = [(field, _typed_text(field)) for field in form if not field.is_hidden]
+    return [(str(field.label), text) for field, text in texts if text and not _is_as_opened(field, text)]
+
+
+def _is_as_opened(field: BoundField, text: str) -> bool:
+    """Whether a box was sent with the text that it opens with."""
+    unbound = copy(field.form)
+    unbound.is_bound = False
+    return field.form.is_bound and text == _typed_text(field.field.get_bound_field(unbound, field.name))
 
 
 def _typed_text(field: BoundField) -> str:

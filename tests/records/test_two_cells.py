@@ -145,7 +145,7 @@ def test_a_closed_sheet_names_the_columns_of_a_row():
     listed = listed_after_the_request(
         "subcontracts", {"subcontracts.name": ["見本運送"], "subcontracts.work": ["配送"]}
     )
-    assert listed["再委託"] == "再委託先：見本運送 再委託する業務：配送"
+    assert listed == {"再委託": "再委託先：見本運送 再委託する業務：配送"}
 
 
 def test_a_form_that_is_gone_names_the_columns_of_a_row_too():

@@ -25,7 +25,6 @@ from registry.records.models import Partner
 
 KIND = "incident"
 _PLACE = 10  # stands in primary keys of documents: never changed, never used twice
-# How a state is shown (ui/_state.html has no word of its own for a case).
 # The columns of a case that hold words of its own.
 _TEXTS = ("summary", "cause", "actor_note", "data_items", "secondary_damage_note", "cancel_reason")
 _PARTS: Sequence[tuple[type[Any], str]] = ((TimelineEvent, "経緯"), (Measure, "再発防止策"))

@@ -155,7 +155,7 @@ def _course(source: Source, day: date) -> str:
     entries = printed_rows.in_order(Entry(row.day, row.time, row.text) for row in source.events)
     contacts = source.incident.tellings.as_of(day).exclude(audience=Audience.PRESS).exclude(reach=Reach.UNDELIVERED)
     entries += [Entry(row.told_on, "", _contact_line(row)) for row in contacts]
-    return printed_rows.written(printed_rows.by_column(printed_rows.in_order(entries), repeats_day=True))
+    return printed_rows.written(printed_rows.by_column(printed_rows.in_order(entries)))
 
 
 def _contact_line(telling: Telling) -> str:

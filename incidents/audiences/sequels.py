@@ -12,14 +12,13 @@ from incidents.audiences.snapshots import Change, compare, was_printed
 from incidents.duties.standing import duties_of
 from incidents.models import Audience, Incident, Reach, Statement, StatementKind
 from incidents.models.quantities import total_persons
-from incidents.models.statements import CHANGES, NOT_STATED, PROMPT_MARK, SEQUEL_MARK
+from incidents.models.statements import NOT_STATED, PROMPT_MARK, SEQUEL_MARK
 from incidents.statements.facts import facts_of, quantities_of
 from incidents.statements.particulars import occurred_words
 from nerima_core.common.leaks import HEADS
 from nerima_core.common.repeated_reads import read_once
 from nerima_core.printing.prose.filling import letters
 
-SECTION = CHANGES
 REPORT_HEADING = "前回の報告からの追加・変更"
 
 
@@ -28,7 +27,6 @@ class ChangeRow:
     """A value that is new or differs. `key` names it in `Statement.change_rows`."""
 
     key: str
-    change: Change
     line: str
     is_ticked: bool
 
@@ -102,7 +100,7 @@ def change_rows(statement: Statement, incident: Incident) -> list[ChangeRow]:
         printed = change
         if change.name == "occurred":
             printed = replace(change, after=occurred_words(incident))
-        rows.append(ChangeRow(key, change, _line(printed, last), ticks.get(key, True)))
+        rows.append(ChangeRow(key, _line(printed, last), ticks.get(key, True)))
     return rows
 
 

@@ -2,7 +2,7 @@
 
 import re
 import unicodedata
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from typing import NamedTuple
 
@@ -117,11 +117,6 @@ def listed(found: Sequence[Figure]) -> str:
 def of(row: Quantity) -> Figure:
     """The figure of a row of the case."""
     return Figure(row.value, row.unit, row.of_what, row.certainty, row.is_gross, row.is_breakdown)
-
-
-def written(quantities: Iterable[Quantity]) -> str:
-    """What `parse` reads back."""
-    return "\n".join(str(row) for row in quantities)
 
 
 def _figures(line: str, unit: str) -> list[Figure]:

@@ -5,11 +5,11 @@ from typing import Any, NamedTuple
 
 from django.core.validators import MinValueValidator
 from django.db import models
-from django.db.models import Q, Sum
+from django.db.models import Q
 
 from incidents.models.incidents import Incident
 from nerima_core.history.errors import DomainError
-from nerima_core.history.models import TrackedModel, TrackedQuerySet
+from nerima_core.history.models import TrackedModel
 
 PERSONS = "名分"
 
@@ -42,16 +42,6 @@ class MixedUnits(DomainError):
         super().__init__(f"単位の異なる数は合計できません（{'、'.join(sorted(units))}）。")
 
 
-class QuantityQuerySet(TrackedQuerySet):
-    """Reads of the figures."""
-
-    def aggregate(self, *args: Any, **kwargs: Any) -> dict[str, Any]:
-        """As Django's, but for a sum over different units, or of handled and affected ones: MixedUnits."""
-        if any(isinstance(one, Sum) for one in (*args, *kwargs.values())):
-            total(self)
-        return super().aggregate(*args, **kwargs)
-
-
 class Quantity(TrackedModel):
     """件数・人数: 2名分, 1件, 発信履歴28件."""
 
@@ -69,8 +59,6 @@ class Quantity(TrackedModel):
     certainty = models.CharField("確度", max_length=8, choices=Certainty, default=Certainty.EXACT)
     position = models.PositiveSmallIntegerField("順", default=0)
     is_removed = models.BooleanField("取消し", default=False)
-
-    objects = QuantityQuerySet.as_manager()
 
     class Meta:
         verbose_name = "件数・人数"
@@ -212,24 +200,11 @@ def _sum(rows: Sequence[Quantity]) -> Total:
     return Total(value, Certainty.ABOUT if is_rough else Certainty.EXACT)
 
 
-def total(quantities: Iterable[Quantity]) -> int:
-    """合計 of figures in one unit and of one thing; raises MixedUnits."""
-    found = totals(quantities)
-    if len(found) > 1:
-        raise MixedUnits(found)
-    return sum(found.values())
-
-
-def totals(quantities: Iterable[Quantity]) -> dict[str, int]:
-    """単位ごとの合計: by 「名分」, 「件」, 「発信履歴件」, 「延べ名分」.
+def totals_told(quantities: Iterable[Quantity]) -> dict[str, str]:
+    """単位ごとの合計 in words, by 「名分」, 「件」, 「発信履歴件」, 「延べ名分」: 「約103」, 「103以上」.
 
     Raises MixedUnits for handled and affected ones together: 276 sheets and 36 persons are 312 of nothing.
     """
-    return {unit: sum(row.value or 0 for row in rows) for unit, rows in _by_unit(quantities).items()}
-
-
-def totals_told(quantities: Iterable[Quantity]) -> dict[str, str]:
-    """`totals` in words: 「約103」, 「103以上」 where one of the figures is so; a sum is no surer than its parts."""
     return {unit: _sum(rows).number_words for unit, rows in _by_unit(quantities).items()}
 
 

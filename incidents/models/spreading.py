@@ -1,7 +1,6 @@
 """横展開: a notice to all departments, schools or partners, whether the same happened with them, and their answers."""
 
 from collections.abc import Iterable
-from datetime import date
 from typing import Self
 
 from django.db import models
@@ -98,10 +97,6 @@ class SpreadAnswerQuerySet(TrackedQuerySet):
         """未回答, then あり, then なし; each in the order in which they were asked."""
         place = Case(When(reply="", then=0), When(reply=SpreadReply.FOUND, then=1), default=2)
         return self.order_by(place, "position", "pk")
-
-    def as_of(self, day: date) -> Self:
-        """基準日: what had been answered by `day`."""
-        return self.filter(answered_on__lte=day)
 
 
 class SpreadAnswer(CountedSaves, DepartmentScoped, TrackedModel, HasPage):

@@ -1,7 +1,6 @@
 """経緯: what happened when, in the order in which it is told; and 再発防止策, with who sees to it by when."""
 
 from collections.abc import Iterable
-from datetime import date
 from typing import Self
 
 from django.core.exceptions import ValidationError
@@ -28,14 +27,6 @@ class Strand(models.TextChoices):
     RESPONSE = "response", localize_lazy("区の対応")
 
 
-class TimelineEventQuerySet(InUseQuerySet):
-    """Reads of the timeline."""
-
-    def as_of(self, day: date) -> Self:
-        """基準日: what had happened by `day`."""
-        return self.in_use().filter(day__start__lte=day.isoformat()).exclude(day__start="")
-
-
 class TimelineEvent(TrackedModel):
     """経緯の一行: a day or month, a time as told, and what happened; the order is the one in which it was entered."""
 
@@ -57,7 +48,7 @@ class TimelineEvent(TrackedModel):
     position = models.PositiveSmallIntegerField("順", default=0)
     is_removed = models.BooleanField("取消し", default=False)
 
-    objects = TimelineEventQuerySet.as_manager()
+    objects = InUseQuerySet.as_manager()
 
     class Meta:
         verbose_name = "事故の経緯"
@@ -74,10 +65,6 @@ class MeasureQuerySet(InUseQuerySet):
     def in_use(self) -> Self:
         """再発防止策, as papers and lists name them."""
         return super().in_use().filter(is_substitute=False)
-
-    def as_of(self, day: date) -> Self:
-        """基準日: the measures that were done by `day`."""
-        return self.in_use().filter(done_on__lte=day)
 
     def promised(self) -> Self:
         """Not reported done. An old table tells measures without their days, and those are nobody's task."""

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator, Sequence
 
 from incidents.audiences.sequels import last_paper
-from incidents.models import Audience, Channel, Statement, StatementKind, StatementSection
+from incidents.models import Channel, Statement, StatementKind, StatementSection
 from incidents.models.choices import RECOVERED, Harm
 from incidents.models.quantities import total_persons
 from incidents.models.statements import OWN_WORDS
@@ -49,8 +49,7 @@ def _about_other_numbers(statement: Statement) -> Iterator[str]:
     total = total_persons(facts.counts)
     if not (total and total.value):
         return
-    contacts = [row for row in facts.tellings if row.audience == Audience.PERSONS and row.persons]
-    most = max((row.persons or 0 for row in contacts), default=0)
+    most = max((row.persons or 0 for row in facts.tellings), default=0)
     if most > total.value:
         yield (
             f"本人への連絡の人数（{most:,}名）が、本人の数（{total.value:,}名）を超えています。"

@@ -21,7 +21,7 @@ from incidents.models import (
     StatementSection,
     Style,
 )
-from incidents.models.statements import OWN_WORDS
+from incidents.models.statements import CHANGES, OWN_WORDS
 from incidents.statements import completeness, composition, form_items, joint_releases
 from incidents.statements.contacts import without_leavers
 from incidents.statements.facts import Facts, facts_of, quantities_of
@@ -230,7 +230,7 @@ def _additions(facts: Facts, report: Statement) -> list[composition.Drafted]:
     if report.status != PaperStatus.DRAFT or report.incident.status == IncidentStatus.CANCELLED:
         return []
     keys = {section.key for section in report.sections.all()} if report.pk else set()
-    is_later = sequels.SECTION in keys if keys else sequels.last_paper(report, facts.incident)
+    is_later = CHANGES in keys if keys else sequels.last_paper(report, facts.incident)
     return later_sections(sequels.sequel_text(report, facts.incident)) if is_later else []
 
 
@@ -238,7 +238,7 @@ def later_sections(changes: str) -> list[composition.Drafted]:
     """Return the place for the office's own words, and the changed values. Neither is printed while it is empty."""
     return [
         composition.Drafted(OWN_WORDS, "今回の報告の説明", Style.PROSE, ""),
-        composition.Drafted(sequels.SECTION, sequels.REPORT_HEADING, Style.PROSE, changes),
+        composition.Drafted(CHANGES, sequels.REPORT_HEADING, Style.PROSE, changes),
     ]
 
 

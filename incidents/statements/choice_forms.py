@@ -7,7 +7,7 @@ from django import forms
 from incidents.audiences import sequels
 from incidents.models import IncidentStatus, Statement, StatementKind, StatementSection
 from incidents.models.incidents import INVESTIGABLE
-from incidents.models.statements import OWN_WORDS
+from incidents.models.statements import CHANGES, OWN_WORDS
 from incidents.statements import choices
 from incidents.statements.form_items import PUBLICATIONS, REPORT_TYPES
 from nerima_core.common.explicit_answers import ask, was_asked
@@ -23,7 +23,7 @@ class ChoicesForm(CaseForm):
     def ask_choices(self, sections: Sequence[StatementSection], unknown: Collection[str]) -> None:
         """`unknown` are the keys of the sections whose fact the incident lacks."""
         before = set(self.fields)
-        is_later = any(section.key == sequels.SECTION for section in sections)
+        is_later = any(section.key == CHANGES for section in sections)
         self.changes = sequels.change_rows(self.statement, self.statement.incident) if is_later else []
         if self.changes:
             self._offer_changes()

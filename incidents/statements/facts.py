@@ -37,7 +37,7 @@ class Facts:
     events: Sequence[Entry]
     figures: dict[str, list[str]]
     measures: Sequence[str]
-    tellings: Sequence[Telling]
+    tellings: Sequence[Telling]  # the contacts with the persons
     heads: Sequence[Head]
     released_on: Sequence[date]  # the days of its press releases
     notices: Sequence[Statement] = ()  # its sent letters, each with the `options` and the `way` of its dispatch
@@ -58,10 +58,7 @@ def quantities_of(incident: Incident) -> list[Quantity]:
 
 @read_once
 def facts_of(incident: Incident, day: date) -> Facts:
-    """The facts of a case for a paper of `day`, in six statements; what was yet to come on that day is not in it.
-
-    The paper itself is no fact of it: who is told by it is left out (the press at all, the council on that day).
-    """
+    """The facts of a case for a paper of `day`, in six statements; what was yet to come on that day is not in it."""
     quantities = quantities_of(incident)
     figures = {counted: count_words(row for row in quantities if row.counted == counted) for counted in Counted.values}
     papers = _sent_papers(incident, day)
@@ -81,7 +78,7 @@ def facts_of(incident: Incident, day: date) -> Facts:
         measure_makers={measure.text: measure.by_whom for measure in measures if incident.actor != ActorKind.WARD},
         measure_days={measure.text: measure.due_on for measure in measures},
         is_substitute_done=any(measure.is_substitute for measure in done),
-        tellings=[one for one in incident.tellings.as_of(day) if not _is_by_paper(one, day)],
+        tellings=list(incident.tellings.as_of(day).filter(audience=Audience.PERSONS)),
         heads=found_heads(incident),
         released_on=sorted({row.sent_on for row in releases if row.sent_on}),
         notices=[paper for paper in papers if paper.kind == StatementKind.NOTICE],
@@ -102,7 +99,3 @@ def _events(incident: Incident, day: date) -> list[Entry]:
         if begun:
             found.append(line)
     return found
-
-
-def _is_by_paper(telling: Telling, day: date) -> bool:
-    return telling.audience == Audience.PRESS or (telling.audience == Audience.COUNCIL and telling.told_on.start == day)

@@ -6,7 +6,7 @@ Looked for are the persons known to the system: the whole name in any spelling, 
 
 import re
 import unicodedata
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass
 
 from nerima_core.common.text import search_key
@@ -59,10 +59,10 @@ def longer_words(places: Iterable[tuple[str, str]], cleared: Collection[str] = (
     return list(dict.fromkeys(words))
 
 
-def staff_names(places: Iterable[tuple[str, str]], known: Sequence[str] | None = None) -> list[NameFound]:
-    """Names of persons known to the system in `places` [(where, text)]; `known`: of `persons`, if at hand."""
+def staff_names(places: Iterable[tuple[str, str]]) -> list[NameFound]:
+    """Names of persons known to the system in `places` [(where, text)]."""
     texts = [(place, text, words) for place, text in places if (words := _words(text))]
-    names = (persons() if known is None else known) if texts else []
+    names = persons() if texts else []
     whole = [(_squeezed(name), name) for name in names]
     families = {name.split()[0] for name in names if len(name.split()) > 1}
     addressed = [(_addressed(_squeezed(family)), family) for family in sorted(families)]

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from copy import copy
 
 from incidents.duties.standing import duties_of
-from incidents.models import Audience, Reach, Telling
+from incidents.models import Reach, Telling
 from incidents.models.tellings import WRITTEN_TO_BEFORE
 from incidents.statements.facts import Facts
 from incidents.timeline import printed_rows
@@ -15,7 +15,7 @@ from nerima_core.dispatches.models import Way
 
 def reported_lines(facts: Facts) -> list[str]:
     """Return a report's row for each contact with the persons, and the numbers that the desk counts."""
-    rows = printed_rows.by_column(printed_rows.in_order(_contacts(facts)), repeats_day=True)
+    rows = printed_rows.by_column(printed_rows.in_order(_contacts(facts)))
     if not rows:
         return []
     lines = [f"{row.when}　{row.text}" for row in rows]
@@ -31,7 +31,7 @@ def reported_lines(facts: Facts) -> list[str]:
 
 def _contacts(facts: Facts) -> Iterator[Entry]:
     """A letter that was issued here counts by its own record, with or without its line among the contacts."""
-    tellings = {telling.pk: telling for telling in facts.tellings if telling.audience == Audience.PERSONS}
+    tellings = {telling.pk: telling for telling in facts.tellings}
     letters = []
     for notice in facts.notices:
         addressed = notice.coverage or {}

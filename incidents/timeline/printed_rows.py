@@ -41,17 +41,11 @@ def in_order(entries: Iterable[Entry]) -> list[Entry]:
     return [entry for _, _, entry in sorted(placed, key=lambda one: (one[0][0], one[0][1] or 0, one[1]))]
 
 
-def by_column(entries: Sequence[Entry], after: PartialDate = BLANK, *, repeats_day: bool = False) -> list[Row]:
-    """Press release and report of 2022: a day a row; the year is left out when it is that of the row above.
-
-    A row of the same day has an empty first column. `after`: the day above the first row. A time precedes the text.
-    A list has no column under which a row could stand, so it `repeats_day`.
-    """
-    rows, above = [], after
+def by_column(entries: Sequence[Entry]) -> list[Row]:
+    """A day a row; the year is left out when it is that of the row above. A time precedes the text."""
+    rows, above = [], BLANK
     for entry in entries:
-        when = (
-            "" if not entry.day or (_same(entry.day, above) and rows and not repeats_day) else _short(entry.day, above)
-        )
+        when = _short(entry.day, above) if entry.day else ""
         rows += _rows(when, f"{entry.time}　{entry.text}" if entry.time else entry.text)
         above = entry.day or above
     return rows
@@ -59,7 +53,7 @@ def by_column(entries: Sequence[Entry], after: PartialDate = BLANK, *, repeats_d
 
 def written(rows: Iterable[Row]) -> str:
     """What `read` reads back."""
-    return "\n".join(row.when if row.is_day else f"{row.when}{BAR}{row.text}" for row in rows)
+    return "\n".join(f"{row.when}{BAR}{row.text}" for row in rows)
 
 
 def read(text: str) -> list[Row]:
@@ -70,10 +64,6 @@ def read(text: str) -> list[Row]:
 def _row(line: str) -> Row:
     when, bar, text = line.partition(BAR)
     return Row(when.strip(), text.strip()) if bar else Row(line, "", is_day=True)
-
-
-def _same(day: PartialDate, other: PartialDate) -> bool:
-    return (day.start, day.end, day.basis) == (other.start, other.end, other.basis)
 
 
 def _short(day: PartialDate, above: PartialDate) -> str:

@@ -1,7 +1,6 @@
 """件数・人数: read with their units, written back alike, and never added over units."""
 
 import pytest
-from django.db.models import Count, Sum
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -9,8 +8,7 @@ from incidents.cases.figures import UNITS, Figure, parse, read, unknown
 from incidents.cases.figures import words as in_words
 from incidents.duties.facts import persons_of
 from incidents.models import Certainty, Counted, Quantity
-from incidents.models.quantities import MixedUnits, total, totals, totals_told
-from tests.incidents.factories import reported
+from incidents.models.quantities import MixedUnits, totals_told
 
 
 @pytest.mark.parametrize(
@@ -131,33 +129,16 @@ def test_figures_of_different_units_are_never_added():
         Quantity(value=1, unit="件"),
         Quantity(value=28, unit="件", of_what="発信履歴"),
     ]
-    assert total(rows[:1] * 2) == 34
-    with pytest.raises(MixedUnits, match="単位の異なる数は合計できません"):
-        total(rows[:2])
-    with pytest.raises(MixedUnits):
-        total(rows[1:])
-    assert totals(rows) == {"名分": 17, "件": 1, "発信履歴件": 28}
+    assert totals_told(rows[:1] * 2) == {"名分": "34"}
+    assert totals_told(rows) == {"名分": "17", "件": "1", "発信履歴件": "28"}
 
 
 def test_a_figure_that_counts_persons_twice_is_not_added_to_one_of_persons():
     rows = [Quantity(value=36, unit="名分"), Quantity(value=120, unit="名分", is_gross=True)]
-    with pytest.raises(MixedUnits, match="延べ名分"):
-        total(rows)
-    assert totals(rows) == {"名分": 36, "延べ名分": 120}
+    assert totals_told(rows) == {"名分": "36", "延べ名分": "120"}
 
 
 def test_what_was_handled_is_never_added_to_what_was_affected():
     rows = [Quantity(value=276, unit="名分", counted=Counted.HANDLED), Quantity(value=36, unit="名分")]
-    for adding in (total, totals):
-        with pytest.raises(MixedUnits, match="取扱数"):
-            adding(rows)
-
-
-@pytest.mark.django_db
-def test_the_database_adds_no_figures_of_different_units_either():
-    incident = reported(figures="2名分\n1件")
-    rows = Quantity.objects.filter(incident=incident)
-    with pytest.raises(MixedUnits, match="件、名分"):
-        rows.aggregate(Sum("value"))
-    assert rows.filter(unit="名分").aggregate(persons=Sum("value")) == {"persons": 2}
-    assert rows.aggregate(Count("pk")) == {"pk__count": 2}
+    with pytest.raises(MixedUnits, match="取扱数"):
+        totals_told(rows)

@@ -32,7 +32,7 @@ def of(*lines):
     return [Entry(wareki.parse(day) if day else BLANK, time, text) for day, time, text in lines]
 
 
-def test_a_column_leaves_the_year_out_and_is_empty_on_the_same_day():
+def test_a_column_leaves_the_year_out_below_a_day_of_that_year():
     entries = of(
         ("令和2年6月", "", "一"),
         ("令和2年8月", "", "二"),
@@ -44,13 +44,7 @@ def test_a_column_leaves_the_year_out_and_is_empty_on_the_same_day():
         ("令和4年1月24日", "", "八"),
     )
     whens = [row.when for row in by_column(entries)]
-    assert whens == ["令和2年6月", "8月", "令和3年11月19日", "11月30日", "", "12月3日", "", "令和4年1月24日"]
-
-
-def test_a_list_below_goes_on_with_the_year_of_the_one_above():
-    entries = of(("令和3年11月30日", "", "確認"), ("令和4年1月5日", "", "報告"))
-    above = wareki.parse("令和3年11月30日")
-    assert [row.when for row in by_column(entries, above)] == ["11月30日", "令和4年1月5日"]
+    assert whens == ["令和2年6月", "8月", "令和3年11月19日", "11月30日", "", "12月3日", "12月3日", "令和4年1月24日"]
 
 
 @pytest.mark.parametrize("day", ["令和3年度", "令和3年"])
@@ -67,7 +61,7 @@ def test_the_days_of_a_column_are_read_back_from_what_is_printed(entries):
             found = wareki.parse(row.when, after=above or None)
             assert (found.start, found.end) == (entry.day.start, entry.day.end)
         else:
-            assert not entry.day or (entry.day.start, entry.day.end) == (above.start, above.end)
+            assert not entry.day
         above = entry.day or above
 
 

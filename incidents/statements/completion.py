@@ -106,10 +106,6 @@ def event_lines(text: str, incident: Incident) -> list[Line]:
     return [*(Line(BLANK, "", line) for line in undated), *told.lines]
 
 
-def _affected(incident: Incident) -> list[figures.Figure]:
-    return [figures.of(row) for row in incident.quantities.filter(is_removed=False, counted=Counted.AFFECTED)]
-
-
 @transaction.atomic
 def complete_statement(
     statement: Statement,
@@ -228,10 +224,9 @@ def store_facts(
             incident = edit_incident(
                 incident,
                 values=columns,
-                figures=counts.affected if counts else _affected(incident),
+                figures=counts.affected if counts else None,
                 handled=counts.handled if counts else None,
                 item_change=item_change,
-                departments=None,
                 lock=incident.lock,
                 on=on,
                 actor=actor,

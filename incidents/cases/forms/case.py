@@ -7,7 +7,7 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from incidents.cases import figures, sharing
+from incidents.cases import sharing
 from incidents.cases.forms.contractors import ask_company
 from incidents.cases.forms.counts import CountField
 from incidents.cases.forms.facts import OPEN_QUESTIONS, UNKNOWN, IncidentForm, day_box
@@ -16,7 +16,7 @@ from incidents.cases.forms.items import ANSWER, ItemsForm
 from incidents.cases.forms.moved_days import MovedDaysForm
 from incidents.cases.organs import added_from_other_organ, organ_of
 from incidents.cases.services.reporting import EDITABLE
-from incidents.models import ActorKind, Counted, Incident, Recovery
+from incidents.models import ActorKind, Incident, Recovery
 from incidents.models.incidents import HARMS
 from nerima_core.common.municipality import localize_lazy
 from nerima_core.common.validators import long_text
@@ -251,8 +251,8 @@ class EditIncidentForm(MovedDaysForm, ItemsForm, IncidentForm):
         given = self.cleaned_data
         return {
             "values": self.values(),
-            "figures": given["quantities"],
-            "handled": given["handled"],
+            "figures": given.get("quantities"),
+            "handled": given.get("handled"),
             "departments": given.get("departments"),
             "item_change": given.get(ANSWER, ""),
             "moved_days": self.moves,
@@ -289,11 +289,3 @@ class LackingFactsForm(EditIncidentForm):
         if day.precision != Precision.DAY:
             raise forms.ValidationError("発覚日は、年月日まで入力してください。")
         return day
-
-    def arguments(self) -> dict[str, Any]:
-        """The service's arguments; what is not asked stays as it is."""
-        counts = self.incident.quantities.filter(is_removed=False, counted=Counted.AFFECTED)
-        self.cleaned_data.setdefault("quantities", [figures.of(row) for row in counts])
-        if "persons" not in self.fields:
-            self.cleaned_data["handled"] = None
-        return super().arguments()

@@ -30,7 +30,6 @@ def count_and_settle_duties(
         values={},
         figures=figures,
         handled=handled,
-        departments=None,
         lock=lock,
         on=on,
         actor=actor,

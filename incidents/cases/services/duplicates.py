@@ -5,11 +5,10 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from incidents.cases import figures
 from incidents.cases.services.reporting import cancel_incident, edit_incident
 from incidents.cases.services.rows import locked
 from incidents.cases.sharing import Shared
-from incidents.models import Counted, Incident, IncidentStatus
+from incidents.models import Incident, IncidentStatus
 from nerima_core.history.writing import Actor
 from nerima_core.notices.services import tell
 from nerima_core.organization import rules
@@ -49,11 +48,9 @@ def _add_departments(remaining: Incident, duplicate: Incident, on: date, actor: 
         return
     if remaining.status == IncidentStatus.CLOSED:
         raise ValidationError({"remaining": "所管を追加するため、先に残す事故で「終了の取消し」を行ってください。"})
-    counts = remaining.quantities.filter(is_removed=False, counted=Counted.AFFECTED)
     edit_incident(
         remaining,
         values={},
-        figures=[figures.of(count) for count in counts],
         departments=[*present.values(), *added],
         reason="二重の報告をまとめたため",
         lock=remaining.lock,

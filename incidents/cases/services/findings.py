@@ -5,9 +5,8 @@ from datetime import date
 
 from django.db import transaction
 
-from incidents.cases import figures
 from incidents.cases.services.reporting import edit_incident
-from incidents.models import Counted, Incident
+from incidents.models import Incident
 from incidents.timeline.services import review_new_facts
 from nerima_core.history.writing import Actor
 
@@ -20,5 +19,4 @@ def adopt_new_facts(
     incident = review_new_facts(incident, seen=seen, actor=actor)
     if not values:
         return incident
-    counts = [figures.of(row) for row in incident.quantities.filter(is_removed=False, counted=Counted.AFFECTED)]
-    return edit_incident(incident, values=values, figures=counts, departments=None, lock=lock, on=on, actor=actor)
+    return edit_incident(incident, values=values, lock=lock, on=on, actor=actor)

@@ -97,17 +97,17 @@ def edit_incident(
     incident: Incident,
     *,
     values: Mapping[str, Any],
-    figures: Sequence[Figure],
-    departments: Sequence[Shared] | None,
     lock: int,
     on: date,
     actor: Actor,
+    figures: Sequence[Figure] | None = None,
+    departments: Sequence[Shared] | None = None,
     handled: Sequence[Figure] | None = None,
     reason: str = "",
     item_change: str = "",
     moved_days: Sequence[tuple[PartialDate, PartialDate]] = (),
 ) -> Incident:
-    """事故の編集: `values` of EDITABLE; `departments`: all 所管 in their order, `handled` (None of them: as they are).
+    """事故の編集: `values` of EDITABLE; `departments` (in order), `figures` and `handled` stay where they are None.
 
     `on`: today. `item_change` is the ItemChange that changed items need, and `moved_days` is as `move_days` takes it.
     Outsiders read only the account, so nothing changes for them. Raises StaleEdit, ValidationError (days in the wrong
@@ -125,7 +125,8 @@ def edit_incident(
         move_days(incident, moved_days, actor)
     if departments is not None:
         name_departments(incident, departments, actor, "edit_incident", reason, own=incident.department)
-    count(incident, figures, Counted.AFFECTED, actor, "edit_incident", reason)
+    if figures is not None:
+        count(incident, figures, Counted.AFFECTED, actor, "edit_incident", reason)
     if handled is not None:
         count(incident, handled, Counted.HANDLED, actor, "edit_incident", reason)
     if incident.is_attack and not was_attack:

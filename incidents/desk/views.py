@@ -17,7 +17,6 @@ from incidents.cases.views.answering import INCIDENTS
 from incidents.cases.views.case import case_context
 from incidents.cases.views.similar import similar_panel
 from incidents.desk.bends import BENDS
-from incidents.desk.paper_form import WriteReport
 from incidents.models import LEAK_REPORTS, AccountVersion, Statement, StatementKind, TimelineEvent
 from incidents.outward.views import WritePaperView
 from incidents.statements.checks import missing_parts
@@ -27,6 +26,7 @@ from incidents.statements.paper_kind import STATEMENTS, stored_statement
 from incidents.statements.report_contacts import Lead, leads_of, report_contacts
 from incidents.statements.services import compose_statement
 from incidents.statements.sheets import code_of
+from incidents.statements.views import CompleteStatementView
 from nerima_core.common.repeated_reads import remember, shares_reads
 from nerima_core.dispatches.desk import CHANGE, Desk
 from nerima_core.dispatches.forms import ISSUING, LEFT
@@ -200,7 +200,7 @@ class IncidentDesk(Desk[Statement]):
             return self.step_at(reverse("issue_statement", args=[row.incident_id, row.pk]), object=row)
         self.query[CHANGE] = "1"
         url = reverse("complete_statement", args=[row.incident_id, row.pk or 0])
-        return self.step_at(url, WriteReport if row.law else WritePaperView, object=row, creates=not row.pk)
+        return self.step_at(url, CompleteStatementView if row.law else WritePaperView, object=row, creates=not row.pk)
 
     def page_context(self, steps: list[Step], shown: dict[str, Any]) -> dict[str, Any]:
         now, step = current(steps), shown.get("view")

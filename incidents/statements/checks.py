@@ -34,7 +34,7 @@ from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.errors import DomainError
 from nerima_core.printing import sheets
 from nerima_core.printing.models import SheetLayout
-from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.printing.prose.filling import TO_FILL, has_blank
 from nerima_core.web.obstacles import Obstacle
 
 _OPENING = ("to", "lead", "report_type")
@@ -59,17 +59,6 @@ class HeadsUndecided(DomainError):
         )
 
 
-class Incomplete(DomainError):
-    """答えのない項目: what the law asks for is not in the sheet."""
-
-    def __init__(self, headings: Sequence[str], kind: str) -> None:
-        is_final = kind == StatementKind.FINAL
-        words = "「未判明」にチェックを入れ、追完の予定日を" if is_final else "「調査中」と"
-        super().__init__(
-            f"つぎの項目に回答がないため、発出できません：{'、'.join(headings)}。不明な場合は{words}入力してください。"
-        )
-
-
 class Unfilled(DomainError):
     """記入もれ: words that were to be filled in."""
 
@@ -78,10 +67,11 @@ class Unfilled(DomainError):
 
 
 class PartsMissing(DomainError):
-    """A part of the letterhead, or a section that the layout has gained since the paper was drafted."""
+    """An item without an answer, a part of the letterhead, or a section that the layout has gained since."""
 
-    def __init__(self, labels: Sequence[str]) -> None:
-        super().__init__(f"つぎの項目がないため、発出できません：{'、'.join(labels)}。「編集」で入力してください。")
+    def __init__(self, parts: Sequence[Obstacle]) -> None:
+        named = "、".join(f"{part.label}（{part.words}）" for part in parts)
+        super().__init__(f"つぎの項目がないため、発出できません：{named}。「編集」で入力してください。")
 
 
 class WrongPaperDay(DomainError):
@@ -120,14 +110,12 @@ def require_joinable(kind: str, others: Sequence[Incident]) -> None:
 
 
 def require_fit(statement: Statement) -> None:
-    """Raise what keeps the sheet from going out: Incomplete, Unfilled, PartsMissing."""
+    """Raise what keeps the sheet from going out: Unfilled, PartsMissing."""
     sections = [row for row in statement.sections.all() if not row.is_removed]
-    if missing := completeness.gaps(statement.kind, sections):
-        raise Incomplete(missing, statement.kind)
-    if left := completeness.unfilled(sections):
+    if left := [str(row) for row in sections if has_blank(row.text)]:
         raise Unfilled(left)
-    if parts := missing_parts(statement):
-        raise PartsMissing([part.label for part in parts])
+    if parts := [*missing_parts(statement), *completeness.absent_items(statement.kind, sections)]:
+        raise PartsMissing(parts)
 
 
 def require_same_figures(statement: Statement) -> None:

@@ -110,17 +110,10 @@ def letterhead_gaps(statement: Statement, sections: Iterable[StatementSection]) 
     }
 
 
-def gaps(kind: str, sections: Iterable[StatementSection]) -> list[str]:
-    """The headings of the items that a sheet of `kind` must answer and does not; one of the law's that was taken out
-    of the sheet, by its key."""
-    standing = {row.key: row for row in sections if not row.is_removed}
-    found = [label_of(row) for row in standing.values() if _is_required(kind, row) and not _is_answered(kind, row)]
-    return found + [key for key in ITEMS.get(kind, ()) if key not in standing]
-
-
-def unfilled(sections: Iterable[StatementSection]) -> list[str]:
-    """The headings of the sections in which words were left to be filled in."""
-    return [str(row) for row in sections if not row.is_removed and has_blank(row.text)]
+def absent_items(kind: str, sections: Sequence[StatementSection]) -> list[Obstacle]:
+    """The items of the law that an edited layout has taken out of a sheet of `kind`, by their keys."""
+    keys = {row.key for row in sections}
+    return [Obstacle.in_field(f"text_{key}", key, "様式にありません") for key in ITEMS.get(kind, ()) if key not in keys]
 
 
 def is_named_gap(text: str) -> bool:

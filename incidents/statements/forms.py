@@ -210,6 +210,8 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
     issuer = forms.CharField(label="発出者", max_length=200, required=False)
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
+    of = StatementForm.of
+
     def __init__(self, *args: Any, statement: Statement, actor: User, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.optional_notes = {"measures_due_on": "未実施の場合に入力", "measures_done_on": "実施済みの場合に入力"}
@@ -416,11 +418,6 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
             self.initial[f"text_{section.key}"] = ""
         if is_fact and section.drafted == UNKNOWN_YET:
             self.gaps[section.key] = UNKNOWN_YET
-
-    @classmethod
-    def of(cls, statement: Statement) -> dict[str, Any]:
-        """The initial values."""
-        return StatementForm.of(statement)
 
     def clean_text_discovered(self) -> str:
         """A whole date, or words that say that it is not known."""

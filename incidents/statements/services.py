@@ -315,7 +315,7 @@ def issue_statement(
     """書類の発出: the sheet as it stands is kept as PDF and never changes again; `on` is today.
 
     `records_telling`: the recipient of a 速報, 確報 or 本人通知 is listed once it is sent. A 本人通知 goes to `persons`
-    of the group `reach`. Raises NoLongerDraft, StaleEdit, WrongPaperDay, NotOwed, NotJoinable, Incomplete, Unfilled,
+    of the group `reach`. Raises NoLongerDraft, StaleEdit, WrongPaperDay, NotOwed, NotJoinable, Unfilled,
     PartsMissing, NamesStaff, LooksLikeName, AccountNotReady, FactsChanged, HeadsUndecided, NotApproved, MissingGlyphs,
     and ValidationError for an impossible day or more `persons` than the group has.
     """

@@ -35,7 +35,7 @@ from incidents.statements.checks import (
     sections_to_edit,
     undecided_heads,
 )
-from incidents.statements.completion import complete_statement, rewrite_statement, unlisted_measures
+from incidents.statements.completion import complete_statement, rewrite_statement, unlisted_measures, write_statement
 from incidents.statements.editors import DraftEditor, StatementView, find_statement
 from incidents.statements.forms import CompleteStatementForm, DraftStatementForm, StatementForm
 from incidents.statements.issue_form import IssueForm
@@ -68,6 +68,7 @@ _LEFT_REPORT = (
     "つぎの画面で内容を確認して登録すると、報告済みになります。内容は、事故の記録から作成します。"
     "報告した後に人数、項目または原因が変わっている場合は、登録の後に「書類を作成」から続報を作成してください。"
 )
+_HAS_GAPS = "決裁依頼には、全ての項目の入力が必要です。途中で保存するときは、「保存して確認」を押してください。"
 _unkept = cache_control(private=True, no_store=True)  # a browser's copy would outlast the 廃棄
 
 
@@ -266,6 +267,8 @@ class EditStatementView(ReportEditor):
 
 @method_decorator(shares_reads, name="get")
 class CompleteStatementView(SubmitMixin, ReportEditor):
+    """For a draft, or at the desk for one that is not saved yet."""
+
     paper_kind = Statement.PAPER_KIND
     form_class = CompleteStatementForm
     form_takes = {"statement": "object", "actor": "user"}
@@ -274,6 +277,23 @@ class CompleteStatementView(SubmitMixin, ReportEditor):
     submit_label = "保存して確認"
     success_message = ""
     template_name = "incidents/complete_statement.html"
+
+    def validate(self, form: CompleteStatementForm) -> bool:
+        """A paper that is submitted with gaps is refused whole, so that each is named beside its field."""
+        if form.is_valid() and SUBMIT in self.request.POST:
+            row, sections = completed(self.object, form.arguments())
+            row.pk = None  # as for a new paper, saving adds the sections that its layout has gained
+            for part in completeness.missing_parts(row, sections, has_letterhead=has_letterhead(row)):
+                names = [name for name in (part.field.removeprefix("text_"), part.field) if name in form.fields]
+                form.add_error(names[0] if names else None, f"{part.label}：{part.words}。")
+            if form.errors:
+                form.add_error(None, _HAS_GAPS)
+        return form.is_valid()
+
+    def perform(self, form: CompleteStatementForm) -> Any:
+        if self.object.pk:
+            return super().perform(form)
+        return write_statement(self.object, on=self.today, actor=self.user, **form.arguments())
 
     def preview(self, form: Any) -> str:
         return finished_page(*completed(self.object, form.arguments() if form.is_bound else {"texts": form.proposed}))

@@ -4,7 +4,6 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from incidents.desk.paper_form import completed
 from incidents.duties.services.duties import exempt_notice
 from incidents.duties.standing import duties_of
 from incidents.importing.resources import IncidentResource
@@ -13,6 +12,7 @@ from incidents.models.quantities import count_words
 from incidents.publication import sheets
 from incidents.publication.services.publishing import decide_publication, publish_incident
 from incidents.statements.forms import CompleteStatementForm
+from incidents.statements.report_previews import completed
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_privacy.reports import incident_table

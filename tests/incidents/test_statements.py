@@ -445,10 +445,10 @@ class TestAFinalReport:
 
     def test_a_final_report_with_an_open_item_is_refused(self, final):
         for text in NO_ANSWERS:
-            with rolled_back(text), pytest.raises(checks.Incomplete, match="原因"):
+            with rolled_back(text), pytest.raises(checks.PartsMissing, match="原因"):
                 checks.require_fit(with_cause(final, text))
         edited(final, cause="調査中")
-        with refused(checks.Incomplete, match="原因"):
+        with refused(checks.PartsMissing, match="原因"):
             issued(final)
 
     def test_a_final_report_may_name_a_gap_with_its_reason_or_say_that_there_is_nothing(self, final):

@@ -16,6 +16,7 @@ from incidents.account.facts import (
     ITEMS,
     RECOVERY,
     Source,
+    cause_words,
     facts_in,
     shown_in,
     sources_of,
@@ -31,14 +32,12 @@ from incidents.models import (
     AccountVersion,
     ActorKind,
     Audience,
-    CauseCertainty,
-    Channel,
     Incident,
     IncidentStatus,
     Recipient,
     YearlyTable,
 )
-from incidents.models.choices import Harm
+from incidents.models.choices import MEDIA, Harm
 from incidents.publication import sheets
 from incidents.publication.publishing import is_published
 from nerima_core.common.batches import batched
@@ -49,15 +48,6 @@ from nerima_core.printing.prose.filling import letters
 
 _ACTION = "confirm_account"
 _AT_ONCE = 500
-_MEDIA: dict[str, str] = {
-    Channel.POST: "郵送物",
-    Channel.INTERNAL_POST: "交換便の送付物",
-    **dict.fromkeys((Channel.MAIL, Channel.MAIL_CC, Channel.MAIL_TO), "電子メール"),
-    Channel.WEB: "ウェブサイト",
-    Channel.PHONE: "電話",
-    Channel.MEDIUM: "記録媒体・端末",
-    Channel.PAPER: "文書",
-}
 _REACHED: dict[str, str] = {
     Recipient.OTHER_PERSON: "個人情報が、本来の相手ではない方に渡りました。",
     Recipient.OTHER_DEPARTMENT: "個人情報が、担当ではない部署に渡りました。",
@@ -120,14 +110,13 @@ def _rows_of(source: Source, log: Log, tables: Sequence[YearlyTable]) -> list[Ac
 def _present_version(source: Source, day: date) -> AccountVersion:
     incident = source.incident
     labels = {word: word for word in typed_labels(source.counts)}
-    is_presumed = incident.cause and incident.has_private_note and incident.cause_certainty == CauseCertainty.PRESUMED
     return AccountVersion(
         incident=incident,
         number=1,
         confirmed_on=day,
         title=incident.public_title,
         summary=incident.public_summary or (_stand_in(incident) if incident.has_private_note else incident.summary),
-        cause=f"{incident.cause}（推定）" if is_presumed else incident.cause,
+        cause=cause_words(incident) if incident.has_private_note else incident.cause,
         actor_note=incident.actor_note,
         contact=f"{incident.contact}\n電話　{incident.telephone}".strip() if incident.telephone else incident.contact,
         count_labels=labels,
@@ -139,7 +128,7 @@ def _present_version(source: Source, day: date) -> AccountVersion:
 def _stand_in(incident: Incident) -> str:
     """Return the sentence that was published where the office had written none."""
     who = localize("区") if incident.actor == ActorKind.WARD else incident.get_actor_display()
-    medium = f"を含む{_MEDIA[incident.channel]}" if incident.channel in _MEDIA else ""
+    medium = f"を含む{MEDIA[incident.channel]}" if incident.channel in MEDIA else ""
     what = f"{who}の事務において、個人情報{medium}に係る事故（{incident.kind.name}）が発生しました。"
     return what + (_REACHED.get(incident.recipient, "") if incident.leakage in ("", Harm.YES) else "")
 

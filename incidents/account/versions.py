@@ -22,7 +22,7 @@ _REQUIRED_FOR: dict[str, tuple[str, ...]] = {
     StatementKind.COUNCIL_REPORT: ("title",),
 }
 OUTWARD_KINDS = tuple(_REQUIRED_FOR)
-_DAMAGE: dict[str, str] = {
+DAMAGE_SENTENCES: dict[str, str] = {
     SecondaryDamage.HAPPENED: "二次被害が発生しています。",
     SecondaryDamage.FEARED: "二次被害が発生するおそれがあります。",
     SecondaryDamage.NONE: "現時点で、二次被害は確認されていません。",
@@ -86,7 +86,7 @@ class Account:
 
     @property
     def damage_words(self) -> str:
-        return "\n".join(filter(None, [_DAMAGE.get(self.damage), self.damage_note]))
+        return "\n".join(filter(None, [DAMAGE_SENTENCES.get(self.damage), self.damage_note]))
 
     @property
     def content(self) -> str:

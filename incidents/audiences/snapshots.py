@@ -115,7 +115,7 @@ def snapshot_of(incident: Incident, counts: Sequence[Quantity], heads: Sequence[
         "is_presumed": incident.cause_certainty == CauseCertainty.PRESUMED,
         "damage": incident.secondary_damage,
         "damage_note": incident.secondary_damage_note,
-        "harm": "漏えい等なし" if incident.is_harmless else incident.harm_words,
+        "harm": incident.harm_words,
         "receivers": f"{incident.receivers:,}名" if incident.receivers else "",
         "partner": str(incident.partner or ""),
         "unknown": [name for name, is_so in is_unknown.items() if is_so],

@@ -91,10 +91,6 @@ class Progress(ReportSteps, NoticeSteps, PublicationSteps):
             replace(self._acceptance(), optional=True, note=ordinary),
         ]
 
-    def _ask(self, label: str, purpose: str) -> Button | None:
-        """Leads to the short form of what the case lacks for `purpose`."""
-        return Button(label, f"{self._url('edit_incident')}?only={purpose}") if "edit_incident" in self.may else None
-
     def _acceptance(self) -> Step:
         incident = self.incident
         known, filed = incident.first_known_on.told(), incident.filed_on
@@ -235,7 +231,8 @@ class Progress(ReportSteps, NoticeSteps, PublicationSteps):
             return Step(title, done=True)
         facts = lacking.for_closing(incident, self.duties)
         note = f"{'、'.join(facts.values())}の入力が必要です。" if facts else ""
-        ask = self._ask("不足項目を入力", lacking.CLOSING) if facts else None
+        url = f"{self._url('edit_incident')}?only={lacking.CLOSING}"
+        ask = Button("不足項目を入力", url) if facts and "edit_incident" in self.may else None
         if len(self.duties.open_points) > self.duties.lacks_the_day:
             links = [Link(ask.label, ask.url)] if ask else []
             return Step(title, note=f"判定、報告および通知の完了後に終了できます。{note}", links=links)

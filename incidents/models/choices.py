@@ -32,6 +32,18 @@ class Channel(models.TextChoices):
     OTHER = "other", "その他"
 
 
+# What carried the data, where the channel says so.
+MEDIA: dict[str, str] = {
+    Channel.POST: "郵送物",
+    Channel.INTERNAL_POST: "交換便の送付物",
+    **dict.fromkeys((Channel.MAIL, Channel.MAIL_CC, Channel.MAIL_TO), "電子メール"),
+    Channel.WEB: "ウェブサイト",
+    Channel.PHONE: "電話",
+    Channel.MEDIUM: "記録媒体・端末",
+    Channel.PAPER: "文書",
+}
+
+
 class Harm(models.TextChoices):
     """Whether the data leaked, was lost, or was damaged."""
 

@@ -7,14 +7,14 @@ the case can say (a telephone number) is marked to be filled in.
 from collections.abc import Callable, Mapping
 from typing import Any
 
+from incidents.account.facts import cause_words
+from incidents.account.versions import DAMAGE_SENTENCES
 from incidents.models import (
-    CauseCertainty,
     Counted,
     IncidentStatus,
     NoticeExemption,
     Publication,
     Recovery,
-    SecondaryDamage,
 )
 from incidents.models.quantities import count_words
 from incidents.models.statements import UNKNOWN_YET
@@ -33,11 +33,6 @@ from nerima_core.common.wareki import format_date
 # What the Commission's form asks for besides the nine items.
 DETAILS = ("report_type", "reporter", "heads", "occurred", "discovered", "finder", "contractor", "media", "events")
 _FULL = str.maketrans("0123456789", "０１２３４５６７８９")
-_DAMAGE = {
-    SecondaryDamage.HAPPENED.value: "二次被害が発生しています。",
-    SecondaryDamage.FEARED.value: "二次被害が発生するおそれがあります。",
-    SecondaryDamage.NONE.value: "現時点で、二次被害は確認されていません。",
-}
 _RECOVERY = {
     Recovery.ALL.value: "対象の個人情報は、全て回収済みです。",
     Recovery.DELETED.value: "対象の個人情報は、全て削除されたことを確認しています。",
@@ -137,17 +132,10 @@ def _persons(facts: Facts, spec: Spec, wording: Wording) -> str:
     return "\n".join(words)
 
 
-def _cause(facts: Facts, spec: Spec, wording: Wording) -> str:
-    incident = facts.incident
-    if not incident.cause or incident.cause_certainty != CauseCertainty.PRESUMED:
-        return incident.cause
-    return f"{incident.cause}（推定）"
-
-
 def _damage(facts: Facts, spec: Spec, wording: Wording) -> str:
     incident = facts.incident
     is_sentence = wording.get("letterhead") and incident.secondary_damage
-    said = _DAMAGE[incident.secondary_damage] if is_sentence else incident.get_secondary_damage_display()
+    said = DAMAGE_SENTENCES[incident.secondary_damage] if is_sentence else incident.get_secondary_damage_display()
     return "\n".join(filter(None, [said, incident.secondary_damage_note]))
 
 
@@ -187,7 +175,7 @@ _DRAFTS: dict[str, Callable[[Facts, Spec, Wording], str]] = {
     "measures": _measures,
     "data_items": _data_items,
     "persons": _persons,
-    "cause": _cause,
+    "cause": lambda facts, spec, wording: cause_words(facts.incident),
     "secondary_damage": _damage,
     "person_response": _person_response,
     "publication": _publication,

@@ -5,7 +5,6 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from incidents.cases.services.rows import locked
 from incidents.models import Incident, Statement
 from incidents.statements import services
 from incidents.statements.checks import known_day, require_same_sections
@@ -16,6 +15,7 @@ from nerima_core.dispatches.services import approvals, issues
 from nerima_core.dispatches.services.rows import describe, of_draft, save
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
+from nerima_core.organization.locks import locked
 
 _ACTION = "edit_statement"
 

@@ -14,7 +14,6 @@ from incidents.duties import owed_laws
 from incidents.duties.scope import read_scope
 from incidents.models import (
     LEAK_REPORTS,
-    Channel,
     Incident,
     IncidentStatus,
     SecondaryDamage,
@@ -23,6 +22,7 @@ from incidents.models import (
     StatementSection,
     Style,
 )
+from incidents.models.choices import MEDIA
 from incidents.models.incidents import HARMS
 from incidents.models.statements import CHANGES, NOT_STATED, OWN_WORDS, UNKNOWN_YET
 from incidents.statements.checks import has_letterhead, sections_to_edit
@@ -75,17 +75,6 @@ _HELP = {
 }
 _EVENTS_HELP = "1行に「日付 時刻 内容」。例：12月3日 午前10時 受信者から連絡"
 _FACT_HELP = {"events": _EVENTS_HELP, "measures": "1行に1つ入力します。事故に登録し、後の報告にも記載します。"}
-_MEDIA: dict[str, str] = {
-    Channel.POST: "郵送物",
-    Channel.INTERNAL_POST: "交換便の送付物",
-    Channel.MAIL: "電子メール",
-    Channel.MAIL_CC: "電子メール",
-    Channel.MAIL_TO: "電子メール",
-    Channel.WEB: "ウェブサイト",
-    Channel.PHONE: "電話",
-    Channel.MEDIUM: "記録媒体・端末",
-    Channel.PAPER: "文書",
-}
 _SHORT = {"basis", "report_type", "reporter", "heads", "occurred", "discovered", "finder", "contractor", "media"}
 _MEASURE_DAYS = {"measures_due_on": "再発防止策の実施期限", "measures_done_on": "再発防止策の完了日"}
 _BLANK = re.compile(rf"(\S+)　{TO_FILL}")
@@ -249,7 +238,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
 
     def _propose_texts(self) -> dict[str, str]:
         """Fill in, by key of section, the likely answers to what must be answered. These fields are in view."""
-        likely = {"other": "なし", "media": _MEDIA.get(self.statement.incident.channel, "")}
+        likely = {"other": "なし", "media": MEDIA.get(self.statement.incident.channel, "")}
         names = {key: f"text_{key}" for key in likely}
         texts = {key: likely[key] for key, name in names.items() if name in self.needed and not self.initial.get(name)}
         self.initial |= {names[key]: text for key, text in texts.items()}

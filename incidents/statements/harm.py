@@ -14,12 +14,9 @@ def has_harm(incident: Incident) -> bool:
 
 
 def harm_line(incident: Incident) -> str:
-    is_no_leak = incident.leakage == Harm.NO
     if has_harm(incident):
-        return f"事故の態様：個人情報の{incident.harm_words}{'（漏えいなし）' if is_no_leak else ''}"
-    if incident.is_harmless:
-        return "事故の態様：漏えい等なし"
-    return "事故の態様：漏えいなし" if is_no_leak else ""
+        return f"事故の態様：個人情報の{incident.harm_words}{'（漏えいなし）' if incident.leakage == Harm.NO else ''}"
+    return f"事故の態様：{incident.harm_words}" if incident.harm_words else ""
 
 
 def receiver_line(incident: Incident) -> str:

@@ -16,7 +16,7 @@ from django.db.models import Max
 from django.urls import reverse
 from django.utils import timezone
 
-from incidents.cases.services.rows import locked, locked_row
+from incidents.cases.services.rows import locked_row
 from incidents.cases.stamps import check_stamp
 from incidents.models import Incident, IncidentStatus, TimelineEvent
 from incidents.timeline.chronicle import days_of, in_order, is_same_day, place_of
@@ -27,6 +27,7 @@ from nerima_core.history.writing import Actor
 from nerima_core.notices.services import tell
 from nerima_core.organization import rules
 from nerima_core.organization.charge_holders import holders
+from nerima_core.organization.locks import locked
 from nerima_core.organization.models import Role
 
 EVENT_FIELDS = ("day", "time", "text", "is_key")

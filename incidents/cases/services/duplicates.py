@@ -6,13 +6,13 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from incidents.cases.services.reporting import cancel_incident, edit_incident
-from incidents.cases.services.rows import locked
 from incidents.cases.sharing import Shared
 from incidents.models import Incident, IncidentStatus
 from nerima_core.history.writing import Actor
 from nerima_core.notices.services import tell
 from nerima_core.organization import rules
 from nerima_core.organization.charge_holders import holders
+from nerima_core.organization.locks import locked
 from nerima_core.organization.models import Role
 
 

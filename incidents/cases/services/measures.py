@@ -9,13 +9,14 @@ from django.db import transaction
 from django.db.models import Max
 
 from incidents.cases.alerts import alert_owner
-from incidents.cases.services.rows import RowGone, locked, locked_row
+from incidents.cases.services.rows import RowGone, locked_row
 from incidents.cases.stamps import check_stamp
 from incidents.models import Incident, Measure, Statement
 from incidents.statements.joint_releases import statements_about
 from nerima_core.common.wareki import format_date
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
+from nerima_core.organization.locks import locked
 
 MEASURE_FIELDS = ("text", "department", "by_whom", "due_on", "done_on")
 

@@ -10,12 +10,12 @@ from django.db.models import Q, QuerySet
 from incidents.cases.organs import organ_of, organs_of
 from incidents.cases.origins import earlier_day
 from incidents.cases.services.reporting import report_incident
-from incidents.cases.services.rows import locked
 from incidents.models import Incident, IncidentStatus
 from nerima_core.common.wareki import PartialDate
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
+from nerima_core.organization.locks import locked
 
 _RECENT = timedelta(days=2 * 366)
 

@@ -17,7 +17,7 @@ from incidents.cases.figures import Figure
 from incidents.cases.services.items import count_item_change
 from incidents.cases.services.measures import edit_measure, edit_measures
 from incidents.cases.services.receipts import save_numbered
-from incidents.cases.services.rows import count, locked, name_departments
+from incidents.cases.services.rows import count, name_departments
 from incidents.cases.sharing import Shared
 from incidents.cases.stamps import stamp
 from incidents.duties.services.tellings import edit_tellings
@@ -32,6 +32,7 @@ from nerima_core.common.wareki import BLANK, PartialDate, format_date
 from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
+from nerima_core.organization.locks import locked
 from nerima_core.organization.models import Department
 from registry.records.sheets.kinds.base import partner_named
 

@@ -2,12 +2,12 @@
 
 from django.db import transaction
 
-from incidents.cases.services.rows import locked
 from incidents.models import Incident, IncidentStatus
 from incidents.models.statements import disposed_incidents
 from incidents.statements.joint_releases import statements_about
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
+from nerima_core.organization.locks import locked
 
 
 class NotUndoable(DomainError):

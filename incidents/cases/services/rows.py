@@ -12,7 +12,7 @@ from incidents.models import Counted, Incident, IncidentDepartment, Quantity
 from nerima_core.exchange.departments import DepartmentBook
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
-from nerima_core.organization import locks
+from nerima_core.organization.locks import locked
 from nerima_core.organization.models import Department
 
 
@@ -20,11 +20,6 @@ class RowGone(DomainError):
     """取り消された行: somebody took it out meanwhile."""
 
     default_message = "この行は、別の画面で取り消されています。"
-
-
-def locked(incident: Incident, actor: Actor, action: str) -> Incident:
-    """The case as it stands, kept from others until the transaction ends. Raises NotPermitted."""
-    return locks.locked(incident, actor, action)
 
 
 def locked_row(row: Any, actor: Actor, action: str) -> Any:

@@ -7,10 +7,10 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from incidents.audiences.snapshots import present_snapshot
-from incidents.cases.services.rows import locked
 from incidents.duties.standing import duties_of
 from incidents.models import Incident
 from nerima_core.history.writing import Actor
+from nerima_core.organization.locks import locked
 
 
 @transaction.atomic

@@ -7,7 +7,6 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from incidents.audiences.services import record_exemption
-from incidents.cases.services.rows import locked
 from incidents.duties.asking import knowing
 from incidents.duties.groups import EXCUSED
 from incidents.duties.severity import by_the_facts
@@ -16,6 +15,7 @@ from incidents.models import DutyAnswer, DutyReply, Incident, Measure
 from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
+from nerima_core.organization.locks import locked
 
 
 class NotAsked(DomainError):

@@ -9,7 +9,7 @@ from django.db import transaction
 
 from incidents.audiences.messages import COMMISSION
 from incidents.audiences.services import record_telling
-from incidents.cases.services.rows import locked, locked_row
+from incidents.cases.services.rows import locked_row
 from incidents.cases.stamps import check_stamp
 from incidents.duties.standing import duties_of
 from incidents.keeping import LETTER
@@ -21,6 +21,7 @@ from nerima_core.files.storage import digest_of
 from nerima_core.history.errors import ReasonRequired
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
+from nerima_core.organization.locks import locked
 
 TELLING_FIELDS = ("audience", "name", "told_on", "by_whom", "means", "persons", "asked", "note")
 COMMISSION_FIELDS = ("is_commission", "report_kind")

@@ -5,14 +5,13 @@ from uuid import uuid4
 
 from django.db import transaction
 
-from incidents.cases.services.rows import locked
 from incidents.models import Incident, Spread, SpreadAnswer, SpreadStatus
 from incidents.spreading.addressees import Whom, addressees
 from incidents.statements.staff_names import require_no_staff_names
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
-from nerima_core.organization import locks
+from nerima_core.organization.locks import locked
 from nerima_core.web.tasks import open_rows
 from registry.records.surveys.services.campaigns import (
     Reminded,
@@ -58,7 +57,7 @@ def open_spread(
 @transaction.atomic
 def remind_spread(spread: Spread, *, actor: Actor, on: date) -> Reminded:
     """督促: to the departments that have not answered, once a day. Raises NobodyToRemind."""
-    spread = locked_spread(spread, actor, "remind_spread")
+    spread = locked(spread, actor, "remind_spread")
     words = f"横展開の照会が未回答です。{due_words(spread.due_on, on)}"
     (unanswered,) = open_rows("spreads", on)
     waiting = unanswered.filter(spread=spread, department__isnull=False)
@@ -68,21 +67,21 @@ def remind_spread(spread: Spread, *, actor: Actor, on: date) -> Reminded:
 @transaction.atomic
 def close_spread(spread: Spread, *, actor: Actor, on: date) -> Spread:
     """横展開の締切り: no further answer; who has not answered stays so and is listed."""
-    spread = locked_spread(spread, actor, "close_spread")
+    spread = locked(spread, actor, "close_spread")
     return spread.store_as(actor, action="close_spread", status=SpreadStatus.CLOSED, closed_on=on)
 
 
 @transaction.atomic
 def move_spread_due(spread: Spread, *, due_on: date, reason: str, actor: Actor, on: date) -> Spread:
     """回答期限の変更, told to the departments that have not answered. Raises DuePassed, ReasonRequired."""
-    spread = locked_spread(spread, actor, "move_spread_due")
+    spread = locked(spread, actor, "move_spread_due")
     return _set_due(spread, due_on, "move_spread_due", reason, actor, on)
 
 
 @transaction.atomic
 def reopen_spread(spread: Spread, *, due_on: date, reason: str, actor: Actor, on: date) -> Spread:
     """締切りの取消し: answers can come and be put right again, until a new day. Raises DuePassed, ReasonRequired."""
-    spread = locked_spread(spread, actor, "reopen_spread")
+    spread = locked(spread, actor, "reopen_spread")
     spread.status, spread.closed_on = SpreadStatus.OPEN, None
     return _set_due(spread, due_on, "reopen_spread", reason, actor, on)
 
@@ -94,8 +93,3 @@ def _set_due(spread: Spread, due_on: date, action: str, reason: str, actor: Acto
         words = f"横展開の照会の回答期限は、{format_date(due_on)}になりました。"
         tell_department(row, words, on, actor, task="spreads")
     return spread
-
-
-def locked_spread(spread: Spread, actor: Actor, action: str) -> Spread:
-    """The inquiry as it stands, kept from others until the transaction ends. Raises NotPermitted."""
-    return locks.locked(spread, actor, action)

@@ -16,6 +16,7 @@ _OF_A_LETTER = {
     "発生日": "occurred",
     "発覚日": "noticed",
     "知った日": "knew",
+    "発生元の補足": "actor_note",
     ITEMS: "data_items",
     STATE: "state",
     _DAMAGE: "damage_words",

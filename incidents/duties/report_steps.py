@@ -3,15 +3,12 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
-from incidents.audiences.messages import logs_of
-from incidents.audiences.snapshots import owed_changes
 from incidents.cases.step_parts import PAPERS, StepParts
 from incidents.duties.clocks import Deadline
-from incidents.models import LEAK_REPORTS, Audience, StatementKind
-from nerima_core.common.leaks import BY_CODE, Law
+from incidents.models import LEAK_REPORTS, StatementKind
+from nerima_core.common.leaks import Law
 from nerima_core.common.wareki import month_day
 from nerima_core.dispatches.papers import PaperStatus
-from nerima_core.dispatches.steps import UNDER_WAY
 from nerima_core.web.steps import Link, Step
 
 _REPORT = "個人情報保護委員会への{}"
@@ -44,26 +41,11 @@ class ReportSteps(StepParts):
         """Between the 速報 and the 確報 the office may report what is new. No law asks for it, so it is no task."""
         kind = StatementKind.PROMPT
         title = _REPORT.format(f"続報{law_words}")
-        is_final_under_way = final.paper is not None and final.paper.stage in UNDER_WAY
         if begun := self._begun(title, "確報の前に、任意で報告します。", kind, law):
             yield from (begun, final)
-        elif "draft_statement" in self.may and not is_final_under_way and (changed := self._changed_since_report(law)):
-            note = f"報告した後に、報告した内容（{changed}）が変わりました。確報の前に、任意で報告できます。"
-            yield from (replace(self._to_send(title, note, kind, law), optional=True), final)
         else:
             links = self._links("確報の前に続報を出す", "draft_statement", f"?kind={kind}&law={law}")
             yield replace(final, links=[*final.links, *links])
-
-    def _changed_since_report(self, law: Law) -> str:
-        log = logs_of((self.incident.pk,))[self.incident.pk]
-        if (last := log.last_to(Audience.STATE, law)) is None:
-            return ""
-        now = log.present_snapshot(self.incident)
-        labels = [change.label for change in owed_changes(last.snapshot, now)]
-        reported = {code for code in last.snapshot.coverage.heads if BY_CODE[code].law == law}
-        if reported != {head.code for head in self.duties.found if head.law == law}:
-            labels.append("該当する事態")
-        return "、".join(labels)
 
     def _sent_unasked(self, kind: StatementKind) -> Iterator[Step]:
         """Reports that have left under a law that asks for none now."""

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any
 
-from incidents.account.versions import Account
+from incidents.account.versions import Account, public_actor
 from incidents.models import StatementKind, Style
 from incidents.models.statements import OWN_WORDS, SEQUEL_MARK
 from incidents.statements.joint_sections import CASE, Drafted, layout_key, one_after_another
@@ -19,6 +19,7 @@ LEAD = "lead"
 _OF_AN_INCIDENT = (
     "overview",
     "days",
+    "source",
     "persons",
     "data_items",
     "lost",
@@ -93,12 +94,28 @@ def sections_of(subjects: Sequence[Subject], occasion: Occasion, wording: Wordin
     sections = drafts[0]
     if subjects[1:]:
         sections = one_after_another(drafts, [subject.account.title for subject in subjects], _OF_AN_INCIDENT)
+    elif subjects[0].earlier_days:
+        sections = _with_news_first(sections)
     heads = [section for section in sections if section.style == Style.HEAD]
     if occasion.organ:
         heads.append(Drafted("sender", "発 表 者", Style.HEAD, occasion.organ))
     lead = next((section for section in sections if section.key == LEAD), Drafted(LEAD, "", Style.PROSE, ""))
     opening = [replace(lead, text=_lead(lead.text, subjects, occasion.kind)), Drafted(OWN_WORDS, "", Style.PROSE, "")]
     return [*heads, *opening, *(section for section in sections if section.style != Style.HEAD and section != lead)]
+
+
+def _with_news_first(sections: list[Drafted]) -> list[Drafted]:
+    """A later paper tells 現在の状況 before the overview, which its readers know."""
+    news = [section for section in sections if section.key in ("state", "secondary_damage")]
+    if not any(section.key == "state" for section in news):
+        return sections
+    ordered = []
+    for section in sections:
+        if section.key == "overview":
+            ordered += [*news, replace(section, heading=section.heading or "事故の概要")]
+        elif section not in news:
+            ordered.append(section)
+    return ordered if len(ordered) == len(sections) else sections
 
 
 def _lead(standard: str, subjects: Sequence[Subject], kind: str) -> str:
@@ -137,6 +154,7 @@ def _texts(account: Account, occasion: Occasion, keys: set[str]) -> dict[str, st
     texts = {
         ANNOUNCED: announced_on(occasion.day),
         "days": _days(account),
+        "source": public_actor(account.actor) if account.actor_note else "",
         "persons": figures,
         "data_items": account.data_items,
         "lost": "　".join(filter(None, [account.data_items, figures])),
@@ -150,6 +168,8 @@ def _texts(account: Account, occasion: Occasion, keys: set[str]) -> dict[str, st
         "contact": account.contact,
     }
     overview = [account.summary, *(texts[key] for key in ("state", "days") if key not in keys)]
+    if texts["source"] and "source" not in keys:
+        overview.append(f"発生元：{texts['source']}")
     if occasion.kind == StatementKind.COUNCIL_REPORT:
         told = keys | {"persons", "data_items"} if "lost" in keys else keys
         overview += [f"{label}：{texts[key]}" for key, label in _LABELS.items() if texts[key] and key not in told]

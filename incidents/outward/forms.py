@@ -9,6 +9,7 @@ from incidents.models import Statement, StatementKind, StatementSection, Style
 from incidents.outward.composition import ADDRESSEE, ANNOUNCED, LEAD, is_part
 from incidents.statements.checks import has_letterhead
 from incidents.statements.completeness import NOTICE_ITEMS, label_of
+from incidents.statements.form_items import DATED_AT_ISSUE
 from nerima_core.common.validators import long_text
 from nerima_core.common.wareki import format_date
 from nerima_core.printing.letterhead import NO_SEAL, SEALS
@@ -29,7 +30,7 @@ class OutwardPaperForm(CaseForm):
     number = forms.CharField(label="文書番号", max_length=40, required=False)
     title = forms.CharField(label="件名", max_length=200)
     issuer = forms.CharField(label="発出者", max_length=200, required=False, help_text="連名は「／」で区切ります。")
-    paper_day = day_box("書類の日付")
+    paper_day = day_box("書類の日付", help_text=DATED_AT_ISSUE)
     seal = forms.ChoiceField(label="公印", choices=SEALS, required=False)
     lock = forms.IntegerField(widget=forms.HiddenInput)
 

@@ -10,9 +10,11 @@ from incidents.models.quantities import total_persons
 from incidents.models.statements import OWN_WORDS
 from incidents.publication import postings
 from incidents.statements.changes import day_at_issue
+from incidents.statements.checks import sections_to_edit
 from incidents.statements.completeness import states_a_fact
 from incidents.statements.contacts import leavers_in
 from incidents.statements.facts import facts_of
+from incidents.statements.form_items import likely_names
 from incidents.statements.harm import has_harm
 from nerima_core.dispatches.papers import PaperStatus
 
@@ -28,6 +30,7 @@ def cautions_of(statement: Statement) -> list[str]:
     if not statement.law:
         return []
     return [
+        *_about_names(statement, sections or sections_to_edit(statement)),
         *_about_contact(sections),
         *_about_former_note(statement, sections),
         *_about_harmless_report(statement, sections),
@@ -94,6 +97,11 @@ def _has_former_note(report: Statement) -> bool:
     then = last.snapshot.facts
     has_recovered = incident.recovery in RECOVERED and then["recovery"] != incident.recovery
     return then["summary"] == incident.summary and (has_recovered or then["harm"] not in ("", incident.harm_words))
+
+
+def _about_names(report: Statement, sections: Sequence[StatementSection]) -> Iterator[str]:
+    if words := "、".join(likely_names(report, sections)):
+        yield f"氏名や内部のメモと思われる語（{words}）があります。報告してよいか、確認してください。"
 
 
 def _about_contact(sections: Sequence[StatementSection]) -> Iterator[str]:

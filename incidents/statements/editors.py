@@ -14,7 +14,6 @@ from incidents.statements.changes import has_left
 from incidents.statements.checks import missing_parts
 from incidents.statements.joint_releases import readable
 from incidents.statements.paper_kind import STATEMENTS
-from nerima_core.dispatches.models import Mode, approval_mode
 from nerima_core.dispatches.numbers import show_last_number
 from nerima_core.dispatches.services.approvals import Standing
 from nerima_core.dispatches.steps import SUBMIT
@@ -72,7 +71,7 @@ class DraftEditor(StatementView, ServiceFormView):
 
     def refuse_past_day(self, form: Any) -> None:
         """A past date would give way to the day of issue unnoticed."""
-        if form.is_valid() and approval_mode() == Mode.IN_APPLICATION:
+        if form.is_valid():
             day = form.cleaned_data["paper_day"]
             if day < self.today and day != self.object.paper_day:
                 form.add_error("paper_day", _PAST_DAY)

@@ -3,7 +3,7 @@
 Who sends it, on what basis, and the details that the Commission's form asks for.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import date
 
 from django.utils import timezone
@@ -25,6 +25,7 @@ from incidents.models import (
 )
 from incidents.models.choices import Harm
 from incidents.models.statements import NOT_STATED, UNKNOWN_YET
+from incidents.publication.publishing import names_in
 from incidents.statements import citing
 from incidents.statements.facts import Facts
 from incidents.statements.harm import has_harm
@@ -42,9 +43,11 @@ from registry.records.sheets.kinds.base import partner_named
 
 LAW = "law"  # the key of what stands for {law} in a layout
 WITHDRAWN = "取下げのため、記載事項なし"
+DATED_AT_ISSUE = "発出すると、その日の日付になります。送付済みの書類は、発出の画面から送付済みとして登録します。"
 FACILITY = "施設　"  # begins the line of 報告者 that names a hospital or clinic
 # Where the incident does not say these, a later report repeats what was typed into the last one.
 _CARRIED = ("finder", "media", "contact", "reporter", "contractor")
+_OFFICES_OWN = ("to", "lead", "reporter", "contact")
 # What the office may choose in place of what the stored papers and days give.
 REPORT_TYPES: dict[str, tuple[str, str]] = {
     StatementKind.PROMPT: ("新規・速報", "続報・速報"),
@@ -114,8 +117,7 @@ def details_of(statement: Statement, facts: Facts) -> dict[str, str]:
         found["report_type"] += f"\nこれまでの報告を取り下げます。理由：{incident.cancel_reason}"
         found["heads"] = WITHDRAWN
         found |= _withdrawn_items(facts)
-    reports = [row for row in earlier or before if row.kind in LEAK_REPORTS and row.sent_on]
-    for section in _carried(reports[-1]) if reports else ():
+    for section in (section for section in _last_reported(statement) if section.key in _CARRIED):
         is_stated = section.text not in ("", UNKNOWN_YET) and NOT_STATED not in section.text
         if is_stated and (not found[section.key] or TO_FILL in found[section.key]):
             found[section.key] = section.text
@@ -152,9 +154,29 @@ def _left_by(incident: Incident, day: date) -> list[Statement]:
     return list(incident.statements.as_of(day, with_cancelled=True))
 
 
+def _last_reported(report: Statement) -> list[StatementSection]:
+    """Return the sections of the last report that was sent before it, under its own law if there is one."""
+    before = _issued_before(report)
+    earlier = [row for row in before if row.law == report.law]
+    reports = [row for row in earlier or before if row.kind in LEAK_REPORTS and row.sent_on]
+    return _sections_of(reports[-1]) if reports else []
+
+
 @read_once
-def _carried(report: Statement) -> list[StatementSection]:
-    return list(report.sections.filter(key__in=_CARRIED, is_removed=False))
+def _sections_of(report: Statement) -> list[StatementSection]:
+    return list(report.sections.filter(is_removed=False))
+
+
+def unreported(report: Statement, text: str) -> str:
+    """Return the lines of a text that the last report did not print. Nobody in the office may have read them yet."""
+    sent = "\n".join(section.text for section in _last_reported(report))
+    return "\n".join(line for line in text.splitlines() if line.strip() not in sent)
+
+
+def likely_names(report: Statement, sections: Iterable[StatementSection]) -> list[str]:
+    """Return the words that look like names in what it tells for the first time."""
+    told = [section.text for section in sections if not section.is_removed and section.key not in _OFFICES_OWN]
+    return list(dict.fromkeys(names_in(unreported(report, "\n".join(told)))))
 
 
 def _report_type(kind: str, earlier: Sequence[Statement]) -> str:
@@ -189,7 +211,9 @@ def _contractor(incident: Incident) -> str:
         name = name if contract.partner_is_open else contract.partner_name or name
     if incident.actor == ActorKind.SUBCONTRACTOR:
         name = _with_prime_contractor(incident, name)
-    return f"あり：{incident.actor_words}\n{name}"
+    if incident.actor_note and (name in incident.actor_note or name == f"名称　{TO_FILL}"):  # the note names it
+        name = ""
+    return f"あり：{incident.actor_words}\n{name}".strip()
 
 
 def _with_prime_contractor(incident: Incident, name: str) -> str:

@@ -6,6 +6,7 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
+from incidents.account.standing import standing_of
 from incidents.cases.forms.counts import CountForm
 from incidents.cases.forms.facts import NOT_KNOWN
 from incidents.cases.forms.items import ANSWER, ItemsForm
@@ -44,6 +45,7 @@ from incidents.statements.completion import (
     unknown_facts,
 )
 from incidents.statements.contacts import last_mail_address
+from incidents.statements.form_items import DATED_AT_ISSUE, unreported
 from incidents.statements.joint_releases import candidates
 from incidents.statements.open_items import DAY, OpenItemsForm
 from incidents.statements.services import Words
@@ -75,6 +77,7 @@ _HELP = {
 }
 _EVENTS_HELP = "1行に「日付 時刻 内容」。例：12月3日 午前10時 受信者から連絡"
 _FACT_HELP = {"events": _EVENTS_HELP, "measures": "1行に1つ入力します。事故に登録し、後の報告にも記載します。"}
+_GOES_OUT = "このまま個人情報保護委員会に報告します。氏名や内部のメモがあれば、除いてください。"
 _SHORT = {"basis", "report_type", "reporter", "heads", "occurred", "discovered", "finder", "contractor", "media"}
 _MEASURE_DAYS = {"measures_due_on": "再発防止策の実施期限", "measures_done_on": "再発防止策の完了日"}
 _BLANK = re.compile(rf"(\S+)　{TO_FILL}")
@@ -93,7 +96,7 @@ class DraftStatementForm(CaseForm):
         required=False,
         help_text="報告義務のない事故を、個人情報保護委員会に報告する場合に選択します。",
     )
-    paper_day = day_box("書類の日付", help_text="この日の様式で、この日までの事故の内容から作成します。")
+    paper_day = day_box("書類の日付", help_text=f"この日の様式で作成します。{DATED_AT_ISSUE}")
     others = RowsChosenField(
         label="併せて発表する事故",
         queryset=Incident.objects.none(),
@@ -131,7 +134,7 @@ class StatementForm(OpenItemsForm):
 
     title = forms.CharField(label="件名", max_length=200)
     issuer = forms.CharField(label="発出者", max_length=200, required=False, help_text="連名は「／」で区切ります。")
-    paper_day = day_box("書類の日付")
+    paper_day = day_box("書類の日付", help_text=DATED_AT_ISSUE)
     number = forms.CharField(label="文書番号", max_length=40, required=False, help_text="発出するまでに入力します。")
     seal = forms.ChoiceField(label="公印", choices=SEALS, required=False)
     lock = forms.IntegerField(widget=forms.HiddenInput)
@@ -194,7 +197,6 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
     """必要事項の入力: what a draft, saved or not, still lacks. What may stay unknown, or is known, is folded away."""
 
     number = forms.CharField(label="文書番号", max_length=40, required=False)
-    paper_day = day_box("書類の日付")
     seal = forms.ChoiceField(label="公印", choices=SEALS, required=False)
     issuer = forms.CharField(label="発出者", max_length=200, required=False)
     lock = forms.IntegerField(widget=forms.HiddenInput)
@@ -214,8 +216,9 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
         self.unknown = unknown_facts(statement)
         self.gaps: dict[str, str] = {}  # by key, what stands in a section whose field is left empty
         first = set(self.fields) | self._ask_sections(sections, actor, is_headed=is_headed)
+        self.reviewed = self._show_unreported(sections)
         self.ask_choices(sections, self.unknown)
-        first |= set(self.choice_names)
+        first |= {*self.choice_names, *self.reviewed}
         if "text_secondary_damage" in self.needed and "secondary_damage" in self.fields:
             self.needed = self.needed - {"text_secondary_damage"} | {"secondary_damage"}
             first.add("text_secondary_damage")
@@ -276,6 +279,19 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
                 first.add(self._offer_contact(section))
         return first
 
+    def _show_unreported(self, sections: list[StatementSection]) -> list[str]:
+        """Put in view the sections that are made of a department's lines, until a report has printed them."""
+        names = []
+        for section in sections:
+            name = f"text_{section.key}"
+            is_of_rows = section.key in ("events", "measures", "person_response") and section.key not in self.unknown
+            if is_of_rows and name not in self.fields and unreported(self.statement, section.text):
+                self._ask(section, is_fact=False)
+                self.fields[name].help_text = f"{_GOES_OUT}ここで改めた文は、この報告だけに記載します。"
+                self.fields[name].show_hidden_initial = True
+                names.append(name)
+        return names
+
     def _ask_persons(self) -> None:
         """The count goes to the incident as a number, and the paper prints it from there."""
         incident = self.statement.incident
@@ -297,6 +313,8 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
         columns = [name for key, name in COLUMNS.items() if key in keys and f"text_{key}" not in self.fields]
         if "text_secondary_damage" not in self.fields:
             columns += ["secondary_damage", "secondary_damage_note"]
+        if incident.actor_note and "contractor" in keys:
+            columns.append("actor_note")
         folded = [f"fact_{name}" for name in columns]
         if incident.recovery:
             folded = ["fact_recovery", "fact_recovery_note", *folded]
@@ -306,19 +324,34 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
         for name in (*HARMS, "recovery", "recovery_note", *columns):
             column = Incident._meta.get_field(name)
             options: dict[str, Any] = {"widget": area(2), "validators": column.validators}
+            if column.max_length:
+                del options["widget"]
             if column.choices:
                 options = {"choices": [NOT_KNOWN, *column.choices]}
             self.fields[f"fact_{name}"] = column.formfield(
                 initial=getattr(incident, name), show_hidden_initial=True, required=False, **options
             )
         self.fields["fact_recovery_note"].help_text = "例：受信者に削除を依頼し、削除を確認しました。"
-        if "events" in keys and "text_events" not in self.fields:
+        unread = self._point_out_texts([name for name in ("recovery_note", *columns) if name != "secondary_damage"])
+        if "events" in keys and "events" not in self.unknown:
             self.fields["more_events"] = text_box("経緯の追加", 2, required=False, help_text=_EVENTS_HELP)
-        return (*folded, "more_events")
+        return (*(name for name in folded if name not in unread), "more_events")
+
+    def _point_out_texts(self, columns: list[str]) -> list[str]:
+        """Return the fields of those that no report has printed yet. The account's cause stands beside the cause."""
+        incident = self.statement.incident
+        names = [f"fact_{name}" for name in columns if unreported(self.statement, getattr(incident, name))]
+        for name in names:
+            self.fields[name].help_text = _GOES_OUT
+        account = standing_of(incident).account if "cause" in columns else None
+        if account and account.cause != incident.cause:
+            self.fields["fact_cause"].help_text += f"対外説明の原因：{account.cause}"
+        return names
 
     def clean_text_events(self) -> str:
         """Refuse a line that cannot be read."""
-        event_lines(self.cleaned_data["text_events"], self.statement.incident)
+        if "events" in self.unknown:
+            event_lines(self.cleaned_data["text_events"], self.statement.incident)
         return self.cleaned_data["text_events"]
 
     def clean_more_events(self) -> list[Line]:
@@ -425,6 +458,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
     def arguments(self) -> dict[str, Any]:
         """The service's arguments. A gap that opened after the page was served has no field there, and stays."""
         apart = {*self.count_names, "quantities", "handled", *self.choice_names}
+        apart |= {name for name in self.reviewed if name not in self.changed_data}
         given = {name: value for name, value in self.cleaned_data.items() if name in self.data and name not in apart}
         if self.has_new_counts:
             given["counts"] = Counts(self.cleaned_data["quantities"], self.cleaned_data["handled"])
@@ -445,4 +479,5 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
         given = {name: one for name, one in given.items() if name != DAY and not name.startswith("open_")}
         given["follow_ups"] = self.follow_ups()
         given["choices"] = self.chosen()
-        return {"issuer": self.statement.issuer, **given, "texts": texts, "values": values, "events": events}
+        head = {"issuer": self.statement.issuer, "paper_day": self.statement.paper_day}
+        return {**head, **given, "texts": texts, "values": values, "events": events}

@@ -27,7 +27,7 @@ class IssueForm(CaseForm):
         if statement.kind in RECIPIENTS:
             self._ask_about_telling(statement)
         if statement.status == PaperStatus.DRAFT and (words := "」「".join(doubtful_words(statement))):
-            label = f"「{words}」は、氏名や、伏せるべき学校名ではない"
+            label = f"「{words}」は、記載してよい（氏名や、伏せるべき名称ではない）"
             self.fields["names_checked"] = forms.BooleanField(label=label, required=False)
 
     def _ask_about_telling(self, statement: Statement) -> None:

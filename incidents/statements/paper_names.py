@@ -25,6 +25,7 @@ def doubtful_words(paper: Statement) -> list[str]:
     places = _places(paper)
     cleared = _cleared(paper)
     likely = [name for _place, text in places for name in names_in(text)] if paper.account_version_id else []
+    likely += form_items.likely_names(paper, paper.sections.all()) if paper.law else []
     return [word for word in dict.fromkeys([*longer_words(places, cleared), *likely]) if word not in cleared]
 
 

@@ -41,7 +41,8 @@ def _contacts(facts: Facts) -> Iterator[Entry]:
             row.reach = addressed.get("reach") or Reach.OWED
             row.persons = addressed.get("recipients")
         way = vars(notice)["way"]
-        letters.append(_row(row, f"通知文（{Way(way).label}）" if way else "通知文"))
+        name = "続報の通知文" if row.reach in WRITTEN_TO_BEFORE else "通知文"
+        letters.append(_row(row, f"{name}（{Way(way).label}）" if way else name))
     for telling in tellings.values():
         yield _row(telling, telling.get_means_display())
     yield from letters

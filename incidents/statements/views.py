@@ -42,6 +42,7 @@ from incidents.statements.issue_form import IssueForm
 from incidents.statements.joint_releases import incidents_of
 from incidents.statements.left_report_form import LeftReportForm
 from incidents.statements.paper_kind import CANCELLED, STATEMENTS
+from incidents.statements.paper_names import LooksLikeName
 from incidents.statements.report_previews import completed
 from incidents.statements.sheets import code_of
 from nerima_core.common.explicit_answers import yes_or_no
@@ -331,6 +332,7 @@ class IssueStatementView(IssueMixin, StatementView, ServiceFormView):
     heading = "書類の発出"
     submit_label = "発出"
     template_name = "incidents/issue_statement.html"
+    error_fields = {LooksLikeName: "names_checked"}
     is_recomposed = False
 
     def get_form(self, form_class: Any = None) -> Any:

@@ -105,7 +105,7 @@ def take_to_the_end(clerk, office, head, picture):
     save(office, head, "2件を決裁")
     issue(office, "郵送")
     issue(office, "ホームページ")
-    fill(office, number="見本第3号", text_finder="メールの受信者")
+    fill(office, number="見本第3号", text_finder="メールの受信者", text_media="電子メール")
     save(office, head)
     issue(office, "報告フォーム")
     office.next("対応を終了")

@@ -89,7 +89,7 @@ def send_off(people, incident, **typed):
 @pytest.mark.quick
 def test_each_fact_is_typed_once_and_the_note_reaches_nobody_outside(people, client):
     approval.choose()
-    office, incident = people[0], leak()
+    office, incident = people[0], leak(leakage="yes")
     event, deleted, measure = "受信者から連絡", "受信者による削除を確認しました。", "2人で宛先を確認します。"
     send_off(people, incident, text_events=f"{TODAY} {event}", text_finder="受信者")
     edit_measures(incident, values={"text": measure, "due_on": TODAY + timedelta(days=30)}, on=TODAY, actor=SYSTEM)
@@ -227,7 +227,7 @@ def test_a_preview_and_a_refusal_write_nothing_and_keep_what_was_typed(people):
         response = send(office, shown, "保存して決裁依頼", preview="1", **typed)
     paper = html.fromstring(response.text).get_element_by_id("paper").text_content()
     assert (response.status_code, "一部を回収済み" in paper, "受信者から連絡" in paper) == (200, True, True)
-    for wrong in ({"number": ""}, {"more_events": "", "text_cause": "同上"}, {"text_finder": "本人", "paper_day": "x"}):
+    for wrong in ({"number": ""}, {"more_events": "", "text_cause": "同上"}, {"text_finder": "本人", "seal": "x"}):
         response = send(office, shown, "保存して決裁依頼", **typed | wrong)
         assert (response.status_code, "受信者から連絡</textarea>" in response.text) == (422, True)
     assert (Statement.objects.count(), incident.events.count(), Incident.objects.get().recovery) == (0, 0, "")

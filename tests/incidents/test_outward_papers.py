@@ -108,6 +108,12 @@ def test_nothing_that_the_department_typed_is_printed(officer, kind):
     assert all(PARTS[name] in text for name in ("summary", "data_items", "state", "cause", "measures"))
 
 
+@pytest.mark.parametrize("kind", [LETTER, RELEASE, COUNCIL])
+def test_the_offices_note_on_the_source_is_printed(officer, kind):
+    incident = accounted(parts={"actor_note": "印刷業務"}, actor="contractor", actor_note="内部の語")
+    assert "委託事業者（印刷業務）" in whole(draft(incident, kind))
+
+
 def test_no_paper_is_drafted_without_an_account(officer):
     incident = leak()
     with refused(AccountNotReady, match="確定していません"):
@@ -207,6 +213,11 @@ def test_a_later_paper_is_whole_and_names_the_earlier_one(officer):
         assert paper.title.endswith("（続報）")
         assert all(words in whole(paper) for words in (lead, PARTS["summary"], "漏えいはありませんでした。"))
         assert "おそれ" not in whole(paper)
+        assert whole(paper).index("漏えいはありませんでした。") < whole(paper).index(PARTS["summary"])
+        issued(complete(paper), TODAY)
+    final = texts(drafted(fresh(incident), StatementKind.FINAL, "act", TODAY))
+    assert ["続報の通知文" in line for line in final["person_response"].splitlines()[:2]] == [False, True]
+    assert f"{day}　プレスリリース、{format_date(TODAY)}　続報のプレスリリース" in final["publication"]
 
 
 def test_a_draft_keeps_its_approval_until_something_that_it_prints_differs(officer):

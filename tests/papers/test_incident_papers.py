@@ -198,7 +198,7 @@ def paper_variant(kind, fields, law=""):
     return Variant(f"{kind} {law}".strip(), f"layout:{kind}", new_paper(kind, law), fields)
 
 
-IN_EVERY_PAPER = "summary data_items state cause measures damage_note"
+IN_EVERY_PAPER = "summary data_items state cause measures damage_note actor_note"
 LISTED = outward(IN_LIST, "summary state cause actor_note")
 LETTER = paper_variant(StatementKind.NOTICE, outward(IN_LETTER, f"{IN_EVERY_PAPER} advice contact"))
 FROM_FACTS = [

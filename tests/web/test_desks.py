@@ -12,8 +12,10 @@ OWN_RESPONSES = {
     "IssueMixin": "a button away from the page asks for the approval",
     **dict.fromkeys(("ApproveDispatchView", "DispatchFormView", "IssueLetterView"), "decorated, as the desk itself is"),
     **dict.fromkeys(("EditLetterView", "CompleteStatementView", "IssueStatementView"), "decorated likewise"),
-    **dict.fromkeys(("PublishIncidentView", "WordedStatementView"), "leads first to the wording, as the steps do"),
-    "SettleIncidentView": NO_STEP,
+    **dict.fromkeys(("PublishIncidentView", "DraftStatementView"), "leads first to the account, as the steps do"),
+    "DraftEditor": "the desk answers a preview itself",
+    "ReportEditor": "the desk chooses a paper's form itself",
+    **dict.fromkeys(("SettleIncidentView", "ConfirmAccountView"), NO_STEP),
     **dict.fromkeys(
         ("RepeatRequestView", "IdentifyPersonView", "LookAtRequesterView", "FindRequestsView", "RecordApprovalView"),
         NO_STEP,

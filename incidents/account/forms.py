@@ -29,7 +29,12 @@ _INTERNAL = "所管課の記載（内部用）"
 _PROPOSED = "文案"
 _WITHOUT_TYPED_TEXT = ("title", "summary", "advice", "contact")
 _FILLED_IN = ("title", "contact")
-_NOTES = {"state": "回収した、ページを削除した、漏えいはなかった など", "cause": "不明の間は「調査中」"}
+_NOTES = {
+    "summary": "各欄は、です・ます体で入力します。写した文も、そのまま記載されます。",
+    "state": "回収した、ページを削除した、漏えいはなかった など",
+    "cause": "不明の間は「調査中」",
+    "contact": "「電話」の後に、電話番号を入力します。",
+}
 # The folded parts that a changed fact concerns.
 _CONCERNED = {
     "data_items": (facts.ITEMS, facts.MY_NUMBER),
@@ -90,7 +95,7 @@ class AccountFields(StepForm):
                 self.needed |= {"damage"}
             elif unused.get(name) and not (self._stored[name] or self._proposed[name]):
                 continue
-            if most := AccountVersion._meta.get_field(name).max_length:
+            if most := getattr(AccountVersion, name).field.max_length:
                 self.fields[name] = forms.CharField(label=LABELS[name], required=False, max_length=most)
             else:
                 self.fields[name] = text_box(LABELS[name], 2, required=False, validators=[long_text])

@@ -1,6 +1,9 @@
 """The texts that stand beside the boxes of an account. None is printed unless the office copies it into its box."""
 
-from datetime import date
+from collections.abc import Iterable
+from datetime import date, datetime
+from itertools import accumulate
+from operator import itemgetter
 
 from incidents.account.facts import Source, cause_words, typed_labels
 from incidents.account.versions import PARTS
@@ -18,6 +21,7 @@ from incidents.models import (
     Recovery,
     Statement,
     Telling,
+    TimelineEvent,
 )
 from incidents.models.choices import Harm, PaymentMeans
 from incidents.models.incidents import HARMS
@@ -152,10 +156,25 @@ def _state(incident: Incident) -> str:
 
 
 def _course(source: Source, day: date) -> str:
-    entries = printed_rows.in_order(Entry(row.day, row.time, row.text) for row in source.events)
-    contacts = source.incident.tellings.as_of(day).exclude(audience=Audience.PRESS).exclude(reach=Reach.UNDELIVERED)
-    entries += [Entry(row.told_on, "", _contact_line(row)) for row in contacts]
+    """The lines of the 経緯 keep their order. On the same day, a contact stands before the lines entered after it."""
+    incident = source.incident
+    contacts = incident.tellings.as_of(day).exclude(audience=Audience.PRESS).exclude(reach=Reach.UNDELIVERED)
+    moments = accumulate(_entered_at(TimelineEvent, source.events), max)
+    days = accumulate((row.day for row in source.events), lambda above, own: own or above)
+    lines = zip(
+        moments, (Entry(on, row.time, row.text) for on, row in zip(days, source.events, strict=True)), strict=True
+    )
+    told = zip(
+        _entered_at(Telling, contacts), (Entry(row.told_on, "", _contact_line(row)) for row in contacts), strict=True
+    )
+    entries = [entry for _moment, entry in sorted([*lines, *told], key=itemgetter(0))]
     return printed_rows.written(printed_rows.by_column(printed_rows.in_order(entries)))
+
+
+def _entered_at(model: type[TimelineEvent | Telling], rows: Iterable[TimelineEvent | Telling]) -> list[datetime]:
+    created = model.history.filter(id__in=[row.pk for row in rows], history_type="+")
+    moments = dict(created.values_list("id", "history_date"))
+    return [moments[row.pk] for row in rows]
 
 
 def _contact_line(telling: Telling) -> str:

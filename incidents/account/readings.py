@@ -37,7 +37,7 @@ READINGS: dict[str, Mapping[str, str]] = {
         "所管": "departments",
         "発生元": "actor",
         "内容": "content",
-        "件数・人数": "figures",
+        "件数・人数": "page_figures",
         "原因": "cause",
     },
 }

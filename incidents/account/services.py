@@ -15,6 +15,7 @@ from incidents.account.standing import Standing, stamp_of, standing_of
 from incidents.account.versions import INVESTIGATED, LABELS, PARTS, Account, required_parts
 from incidents.audiences.questions import Question, questions_about
 from incidents.models import AccountVersion, Incident, IncidentStatus, SecondaryDamage, StatementKind
+from incidents.models.choices import Harm
 from incidents.statements.staff_names import NamesStaff, staff_names
 from nerima_core.history.errors import StalePage
 from nerima_core.history.writing import Actor
@@ -58,6 +59,9 @@ def version_from(wording: Wording, source: Source, standing: Standing) -> Accoun
     labels = {**last.count_labels, **wording.count_labels}
     labels = {word: labels[word] for word in typed_labels(source.counts) if labels.get(word)}
     shown = shown_in(source, labels)
+    incident = source.incident
+    if incident.leakage == Harm.NO and {incident.loss, incident.damage} <= {"", Harm.NO}:
+        shown["is_harmless"] = True
     was_investigated = last.shown.get("damage") == INVESTIGATED or source.incident.is_investigated("secondary_damage")
     shown["damage"] = shown["damage"] or wording.damage or (INVESTIGATED if was_investigated else "")
     parts = {name: wording.parts.get(name, getattr(last, name)) for name in PARTS}

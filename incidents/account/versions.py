@@ -12,7 +12,7 @@ PARTS = (
     "title", "summary", "data_items", "state", "cause", "measures", "course", "damage_note", "actor_note", "advice",
     "contact",
 )  # fmt: skip
-LABELS = {name: str(AccountVersion._meta.get_field(name).verbose_name) for name in PARTS}
+LABELS = {name: str(getattr(AccountVersion, name).field.verbose_name) for name in PARTS}
 INVESTIGATED = "open"  # 二次被害 that the office has called 調査中
 HARMED = (SecondaryDamage.HAPPENED, SecondaryDamage.FEARED)
 _ALWAYS_REQUIRED = ("summary", "cause")
@@ -34,7 +34,7 @@ DAMAGE_SENTENCES: dict[str, str] = {
 class Account:
     """The parts as the office typed them, and the facts that outsiders read, as they were at the confirmation.
 
-    It has neither the harm nor the recovery: only `state` tells of those. Without arguments it is the empty account.
+    Only `state` tells of the harm and the recovery. Without arguments it is the empty account.
     """
 
     number: int = 0
@@ -68,6 +68,7 @@ class Account:
     figure_rows: Sequence[str] = ()  # without their total, as early yearly tables print them
     quantities: Sequence[Mapping[str, Any]] = ()  # as the annual report's data give them
     is_one_person: bool = False
+    is_harmless: bool = False
 
     @classmethod
     def of(cls, version: AccountVersion) -> "Account":
@@ -92,6 +93,11 @@ class Account:
     def content(self) -> str:
         """内容 of the public page and of the yearly table."""
         return "\n".join(filter(None, [self.summary, self.state]))
+
+    @property
+    def page_figures(self) -> str:
+        """The page heads them 影響範囲, which would be untrue where nothing came of the incident."""
+        return ("対象となった" if self.is_harmless and self.figures else "") + "、".join(self.figures)
 
     def empty_parts(self, *kinds: str) -> list[str]:
         """Return the names of the parts that papers of these kinds need and that are empty."""

@@ -15,9 +15,11 @@ from nerima_core.common import fiscal_year
 from nerima_core.common.leaks import Head
 from nerima_core.common.municipality import KINDS
 from nerima_core.common.repeated_reads import read_once
+from nerima_core.organization.models import Department
 
 PUBLISHING = (Publication.AT_ONCE, Publication.BATCH)
 HELD = "held"  # a choice of the form only: it is stored as withheld, with a day
+UPDATED = "publish_incident"  # the trail's action for news on a public page that corrects nothing
 _HANDLED = (IncidentStatus.OPEN, IncidentStatus.CLOSED)
 _PERIODS_SHOWN = 6
 # A name right before the kind of school: what stands before it in 「区立中学校」 is no name.
@@ -28,6 +30,10 @@ _NO_NAMES = frozenset(
 )
 # 氏名 and 皆様 name nobody. Who stands before 「ほか3名」 is one of them.
 _PERSON = re.compile(r"[一-龠々]{1,6}(?:氏(?!名)|さん|くん|ちゃん)|[一-龠々]{2,8}(?=ほか(?:延べ)?約?[0-9０-９,]+名)")
+_TITLED = re.compile("([一-龠々]{2,8}?)[ 　]?(?:主事|主任|主査|係長|課長|部長|教諭|保育士|保健師)")
+_NO_SURNAME = re.compile(
+    "(?:担当|担任|所管|当該|養護|指導|主幹|学年|教務|常勤|臨時|任用|[課係部校園所室各副区市町村])$"
+)
 _NO_PERSONS = frozenset({"皆さん", "親御さん", "お子さん", "子さん"})
 
 
@@ -123,7 +129,10 @@ def names_in(text: str) -> list[str]:
     """What looks like the name of a school or a person in a text that everybody will read; a hint, no proof."""
     schools = [match[0] for match in _SCHOOL.finditer(text) if match[1] not in _NO_NAMES]
     persons = [match[0] for match in _PERSON.finditer(text) if match[0] not in _NO_PERSONS]
-    return list(dict.fromkeys([*schools, *persons]))
+    titled = [match[0] for match in _TITLED.finditer(text) if not _NO_SURNAME.search(match[1])]
+    offices = Department.objects.values_list("name", flat=True) if titled else ()
+    titled = [word for word in titled if not any(word.endswith(f"{office}長") for office in offices)]
+    return list(dict.fromkeys([*schools, *persons, *titled]))
 
 
 def published(rows: QuerySet, day: date) -> QuerySet:

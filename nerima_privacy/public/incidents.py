@@ -56,7 +56,7 @@ def texts(account: Account) -> dict[str, str]:
         "department": "、".join(account.departments),
         "actor": account.actor,
         "content": account.content,
-        "figures": "、".join(account.figures),
+        "figures": account.page_figures,
         "cause": account.cause,
     }
 

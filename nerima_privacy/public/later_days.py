@@ -7,6 +7,7 @@ from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
 from incidents.models import Incident, Statement, StatementKind, StatementSection
 from incidents.publication.postings import posted_releases
+from incidents.publication.publishing import UPDATED
 
 _CORRECTION = "訂正"
 
@@ -15,8 +16,10 @@ def of(incidents: QuerySet[Incident]) -> list[tuple[date, int, str]]:
     """Return each day with its incident's key and what happened, the newest first."""
     # An incident holds only its last day. The trail is asked for nothing but the earlier ones.
     versions = Incident.history.filter(id__in=incidents.exclude(corrected_on=None).values("pk"))
-    corrected = versions.exclude(corrected_on=None).order_by().values_list("corrected_on", "id").distinct()
-    days = {(day, key, _CORRECTION) for day, key in corrected}
+    written = set(versions.exclude(corrected_on=None).order_by().values_list("corrected_on", "id", "action").distinct())
+    updated = {(day, key) for day, key, action in written if action == UPDATED}
+    updated -= {(day, key) for day, key, action in written if action == "decide_publication"}
+    days = {(day, key, "更新" if (day, key) in updated else _CORRECTION) for day, key, _action in written}
     days.update(_of_releases(incidents))
     return sorted((row for row in days if row[0]), reverse=True)
 

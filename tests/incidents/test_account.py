@@ -6,6 +6,8 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from incidents.account.facts import source_of
+from incidents.account.offers import offers_for
 from incidents.account.standing import AccountNotReady, standing_of
 from incidents.audiences.updates import updates_of
 from incidents.cases.services.measures import edit_measure, edit_measures
@@ -26,8 +28,9 @@ from tests.ending import end_transaction
 from tests.incidents.desk_user import DeskUser, officer_with_policy
 from tests.incidents.factories import CONTACT, answered, confirmed, edited, known, sent
 from tests.incidents.test_plain_incident import PLAIN, plain, settled
+from tests.incidents.test_statements import event
 from tests.incidents.test_steps import CLEAR
-from tests.organization.factories import person
+from tests.organization.factories import DepartmentFactory, person
 from tests.visiting import words_of
 from tests.writes import nothing_written
 
@@ -294,3 +297,32 @@ def test_a_my_number_that_is_ruled_out_is_pointed_out(office):
     incident.refresh_from_db()
     at_account(office, edited(incident, "2名分", has_my_number=False)).click(PRESS, status=422)
     assert "個人番号は対象に含まれないが" in office.text
+
+
+def test_a_strangers_name_before_a_title_and_an_internal_remark_are_asked_about(office):
+    incident = accepted(department=DepartmentFactory(name="収納課"))
+    cause = "見本太郎主事が誤りました（内部メモ）。収納課長と担当係長が確認しました。"
+    at_account(office, incident).click(PRESS, status=422, **WORDS | {"cause": cause})
+    assert office.page.root.xpath("//*[@name='checked']/@value") == ["見本太郎主事", "内部メモ"]
+
+
+def test_the_offered_lines_of_one_day_stand_as_they_were_entered():
+    incident = accepted()
+    event(incident, str(TODAY), "紛失")
+    called(incident, 2)
+    event(incident, str(TODAY), "発見")
+    lines = offers_for(source_of(incident), TODAY)["course"].splitlines()
+    assert [line.partition("｜")[2][:2] for line in lines] == ["紛失", "対象", "発見"]
+
+
+def test_good_news_is_an_update_of_the_page_and_a_changed_figure_a_correction(client):
+    incident = accepted(leakage="feared")
+    confirmed(incident, **WORDS)
+    confirmed(edited(published(incident), "2名分", leakage="no"), **WORDS)
+    url = reverse("public_entry", args=["incidents", incident.token])
+    assert "対象となった2名分" in public_page(corrected(incident))
+    assert client.get(url).context["page"].events[0].what == "更新"
+    incident.refresh_from_db()
+    confirmed(edited(incident, "3名分"), **WORDS)
+    corrected(incident)
+    assert [row.what for row in client.get(url).context["page"].events] == ["訂正", "公表"]

@@ -17,7 +17,7 @@ from nerima_core.common.fields import typed_date
 from nerima_core.common.tables.reading import read_table
 from nerima_core.history.writing import SYSTEM
 from nerima_privacy.reports import incident_table
-from tests.incidents.factories import reported
+from tests.incidents.factories import confirmed, known, reported
 from tests.wards import standing_ward
 
 pytestmark = [pytest.mark.django_db, pytest.mark.postgresql_sweep, pytest.mark.quick]
@@ -165,7 +165,7 @@ def test_of_a_case_that_is_not_published_the_report_says_its_number_and_kind_alo
 
 
 def test_a_figure_says_how_sure_it_is():
-    reported(figures="約100名分\n延べ3件以上\n発信履歴28件", occurred_on="R6.5.1")
+    confirmed(known(figures="約100名分\n延べ3件以上\n発信履歴28件"))
     (row,) = report(2024)["incidents"]
     assert row["quantities"] == [
         {"value": 100, "unit": "名分", "certainty": "約"},

@@ -388,7 +388,7 @@ TYPED = {
     "時.*(から|開始)|開始.*時": "9", "時.*(まで|終了)|終了.*時": "17",
     "日.*(から|初|開始)|初.*日": 7, "日.*(まで|最|終了)|最.*日": 30, "日": 0, "期限": 30,
 }  # fmt: skip
-VISITS = 4
+VISITS = 6  # a stored release may follow a letter through its approval
 PAGES = 20  # each question that is served unanswered is refused once
 
 

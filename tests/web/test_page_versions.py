@@ -55,6 +55,7 @@ EXCEPTIONS = {
     "its form carries the digest of the one file that was shown": "approve_copy confirm_findings",
     "its form carries the digest of the documents that were listed": "confirm_disposal",
     "its form carries the fact that was shown": "dismiss_misfit review_knowing_day review_new_facts",
+    "its form carries the digest of the facts and the version that were shown": "confirm_account confirm_accounts",
     "its form carries the lock of the incident whose facts were compared": "waive_update",
     "its URL names one stored file, whose content never changes": "clear_file",
     "it reads an uploaded file, which never changes": "check_import confirm_import confirm_minutes_import",

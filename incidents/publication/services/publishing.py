@@ -2,6 +2,7 @@
 
 from collections.abc import Collection
 from contextlib import suppress
+from dataclasses import replace
 from datetime import date
 
 from django.core.exceptions import ValidationError
@@ -14,9 +15,10 @@ from incidents.account.standing import require_account, standing_of
 from incidents.account.versions import Account
 from incidents.audiences.messages import logs_of
 from incidents.audiences.updates import is_still_true
-from incidents.models import Audience, Incident, Publication, Statement, StatementKind
+from incidents.models import AccountVersion, Audience, Incident, Publication, Statement, StatementKind
 from incidents.publication.postings import PAGE_CORRECTED
 from incidents.publication.publishing import (
+    UPDATED,
     Period,
     is_published,
     overtaken,
@@ -126,6 +128,7 @@ def decide_publication(
     """
     incident = locked(incident, actor, "decide_publication")
     incident.check_lock(lock)
+    action = "decide_publication"
     if not is_published(incident):
         _check_way(incident, publication, publication_ground, on)
     elif publication != incident.publication:
@@ -133,25 +136,39 @@ def decide_publication(
     elif not reason.strip():
         raise ReasonRequired("公表した内容の訂正")
     else:
-        _correct(incident, published_on, on, actor)
+        action = _correct(incident, published_on, on, actor)
     incident.publication, incident.publication_ground = publication, publication_ground
     incident.held_until = held_until if publication == Publication.WITHHELD else None
     if incident.held_until:
         if incident.held_until <= on:
             raise ValidationError({"held_until": "保留を見直す日は、明日以降の日にしてください。"})
         incident.hold_reason = publication_ground
-    return incident.store_as(actor, action="decide_publication", reason=reason)
+    return incident.store_as(actor, action=action, reason=reason)
 
 
-def _correct(incident: Incident, published_on: date | None, on: date, actor: Actor) -> None:
+def _correct(incident: Incident, published_on: date | None, on: date, actor: Actor) -> str:
+    """Return the action, by which the public page tells a 訂正 from an update that makes nothing false."""
     version = require_account(incident)
     former_day = incident.published_on
     if published_on is not None:
         _set_day(incident, published_on, on)
-    if page_changes(incident) or former_day != incident.published_on:
-        incident.corrected_on = on
-        take_down_outdated(outdated_papers(incident), reason=PAGE_CORRECTED, actor=actor)
-        put_on_page(version, actor=actor, action="decide_publication")
+    if not page_changes(incident) and former_day == incident.published_on:
+        return "decide_publication"
+    page = standing_of(incident).page
+    is_update = page is not None and former_day == incident.published_on and _is_update(page, version)
+    action = UPDATED if is_update else "decide_publication"
+    incident.corrected_on = on
+    take_down_outdated(outdated_papers(incident), reason=PAGE_CORRECTED, actor=actor)
+    put_on_page(version, actor=actor, action=action)
+    return action
+
+
+def _is_update(page: AccountVersion, version: AccountVersion) -> bool:
+    """Only 現在の状況 has moved on, or a cause that was being investigated is known."""
+    then = Account.of(page)
+    cause = then.cause if "調査中" in then.cause else version.cause
+    now = replace(Account.of(version), state=then.state, cause=cause, is_harmless=then.is_harmless)
+    return not differences(then, now, PUBLIC)
 
 
 def page_changes(incident: Incident) -> list[ChangedFact]:

@@ -122,7 +122,7 @@ class Page:
         return max((event.day for event in self.events if event.what in CHANGES), default=None)
 
 
-CHANGES = ("修正", "変更", "訂正")
+CHANGES = ("修正", "変更", "訂正", "更新")
 
 
 def changed_items(fields: tuple[PublicField, ...], before: Mapping[str, str], after: Mapping[str, str]) -> tuple:

@@ -106,12 +106,12 @@ def report_changes(last: Coverage, now: Coverage, law: Law) -> str:
     """`report_gap`, and what the last report told and is no longer so."""
     if last.is_cancelled or now.is_cancelled:
         return "" if last.is_cancelled == now.is_cancelled else "事故の取消し" if now.is_cancelled else "事故の復元"
-    gone = [BY_CODE[code] for code in last.heads if code not in now.heads]
+    gone = [BY_CODE[code].article for code in last.heads if code not in now.heads and BY_CODE[code].law == law]
     counts = "→".join(in_words(one.counts) or "不明" for one in (last, now))
     changes = [
         f"件数・人数の変更（{counts}）" if last.counts != now.counts and not growth(last.counts, now.counts) else ""
     ]
-    changes += [_removed_words(last, now), *(f"{head.article}の非該当" for head in gone if head.law == law)]
+    changes += [_removed_words(last, now), f"該当しなくなった号（{'、'.join(gone)}）" if gone else ""]
     return "、".join(filter(None, [report_gap(last, now, law), *changes]))
 
 

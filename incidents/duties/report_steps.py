@@ -5,6 +5,7 @@ from dataclasses import replace
 
 from incidents.cases.step_parts import PAPERS, StepParts
 from incidents.duties.clocks import Deadline
+from incidents.duties.steps import wait_for_facts
 from incidents.models import LEAK_REPORTS, StatementKind
 from nerima_core.common.leaks import Law
 from nerima_core.common.wareki import month_day
@@ -32,7 +33,11 @@ class ReportSteps(StepParts):
         # The report under the guideline stands in for both only once no head may apply.
         if not (owed or sent or is_followed_up) and (due or not self.duties.guideline_report):
             step = self._undecided(title, due)
-            if kind == StatementKind.PROMPT and "draft_statement" in self.may:
+            if kind == StatementKind.FINAL and due and self.incident.is_wrongful is not False:
+                step = replace(step, note=f"{step.note}不正の目的の号に該当すると判定した後は、期限が60日になります。")
+            # While its days may be running, the judgement comes first, unless that has to wait for facts.
+            is_free = not due or wait_for_facts(self.duties)
+            if kind == StatementKind.PROMPT and is_free and "draft_statement" in self.may:
                 url = f"{self._url('draft_statement')}?kind={kind}&law={self.duties.scope.laws[0]}&is_voluntary=1"
                 step = replace(step, links=[Link("任意で報告", url)])
             yield step
@@ -70,8 +75,9 @@ class ReportSteps(StepParts):
     def _follow_ups(self) -> Iterator[Step]:
         for follow_up in self.duties.follow_ups:
             title = _REPORT.format(f"{follow_up.label}（{follow_up.law.label}）")
-            step = self._to_send(title, f"{follow_up.words}について、報告していません。", follow_up.kind, follow_up.law)
-            if follow_up.label == PAPERS[StatementKind.FINAL]:
+            note = f"まだ報告していないこと：{follow_up.words}。{follow_up.why_undated}"
+            step = self._to_send(title, note, follow_up.kind, follow_up.law)
+            if follow_up.why_undated:
                 yield from self._with_interim_report(step, follow_up.law, f"（{follow_up.law.label}）")
             else:
                 yield replace(step, links=[*step.links, *self._waiver_links]) if follow_up.can_be_waived else step

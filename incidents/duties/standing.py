@@ -107,6 +107,11 @@ class FollowUp:
     label: str
     can_be_waived: bool = False
 
+    @property
+    def why_undated(self) -> str:
+        """Return why a 確報 is owed although no head applies and no deadline runs; "" for any other."""
+        return "報告義務の期限はありませんが、速報の結果を確報で伝えます。" if self.label == "確報" else ""
+
 
 @dataclass(frozen=True)
 class GuidelineReport:

@@ -125,8 +125,9 @@ class ReportsOwed(TaskSource):
             yield Owed(case, duties, self._by_paper(task, case, LEAK_REPORTS, Law.MY_NUMBER))
         for follow_up in duties.follow_ups:
             words = report_task(follow_up.label, follow_up.law, duties)
-            details = [f"{COMMISSION}への{follow_up.label}（{follow_up.words}）"]
+            details = [f"{COMMISSION}への{follow_up.label}（{follow_up.words}）{follow_up.why_undated}"]
             task = self._task(case, f"{follow_up.law} further", details, since=_changed_on(case), **words)
+            task = replace(task, is_undated=bool(follow_up.why_undated))
             yield Owed(case, duties, self._by_paper(task, case, [follow_up.kind], follow_up.law))
         if duties.notice.is_open:
             left = duties.notice.groups.gap

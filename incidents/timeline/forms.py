@@ -4,7 +4,7 @@ from typing import Any
 
 from django import forms
 
-from incidents.cases.forms.facts import day_box
+from incidents.cases.forms.facts import IS_REPORTED, day_box
 from incidents.cases.stamps import stamp
 from incidents.models import Incident, TimelineEvent
 from incidents.timeline.chronicle import last_day
@@ -22,7 +22,8 @@ class EnterLinesForm(CaseForm):
         5,
         validators=[long_text],
         help_text="1行に「日付 時刻 内容」。例：R3.11.30 午後4時40分 保護者から連絡。"
-        "日付のない行は上の行と同じ日、年のない日付は事故に最も近い日になります。氏名は使わず、「保育士Ａ」のように入力します。",
+        "日付のない行は上の行と同じ日、年のない日付は事故に最も近い日になります。"
+        f"{IS_REPORTED}職員は「保育士Ａ」のように入力します。",
     )
     told: Told
 
@@ -51,7 +52,7 @@ class EditEventForm(CaseForm):
         max_length=LONGEST_TIME,
         help_text="例：午後4時40分～午後6時、午後7時30分頃から翌日",
     )
-    text = text_box("内容", 4, help_text="氏名は使わず、「保育士Ａ」のように入力します。")
+    text = text_box("内容", 4, help_text=f"{IS_REPORTED}職員は「保育士Ａ」のように入力します。")
     is_key = forms.BooleanField(label="重要", required=False)
     lock = forms.IntegerField(widget=forms.HiddenInput)
 

@@ -192,3 +192,31 @@ def test_the_home_calls_only_the_final_reports_day_a_legal_deadline(officer):
     rows = in_view(DeskUser(officer).client, incident)
     assert ("目安" in rows["速報を提出する"], "期限" in rows["速報を提出する"]) == (True, False)
     assert "法定の期限" in rows["確報を提出する"]
+
+
+def test_the_departments_forms_say_that_their_texts_go_to_the_commission(officer):
+    incident = leak()
+    clerk = DeskUser(person(Role.CLERK, incident.department))
+    for url, names in (
+        (reverse("report_incident"), ("summary", "cause", "actor_note", "recovery_note", "secondary_damage_note")),
+        (reverse("edit_timeline", args=[incident.pk]), ("lines",)),
+    ):
+        form = clerk.client.get(url).context["form"]
+        assert [name for name in names if "への報告にも記載します" not in str(form[name].help_text)] == []
+
+
+def test_before_the_judgement_no_report_is_voluntary_and_the_shorter_period_is_explained(officer):
+    incident = known(str(FOUND), figures="150名分", **CLEAR | {"is_wrongful": True})
+    text = DeskUser(officer).visit(incident).text
+    assert ("任意で報告" in text, "期限が60日になります" in text) == (False, True)
+
+
+def test_a_final_report_that_no_head_asks_for_says_why_it_is_owed_and_is_not_due_today(officer):
+    incident = leak(leakage="feared")
+    sent(incident, PROMPT, TODAY, "act")
+    incident = answered(edited(incident, "150名分", leakage="no", loss="no", damage="no"), TODAY)
+    desk = DeskUser(officer).visit(incident)
+    row = in_view(desk.client, incident)["確報を提出する"]
+    assert row.startswith("速やかに")
+    for text in (row, desk.text):
+        assert all(words in text for words in ("該当しなくなった号（規則第43条第4号）", "速報の結果を確報で伝えます"))

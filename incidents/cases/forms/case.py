@@ -39,14 +39,14 @@ _SHORT_HINTS = {
     "occurred_on": "年月のみ、期間、「不明」も可",
     "noticed_on": localize_lazy("区または委託先などが最初に知った日"),
     "department_knew_on": "連絡を受けた日。報告期限の1日目です。",
-    "summary": "日時、場所、対象、漏えい先。氏名は入力しません。",
+    "summary": "国への報告にも記載します。氏名や内部のメモは入力しません。",
     "persons": "",
     "persons_certainty": "",
     "data_items": "",
     "has_my_number": "個人番号（マイナンバー）",
     "risks_property": "カード番号の不正利用など",
     "is_wrongful": "盗難、不正アクセス、不正な持出し",
-    "cause": "氏名は入力しません。",
+    "cause": "国への報告にも記載します。氏名や内部のメモは入力しません。",
     **dict.fromkeys(HARMS, ""),
 }
 _HARM_NOTES = {"leakage": "外部に出た", "loss": "失われた", "damage": "使えなくなった"}

@@ -33,6 +33,7 @@ from nerima_core.common.wareki import PartialDate, Precision, era_of
 from nerima_core.organization.module_fields import hide_links
 from nerima_core.web.forms import ECHO, text_box
 
+IS_REPORTED = "個人情報保護委員会への報告にも記載します。氏名や内部のメモは入力しないでください。"
 NOT_KNOWN = ("", "（未確認）")
 STATE = (*HARMS, "recovery", "recovery_note", "secondary_damage", "secondary_damage_note")  # what became of the data
 UNKNOWN = "unknown"  # of a radio button, which would open chosen if its value were empty
@@ -129,7 +130,7 @@ class IncidentForm(CountForm):
         "内容",
         5,
         validators=[long_text],
-        help_text="日時、場所、対象、漏えい先を入力します。氏名は入力しないでください。",
+        help_text=f"日時、場所、対象、漏えい先を入力します。{IS_REPORTED}",
     )
     channel = choice("発生経路", Channel)
     leakage = choice(
@@ -141,22 +142,20 @@ class IncidentForm(CountForm):
     damage = choice("毀損", Harm, help_text="改ざん、暗号化などで、利用できなくなった")
     recipient = choice("漏えい先", Recipient)
     recovery = choice("回収の状況", Recovery)
-    recovery_note = text_box(
-        "回収・削除の経過", 2, required=False, help_text="例：ページを削除した。氏名は入力しないでください。"
-    )
+    recovery_note = text_box("回収・削除の経過", 2, required=False, help_text=f"例：ページを削除した。{IS_REPORTED}")
     secondary_damage = choice("二次被害", SecondaryDamage)
-    secondary_damage_note = text_box("二次被害の内容", 2, required=False)
+    secondary_damage_note = text_box("二次被害の内容", 2, required=False, help_text=IS_REPORTED)
     data_items = text_box("個人情報の項目", 2, required=False, help_text="例：氏名、住所")
     payment_means = choice("悪用のおそれがある支払手段", PaymentMeans)
     identifiability = choice("本人の識別", Identifiability, help_text="漏れた情報から、誰のものかが分かるか")
     cause_code = forms.ModelChoiceField(
         label="原因の分類", queryset=CauseCode.objects.none(), required=False, empty_label=NOT_KNOWN[1]
     )
-    cause = text_box("原因", 3, required=False, help_text="氏名は入力しないでください。")
+    cause = text_box("原因", 3, required=False, help_text=IS_REPORTED)
     cause_certainty = choice("原因の確度", CauseCertainty, help_text="原因がどこまで確かか")
     actor = forms.ChoiceField(label="発生元", choices=[("", "選択してください"), *ActorKind.choices])
     actor_note = forms.CharField(
-        label="発生元の補足", required=False, max_length=80, help_text=localize_lazy("例：区内病院")
+        label="発生元の補足", required=False, max_length=80, help_text=localize_lazy(f"例：区内病院。{IS_REPORTED}")
     )
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:

@@ -1,14 +1,13 @@
 """What an outward paper would say today, and where a stored one says otherwise."""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import astuple
 from datetime import date
 
 from django.utils import timezone
 
 from incidents.account.facts import facts_of
 from incidents.account.standing import AccountNotReady, require_account, standing_of
-from incidents.account.versions import Account
+from incidents.account.versions import PARTS, Account
 from incidents.audiences import sequels
 from incidents.models import AccountVersion, Incident, Statement, StatementKind, StatementSection
 from incidents.outward import composition
@@ -200,6 +199,6 @@ def layout_use(draft: Statement) -> LayoutUse | None:
         return "\n".join([title, *(section.text for section in sections)])
 
     def entered() -> object:
-        return [astuple(subject.account) for subject in subjects_of(draft)]
+        return [getattr(subject.account, name) for subject in subjects_of(draft) for name in PARTS]
 
     return LayoutUse(layout_of(draft).as_mapping(), draft.paper_day, entered, render)

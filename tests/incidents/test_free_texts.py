@@ -95,17 +95,17 @@ def course(words, persons, is_reportable):
         confirmed(Incident.objects.get(), **{"summary": words.public_summary, "contact": words.contact} | parts)
 
     texts = {name: getattr(words, name) for name in ("title", "summary", "cause")}
-    given = {"data_items": words.items, "recovery": "none", "has_private_note": True}
+    given = {"data_items": words.items, "recovery": "none", "leakage": "yes", "has_private_note": True}
     incident = known(str(TODAY), figures=figures, **texts, **given, **CLEAR)
     yield "accepted"
     incident = answered(incident, TODAY, rule43_4="yes" if is_reportable else "no")
     edit_timeline(incident, lines=[Line(PartialDate.of(TODAY), "", words.event)], actor=SYSTEM)
     edit_measures(incident, values={"text": words.measure}, **BY)
+    confirm()
     call = {"told_on": PartialDate.of(TODAY), "means": "phone", "name": words.told_name, "note": words.note}
     edit_tellings(incident, values={"audience": "state", **call}, **BY)
     edit_tellings(incident, values={"audience": "persons", "persons": 1, "reach": "owed", **call}, **BY)
     yield "judged"
-    confirm()
     if is_reportable:
         for kind, law in ((StatementKind.NOTICE, ""), (StatementKind.FINAL, "act")):
             issued(complete(drafted(Incident.objects.get(), kind, law, TODAY)), TODAY)

@@ -19,7 +19,7 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from tests.home.test_incident_waiting import groups
-from tests.incidents.factories import IncidentKindFactory, answered, edited, known, sent
+from tests.incidents.factories import IncidentKindFactory, answered, confirmed, edited, known, sent
 from tests.incidents.pages import boxes, signed_in
 from tests.incidents.test_statements import KNOWN, TODAY, complete, drafted, issued, page, texts
 from tests.incidents.test_statements import edited as reworded
@@ -67,12 +67,15 @@ def duties(incident):
     [(KNOWN, "300名分", "8,000名分", "7,700名分"), (date(2025, 12, 26), "3,000名分", "48,213名分", "45,213名分")],
 )
 def test_a_count_that_grows_is_notified_and_reported_again_before_closing(office, day, before, after, left):
-    incident = with_all_papers(leak(before, day), day)
+    incident = leak(before, day)
+    confirmed(incident, on=day)
+    with_all_papers(incident, day)
     assert duties(incident).open_points == []
     incident = changed(incident, after)
     with refused(StillOpen, match=f"続報.*増加した{left}.*本人への通知.*残りの{left}"):
         close_incident(incident, on=TODAY, actor=SYSTEM)
     assert not any(one.is_late for one in duties(incident).deadlines)
+    confirmed(incident)
     asked = step(office, incident)
     assert asked.button.label == "通知文を作成"
     untold = f"未通知{left.removesuffix('名分')}人"

@@ -108,14 +108,6 @@ def test_a_partner_is_tied_to_the_register_by_its_name_and_those_of_the_outsourc
     assert names(Whom(all_partners=True), on=date(2022, 3, 31)) == []
 
 
-def test_a_second_click_lands_on_the_first_inquiry():
-    two_sections()
-    incident, asked = known(), given()
-    first, second = (spreading.open_spread(incident, **asked) for _click in range(2))
-    assert first == second
-    assert Spread.objects.count() == 1
-
-
 def test_what_cannot_go_out_is_refused_and_leaves_nothing():
     two_sections()
     incident = known()

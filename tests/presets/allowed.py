@@ -140,6 +140,7 @@ PRESETS = {
         "answer_self_check": "reply_#",
         "arrange_agenda": "place-#",
         "assign_turn": "year",
+        "confirm_account": "damage",
         "correct_personal_file": "has_manual_twin has_sensitive kind",
         "correct_record": "criterion grounds kinds providing_department",
         "correct_supervision": "check_# kind",

@@ -224,7 +224,8 @@ def test_pages_and_files_agree_and_ask_the_same_for_many_as_for_few(departments)
     mine, other = departments
     office, kind = Visitor(person(Role.OFFICE)), IncidentKindFactory(name="誤送信")
     words = "電子証明書、医療費通知、ボランティア"
-    incident = case("一つめ", mine, cause_code=cause(), kind=kind, summary=words)
+    # `add` gives every case of a table an account, and a desk takes more queries with one.
+    incident = case("一つめ", mine, cause_code=cause(), kind=kind, summary=words, has_private_note=True)
     case("二つめ", other, cause_code=cause(), kind=kind, summary=words)
     page = reverse("similar_incident_list", args=[incident.pk])
     urls = [page, f"{page}?months=12", f"{page}?export=csv-utf8", incident.get_absolute_url()]

@@ -91,8 +91,10 @@ class AccountFields(StepForm):
             if name == "damage_note" and StatementKind.NOTICE in self.purposes and not incident.secondary_damage:
                 choices = [*SecondaryDamage.choices, (INVESTIGATED, "調査中")]
                 self.fields["damage"] = _choice("二次被害", choices)
-                self.initial["damage"] = self.standing.last and self.standing.last.shown.get("damage")
-                self.needed |= {"damage"}
+                if self.standing.last and self.standing.last.shown.get("damage") == INVESTIGATED:
+                    self.optional_notes = self.optional_notes | {"damage": "現在は調査中。判明した場合に選択"}
+                else:
+                    self.needed |= {"damage"}
             elif unused.get(name) and not (self._stored[name] or self._proposed[name]):
                 continue
             if most := getattr(AccountVersion, name).field.max_length:

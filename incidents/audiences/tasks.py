@@ -69,7 +69,9 @@ class UpdatesOwed(TaskSource):
             else:
                 others.append(update)
         if reviews := [update for update in others if update.audience == REVIEW]:  # the others wait for it
-            yield Untold(case, reviews, {"verb": "対外説明を見直す", "button": "見直し", "step_url": account_url(case)})
+            words = {"verb": "対外説明を見直す", "button": "見直し", "step_url": account_url(case)}
+            # It decides whether a notice that the law required is owed again, so no other task may hide it.
+            yield Untold(case, reviews, words | ({"duty": reviews[0].title} if duties.notice.articles else {}))
         elif [update.key for update in others] == [PUBLIC]:
             url = reverse("decide_publication", args=[case.pk])
             yield Untold(case, others, {"verb": "事故の公表内容を訂正する", "button": "訂正", "step_url": url})

@@ -315,7 +315,7 @@ def test_the_offered_lines_of_one_day_stand_as_they_were_entered():
     assert [line.partition("｜")[2][:2] for line in lines] == ["紛失", "対象", "発見"]
 
 
-def test_good_news_is_an_update_of_the_page_and_a_changed_figure_a_correction(client):
+def test_good_news_is_an_update_of_the_page_and_a_changed_figure_a_correction(office, client):
     incident = accepted(leakage="feared")
     confirmed(incident, **WORDS)
     confirmed(edited(published(incident), "2名分", leakage="no"), **WORDS)

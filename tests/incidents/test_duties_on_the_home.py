@@ -11,7 +11,7 @@ from incidents.models import Incident, Measure, StatementKind
 from nerima_core.history.writing import SYSTEM
 from nerima_privacy.home.inbox import inbox_of
 from tests.dispatches import desk as approval
-from tests.incidents.factories import answered, known, sent
+from tests.incidents.factories import answered, confirmed, known, sent
 from tests.incidents.test_audiences import FACTS, FINAL, LETTER, change, record_call, told_to_all
 from tests.incidents.test_desk import TODAY, _people, leak
 from tests.incidents.test_statements import complete, drafted
@@ -94,7 +94,9 @@ def test_a_further_report_on_the_cause_is_not_hidden_by_a_late_measure(people, i
         close_incident(incident, on=TODAY, actor=SYSTEM)
     rows = in_view(office, incident)
     assert "個人情報保護委員会への続報" in rows["続報を提出する"]
-    assert "変わった内容を本人に通知する" in rows
+    assert "対外説明を見直す" in rows
+    confirmed(incident)
+    assert "変わった内容を本人に通知する" in in_view(office, incident)
     assert list(in_view(head, incident)) == ["続報の状況を確認する", "本人への再通知の状況を確認する"]
 
 

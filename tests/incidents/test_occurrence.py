@@ -5,13 +5,15 @@ from django.urls import reverse
 
 from incidents import occurrence
 from incidents.account.months import table_month
+from incidents.cases.services.reporting import accept_incident
 from incidents.cases.step_parts import tab_url
 from incidents.models import Incident, YearlyTable
 from incidents.publication import yearly
 from incidents.publication.counts import by_years
+from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_privacy.reports import incident_table
-from tests.incidents.factories import IncidentKindFactory, edited, reported
+from tests.incidents.factories import IncidentKindFactory, confirmed, edited, reported
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory
 
@@ -56,6 +58,8 @@ def test_a_department_reports_an_incident_of_unknown_date_and_number():
     case = Incident.objects.get()
     page = clerk.get(tab_url(case, "facts")).content.decode()
     assert all(words in page for words in ("令和3年度の一覧", "人数不明", "外部提供先"))
+    case = accept_incident(case, actor=SYSTEM)
+    confirmed(case)
     (row,) = map(incident_table.data_of, incident_table.texts(YearlyTable(fiscal_year=2021)))
     assert (row["month"], row["actor"]) == ("", "外部提供先")
     assert row["quantities"][0] == {"value": None, "unit": "名分", "certainty": "不明"}

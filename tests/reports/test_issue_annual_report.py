@@ -29,7 +29,7 @@ from registry.activities.coming import Plan
 from registry.activities.plans.services import accept_plan_change, submit_plan_change
 from registry.activities.services import abolish_activity
 from tests.disclosures.factories import received
-from tests.incidents.factories import edited, reported
+from tests.incidents.factories import confirmed, edited, reported
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, person
 from tests.printing.papers import text_of
@@ -173,7 +173,9 @@ class TestAfterTheIssue:
                 "registered": lambda day: registered_activity(on=day),
                 "abolished": lambda day: abolish_activity(activity, on=day, reason="事業の終了のため", actor=SYSTEM),
                 "reported": lambda day: reported(occurred_on=f"{day:%Y/%m/%d}"),
-                "corrected": lambda day: edited(case, "2名分", occurred_on=typed_date(f"{day:%Y/%m/%d}")),
+                "corrected": lambda day: confirmed(
+                    edited(case, "2名分", occurred_on=typed_date(f"{day:%Y/%m/%d}")), state=""
+                ),
                 "received": received,
             }
             for what, day in days.items():

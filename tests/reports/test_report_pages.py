@@ -137,6 +137,7 @@ def test_what_the_commission_asks_stands_on_the_first_page_until_it_is_answered(
     new = reverse("record_matter")
     typed = boxes(office, new) | {"kind": "materials", "subject": "資料の提出の求め", "received_on": str(today)}
     typed["due_on"] = str(today + timedelta(days=10))
+    typed |= office.tokens_for(new)
     assert office.post(new, typed).status_code == 303
     assert office.post(new, typed).status_code == 303  # the second click lands on the first's page
     row = CommissionMatter.objects.get()

@@ -91,8 +91,10 @@ def _lacking(draft: Statement) -> list[Obstacle]:
 
 def _to_the_account(request: HttpRequest, incidents: list[Incident], kind: str) -> HttpResponse | None:
     """Lead to the first account from which no paper of this kind can be made yet."""
+    if kind not in OUTWARD_KINDS:
+        return None
     try:
-        for incident in incidents if kind in OUTWARD_KINDS else ():
+        for incident in incidents:
             drafts.version_for(incident, kind)
     except AccountNotReady as refusal:
         messages.warning(request, f"{refusal}書類は、その後に作成します。")
@@ -231,7 +233,7 @@ def copy_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
 
 
 class ReportEditor(DraftEditor):
-    """The same route opens any other paper in that paper's one form."""
+    """Edits a report. Its route opens an outward paper in `WritePaperView`."""
 
     def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> Any:
         if Statement.objects.filter(pk=kwargs["number"], law="").exists():
@@ -357,7 +359,7 @@ class IssueStatementView(IssueMixin, StatementView, ServiceFormView):
 
     @cached_property
     def _unready_account(self) -> str:
-        """Why nothing new can be issued."""
+        """Return why nothing new can be issued."""
         try:
             if not self.object.law and self.object.status == PaperStatus.DRAFT:
                 drafts.require_current(self.object)

@@ -28,11 +28,11 @@ def assert_already_done(response, state, url):
     assert [button.get("href") for button in page.primary()] == [url]
 
 
-def second_tab(visitor, url, label=""):
+def second_tab(visitor, url, label="", typed=None):
     first, second = form_at(visitor, url, label), form_at(visitor, url, label)
-    assert first.send().status_code == 303
+    assert first.send(typed or {}).status_code == 303
     with nothing_written():
-        return second.send()
+        return second.send(typed or {})
 
 
 def test_a_second_approval_of_a_renewal_leads_to_it():
@@ -44,7 +44,8 @@ def test_a_second_approval_of_a_renewal_leads_to_it():
 
 def test_a_second_closing_of_an_incident_leads_to_it():
     visitor, incident = Visitor(officer_with_policy()), plain()
-    response = second_tab(visitor, reverse("settle_incident", args=[incident.pk]))
+    account = {"summary": "通知を誤って送付しました。", "cause": "確認が不十分でした。"}
+    response = second_tab(visitor, reverse("settle_incident", args=[incident.pk]), typed=account)
     incident.refresh_from_db()
     assert_already_done(response, incident.shown_state.label, incident.get_absolute_url())
 

@@ -55,7 +55,7 @@ def test_the_first_report_asks_in_plain_view_and_no_receiver_means_no_leak(offic
     assert (incident.leakage, incident.loss, incident.damage) == ("no", "yes", "")
 
 
-@pytest.mark.parametrize("recovery", ["not_applicable", "none", ""])
+@pytest.mark.parametrize("recovery", ["not_applicable", "none"])
 def test_what_was_done_is_taken_with_any_state_of_recovery(officer, recovery):
     assert report(recovery=recovery, recovery_note="ページを削除した。").recovery_note == "ページを削除した。"
 

@@ -136,8 +136,6 @@ class ReportIncidentForm(FirstContactForm, IncidentForm, ConditionalForm):
         self.reveal("actor", "provision", [ActorKind.RECIPIENT])
         self.reveal("risks_property", "payment", ["yes"])
         self.reveal("recovery", "recovery", Recovery.values)
-        if self.data.get("recovery_note"):  # what was done can be told before it is known what came back
-            self.reveal("recovery", "recovery", [""])
         self.reveal("persons_told", "contact", [value for value, _ in self.fields["persons_told"].choices if value])
 
     @property

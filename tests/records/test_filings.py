@@ -93,6 +93,7 @@ def test_a_returned_filing_opens_on_its_comment_and_goes_on_once_all_are_answere
     answer_all(client, start(client, "outsourcing", "linkage"))
     linkage = Proposal.objects.get().records()[1]
     proposal = give_back(linkage.proposal, {linkage: ["purpose", "volume"]})
+    end_transaction()
     clerk = clerk_of(proposal)
     page = clerk.open(Notice.objects.filter(text__contains="差し戻しました").first().url)
     assert main_buttons(page) == ["コメントに対応（残り2件）"]
@@ -108,6 +109,7 @@ def test_a_returned_filing_opens_on_its_comment_and_goes_on_once_all_are_answere
     mended = press(clerk, page, "修正を保存", purpose="経費を削減するため。")
     assert [sheet.purpose for sheet in proposal.records()] == ["経費を削減するため。"] * 2
     assert proposal.comments.get(field="purpose").state == "done"
+    end_transaction()
     stale = press(clerk, page, "修正を保存", purpose="古い画面の入力")
     assert (stale.status, "古い画面の入力" in stale.response.text) == (422, True)
     press(clerk, press(clerk, mended, "回答を保存", reply="実績どおりです。"), "承認依頼")

@@ -20,6 +20,7 @@ from registry.records.proposals.services.settling import accept_proposal
 from registry.records.register.services.amending import correct_record
 from registry.records.review.comparing import between
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
+from tests.ending import end_transaction
 from tests.file_register.factories import registered_file
 from tests.file_register.test_interview import PURPOSE, send
 from tests.home.dashboards import groups
@@ -93,8 +94,10 @@ def test_only_the_sheets_of_that_name_are_linked_and_an_open_editor_cannot_undo_
     record, clerk = the_record(proposal), signed_in(person(Role.CLERK, proposal.department))
     other = add_sheet(proposal, LINKAGE, activity_name="別の業務")
     editor = question_url(record, field="activity_name")
+    end_transaction()
     typed = served(clerk.get(editor))
     version = register(start(clerk, reverse("start_registration", args=[proposal.pk]), proposal, NAME))
+    end_transaction()
     assert clerk.post(editor, typed).status_code == 422
     assert [(one.activity, one.activity_number) for one in proposal.records()] == [
         (version.activity, NUMBER),

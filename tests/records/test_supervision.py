@@ -172,7 +172,7 @@ class TestOfADecidedLinkage:
         client.force_login(clerk)
         listing = reverse("supervision", args=[LINKAGE, linkage.pk])
         address = reverse("add_supervision", args=[LINKAGE, linkage.pk])
-        typed = {"kind": "log_check", "on": "R5.5.1", "text": "不審な操作はない。"}
+        typed = {"kind": "log_check", "on": "R5.5.1", "text": "不審な操作はない。"} | client.tokens_for(address)
         refused = client.post(address, typed)
         assert (refused.status_code, "不審な操作はない。" in refused.text) == (422, True)
         assert "点検者を入力してください" in refused.text
@@ -187,7 +187,7 @@ class TestOfADecidedLinkage:
         assert "不審な操作はない。" not in client.get(listing, {"as_of": "R5.4.30"}).text
         assert "不審な操作はない。" in client.get(listing, {"export": "csv-utf8"}).content.decode("utf-8-sig")
         correcting = reverse("correct_supervision", args=[entry.pk])
-        typed |= {"by_whom": "係長", "text": "1件を確かめた。", "lock": 0}
+        typed |= {"by_whom": "係長", "text": "1件を確かめた。", "lock": 0} | client.tokens_for(correcting)
         assert client.post(correcting, typed).status_code == 422
         assert client.post(correcting, typed | {"reason": REASON}).status_code == 303
         stale = client.post(correcting, typed | {"reason": REASON, "text": "二人目"})

@@ -106,4 +106,4 @@ def test_the_proposal_and_the_other_tabs_lead_to_it_and_rows_are_shown_too(recor
         page = clerk.open(url)
         assert "未保存の入力があります" in page.response.text
         assert sheet_url(contract) in page.root.xpath("//main//a/@href")
-    assert list(unsaved_lines(clerk.open(sheet_url(contract))).values()) == ["見本の再委託先"]
+    assert list(unsaved_lines(clerk.open(sheet_url(contract))).values()) == ["再委託先：見本の再委託先"]

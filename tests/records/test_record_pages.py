@@ -84,7 +84,7 @@ class TestADecidedLinkage:
         old = record
         clerk = person(Role.CLERK, old.proposal.department)
         client.force_login(clerk)
-        typed = CHANGE | {"lock": old.lock}
+        typed = CHANGE | {"lock": old.lock} | client.tokens_for(question_url(old, field="purpose"))
         for _ in range(2):
             assert client.post(question_url(old, field="purpose"), typed).status_code == 303
         assert Proposal.objects.count() == 2

@@ -18,7 +18,7 @@ from tests.client import Client
 from tests.councils.minutes import FIRST, published_minutes
 from tests.councils.sittings import sitting
 from tests.file_register.factories import published, registered_file
-from tests.incidents.factories import known, reported
+from tests.incidents.factories import confirmed, known, reported
 from tests.organization.factories import AssignmentFactory, person
 from tests.printing.papers import fold, text_of
 from tests.records.factories import migrated, the_record
@@ -36,6 +36,7 @@ def statement(incident, kind):
 def one_of_each():
     seed_layouts(SYSTEM)
     file, incident = registered_file(), known()
+    confirmed(incident)
     statement(incident, "incident-report")
     drop_statement(statement(incident, "incident-notice"), reason="不要になった", actor=SYSTEM)
     return {

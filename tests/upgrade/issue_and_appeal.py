@@ -17,7 +17,7 @@ from registry.records.sheets.kinds import KINDS
 from tests.councils.factories import meeting_of
 from tests.disclosures import letters, steps
 from tests.disclosures.factories import received
-from tests.incidents.factories import answered, known
+from tests.incidents.factories import answered, confirmed, known
 from tests.incidents.test_statements import issued
 from tests.records.factories import proposal_in
 from tests.reports import factories as reports
@@ -34,7 +34,8 @@ def issue_letters():
 
 
 def issue_statements():
-    incident = answered(known(), TODAY, rule43_4="yes")
+    incident = answered(known(leakage="yes"), TODAY, rule43_4="yes")
+    confirmed(incident)
     days = {"leak-report-prompt": date(2024, 5, 13), "leak-report-final": TODAY, "incident-notice": TODAY}
     for number, (kind, day) in enumerate(days.items(), start=1):
         law = "act" if kind.startswith("leak") else ""

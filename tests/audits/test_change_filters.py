@@ -3,6 +3,7 @@
 from datetime import date, datetime, time, timedelta
 from functools import partial
 from itertools import pairwise
+from uuid import UUID
 
 import pytest
 from django.urls import reverse
@@ -27,7 +28,7 @@ LIST = reverse("change_list")
 DAYS = [date(2024, 5, 31) + timedelta(days=number) for number in range(3)]
 REASONS = {"改称のため": "改称", "ＣＳＶの取込み": "csv", "誤記のため": "誤記"}  # as written, as searched
 NAMES = {"髙橋": "高橋", "ABC": "ａｂｃ", "見本": "見本"}
-REGISTERS = {"trainings": partial(TrainingKind, position=1), "partners": partial(Partner)}
+REGISTERS = {"trainings": partial(TrainingKind, position=1), "partners": partial(Partner, token=UUID(int=1))}
 WRITES = st.tuples(
     st.sampled_from(list(REGISTERS)),
     st.integers(0, 3),

@@ -13,10 +13,10 @@ from incidents.duties.coverage import items_in, names_my_number
 from incidents.models import Counted
 from incidents.models.quantities import total_persons
 from incidents.publication.publishing import names_in
+from incidents.statements.remarks import remarks_in
 from incidents.statements.staff_names import longer_words
 
 _FIGURE = re.compile(rf"([0-9][0-9,]{{0,12}}) ?(?:{'|'.join(UNITS)})")
-_REMARK = re.compile("内部メモ|内部用|内部限り|取扱注意|人事課|人事の担当|言わない|※")
 # As departments, offices and bodies are called; a 所管 that ends otherwise may be a person.
 _BODY = re.compile(r"(?:部|課|室|係|担当|局|所|館|園|校|会|組合|本部|公社|財団|センター|プラザ|ホーム)\d*$")
 
@@ -45,7 +45,7 @@ def doubts_about(account: Account, source: Source, standing: Standing) -> list[D
         for word in dict.fromkeys(words)
         if word not in cleared
     ]
-    remarks = {word for name in PARTS for word in _REMARK.findall(getattr(account, name))} - {*cleared}
+    remarks = {word for name in PARTS for word in remarks_in(getattr(account, name))} - {*cleared}
     doubts += [Doubt(word, f"「{word}」のある文は、内部向けの記載ではない", is_name=True) for word in sorted(remarks)]
     doubts += _former_counts(account, source, standing)
     if _is_reworded(account, standing):

@@ -161,9 +161,7 @@ def _exemption(facts: Facts) -> str:
 def _publication(facts: Facts, spec: Spec, wording: Wording) -> str:
     """What was published by the day of the paper; a decision alone is an intention."""
     published = facts.incident.published_on
-    days = [
-        f"{format_date(day)}　{'続報の' if day in facts.sequel_days else ''}プレスリリース" for day in facts.released_on
-    ]
+    days = [f"{format_date(day)}　{'続報の' if is_sequel else ''}プレスリリース" for day, is_sequel in facts.releases]
     is_up = facts.incident.corrected_on or not awaits_upload("public_entry", "incidents", facts.incident.token)
     if is_up and published.start and published.start <= facts.day and published.start not in facts.released_on:
         days.append(published.told())

@@ -41,7 +41,7 @@ class Facts:
     tellings: Sequence[Telling]  # the contacts with the persons
     heads: Sequence[Head]
     released_on: Sequence[date]  # the days of its press releases
-    sequel_days: Sequence[date] = ()  # those of them on which a 続報 was announced
+    releases: Sequence[tuple[date, bool]] = ()  # each day, and whether it is that of a 続報
     notices: Sequence[Statement] = ()  # its sent letters, each with the `options` and the `way` of its dispatch
     # Of the paper that is drafted: the law of a report, and `incidents.statements.form_items.details_of`.
     law: str = ""
@@ -83,7 +83,7 @@ def facts_of(incident: Incident, day: date) -> Facts:
         tellings=list(incident.tellings.as_of(day).filter(audience=Audience.PERSONS)),
         heads=found_heads(incident),
         released_on=sorted({row.sent_on for row in releases if row.sent_on}),
-        sequel_days=[row.sent_on for row in releases if row.sent_on and SEQUEL_MARK in row.title],
+        releases=sorted({(row.sent_on, SEQUEL_MARK in row.title) for row in releases if row.sent_on}),
         notices=[paper for paper in papers if paper.kind == StatementKind.NOTICE],
     )
 

@@ -30,6 +30,7 @@ from incidents.statements import citing
 from incidents.statements.facts import Facts
 from incidents.statements.harm import has_harm
 from incidents.statements.particulars import known_days, occurred_words
+from incidents.statements.remarks import remarks_in
 from nerima_core.common import municipality
 from nerima_core.common.leaks import GUIDELINE, HEADS, LAWS_OF, NOTICE_ARTICLES, Law
 from nerima_core.common.regime import Body
@@ -174,9 +175,10 @@ def unreported(report: Statement, text: str) -> str:
 
 
 def likely_names(report: Statement, sections: Iterable[StatementSection]) -> list[str]:
-    """Return the words that look like names in what it tells for the first time."""
+    """Return the words that look like names or internal remarks in what it tells for the first time."""
     told = [section.text for section in sections if not section.is_removed and section.key not in _OFFICES_OWN]
-    return list(dict.fromkeys(names_in(unreported(report, "\n".join(told)))))
+    text = unreported(report, "\n".join(told))
+    return list(dict.fromkeys([*names_in(text), *remarks_in(text)]))
 
 
 def _report_type(kind: str, earlier: Sequence[Statement]) -> str:

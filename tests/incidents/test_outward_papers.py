@@ -220,6 +220,16 @@ def test_a_later_paper_is_whole_and_names_the_earlier_one(officer):
     assert f"{day}　プレスリリース、{format_date(TODAY)}　続報のプレスリリース" in final["publication"]
 
 
+def test_a_final_report_names_a_release_and_its_sequel_of_one_day(officer):
+    incident = accounted(parts={"state": "漏えいしたおそれがあります。"}, leakage="feared")
+    issued(complete(draft(incident, RELEASE)), TODAY)
+    confirm(fresh(incident), state="調査の結果、漏えいはありませんでした。")
+    issued(complete(draft(incident, RELEASE)), TODAY)
+    final = texts(drafted(fresh(incident), StatementKind.FINAL, "act", TODAY))
+    day = format_date(TODAY)
+    assert f"{day}　プレスリリース、{day}　続報のプレスリリース" in final["publication"]
+
+
 def test_a_draft_keeps_its_approval_until_something_that_it_prints_differs(officer):
     approval.choose()
     incident = accounted()

@@ -53,6 +53,11 @@ def test_a_name_in_a_report_is_pointed_out_and_must_be_confirmed_once(officer):
     assert issued(complete(drafted(Incident.objects.get(), StatementKind.FINAL, "act", TODAY)), TODAY).issued_on
 
 
+def test_a_remark_for_colleagues_is_pointed_out_beside_the_name(officer):
+    incident = leak(cause="山田さんが確認しなかった（内部メモ：契約の更新は見送る）。")
+    assert "思われる語（山田さん、内部メモ）" in DeskUser(officer).visit(incident).text
+
+
 @pytest.mark.parametrize(("kind", "law"), [(PROMPT, "act"), (StatementKind.PRESS_RELEASE, "")])
 def test_a_past_date_that_the_issue_would_replace_is_refused(officer, kind, law):
     user = DeskUser(officer)

@@ -133,7 +133,7 @@ def test_the_preview_saves_nothing_and_is_a_look_that_nobody_else_gets(desk):
     for user in (person(Role.AUDITOR), person(Role.CLERK, desk.case.referrals.get().department)):
         assert PERSON["name"] not in browser(user).get(url).text
         assert browser(user).post(action, values).status_code == 403
-    assert (desk.head.post(action, values | SUBMIT).status_code, Letter.objects.count()) == (409, 0)
+    assert (desk.head.post(action, values | SUBMIT).status_code, Letter.objects.count()) == (400, 0)
 
 
 def test_a_refused_button_saves_no_part_and_keeps_what_was_typed(desk):

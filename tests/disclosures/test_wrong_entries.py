@@ -114,7 +114,7 @@ def test_all_that_has_not_left_goes_with_it_and_the_trail_still_reads(office):
     assert IndexedChange.objects.filter(action="strike_out_request").count() > 8
     for register, pk in (("disclosurerequest", case.pk), ("letter", letter.pk)):
         assert "取消済" in auditor.get(reverse("recorded_changes", args=[f"disclosures.{register}", pk])).text
-    with refused(DomainError, "取り消しました"):
+    with refused(DomainError, "別の画面で取り消されています"):
         strike_out_request(case, **WHY, **BY)
 
 

@@ -21,7 +21,8 @@ from nerima_core.organization.permissions.shown import SHOWN
 from nerima_core.web.routes import Route
 
 _POST_FORM = re.compile(r'<form\b([^>]*\bmethod="post"[^>]*)>(.*?)</form>', re.DOTALL)
-_TOKEN = re.compile(f'name="{page_tokens.FIELD}" value="([^"]*)"')
+# A form that is offered to be sent once more has its fields in hidden text areas.
+_TOKEN = re.compile(f'name="{page_tokens.FIELD}" (?:value="|hidden>\n)([^"<]*)')
 _ACTION = re.compile(r'\saction="([^"]*)"')
 
 

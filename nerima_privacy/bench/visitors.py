@@ -5,14 +5,14 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any
 
-from django.db.models import Max
 from django.http import HttpResponse
 from django.test import Client, override_settings
 
 from nerima_core.history import page_tokens
-from nerima_core.history.links import Link
 from nerima_core.organization.models import User
 from nerima_privacy.bench.peers import MIDDLEWARE
+
+_END_OF_TRAIL = 2**31 - 1  # a form counts as opened just now, without a query that would be measured
 
 
 class UnexpectedAnswer(RuntimeError):
@@ -25,8 +25,7 @@ class Visitor:
     def __init__(self, user: User, *, middleware: list[str] | None = None) -> None:
         self.client = Client()
         self.client.force_login(user)
-        position = Link.objects.aggregate(last=Max("sequence", default=0))["last"]
-        self.tokens = {page_tokens.FIELD: page_tokens.sign(page_tokens.new_opening(position), user.pk)}
+        self.user = user
         if middleware is not None:
             # Read once, by the handler's first load; the other visitors keep the application's own.
             with override_settings(MIDDLEWARE=middleware):
@@ -47,7 +46,8 @@ class Visitor:
 
     def post(self, url: str, data: dict[str, Any], *, status: int = 200) -> HttpResponse:
         """What the server answers to a form; `status` 303 or 302 after a save."""
-        return _expect(self.client.post(url, self.tokens | data, secure=True), status)
+        token = page_tokens.sign(page_tokens.new_opening(_END_OF_TRAIL), self.user.pk)
+        return _expect(self.client.post(url, {page_tokens.FIELD: token} | data, secure=True), status)
 
 
 def of_django(user: User) -> Visitor:

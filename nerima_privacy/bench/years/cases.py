@@ -32,6 +32,7 @@ from incidents.cases.services import reporting
 from incidents.duties.services import duties
 from incidents.duties.standing import duties_of
 from incidents.models import DutyReply, Incident, IncidentKind, Publication, Reach, Recipient, StatementKind
+from incidents.models.choices import Harm
 from incidents.publication.services import publishing
 from incidents.statements import services as statements
 from nerima_core.common import fiscal_year
@@ -117,6 +118,7 @@ def accepted_incident(department: Department, day: date, persons: int = 1) -> In
         "data_items": "氏名、住所",
         "kind": IncidentKind.objects.get(name="誤送付"),
         "recipient": Recipient.OTHER_PERSON,
+        "leakage": Harm.YES,
     }
     incident = reporting.report_incident(
         department=department, values=values, figures=parse(f"{persons}名分"), on=day, actor=SYSTEM

@@ -48,13 +48,17 @@ class Source:
 def sources_of(incidents: Sequence[Incident]) -> dict[int, Source]:
     """Return them by key, in four queries for any number."""
     sources = {incident.pk: Source(incident) for incident in incidents}
-    tables = {"shares": IncidentDepartment, "counts": Quantity, "events": TimelineEvent, "measures": Measure}
-    for name, model in tables.items():
-        for row in rows_of(model, tuple(sources)):
-            getattr(sources[row.incident_id], name).append(row)
-    for source in sources.values():
-        source.counts[:] = [row for row in source.counts if row.counted == Counted.AFFECTED]
-        source.measures[:] = [row for row in source.measures if not row.is_substitute]
+    keys = tuple(sources)
+    for share in rows_of(IncidentDepartment, keys):
+        sources[share.incident_id].shares.append(share)
+    for count in rows_of(Quantity, keys):
+        if count.counted == Counted.AFFECTED:
+            sources[count.incident_id].counts.append(count)
+    for event in rows_of(TimelineEvent, keys):
+        sources[event.incident_id].events.append(event)
+    for measure in rows_of(Measure, keys):
+        if not measure.is_substitute:
+            sources[measure.incident_id].measures.append(measure)
     return sources
 
 

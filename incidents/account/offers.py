@@ -31,6 +31,7 @@ from incidents.timeline import printed_rows
 from incidents.timeline.printed_rows import Entry
 from nerima_core.common import municipality
 from nerima_core.common.municipality import localize
+from nerima_core.common.wareki import PartialDate
 from nerima_core.organization.models.departments import successors_on
 
 # Each ends in a stem that takes both 「ました。」 and 「たおそれがあります。」.
@@ -160,7 +161,7 @@ def _course(source: Source, day: date) -> str:
     incident = source.incident
     contacts = incident.tellings.as_of(day).exclude(audience=Audience.PRESS).exclude(reach=Reach.UNDELIVERED)
     moments = accumulate(_entered_at(TimelineEvent, source.events), max)
-    days = accumulate((row.day for row in source.events), lambda above, own: own or above)
+    days: Iterable[PartialDate] = accumulate((row.day for row in source.events), lambda above, own: own or above)
     lines = zip(
         moments, (Entry(on, row.time, row.text) for on, row in zip(days, source.events, strict=True)), strict=True
     )

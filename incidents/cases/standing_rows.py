@@ -1,10 +1,14 @@
 """An incident's rows that were not removed, read once for all the parts of a page."""
 
-from typing import Any
+from typing import TypeVar
+
+from django.db.models import Model
 
 from nerima_core.common.repeated_reads import read_once
 
+Row = TypeVar("Row", bound=Model)
+
 
 @read_once
-def rows_of(model: Any, incidents: tuple[int, ...]) -> list[Any]:
-    return list(model.objects.filter(incident__in=incidents, is_removed=False))
+def rows_of(model: type[Row], incidents: tuple[int, ...]) -> list[Row]:
+    return list(model._default_manager.filter(incident__in=incidents, is_removed=False))

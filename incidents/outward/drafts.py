@@ -47,7 +47,7 @@ def versions_of(paper: Statement) -> list[AccountVersion]:
         return []
     is_release = paper.pk and paper.kind == StatementKind.PRESS_RELEASE
     joined = paper.joint.select_related("account_version") if is_release else []
-    return [paper.account_version, *(row.account_version for row in joined)]
+    return [paper.account_version, *(row.account_version for row in joined if row.account_version)]
 
 
 def require_current(draft: Statement) -> None:

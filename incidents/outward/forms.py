@@ -43,7 +43,7 @@ class OutwardPaperForm(CaseForm):
         self.needed = frozenset({"addressee", "number"})
         self.optional_notes = {_TO: "「その他」の場合に入力"}
         shown = {name: getattr(paper, name) for name in (*_HEAD, "lock")}
-        self.initial |= shown | {"paper_day": format_date(paper.paper_day), "seal": paper.seal or NO_SEAL}
+        self.initial.update(shown, paper_day=format_date(paper.paper_day), seal=paper.seal or NO_SEAL)
         if not has_letterhead(paper):
             del self.fields["number"], self.fields["seal"]
         if not self.is_letter:
@@ -62,7 +62,7 @@ class OutwardPaperForm(CaseForm):
         choices = [*((name, name) for name in offered), (_TYPED, "その他")]
         self.fields["addressee"] = forms.ChoiceField(label="宛名", choices=choices, widget=forms.RadioSelect)
         if section.text not in offered:
-            self.initial |= {"addressee": _TYPED, _TO: section.text}
+            self.initial.update({"addressee": _TYPED, _TO: section.text})
         elif paper.number or section.text != section.drafted:
             self.initial["addressee"] = section.text
 

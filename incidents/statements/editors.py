@@ -1,8 +1,9 @@
 """What the pages about one paper share: finding it, and a form that stands beside its preview."""
 
 from functools import cached_property
-from typing import Any
+from typing import Any, Generic, TypeVar, cast
 
+from django.forms import BaseForm
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.urls import reverse
@@ -18,7 +19,10 @@ from nerima_core.dispatches.numbers import show_last_number
 from nerima_core.dispatches.services.approvals import Standing
 from nerima_core.dispatches.steps import SUBMIT
 from nerima_core.history.casekeys import CaseKeyErased
+from nerima_core.organization.models import User
 from nerima_core.web.editing import ServiceFormView, ServiceView
+
+Form = TypeVar("Form", bound=BaseForm)
 
 _PAST_DAY = (
     "過去の日付にはできません。既に送付した書類は、日付を戻して保存し、"
@@ -28,9 +32,10 @@ _PAST_DAY = (
 
 def find_statement(request: HttpRequest, action: str, pk: int, number: int) -> Statement:
     incident = find_incident(request, action, pk)
-    rows = readable(incident, request.user).with_dispatch().select_related("file", "key").prefetch_related("sections")
+    papers = readable(incident, cast(User, request.user))
+    rows = papers.with_dispatch().select_related("file", "key").prefetch_related("sections")
     statement: Statement = get_object_or_404(rows, pk=number)
-    if statement.is_destroyed:
+    if statement.is_destroyed:  # type: ignore[attr-defined]  # an annotation
         raise CaseKeyErased
     if statement.incident_id == incident.pk:
         statement.incident = incident
@@ -50,10 +55,10 @@ class StatementView(ServiceView):
         return cautions_of(self.object)
 
 
-class DraftEditor(StatementView, ServiceFormView):
+class DraftEditor(StatementView, ServiceFormView, Generic[Form]):
     """A POST with `preview` saves nothing. The template extends incidents/draft_editor.html."""
 
-    def preview(self, form: Any) -> str:
+    def preview(self, form: Form) -> str:
         """Return the sheet with what the form holds, which may have errors."""
         raise NotImplementedError
 
@@ -64,12 +69,12 @@ class DraftEditor(StatementView, ServiceFormView):
         context["form"].errors.clear()  # what is not typed yet is no error
         return render(request, self.template_name, context)
 
-    def get_form(self, form_class: Any = None) -> Any:
-        form = super().get_form(form_class)
+    def get_form(self, form_class: type[BaseForm] | None = None) -> Form:
+        form: Form = super().get_form(form_class)
         show_last_number(form, "number", STATEMENTS, self.object)
         return form
 
-    def refuse_past_day(self, form: Any) -> None:
+    def refuse_past_day(self, form: Form) -> None:
         """A past date would give way to the day of issue unnoticed."""
         if form.is_valid():
             day = form.cleaned_data["paper_day"]
@@ -84,7 +89,7 @@ class DraftEditor(StatementView, ServiceFormView):
     def has_left(self) -> bool:
         return self.standing is not None and has_left(self.object, self.standing.dispatch)
 
-    def page_context(self, form: Any) -> dict[str, Any]:
+    def page_context(self, form: Form) -> dict[str, Any]:
         form.is_valid()
         return {"statement": self.object, "fragment": self.preview(form), "standing": self.standing}
 

@@ -148,6 +148,7 @@ def issued_year():
     case = accept_incident(reported(occurred_on="R6.5.1", summary="名簿を紛失", cause="確認不足"), actor=SYSTEM)
     received(date(2024, 6, 3))
     table_issued()
+    case.refresh_from_db()  # its account was confirmed for the table
     report = issued(remark="処理中の請求がある。")
     return activity, case, report.printed, sheets.fragment(report, sheets.values(report))
 

@@ -18,7 +18,7 @@ from registry.records.interview.forms import PageArguments
 from registry.records.interview.services import answer_questions
 from registry.records.models import Proposal, RecordVersion, ReviewComment
 from registry.records.proposals.services.drafting import CHANGE_SUFFIX
-from registry.records.proposals.services.locks import locked_record
+from registry.records.proposals.services.locks import lock_proposal, locked_record
 from registry.records.register.services.amending import revise_record
 from registry.records.register.services.revisions import START_FIELDS
 from registry.records.sheets.data_categories import FIELDS as CATEGORIES
@@ -31,10 +31,9 @@ def answer_cell(record: RecordVersion, *, page: PageArguments, actor: Actor) -> 
 
     It goes into the sheet as that is now, whoever has saved another cell. The caller guards this one.
     """
-    record = locked_record(record, actor, "edit_record")
     page = page.copy()
-    page["lock"] = record.lock
-    waiting = record.proposal.comments.filter(state=CommentState.OPEN).with_subjects()
+    page["lock"] = None
+    waiting = lock_proposal(record.proposal).comments.filter(state=CommentState.OPEN).with_subjects()
     before = {comment: _commented_values(comment, waiting) for comment in waiting}
     remaining = answer_questions(record, **page, actor=actor)
     for comment in waiting.all():

@@ -70,7 +70,7 @@ def answer_questions(
     questions: Sequence[Question],
     values: Mapping[str, object],
     answers: Answers,
-    lock: int,
+    lock: int | None,
     actor: Actor,
     alone: Sequence[Question] = (),
     fills_earlier: bool = False,
@@ -78,6 +78,7 @@ def answer_questions(
 ) -> list[str]:
     """Save fields and choices, also on the later sheets that share a question. Raises as `edit_record`.
 
+    `lock`: None for a cell, which goes into the sheet as it is now.
     `alone`: the questions that change no other sheet. `fills_earlier`: earlier sheets share too.
     A choice that is newly made brings the sheet that it calls for.
     Returns the labels of the changed choices whose former sentence may remain: reworded by hand, or in a 資料.
@@ -86,7 +87,7 @@ def answer_questions(
     before = next((one for one in records if one == record), record)
     shared = [question for question in questions if question not in alone]
     following = followers(before, shared, records, fills_earlier=fills_earlier)
-    saved = _save(before, values, answers, lock, actor, same_company)
+    saved = _save(before, values, answers, before.lock if lock is None else lock, actor, same_company)
     current = list(records)
     for other, its_questions in following.items():
         if type(other) is type(saved) and not sharing.shares_counterpart(saved, other):

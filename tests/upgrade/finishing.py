@@ -302,14 +302,8 @@ WORDS = {
     "contract_with_linkage": printed_sheets,
     "paused_interview": answers,
 }
-# By version and case. Nobody has approved these, so the upgrade rewords them: what was entered stays, and what that
-# release inferred goes.
-REDRAFTED = {
-    ("0.8.0", "drafted_release"): (
-        ("別の方の封筒に入れて", "160名分", "照合漏れ", "残りは1月23日に訪問して回収"),
-        ("回収しました", "電話で連絡しました", "速報を提出しました", "検討中"),
-    )
-}
+# By version and case: what that release inferred. Nobody has approved these, so they are made anew from an account.
+INFERRED = {("0.8.0", "drafted_release"): ("回収しました", "電話で連絡しました", "速報を提出しました", "検討中")}
 COMMENT = "対象者を具体的に書いてください。（見本）"
 ANSWERED_COMMENT = "電話番号は必要ですか。（見本）"
 REPLY = "連絡に使うため必要です。（見本）"
@@ -574,17 +568,20 @@ def do_queued_job(key):
 QUEUED = {"queued_mail": send_queued_mail, "queued_job": do_queued_job}
 
 
-def compare_words(name, recorded, version):
+def compare_words(name, recorded):
     """Raises Stranded unless the case reads as the release recorded it."""
     model = (ENDS | WAITING)[name][0]
     found = WORDS[name](apps.get_model(model).objects.get(pk=recorded["keys"][name]))
-    if (version, name) in REDRAFTED:
-        entered, inferred = REDRAFTED[version, name]
-        assert all(words in str(recorded["words"][name]) for words in (*entered, *inferred))
-        if [words for words in (*entered, *inferred) if words in str(found)] != list(entered):
-            raise Stranded(f"{found} should have {entered} and none of {inferred}")
-    elif found != recorded["words"][name]:
+    if found != recorded["words"][name]:
         raise Stranded(f"{found} in place of {recorded['words'][name]}")
+
+
+def refuse_inferred(name, recorded, inferred):
+    """Raises Stranded if the paper went out with a sentence that nobody had entered."""
+    assert all(words in str(recorded["words"][name]) for words in inferred)
+    issued = str(sections(apps.get_model("incidents.Statement").objects.get(pk=recorded["keys"][name])))
+    if kept := [words for words in inferred if words in issued]:
+        raise Stranded(f"{issued} still has {kept}")
 
 
 def compare_issued_paper(name, recorded):
@@ -615,7 +612,7 @@ def stranded(recorded, version):
         for name, key in recorded["keys"].items():
             try:
                 if name in WORDS:
-                    compare_words(name, recorded, version)
+                    compare_words(name, recorded)
                 if name in QUEUED:
                     QUEUED[name](key)
                 elif name in WAITING:
@@ -624,8 +621,10 @@ def stranded(recorded, version):
                     finish(name, key)
                     if WORDS.get(name) is approved_paper:
                         compare_issued_paper(name, recorded)
+                    elif (version, name) in INFERRED:
+                        refuse_inferred(name, recorded, INFERRED[version, name])
                     elif name == "drafted_change_within_period":
-                        compare_words(name, recorded, version)
+                        compare_words(name, recorded)
             except Stranded as pages:
                 found[name] = str(pages)
     return found

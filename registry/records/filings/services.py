@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 from datetime import date
-from typing import cast
+from typing import Any, cast
 
 from django.db import transaction
 
@@ -31,11 +31,10 @@ def answer_cell(record: RecordVersion, *, page: PageArguments, actor: Actor) -> 
 
     It goes into the sheet as that is now, whoever has saved another cell. The caller guards this one.
     """
-    page = page.copy()
-    page["lock"] = None
+    arguments: dict[str, Any] = {**page, "lock": None}
     waiting = lock_proposal(record.proposal).comments.filter(state=CommentState.OPEN).with_subjects()
     before = {comment: _commented_values(comment, waiting) for comment in waiting}
-    remaining = answer_questions(record, **page, actor=actor)
+    remaining = answer_questions(record, **arguments, actor=actor)
     for comment in waiting.all():
         if _commented_values(comment, before) != before[comment]:
             comment.store_as(actor, action="answer_comments", state=CommentState.DONE)

@@ -68,7 +68,7 @@ class PageArguments(TypedDict):
     questions: Sequence[Question]
     values: Mapping[str, object]
     answers: Mapping[Question, list[str]]
-    lock: int | None
+    lock: int
     alone: Sequence[Question]
     fills_earlier: bool
     same_company: bool | None

@@ -1,6 +1,7 @@
 """年度更新: what a department decides about its yearly contracts, and its head approves at once."""
 
 from django.db import models
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from django.urls import reverse
 
 from nerima_core.common import fiscal_year
@@ -10,8 +11,11 @@ from nerima_core.history.locking import CountedSaves
 from nerima_core.history.models import TrackedModel
 from nerima_core.organization.models import Department, User
 from nerima_core.organization.scoping import DepartmentScoped
+from registry.records.models.linkages import LinkageVersion
 from registry.records.models.outsourcings import OutsourcingVersion
 from registry.records.models.proposals import Proposal, ShownState
+from registry.records.models.record_versions import RecordVersion
+from registry.records.states import Status
 
 
 class BatchStatus(models.TextChoices):
@@ -86,9 +90,13 @@ class RenewalLine(TrackedModel):
     starts_on = models.DateField("新しい初日", null=True, blank=True)
     ends_on = models.DateField("新しい末日", null=True, blank=True)
     note = models.CharField("変更・終了の理由", max_length=200, blank=True)
-    # What the approval made of it: a proposal, none where the record runs out by itself, or why it was left out.
+    linkage = models.ForeignKey(
+        LinkageVersion, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="併せて扱う電算結合記録票"
+    )
+    # A 変更 has its draft once it is saved. The others get theirs from the approval, unless they run out by themselves.
     proposal = models.ForeignKey(Proposal, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="案件")
     exclusion = models.CharField("対象外の理由", max_length=200, blank=True)
+    draft: OutsourcingVersion | None = None  # set by `yearly_contracts.with_drafts`
 
     class Meta:
         verbose_name = "年度更新の契約"
@@ -103,3 +111,27 @@ class RenewalLine(TrackedModel):
 
     def __str__(self) -> str:
         return self.record.subject or str(self.record)
+
+    @property
+    def takes_linkage(self) -> bool:
+        """A link that outlasts the contract needs no renewal, but does end with it."""
+        if self.linkage is None:
+            return False
+        return self.choice == RenewalChoice.END or self.linkage.last_day == self.last_day
+
+
+def holding_lines() -> QuerySet[RenewalLine]:
+    """Return the lines whose draft goes to the head with their batch. A transferred draft goes its own way."""
+    is_own = Q(proposal__department=F("batch__department")) | Q(proposal__transferred_to=F("batch__department"))
+    return RenewalLine.objects.filter(is_own, batch__status__in=OPEN, proposal__status=Status.DRAFT)
+
+
+def is_held() -> Q:
+    """Return the condition that a version is the draft of such a line."""
+    return Q(proposal__in=holding_lines().values("proposal"))
+
+
+def is_followed(model: type[RecordVersion]) -> Exists:
+    """Return the condition that a change or an end of a version is filed outside an open 年度更新."""
+    followers = model._default_manager.filter(~is_held(), replaces=OuterRef("pk"), is_called_off=False)
+    return Exists(followers.exclude(status__in=[Status.WITHDRAWN, Status.REJECTED]))

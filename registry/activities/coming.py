@@ -225,6 +225,10 @@ class Timeline:
         """What no longer fits once the plan is moved to `on`, or called off."""
         yield from ()
 
+    def companions(self, plan: Plan) -> list[Plan]:
+        """Return the plans of other entries that go with this one unless the clerk says otherwise."""
+        return []
+
     def written_start(self, plan: Plan) -> PartialDate | None:
         """Return the plan's day as its sheet has it, or None where the sheet has no such field."""
         return None

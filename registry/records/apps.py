@@ -21,6 +21,7 @@ class RecordsConfig(AppConfig):
         from registry.records.filings.subjects import record_choices
         from registry.records.importing.registration import register_resources
         from registry.records.models.proposals import register_kind
+        from registry.records.pairs.services import UPGRADE
         from registry.records.papers.attaching import register_attachments
         from registry.records.papers.sheets import register_papers
         from registry.records.planning.offers import register_offers
@@ -62,6 +63,7 @@ class RecordsConfig(AppConfig):
         activity_moved.connect(follow_transfer)
         activity_split.connect(follow_split)
         actions.register(moves.ACTION, "移管・組織改正の反映")
+        actions.register(UPGRADE, "外部委託と電算結合の対応付け")
         work_moved.connect(moves.follow_move)
         cancellation_shown.connect(moves.cancellation_note)
         post_migrate.connect(after_migrate, sender=self)

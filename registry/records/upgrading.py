@@ -13,6 +13,7 @@ from nerima_core.signin import row_buffers
 from nerima_core.signin.row_buffers import Kind
 from registry.activities.transfers.splits import follow_splits
 from registry.records.models import EditBuffer
+from registry.records.pairs.services import pair_past_filings
 from registry.records.planning.services.activity_transfers import follow_past_transfers
 
 logger = logging.getLogger("records.upgrading")
@@ -26,6 +27,7 @@ def after_migrate(using: str, **kwargs: object) -> None:
         encrypt_buffers()
         follow_past_transfers(actor=SYSTEM)
         follow_splits(timezone.localdate())  # up to 0.4.0, both halves kept everything
+        pair_past_filings(actor=SYSTEM)
     except WrongKeys:  # a restore is rehearsed without the ward's keys
         logger.warning("鍵が合わないため、一時保存と記録票は未更新です。鍵を設定して migrate を実行してください。")
 

@@ -20,8 +20,10 @@ PASTE = """(box, text) => {
 
 def test_forty_contracts_are_renewed_in_five_page_loads(ward):
     department = person("shuno-tanto").assignments_today[0].department
+    filled = {"work": "封入", "items": "氏名", "protection": "特記事項", "responsible": "収納課長"}
     records = [
-        contract(department, f"見本：納付書の印刷および封入封かん委託（その{number}）") for number in range(1, 43)
+        contract(department, f"見本：納付書の印刷および封入封かん委託（その{number}）", **filled)
+        for number in range(1, 43)
     ]
     numbers = [f"見本第{number}号" for number in range(1, 41)]
 
@@ -33,7 +35,8 @@ def test_forty_contracts_are_renewed_in_five_page_loads(ward):
     first.focus()
     first.evaluate(PASTE, "\n".join(numbers))
     clerk.get_by_label("41行目の扱い").select_option("変更")
-    clerk.get_by_label("41行目の変更・終了の理由").fill("委託先の変更")
+    clerk.get_by_label("41行目の変更・終了の理由").fill("複数年の契約にするため")
+    clerk.get_by_label("41行目の新しい末日").fill(f"{NEXT.year + 3}-03-31")
     clerk.get_by_label("42行目の扱い").select_option("終了")
     walk.next("承認依頼")
     expect(state(clerk)).to_have_text("課長承認待ち")

@@ -14,12 +14,14 @@ from registry.records.contracts.yearly_contracts import (
     open_batch,
     version_of,
 )
+from registry.records.review.services.completeness import missing_fields
 from registry.records.sheets.kinds import OUTSOURCING
-from tests.records.factories import CONFIRMED, migrated, the_record
+from tests.records.factories import CONFIRMED, edited, migrated, the_record
 
 TODAY = timezone.localdate()
 LAST = TODAY + timedelta(days=60)
 NEXT = LAST + timedelta(days=1)
+CHANGE = {"work": "封入と発送"}  # what is entered for a 変更
 
 
 def contract(department, subject, last=LAST, **values):
@@ -41,7 +43,11 @@ def marked(department, actor, choices=None):
         choice = (choices or {}).get(one.record, "renew")
         marks[one.record.pk] = renewals.Mark(choice, f"新第{one.record.pk}号", *one.next_period, "見本の理由")
     batch = open_batch(department, TODAY)
-    return renewals.renew_contracts(department, marks=marks, lock=batch.lock if batch else 0, actor=actor)
+    batch = renewals.renew_contracts(department, marks=marks, lock=batch.lock if batch else 0, actor=actor)
+    for line in marked_lines(batch):
+        if line.draft:
+            edited(line.draft, **CHANGE | {name: "見本" for name in missing_fields(line.draft) if name not in CHANGE})
+    return batch
 
 
 def requested(department, clerk, choices=None):

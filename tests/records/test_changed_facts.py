@@ -82,6 +82,8 @@ def fresh(row):
 
 def renew(ward, choice="renew"):
     approve_as_shown(requested(fresh(ward.own), ward.clerk, {ward.record: choice}), actor=ward.head)
+    if choice == "change":  # as a draft, whose facts may still change
+        steps.return_proposal(successor(ward.record).proposal, reason=WHY, actor=ward.office)
     return successor(ward.record)
 
 

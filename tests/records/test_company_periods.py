@@ -166,7 +166,9 @@ def last_inspected_on(day=JUNE):
 @pytest.mark.parametrize("page", ["cell", "interview"])
 def test_the_winner_of_the_tender_starts_with_nothing_of_the_old_company(ward, page):
     marks = {"choice_*": "change", "note_*": "入札のため", "contract_number_*": "新第1号"}
-    submit(ward.head, reverse("renew_contracts"), **marks)
+    head = Visitor(ward.head)
+    table = head.open(reverse("renew_contracts"))
+    head.press(table, table.root.xpath("//button[@name='open']")[0], marks)
     sheet = OutsourcingVersion.objects.get(replaces=ward.record)
     url = question_url(sheet, field="partner_name") if page == "cell" else url_of("answer_questions", sheet, "partner")
     saved = rename(ward.clerk, url, "another", partner_name=NEW, method=True)

@@ -260,25 +260,6 @@ def test_a_change_does_not_take_the_title_that_was_typed_for_the_one_before():
     assert change_title(record) == f"{record.activity_name}に係る電算結合（変更）"
 
 
-def test_a_move_names_the_other_sheets_each_with_its_change_filled_in():
-    proposal = made.draft(LINKAGE)
-    for name in ("軽自動車税に関する業務", "国民健康保険に関する業務"):
-        made.add_sheet(proposal, LINKAGE, activity_name=name)
-    first, second, third = accept(proposal)
-    draft, sheet = change(first, "partner", partner_address="見本市新町1")
-    assert draft.proposal.title == f"{first.activity_name}に係る{kind_of(first).short}（変更）"
-
-    def left(page):
-        return page.root.xpath("//*[@id='same-partner']//a")
-
-    clerk = clerk_of(proposal)
-    assert len(left(sheet)) == len(left(clerk.open(draft.proposal.get_absolute_url()))) == 2
-    following = press(clerk, clerk.press(sheet, left(sheet)[0]), "変更の案件を作成")
-    moved = second.replaced_by.get()
-    assert (moved.partner_address, moved.changed_on.start) == ("見本市新町1", SOON)
-    assert [third.activity_name in words_of(link) for link in left(following)] == [True]
-
-
 def test_a_consent_s_day_is_labelled_on_the_sheets_submitted_since_the_layout_has_the_label():
     layout = SheetLayout.objects.get(code=OUTSOURCING.sheet_code, valid_to=None)
     wording = layout.wording

@@ -26,7 +26,6 @@ from registry.records.proposals.late_filings import late_filing
 from registry.records.proposals.services import undoing
 from registry.records.register.services import amending, record_ends
 from registry.records.register.services.endings import answer_of
-from registry.records.register.services.revisions import is_untouched
 from registry.records.sheets.services.data_categories import confirm_data_categories
 from tests.home.dashboards import groups
 from tests.organization.factories import person
@@ -200,19 +199,19 @@ def test_the_others_become_proposals_or_run_out(ward):
     approve_as_shown(batch, actor=ward.head)
     end, change = successor(ward.endless), successor(ward.third)
     assert (end.ends_on, end.proposal.status, end.route) == (LAST, "submitted", "notification")
-    assert (change.status, change.continues_from.start, change.proposal.written_by) == ("draft", NEXT, ward.clerk)
-    assert is_untouched(change)
+    assert (change.status, change.continues_from.start, change.proposal.written_by) == ("submitted", NEXT, ward.clerk)
     assert (successor(ward.yearly), answer_of(ward.yearly).answer, due(ward.own)) == (None, "ends", [])
     for day, awaited in ((LAST, [True, True]), (NEXT, [False, False])):
         (misfits,) = groups(ward.clerk, day, only="misfits")
         assert [task.is_awaited for task in misfits.rows if "に満了し" in task.detail] == awaited
     renewals.undo_renewal(batch, reason=WHY, actor=ward.head)
-    assert (len(due(ward.own)), Proposal.objects.filter(status="withdrawn").count()) == (3, 2)
+    assert (len(due(ward.own)), Proposal.objects.filter(status="withdrawn").count()) == (3, 1)
+    assert (successor(ward.third).status, successor(ward.third).work) == ("draft", change.work)
 
 
 def test_a_contract_that_goes_on_with_one_more_item_takes_that_cell(client, ward):
     seed_layouts(SYSTEM)
-    approve_as_shown(requested(ward.own, ward.clerk, {ward.third: "change"}), actor=ward.head)
+    marked(ward.own, ward.clerk, {ward.third: "change"})
     change = successor(ward.third)
     client.force_login(ward.clerk)
     sheet = client.get(client.get(reverse("resume_proposal", args=[change.proposal_id]))["Location"])
@@ -283,7 +282,7 @@ def test_a_fault_stands_at_its_field_and_nothing_is_saved(client, ward):
         ("starts_on", "", "starts_on", "入力してください"),
         ("ends_on", format_date(LAST), "ends_on", "初日以後"),
         ("ends_on", format_date(NEXT + timedelta(days=800)), "ends_on", "1年を超え"),
-        ("choice", "change", "note", "変更する内容"),
+        ("choice", "change", "note", "変更の理由"),
         ("contract_number", "1" * 101, "contract_number", "100文字以内"),
     ]:
         with nothing_written():

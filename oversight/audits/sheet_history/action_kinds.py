@@ -47,7 +47,7 @@ _DECLARED = {
         edit_attachment edit_checklist edit_paper edit_partner end_activity_records end_record explain_late_filing
         follow_move fulfil_conditions keep_paper lapse_approval lapse_plan_change link_activity link_file_activity
         migrate_record move_day move_day_late move_survey_due number_activity number_proposal object_to_provision
-        open_survey own_attachment publish_file_entry publish_migrated_files record_contract refresh_record
+        open_survey own_attachment pair_records publish_file_entry publish_migrated_files record_contract refresh_record
         refresh_survey register_dispatch reject_proposal remind_survey remove_activity_scan remove_clauses
         remove_file_entry remove_file_scan remove_paper remove_record remove_supervision_file rename_file_section
         renew_contracts reopen_inquiry reopen_proposal reopen_survey reply_on_activity reply_on_personal_file

@@ -35,6 +35,10 @@ class EntrySheet:
     def chapter(self) -> Chapter | None:
         return next((chapter for chapter in self.chapters if chapter.version == self.version), None)
 
+    @property
+    def is_first(self) -> bool:
+        return bool(self.chapters) and self.chapters[-1].version == self.version
+
     def read(self, code: str, baseline: VersionModel | None) -> None:
         """Mark what differs from `baseline`. Raises NoLayout."""
         self.sheet = read_sheet(code, self.version, baseline)

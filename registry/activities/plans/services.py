@@ -73,6 +73,8 @@ def together(plan: Plan, *, calls_off: bool, is_duplicate: bool = False) -> list
     else:
         others = [other for other in others if other.day == plan.day or (calls_off and _is_filed_with(other, plan))]
         others = [other for other in others if other.is_start == plan.is_start or not calls_off]
+        companions = plan.timeline.companions(plan)
+        others += [other for other in companions if other.day == plan.day or calls_off]
     return [plan, *{other.key: other for other in others if other.key != plan.key}.values()]
 
 

@@ -54,7 +54,8 @@ class PlanChangeForm(StepForm):
         is_duplicate: bool = False,
     ) -> None:
         # What belongs to an activity goes with it; the activity follows one of its parts only where that is ticked.
-        super().__init__(data, initial={"chosen": [one.key for one in others if plan.timeline.rank == 0]})
+        ticked = others if plan.timeline.rank == 0 else plan.timeline.companions(plan)
+        super().__init__(data, initial={"chosen": [one.key for one in ticked]})
         self.plan, self.fields["chosen"].choices = plan, [(one.key, one.title) for one in others]  # type: ignore[attr-defined]
         self.fields[
             "chosen"

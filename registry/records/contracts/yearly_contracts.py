@@ -11,15 +11,29 @@ from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from django.utils import timezone
 
 from nerima_core.common import fiscal_year
+from nerima_core.common.wareki import format_date
+from nerima_core.history.approvals import SIGNATURES, Line
 from nerima_core.history.facts import ChangedFact
 from nerima_core.organization import modules
 from nerima_core.organization.models import Department
 from nerima_core.organization.models.departments import with_predecessors
-from registry.records.models import EndingAnswer, OutsourcingVersion, PeriodEnd, Renewal, RenewalBatch, RenewalLine
+from registry.records.models import (
+    EndingAnswer,
+    OutsourcingVersion,
+    PeriodEnd,
+    Proposal,
+    RecordVersion,
+    Renewal,
+    RenewalBatch,
+    RenewalLine,
+)
 from registry.records.models.record_versions import end_in_effect
-from registry.records.models.renewals import OPEN, BatchStatus, RenewalChoice
+from registry.records.models.renewals import OPEN, BatchStatus, RenewalChoice, holding_lines, is_followed, is_held
+from registry.records.pairs.renewals import linkages_of
 from registry.records.register import facts
-from registry.records.register.services.revisions import set_start
+from registry.records.register.services.revisions import NEW_TERM, set_start
+from registry.records.review.comparing import between
+from registry.records.sheets.kinds import OUTSOURCING
 from registry.records.states import UNDECIDED, Status
 
 AHEAD = timedelta(days=120)  # so April's contracts are a task from December on
@@ -52,12 +66,7 @@ class Contract:
 
 def candidates(day: date) -> QuerySet[OutsourcingVersion]:
     """What `due` chooses from: not over for a year, and neither followed, being changed nor said to end."""
-    return _running_out(day).filter(~_is_followed())
-
-
-def _is_followed() -> Exists:
-    followers = OutsourcingVersion.objects.filter(replaces=OuterRef("pk"), is_called_off=False)
-    return Exists(followers.exclude(status__in=[Status.WITHDRAWN, Status.REJECTED]))
+    return _running_out(day).filter(~is_followed(OutsourcingVersion))
 
 
 def pending(day: date) -> QuerySet[OutsourcingVersion]:
@@ -69,8 +78,8 @@ def is_requested() -> Q:
     """Return the condition that a version's change or end is undecided, or that its renewal awaits the head."""
     undecided = OutsourcingVersion.objects.filter(replaces=OuterRef("pk"), status__in=UNDECIDED, valid_from=None)
     lines = RenewalLine.objects.filter(record=OuterRef("pk"), batch__status=BatchStatus.AWAITING_HEAD)
-    awaits_head = Exists(lines.exclude(choice=RenewalChoice.NONE)) & ~_is_followed()
-    return Q(Exists(undecided.exclude(end_in_effect())) | awaits_head)
+    awaits_head = Exists(lines.exclude(choice=RenewalChoice.NONE)) & ~is_followed(OutsourcingVersion)
+    return Q(Exists(undecided.exclude(end_in_effect()).exclude(is_held())) | awaits_head)
 
 
 def undecided(records: Iterable[OutsourcingVersion], day: date) -> set[int]:
@@ -163,7 +172,7 @@ def contracts_of(department: Department, day: date) -> list[Contract]:
 def under_way(department: Department, day: date) -> list[OutsourcingVersion]:
     """The undecided changes and ends of its contracts that would be due without them."""
     owned = OutsourcingVersion.objects.filter(OutsourcingVersion.owned_by(with_predecessors([department.pk], day=day)))
-    rows = OutsourcingVersion.objects.filter(replaces__in=owned, valid_from=None, status__in=UNDECIDED)
+    rows = OutsourcingVersion.objects.filter(~is_held(), replaces__in=owned, valid_from=None, status__in=UNDECIDED)
     rows = rows.exclude(replaces__contract_renewal=Renewal.NONE).select_related("proposal", "replaces__proposal")
     return [row for row in rows.order_by("pk") if _last_day(row.replaces, day)]
 
@@ -180,9 +189,47 @@ def open_batch(department: Department, day: date) -> RenewalBatch | None:
 def marked_lines(batch: RenewalBatch) -> list[RenewalLine]:
     """The lines with a choice, in the order of the table."""
     lines = batch.lines.exclude(choice=RenewalChoice.NONE).select_related(
-        "proposal", "record__proposal__department__parent", "record__transferred_to__parent"
+        "proposal", "linkage", "record__proposal__department__parent", "record__transferred_to__parent"
     )
-    return list(lines.order_by("last_day", "record__activity_number", "record"))
+    return with_drafts(lines.order_by("last_day", "record__activity_number", "record"))
+
+
+def with_drafts(rows: Iterable[RenewalLine]) -> list[RenewalLine]:
+    """Give each 変更 its draft, which is where its term and its number are kept from then on."""
+    lines = list(rows)
+    changes = {(line.proposal_id, line.record_id): line for line in lines if line.choice == RenewalChoice.CHANGE}
+    drafts = OutsourcingVersion.objects.filter(is_held(), proposal__in=[key for key, _ in changes], status=Status.DRAFT)
+    for draft in drafts.select_related("proposal"):
+        if line := changes.get((draft.proposal_id, draft.replaces_id)):
+            line.draft = draft
+            line.starts_on = OUTSOURCING.period(draft)[0] or line.starts_on
+            line.ends_on = draft.contract_to.end or line.ends_on
+            line.contract_number = draft.contract_number
+    return lines
+
+
+def holding_batch(proposal: Proposal, records: Iterable[RecordVersion]) -> RenewalBatch | None:
+    """Return the 年度更新 with which this draft goes to the head."""
+    if not any(isinstance(record, OutsourcingVersion) and record.is_change for record in records):
+        return None
+    line = holding_lines().filter(proposal=proposal).select_related("batch").first()
+    return line.batch if line else None
+
+
+def approval_in_batch(proposal: Proposal) -> list[Line]:
+    """Return the head's approval of a proposal that a 年度更新 has submitted."""
+    batches = RenewalBatch.objects.filter(lines__proposal=proposal).select_related("approved_by")
+    batch = batches.first()
+    if batch is None or batch.approved_by is None:
+        return []
+    return [(SIGNATURES[-1], f"{batch.approved_by.name}（{format_date(batch.approved_on)}、{batch}で承認）")]
+
+
+def entered_changes(line: RenewalLine) -> list[ChangedFact]:
+    """Return what its draft changes besides the term."""
+    differences = between(line.record, line.draft) if line.draft else {}
+    entered = [difference for name, difference in differences.items() if name not in NEW_TERM]
+    return [ChangedFact(cell.label, cell.before, cell.after) for cell in entered]
 
 
 def later_outcomes(lines: Collection[RenewalLine]) -> dict[int, str]:
@@ -202,11 +249,17 @@ def later_outcomes(lines: Collection[RenewalLine]) -> dict[int, str]:
     }
 
 
-def note_exclusions(lines: Iterable[RenewalLine], department: Department, day: date) -> None:
-    """Set, without saving, why each line can no longer be approved for `department`; empty where it can."""
+def note_exclusions(lines: Collection[RenewalLine], department: Department, day: date) -> None:
+    """Set, without saving, why each line can no longer be approved for `department`; empty where it can.
+
+    A link that has had a procedure of its own meanwhile is left to that.
+    """
+    linkages = linkages_of({line.record: line.last_day for line in lines if line.linkage_id})
     last_days = {one.record.pk: one.last_day for one in contracts_of(department, day)}
     own = with_predecessors([department.pk], day=day)
     for line in lines:
+        if line.linkage_id:
+            line.linkage = linkages.get(line.record_id)
         if line.record.owner.pk not in own:
             line.exclusion = "他の課に移管されています。"
         elif line.record_id not in last_days:
@@ -226,9 +279,10 @@ def coming_changes(starts: Mapping[OutsourcingVersion, date], day: date) -> dict
 
 
 def changes_of(lines: Iterable[RenewalLine], day: date) -> dict[int, list[ChangedFact]]:
-    """The same for the lines that get a new sheet."""
-    going_on = (line for line in lines if line.choice != RenewalChoice.END and not line.exclusion)
-    return coming_changes({line.record: line.starts_on for line in going_on if line.starts_on}, day)
+    """The same for the lines that get a new sheet, and what was entered on those that have one."""
+    going_on = [line for line in lines if line.choice != RenewalChoice.END and not line.exclusion]
+    found = coming_changes({line.record: line.starts_on for line in going_on if line.starts_on and not line.draft}, day)
+    return found | {line.record_id: entered_changes(line) for line in going_on if line.draft}
 
 
 def digest(shown: object) -> str:
@@ -238,8 +292,9 @@ def digest(shown: object) -> str:
 
 def version_part(line: RenewalLine, changes: Mapping[int, list[ChangedFact]]) -> str:
     """A line's key where it is left out, that with a digest where its new sheet changes, else empty."""
-    if found := changes.get(line.record_id):
-        return f"{line.pk}.{digest(found)}"
+    found = changes.get(line.record_id)
+    if not line.exclusion and (found or line.draft or line.takes_linkage):
+        return f"{line.pk}.{digest([found, line.starts_on, line.ends_on, line.linkage_id])}"
     return str(line.pk) if line.exclusion else ""
 
 

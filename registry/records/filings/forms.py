@@ -22,6 +22,7 @@ from registry.records.interview.script import Question
 from registry.records.models import LinkageVersion, RecordVersion
 from registry.records.models.grounds import NumberData, SensitiveData
 from registry.records.models.parts import WithPeriod
+from registry.records.pairs.forms import PairQuestion
 from registry.records.proposals.late_filings import start_of
 from registry.records.register.services.revisions import UNTOUCHED
 from registry.records.sheets import data_categories
@@ -68,6 +69,8 @@ class CellForm:
             day.help_text = _FROM_THIS_DAY
         if topic.only:
             self.form.fields[topic.only].required = True
+        unshared = () if self.page.shared_blocks else self.page.names
+        self.pair = PairQuestion(self.form, record, unshared, records)
 
     def _ask_categories(self) -> None:
         """未確認 is stored as "", which a radio button would show as chosen."""
@@ -88,7 +91,7 @@ class CellForm:
     @property
     def single_field(self) -> forms.BoundField | None:
         """Return its only field, if that fits into the cell."""
-        if len(self.page.names) != 1 or self.page.choices:
+        if len(self.page.names) != 1 or self.page.choices or self.pair.field:
             return None
         field = self.form[self.page.names[0]]
         return field if isinstance(field.field.widget, forms.TextInput | forms.Textarea) else None
@@ -108,6 +111,7 @@ class CellForm:
             return False
         if self.has_items:
             self._require_categories()
+        self.pair.read(self.changed_values)
         return not self.form.errors
 
     def _require_categories(self) -> None:

@@ -17,8 +17,9 @@ from registry.records.interview.cells import all_questions, cell_of
 from registry.records.interview.forms import PageArguments
 from registry.records.interview.services import answer_questions
 from registry.records.models import Proposal, RecordVersion, ReviewComment
+from registry.records.pairs.changes import change_with, follow_days
 from registry.records.proposals.services.drafting import CHANGE_SUFFIX
-from registry.records.proposals.services.locks import lock_proposal, locked_record
+from registry.records.proposals.services.locks import lock_proposal, lock_record, locked_record
 from registry.records.register.services.amending import revise_record
 from registry.records.register.services.revisions import START_FIELDS
 from registry.records.sheets.data_categories import FIELDS as CATEGORIES
@@ -26,7 +27,7 @@ from registry.records.sheets.kinds import kind_of
 
 
 @transaction.atomic
-def answer_cell(record: RecordVersion, *, page: PageArguments, actor: Actor) -> list[str]:
+def answer_cell(record: RecordVersion, *, page: PageArguments, actor: Actor, with_pair: bool = False) -> list[str]:
     """Save as `answer_questions` does. An open comment whose cell changes, on any sheet, is thereby answered.
 
     It goes into the sheet as that is now, whoever has saved another cell. The caller guards this one.
@@ -34,7 +35,11 @@ def answer_cell(record: RecordVersion, *, page: PageArguments, actor: Actor) -> 
     arguments: dict[str, Any] = {**page, "lock": None}
     waiting = lock_proposal(record.proposal).comments.filter(state=CommentState.OPEN).with_subjects()
     before = {comment: _commented_values(comment, waiting) for comment in waiting}
+    former = lock_record(record) if record.is_change else record
     remaining = answer_questions(record, **arguments, actor=actor)
+    follow_days(former, actor=actor)
+    if with_pair:
+        change_with(record, actor=actor)
     for comment in waiting.all():
         if _commented_values(comment, before) != before[comment]:
             comment.store_as(actor, action="answer_comments", state=CommentState.DONE)
@@ -68,7 +73,13 @@ def reply_to_comment(proposal: Proposal, *, comment: int, reply: str, actor: Act
 
 @transaction.atomic
 def revise_cell(
-    record: RecordVersion, *, page: PageArguments, starts_on: date | None, reason: str, actor: Actor
+    record: RecordVersion,
+    *,
+    page: PageArguments,
+    starts_on: date | None,
+    reason: str,
+    actor: Actor,
+    with_pair: bool = False,
 ) -> Proposal:
     """Begin a 変更 and save its first cell, or neither. Raises StaleEdit, OtherVersion, and as `revise_record`."""
     record = locked_record(record, actor, "revise_record")
@@ -85,6 +96,8 @@ def revise_cell(
     on_draft = page.copy()
     on_draft["lock"] = draft.lock
     answer_questions(draft, **on_draft, actor=actor)
+    if with_pair:
+        change_with(draft, actor=actor)
     return proposal
 
 

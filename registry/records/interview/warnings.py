@@ -30,6 +30,6 @@ def tell_of_added_sheets(
     request: SignedInRequest, before: Sequence[RecordVersion], records: Sequence[RecordVersion]
 ) -> None:
     for record in records:
-        if record not in before:
+        if record not in before and not record.is_change:
             kind = kind_of(record)
             messages.info(request, f"{REASONS[kind.code]}、{kind.label}を追加しました。続けて入力してください。")

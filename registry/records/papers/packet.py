@@ -19,6 +19,7 @@ from registry.records.models import Attachment, Paper, PaperAttachment, RecordVe
 from registry.records.papers.figures import for_print
 from registry.records.papers.sheets import CHECKLIST, PAPER
 from registry.records.proposals.presenting import baseline_of
+from registry.records.register.superseded import filed_against
 from registry.records.sheets.kinds import KINDS, kind_of
 from registry.records.states import Status
 
@@ -194,7 +195,7 @@ def _omission(omitted: Iterable[tuple[str, Attachment]]) -> _Own:
 
 def _baseline(record: RecordVersion) -> Mapping[str, Any] | None:
     """Where a change begins its own period, that first day is not itself something that was changed."""
-    before = baseline_of(record)
+    before = baseline_of(filed_against(record))
     if before is None or getattr(record, "period_began", None):
         return before
     now = sheets.get(kind_of(record).sheet_code).values(record)

@@ -21,7 +21,7 @@ from registry.records.models import LinkageVersion, OutOfPurposeUseVersion, Part
 from registry.records.models.parts import WithPartner
 from registry.records.papers.layouts import headings_of
 from registry.records.register.present_names import has_other_address, naming_partners, with_predecessors
-from registry.records.register.superseded import current_version, filed_against
+from registry.records.register.superseded import current_version, version_before
 from registry.records.review.checks import RULES
 from registry.records.review.services.completeness import NO_NUMBER, lacks_number, missing_labels
 from registry.records.review.services.remarks import remarks
@@ -188,31 +188,31 @@ def _answerable(user: User, records: Iterable[RecordVersion]) -> set[int]:
     return set(rules.permitted(rows, user, "confirm_provision").values_list("pk", flat=True))
 
 
-def sheet_fragment(record: RecordVersion, *, marks_changes: bool = False, on_paper: bool = False) -> SafeString:
+def sheet_fragment(record: RecordVersion, *, before: RecordVersion | None = None, on_paper: bool = False) -> SafeString:
     """The official sheet of a record as HTML.
 
-    With `marks_changes` what a 変更 changes is bold and underlined, and the sheet says from which contents.
+    What differs from `before` is bold and underlined, and the sheet says from which contents.
     """
     sheet = sheets.get(kind_of(record).sheet_code)
     layout = sheets.layout_for(sheet, record, today=timezone.localdate())
-    baseline = baseline_of(record) if marks_changes else None
+    baseline = baseline_of(before)
     mark = sheet.standing(record, timezone.localdate()) if on_paper else ""
     return sheets.render_fragment(sheet, sheet.values(record), layout, baseline, standing=mark)
 
 
-def baseline_of(record: RecordVersion) -> Mapping[str, Any] | None:
-    """変更前: the values of the version that `record` changes, with the line that names it; None for a new one."""
-    before = filed_against(record)
+def baseline_of(before: RecordVersion | None) -> Mapping[str, Any] | None:
+    """変更前: the values of the version that a sheet is compared with, and the line that names it."""
     if before is None:
         return None
     since = f"{format_date(before.valid_from)}から効力のある" if before.valid_from else "変更前の"
     note = f"※太ゴシック(下線)が、{since}記録票の内容からの変更箇所"
-    return {**sheets.get(kind_of(record).sheet_code).values(before), "change_note": note}
+    return {**sheets.get(kind_of(before).sheet_code).values(before), "change_note": note}
 
 
 def print_changes(record: RecordVersion, allow_missing: bool) -> bytes:
     """変更箇所を示した印刷: the sheet with its changes marked. Raises MissingGlyphs."""
-    fragments = output.checked([sheet_fragment(record, marks_changes=True, on_paper=True)], allow_missing=allow_missing)
+    marked = sheet_fragment(record, before=version_before(record), on_paper=True)
+    fragments = output.checked([marked], allow_missing=allow_missing)
     return pdf.render(fragments, title=f"{sheets.get(kind_of(record).sheet_code).title} {record}（変更箇所）")
 
 

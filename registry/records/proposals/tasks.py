@@ -23,6 +23,7 @@ from nerima_core.web.tasks.unattended import awaiting_account
 from registry.records import models
 from registry.records.models import Confirmation, Inquiry, Proposal
 from registry.records.models.proposals import ProposalQuerySet
+from registry.records.models.renewals import holding_lines
 from registry.records.planning.draft_deadlines import days_ahead
 from registry.records.review.inquiring import questions
 from registry.records.states import Status
@@ -187,6 +188,9 @@ class ProposalDrafts(Proposals, Drafts):
     actions = ("request_approval",)
     list_url = proposals_in(Status.DRAFT)
     form = "resume_proposal"
+
+    def rows(self) -> QuerySet:
+        return super().rows().exclude(pk__in=holding_lines().values("proposal"))  # the 年度更新 is their task
 
     def read(self, rows: QuerySet) -> QuerySet:
         drafts: QuerySet = super().read(cast(ProposalQuerySet, rows).with_kinds())

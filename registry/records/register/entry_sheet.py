@@ -9,7 +9,7 @@ from registry.activities.cells.lines import SheetLine
 from registry.records.interview.cells import all_questions, question_of
 from registry.records.models import RecordVersion
 from registry.records.proposals.presenting import row_tables
-from registry.records.register.superseded import filed_against
+from registry.records.register.superseded import version_before
 from registry.records.review.comparing import text_of
 from registry.records.sheets.data_categories import FIELDS as CATEGORIES
 from registry.records.sheets.data_categories import UNCONFIRMED
@@ -24,7 +24,7 @@ def entry_sheet(
 ) -> EntrySheet:
     """`confirm_url` is where the reader may settle a category that is 未確認."""
     entry = EntrySheet(record, chapters, tables=row_tables(record))
-    entry.read(kind_of(record).sheet_code, filed_against(record) if marks_change else None)
+    entry.read(kind_of(record).sheet_code, version_before(record) if marks_change else None)
     if not record.is_end:
         printed = {line.key: line.text for line in entry.lines}
         answers = [*_fields(record, printed, confirm_url), *_choices(record, printed)]

@@ -9,6 +9,7 @@ from nerima_core.history.stories import Story
 from nerima_core.organization import modules, rules
 from nerima_core.organization.models import User
 from registry.records.models import Proposal, RecordVersion
+from registry.records.pairs.sheets import is_paired
 from registry.records.register.present_names import with_present_names
 from registry.records.register.services.reversals import FILLED_BY
 from registry.records.sheets.kinds import RecordKind, kind_of
@@ -40,7 +41,7 @@ def story(user: User, record: RecordVersion) -> Story:
 def visible_versions(user: User, kind: RecordKind, pk: int, day: date) -> dict[int, RecordVersion]:
     """Return by key the versions that `user` may see of the record that has the version `pk`.
 
-    Each knows its present names, whether they `may_open_proposal`, and whether it `was_amended` in place.
+    Each knows its present names, whether they `may_open_proposal`, and whether it `was_amended` and `is_paired`.
     """
     identity = kind.model.objects.filter(pk=pk).values(kind.identity)
     proposal = rules.permitted(Proposal.objects.filter(pk=OuterRef("proposal")), user, "view_proposal")
@@ -50,7 +51,7 @@ def visible_versions(user: User, kind: RecordKind, pk: int, day: date) -> dict[i
         may_open_proposal=Exists(proposal), has_proposal_page=Value(modules.is_on("view_proposal"))
     )
     amendments = kind.model.history.filter(id=OuterRef("pk"), action__in=["correct_record", *FILLED_BY.values()])
-    rows = rows.annotate(was_amended=Exists(amendments))
+    rows = rows.annotate(was_amended=Exists(amendments), is_paired=is_paired(kind))
     rows = rows.defer(*(f"proposal__{name}" for name in _ON_THE_PROPOSALS_PAGE))
     if "partner" in related:  # the pages only name it
         rows = rows.defer(*(f"partner__{name}" for name in _ON_THE_PARTNERS_PAGE))

@@ -1,4 +1,4 @@
-"""Finds what has taken the place of a superseded sheet, and what that sheet was filed against."""
+"""Finds what has taken the place of a superseded sheet, and what a sheet is compared with."""
 
 from typing import TypeVar, cast
 
@@ -22,4 +22,14 @@ def filed_against(record: RecordVersion) -> RecordVersion | None:
         return cast(RecordVersion | None, record.replaces)
     accepted = record.history.filter(valid_from__isnull=False).earliest("history_id")
     before: RecordVersion = timeline_of(record).versions(record).get(pk=accepted.replaces_id)
+    return before
+
+
+def version_before(record: RecordVersion) -> RecordVersion | None:
+    """Return what stands before it in its list of versions, or for one that is not listed what it changed."""
+    if record.valid_from is None or record.is_superseded:
+        return filed_against(record)
+    before = cast(RecordVersion | None, record.replaces)
+    while before and before.is_superseded:
+        before = cast(RecordVersion | None, before.replaces)
     return before

@@ -4,7 +4,7 @@ from collections.abc import Collection, Hashable, Iterator
 from datetime import date, timedelta
 from typing import cast
 
-from django.db.models import QuerySet
+from django.db.models import Exists, OuterRef, QuerySet
 from django.urls import reverse
 
 from nerima_core.common.wareki import format_date
@@ -14,7 +14,7 @@ from nerima_core.web.tasks import Calendar, Due, Task, TaskSource, register
 from registry.records.contracts import yearly_contracts
 from registry.records.models import RecordVersion
 from registry.records.register.services.endings import ending, reminder_days
-from registry.records.sheets.kinds import KINDS, OUTSOURCING, RecordKind
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING, RecordKind
 from registry.records.states import UNDECIDED
 
 AHEAD = 366  # days for which the calendar has the ends of periods
@@ -67,10 +67,16 @@ class Endings(TaskSource):
         return ending(self.kind, self.day, self._within())
 
     def own_rows(self) -> QuerySet:
-        """A department answers for its yearly contracts in one table, which is one task."""
+        """A department answers for its yearly contracts and their links in one table, which is one task."""
         rows = super().own_rows()
-        is_renewed = self.kind is OUTSOURCING and self.counted_in and modules.is_on("renew_contracts")
-        return rows.exclude(yearly_contracts.runs_out_for_renewal(self.day)) if is_renewed else rows
+        if not (self.counted_in and self.kind in (OUTSOURCING, LINKAGE) and modules.is_on("renew_contracts")):
+            return rows
+        is_renewed = yearly_contracts.runs_out_for_renewal(self.day)
+        if self.kind is OUTSOURCING:
+            return rows.exclude(is_renewed)
+        alike = {name: OuterRef(name) for name in ("valid_to", "activity_name", "partner_name")}
+        contracts = yearly_contracts.candidates(self.day).filter(is_renewed, **alike)
+        return rows.exclude(Exists(contracts.filter(outsourcing=OuterRef("linkage__contract"))))
 
     def read(self, rows: QuerySet) -> QuerySet:
         return super().read(rows.defer("purpose", *self.kind.long_texts))

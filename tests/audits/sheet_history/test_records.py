@@ -288,11 +288,13 @@ def test_a_number_typed_in_may_is_not_part_of_januarys_renewal(ward, travel):
         ended.pk: renewals.Mark("end"),
     }
     batch = renewals.renew_contracts(ward.department, marks=marks, lock=0, actor=ward.clerk)
+    edit(grown.replaced_by.get(), ward.clerk, items="氏名、電話番号")
     renewals.request_renewal(batch, actor=ward.clerk)
     travel(date(2027, 1, 13))
     approve_as_shown(batch, actor=ward.head)
     travel(date(2027, 1, 20))
-    changed = accept(ward, edit(grown.replaced_by.get(), ward.clerk, items="氏名、電話番号"))
+    changed = grown.replaced_by.get()
+    settling.accept_proposal(changed.proposal, actor=ward.office)
     travel(date(2027, 5, 10))
     renewed = same.replaced_by.get()
     record_contract(renewed, values={"contract_number": "五月番号"}, lock=renewed.lock, actor=ward.colleague)
@@ -307,7 +309,7 @@ def test_a_number_typed_in_may_is_not_part_of_januarys_renewal(ward, travel):
     assert page.on(last).credit("contract") == ("移行", "システム")
     item = history_of(changed, ward.auditor).cell("items")
     assert item.added == ["電話番号"]
-    assert item.panel[0].endswith("理由 項目の追加 承認 収納課 承認者 R9.1.20")
+    assert item.panel[0].endswith("理由 項目の追加 承認 収納課 承認者 R9.1.13")
     (end,) = history_of(ended, ward.auditor).step("年度更新").panel
     assert "終了する" in end
     assert end.endswith("承認 収納課 承認者 R9.1.13")

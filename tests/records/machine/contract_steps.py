@@ -1,5 +1,6 @@
 """Steps of the yearly renewal, and of what a prepared sheet was made from. Mergers are in `proposal_steps.py`."""
 
+from datetime import timedelta
 from functools import partial
 
 from django.db import transaction
@@ -30,7 +31,9 @@ def sign_yearly_contract(ward, record):
 @transaction.atomic
 def renew(department, choice, day, *, actor):
     due, batch = yearly_contracts.contracts_of(department, day), yearly_contracts.open_batch(department, day)
-    marks = {one.record.pk: renewals.Mark(choice, "", *one.next_period, REASON) for one in due}
+    longer = timedelta(days=choice == "change")  # a 変更 must change something
+    terms = {one.record.pk: one.next_period for one in due}
+    marks = {pk: renewals.Mark(choice, "", first, last + longer, REASON) for pk, (first, last) in terms.items()}
     batch = renewals.renew_contracts(department, marks=marks, lock=batch.lock if batch else 0, actor=actor)
     return renewals.submit_renewal(batch, actor=actor)
 

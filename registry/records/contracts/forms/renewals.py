@@ -1,26 +1,37 @@
 """The table in which a department marks its contracts (年度更新)."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import fields
 from datetime import date
-from typing import Any
+from typing import Any, NamedTuple
 
 from django import forms
 from django.forms.boundfield import BoundField
 
 from nerima_core.common.formfields import WholeDateField
 from nerima_core.common.forms import WardForm
+from nerima_core.common.text import row_number
 from nerima_core.common.values.dates import Around, Side
 from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.history.facts import ChangedFact
 from nerima_core.web.forms import text_box
-from registry.records.contracts.services.renewals import Mark, field_key
-from registry.records.contracts.yearly_contracts import Contract, coming_changes, digest
+from registry.records.contracts.services.renewals import TYPED, Mark, field_key
+from registry.records.contracts.yearly_contracts import Contract, coming_changes, digest, entered_changes, with_drafts
 from registry.records.importing.services.completing import missing_fields
 from registry.records.models import OutsourcingVersion, RenewalBatch, RenewalLine
 from registry.records.models.renewals import RenewalChoice
+from registry.records.pairs.renewals import linkages_of
 
-NAMES = [field.name for field in fields(Mark)]
+_LINKAGE = "linkage"
+
+
+class RenewalRow(NamedTuple):
+    """`missing` is what its migrated sheet lacks, as the next one would. `with_linkage` is there for a pair."""
+
+    contract: Contract
+    missing: list[str]
+    changes: list[ChangedFact]
+    fields: list[BoundField]
+    with_linkage: BoundField | None
 
 
 class _DayNear(WholeDateField):
@@ -47,12 +58,16 @@ class RenewalForm(WardForm):
         super().__init__(*args, **kwargs)
         self.contracts = contracts
         self.fields["lock"].initial = batch.lock if batch else 0
-        saved = {line.record_id: line for line in batch.lines.all()} if batch else {}
+        lines = with_drafts(batch.lines.select_related("record")) if batch else []
+        saved = {line.record_id: line for line in lines}
+        self.linkages = linkages_of({contract.record: contract.last_day for contract in contracts})
         self.starts: dict[OutsourcingVersion, date] = {}
         for number, contract in enumerate(contracts, start=1):
             self._add_row(number, contract, saved.get(contract.record.pk))
         self.changes = coming_changes(self.starts, today)
-        self.fields["facts"].initial = digest([self.changes, [one.record.lock for one in contracts]])
+        self.changes |= {line.record_id: entered_changes(line) for line in lines if line.draft}
+        sheets = [*(one.record for one in contracts), *(line.draft for line in lines if line.draft)]
+        self.fields["facts"].initial = digest([self.changes, [sheet.lock for sheet in sheets], sorted(self.linkages)])
         if any(one.next_period[0] < today for one in contracts):
             self.fields["late_reason"] = text_box(
                 "事後届出の理由",
@@ -82,6 +97,10 @@ class RenewalForm(WardForm):
             field.initial = format_date(value, "short") if isinstance(value, date) else value
             field.required = False
             self.fields[field_key(name, contract.record.pk)] = field
+        if contract.record.pk in self.linkages:
+            self.fields[field_key(_LINKAGE, contract.record.pk)] = forms.BooleanField(
+                label="電算結合記録票も同じ扱い", required=False, initial=bool(line.linkage_id or not line.choice)
+            )
 
     def _compare_rows(self) -> None:
         """Note whether the table has lost or gained rows since it was opened; a new row shows as it would open."""
@@ -91,6 +110,9 @@ class RenewalForm(WardForm):
         data: Any = self.data.copy()  # type: ignore[attr-defined]
         for key in _keys(pk for choice, pk in shown.items() if choice not in sent):
             data[key] = self.fields[key].initial or ""
+        for pk in self.linkages:
+            if field_key("choice", pk) not in sent:
+                data[field_key(_LINKAGE, pk)] = "on"
         present = self.fields["facts"].initial
         self.has_other_facts = data.get("facts") != present
         data["facts"] = present
@@ -108,22 +130,33 @@ class RenewalForm(WardForm):
             )
         return self.cleaned_data
 
-    def rows(self) -> list[tuple[Contract, list[str], list[ChangedFact], list[BoundField]]]:
-        """Each contract, what its migrated sheet lacks (the next one would too), what changes, and its fields."""
-        return [
-            (one, missing_fields(one.record), self.changes.get(pk, []), [self[key] for key in _keys([pk])])
-            for one in self.contracts
-            for pk in [one.record.pk]
-        ]
+    def rows(self) -> Iterator[RenewalRow]:
+        for contract in self.contracts:
+            pk = contract.record.pk
+            tick = self[field_key(_LINKAGE, pk)] if pk in self.linkages else None
+            fields = [self[key] for key in _keys([pk])]
+            yield RenewalRow(contract, missing_fields(contract.record), self.changes.get(pk, []), fields, tick)
+
+    @property
+    def opened(self) -> int | None:
+        """The contract whose button 変更内容を入力 was pressed."""
+        pressed = row_number(self.data.get("open", ""))
+        return pressed if any(contract.record.pk == pressed for contract in self.contracts) else None
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
         given, marks = self.cleaned_data, {}
+        opened = self.opened
         for contract in self.contracts:
-            choice, *rest = (given[key] for key in _keys([contract.record.pk]))
-            marks[contract.record.pk] = Mark(choice or (RenewalChoice.RENEW if given["renews_rest"] else ""), *rest)
+            pk = contract.record.pk
+            typed = {name: given[field_key(name, pk)] for name in TYPED}
+            if pk == opened:
+                typed["choice"] = RenewalChoice.CHANGE
+            elif given["renews_rest"] and not typed["choice"]:
+                typed["choice"] = RenewalChoice.RENEW
+            marks[pk] = Mark(**typed, with_linkage=given.get(field_key(_LINKAGE, pk), False))
         return {"marks": marks, "lock": given["lock"], "late_reason": given.get("late_reason", "")}
 
 
 def _keys(records: Iterable[int]) -> Iterator[str]:
-    return (field_key(name, record) for record in records for name in NAMES)
+    return (field_key(name, record) for record in records for name in TYPED)

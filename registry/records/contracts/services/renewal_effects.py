@@ -7,10 +7,10 @@ from uuid import uuid4
 
 from django.utils import timezone
 
-from nerima_core.common.wareki import BLANK, PartialDate
 from nerima_core.history.errors import DomainError
 from nerima_core.organization.models import Department, User
-from registry.records.models import EndingAnswer, OutsourcingVersion, PeriodEnd, Proposal, RenewalBatch, RenewalLine
+from registry.records.contracts.services.renewal_drafts import draft_change, next_versions
+from registry.records.models import EndingAnswer, OutsourcingVersion, Proposal, RecordVersion, RenewalBatch, RenewalLine
 from registry.records.models.parts import ChangeKind
 from registry.records.models.renewals import RenewalChoice
 from registry.records.proposals.services.errors import RecordContradictory
@@ -18,44 +18,15 @@ from registry.records.proposals.services.locks import lock_proposal
 from registry.records.proposals.services.routes import suggested_route
 from registry.records.proposals.services.steps import move
 from registry.records.proposals.services.undoing import CannotUndo, end_force
-from registry.records.register import facts
-from registry.records.register.services.amending import copy_for_change
-from registry.records.register.services.endings import answer_of
+from registry.records.register.services.endings import RAN_OUT, answer_of, let_run_out
 from registry.records.register.services.record_ends import add_end
-from registry.records.register.services.revisions import set_start
 from registry.records.register.services.validity import put_into_force
+from registry.records.review.services.completeness import require_complete
 from registry.records.review.services.contradictions import contradictions
 from registry.records.states import Route, Status
 
-RAN_OUT = "契約期間の満了"
 _NOT_ACCEPTED = (Status.DRAFT, Status.AWAITING_HEAD, Status.SUBMITTED)
 _UNDO = "undo_renewal"
-
-
-def next_version(line: Any, proposal: Proposal, position: int = 1) -> OutsourcingVersion:
-    """The unsaved sheet of the new contract, with the facts of its first day."""
-    return next_versions([line], proposal, position)[0]
-
-
-def next_versions(lines: Sequence[RenewalLine], proposal: Proposal, position: int = 1) -> list[OutsourcingVersion]:
-    """The same for several lines, from `position` on."""
-    drafts = [_copy(line, proposal, number) for number, line in enumerate(lines, start=position)]
-    for draft, values in zip(drafts, facts.outdated(drafts, timezone.localdate()), strict=True):
-        facts.take(draft, values)
-    return drafts
-
-
-def _copy(line: Any, proposal: Proposal, position: int) -> OutsourcingVersion:
-    """A record without an end, or with a later one, keeps it."""
-    draft: Any = copy_for_change(line.record, proposal, position=position)
-    draft.partner_id = line.record.partner_id
-    set_start(draft, line.starts_on)
-    last = PartialDate.of(line.ends_on)
-    if draft.period_from and not (draft.period_to and draft.period_to.end >= line.ends_on):
-        draft.period_to = last
-    draft.contract_from, draft.contract_to = PartialDate.of(line.starts_on), last
-    draft.contract_number, draft.clauses_signed_on = line.contract_number, BLANK
-    return draft  # type: ignore[no-any-return]
 
 
 @dataclass(frozen=True)
@@ -71,23 +42,20 @@ class Effects:
         """Set each line's proposal. Raises DomainError, which names the contract."""
         if renewed := [line for line in lines if line.choice == RenewalChoice.RENEW]:
             self._renew(renewed)
-        ended = [line for line in lines if line.choice == RenewalChoice.END]
-        if open_ended := [line for line in ended if line.record.last_day != line.last_day]:
-            self._file_ends(open_ended)
+        self._end([line for line in lines if line.choice == RenewalChoice.END])
         for line in lines:
             if line.choice == RenewalChoice.CHANGE:
-                self._draft_change(line)
-            elif line.proposal is None:
-                self._let_run_out(line)
+                self._submit_change(line)
 
     def _renew(self, lines: Sequence[RenewalLine]) -> None:
         note = "年度更新のため、課長の承認により届出済となりました。"
         title = f"外部委託の{self.batch}（{self.department.name}）"
         proposal = self._proposal(title, Status.NOTIFIED, note, reason="内容を変更せずに契約を更新するため")
-        for line, record in zip(lines, next_versions(lines, proposal), strict=True):
+        for line, record in next_versions(lines, proposal):
             line.proposal = proposal
             record.status, record.route = Status.NOTIFIED, Route.NOTIFICATION
-            record.change_kind = ChangeKind.RENEWAL
+            if isinstance(record, OutsourcingVersion):
+                record.change_kind = ChangeKind.RENEWAL
             try:
                 if problems := contradictions(record):
                     raise RecordContradictory(problems)
@@ -95,27 +63,42 @@ class Effects:
             except DomainError as refusal:
                 raise DomainError(f"「{line}」は更新できないため、差し戻してください。{refusal}") from refusal
 
-    def _file_ends(self, lines: Sequence[RenewalLine]) -> None:
-        """They are complete and approved, so they go to the office."""
+    def _end(self, lines: Sequence[RenewalLine]) -> None:
+        """What outlasts its contract needs an end, which is complete and approved, and so goes to the office."""
+        outlasting = []
+        for line in lines:
+            for record in filter(None, (line.record, line.linkage)):
+                if record.last_day == line.last_day:
+                    let_run_out(record, line.note, self.actor, self.action)
+                else:
+                    outlasting.append((line, record))
+        if not outlasting:
+            return
         proposal = self._proposal(f"{self.batch}に伴う外部委託の終了（{self.department.name}）", Status.DRAFT)
-        ends, today = [], timezone.localdate()
-        for position, line in enumerate(lines, start=1):
+        for position, (line, record) in enumerate(outlasting, start=1):
             line.proposal = proposal
-            end = add_end(line.record, proposal, position, line.last_day, line.note or RAN_OUT, self.actor, self.action)
-            end.route = suggested_route(end, today)
-            ends.append(end)
-        move(proposal, Status.SUBMITTED, actor=self.actor, action=self.action, form_date=today, records=ends)
+            add_end(record, proposal, position, line.last_day, line.note or RAN_OUT, self.actor, self.action)
+        self._submit(proposal, proposal.records())
 
-    def _draft_change(self, line: RenewalLine) -> None:
-        line.proposal = self._proposal(f"{str(line)[:190]}（変更）", Status.DRAFT, reason=line.note)
-        draft = next_version(line, line.proposal)
-        draft.store_as(self.actor, action=self.action, reason=line.note)
+    def _submit_change(self, line: RenewalLine) -> None:
+        if line.draft is None:  # nothing was entered: 1.0.0 asked for the cells after the approval
+            draft_change(line, self.actor, self.action)
+            return
+        proposal = lock_proposal(line.draft.proposal)
+        records = proposal.records()
+        try:
+            require_complete(records)
+        except DomainError as refusal:
+            raise DomainError(f"「{line}」は提出できないため、差し戻してください。{refusal}") from refusal
+        proposal.return_reason = ""
+        proposal.late_reason = proposal.late_reason or self.batch.late_reason
+        self._submit(proposal, records)
 
-    def _let_run_out(self, line: RenewalLine) -> None:
-        """The record ends with the contract by itself: nothing is filed, and nobody is asked again."""
-        about = {"outsourcingversion": line.record, "until": line.record.valid_to}
-        end = PeriodEnd.objects.filter(**about).first() or PeriodEnd(**about)
-        end.store_as(self.actor, action=self.action, answer=EndingAnswer.ENDS, note=line.note)
+    def _submit(self, proposal: Proposal, records: Sequence[RecordVersion]) -> None:
+        day = proposal.form_date or timezone.localdate()
+        for record in records:
+            record.route = suggested_route(record, day)
+        move(proposal, Status.SUBMITTED, actor=self.actor, action=self.action, form_date=day, records=records)
 
     def _proposal(self, title: str, status: Status, note: str = "", reason: str = "") -> Proposal:
         proposal = Proposal(title=title[:200], department=self.department, status=status, token=uuid4())
@@ -127,17 +110,24 @@ class Effects:
 
 
 def undo(lines: Sequence[RenewalLine], *, reason: str, actor: User) -> None:
-    """The renewed versions were never in force, and the other proposals are withdrawn unless the office has them.
+    """The renewed versions were never in force. What the office has not accepted is withdrawn, or a 変更 a draft again.
 
     Raises HasSuccessor, CannotUndo.
     """
-    for proposal, choice in {line.proposal: line.choice for line in lines if line.proposal}.items():
-        _withdraw(lock_proposal(proposal), choice == RenewalChoice.RENEW, reason, actor)
+    drafts = set()
+    for filed, choice in {line.proposal: line.choice for line in lines if line.proposal}.items():
+        proposal = lock_proposal(filed)
+        if choice == RenewalChoice.CHANGE and proposal.status in _NOT_ACCEPTED:
+            drafts.add(move(proposal, Status.DRAFT, actor=actor, action=_UNDO, reason=reason))
+        else:
+            _withdraw(proposal, choice == RenewalChoice.RENEW, reason, actor)
     for line in lines:
-        if not (line.proposal or line.exclusion) and (end := answer_of(line.record)):
-            end.answer, end.note = EndingAnswer.NONE, ""
-            end.save_as(actor, action=_UNDO, reason=reason)
-        line.proposal, line.exclusion = None, ""
+        if line.choice == RenewalChoice.END and not line.exclusion:
+            for end in filter(None, map(answer_of, filter(None, (line.record, line.linkage)))):
+                end.store_as(actor, action=_UNDO, reason=reason, answer=EndingAnswer.NONE, note="")
+        if line.proposal not in drafts:
+            line.proposal = None
+        line.exclusion = ""
 
 
 def undo_line(line: Any, *, reason: str, actor: User) -> None:
@@ -146,10 +136,11 @@ def undo_line(line: Any, *, reason: str, actor: User) -> None:
     records: list[Any] = proposal.records()
     if proposal.status != Status.NOTIFIED:
         raise CannotUndo(f"案件「{proposal}」は、届出済ではありません。案件のページで操作してください。")
-    if len(records) == 1:
+    own = [record for record in records if record.replaces in (line.record, line.linkage)]
+    if own == records:
         _withdraw(proposal, True, reason, actor)
     else:
-        for record in (one for one in records if one.replaces_id == line.record_id):
+        for record in own:
             record.status = Status.WITHDRAWN
             end_force(record, actor, _UNDO, reason)
     line.proposal, line.exclusion = None, "承認の後に、この契約の更新を取り消しました。"

@@ -2,16 +2,15 @@
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import asdict, dataclass
-from datetime import date, timedelta
-from typing import Any
+from copy import copy
+from dataclasses import dataclass
+from datetime import date
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 
 from nerima_core.common import fiscal_year, write_lock
-from nerima_core.common.wareki import format_date
 from nerima_core.history import bulk
 from nerima_core.history.errors import DomainError
 from nerima_core.notices.services import tell
@@ -24,14 +23,17 @@ from nerima_core.organization.paper_approvals import PaperApproval
 from nerima_core.organization.services import one_at_a_time
 from registry.activities.models import Activity
 from registry.records.contracts import yearly_contracts
-from registry.records.contracts.services import renewal_effects
+from registry.records.contracts.services import renewal_drafts, renewal_effects
 from registry.records.contracts.yearly_contracts import Contract
-from registry.records.models import OutsourcingVersion, Proposal, RenewalBatch, RenewalLine
+from registry.records.models import LinkageVersion, OutsourcingVersion, Proposal, RenewalBatch, RenewalLine
 from registry.records.models.renewals import BatchStatus, RenewalChoice
+from registry.records.pairs.renewals import linkages_of
 from registry.records.proposals.services.notifications import notify
+from registry.records.review.services.completeness import require_complete
 from registry.records.review.services.contradictions import contradictions
+from registry.records.sheets.kinds import kind_of
 
-_YEAR = timedelta(days=366)
+TYPED = ("choice", "contract_number", "starts_on", "ends_on", "note")
 
 
 @dataclass(frozen=True)
@@ -43,6 +45,7 @@ class Mark:
     starts_on: date | None = None
     ends_on: date | None = None
     note: str = ""
+    with_linkage: bool = True
 
 
 class RenewalRefused(DomainError):
@@ -85,15 +88,22 @@ def _write_lines(
     batch: RenewalBatch, marks: Mapping[int, Mark], contracts: Mapping[int, Contract], actor: User
 ) -> None:
     """Only the lines that change get a history row. One that has left the table loses its choice."""
-    stored = {line.record_id: line for line in batch.lines.all()}
-    wanted: dict[int, dict[str, Any]] = {pk: {"choice": ""} for pk in stored}
-    wanted |= {pk: asdict(mark) | {"last_day": contracts[pk].last_day} for pk, mark in marks.items()}
+    rows = batch.lines.select_related("record", "linkage")
+    stored = {line.record_id: line for line in yearly_contracts.with_drafts(rows)}
+    linkages = linkages_of({contracts[pk].record: contracts[pk].last_day for pk in marks if marks[pk].with_linkage})
     written = []
-    for pk, values in wanted.items():
-        line = stored.get(pk) or RenewalLine(batch=batch, record_id=pk)
-        if any(getattr(line, name) != value for name, value in values.items()):
-            vars(line).update(values)
-            line.clean_fields(exclude={"batch", "record"})
+    for pk in stored | dict(marks):
+        line = stored.get(pk) or RenewalLine(batch=batch, record=contracts[pk].record)
+        saved = copy(line)
+        line.choice = RenewalChoice.NONE
+        if pk in marks:
+            vars(line).update({name: getattr(marks[pk], name) for name in TYPED}, last_day=contracts[pk].last_day)
+            line.linkage = linkages.get(pk)
+        line.clean_fields(exclude={"batch", "record", "linkage", "proposal"})
+        renewal_drafts.follow_line(line, saved, actor)
+        if any(
+            getattr(line, name) != getattr(saved, name) for name in (*TYPED, "last_day", "linkage_id", "proposal_id")
+        ):
             written.append(line)
     bulk.save_all_as([line for line in written if line.pk], actor, action="renew_contracts")
     bulk.create_all_as([line for line in written if not line.pk], actor, action="renew_contracts")
@@ -138,7 +148,8 @@ def _approve(
     # Whoever begins a change or an end locks the record too, so what is read next stays true.
     records = OutsourcingVersion.objects.filter(pk__in=batch.lines.values("record")).order_by("pk")
     lock_rows(Activity.objects.filter(pk__in=records.values("activity")))
-    list(records.select_for_update().values_list("pk"))
+    lock_rows(records)
+    lock_rows(LinkageVersion.objects.filter(pk__in=batch.lines.values("linkage")))
     lines = yearly_contracts.marked_lines(batch)
     yearly_contracts.note_exclusions(lines, department, today)
     if version not in (None, yearly_contracts.version_of(batch, lines)):
@@ -150,6 +161,9 @@ def _approve(
         raise RenewalRefused("承認できる契約がありません。差戻しまたは取下げを行ってください。")
     note = paper_approvals.note_of(actor, action, batch, on_paper)
     batch.status, batch.approved_by, batch.approved_on, batch.return_reason = BatchStatus.APPROVED, actor, today, ""
+    for line in lines:
+        if line.exclusion:
+            line.proposal = None  # its draft goes on by itself
     renewal_effects.Effects(batch, department, actor, action).apply(standing)
     bulk.save_all_as(lines, actor, action=action)
     words = f"{department.name}の「{batch}」が承認されました（{summary(lines)}）。"
@@ -170,6 +184,10 @@ def return_renewal(batch: RenewalBatch, *, reason: str, actor: User) -> RenewalB
 def withdraw_renewal(batch: RenewalBatch, *, reason: str, actor: User) -> RenewalBatch:
     """取下げ before the approval; the contracts are a task again."""
     batch = locked(batch, actor, "withdraw_renewal")
+    for line in yearly_contracts.marked_lines(batch):
+        if line.draft:
+            renewal_drafts.discard_draft(line, actor, "withdraw_renewal", reason)
+            line.save_as(actor, action="withdraw_renewal", reason=reason)
     batch.status = BatchStatus.WITHDRAWN
     notify([_department(batch, actor)], f"「{batch}」が取り下げられました。", batch.get_absolute_url(), actor=actor)
     return _save(batch, "withdraw_renewal", actor, reason)
@@ -224,9 +242,11 @@ def _require_complete(batch: RenewalBatch) -> list[RenewalLine]:
     proposal = Proposal(department=batch.department)
     faults = {field_key(name, line.record_id): words for line in lines for name, words in _faults(line)}
     renewed = [line for line in lines if line.choice == RenewalChoice.RENEW and not any(_faults(line))]
-    for line, sheet in zip(renewed, renewal_effects.next_versions(renewed, proposal), strict=True):
+    for line, sheet in renewal_drafts.next_versions(renewed, proposal):
+        if isinstance(sheet, LinkageVersion) and sheet.over_outsourcing_id == line.record.outsourcing_id:
+            sheet.over_outsourcing = None  # the approval renews that first
         if problems := contradictions(sheet):
-            faults[field_key("choice", line.record_id)] = "".join(problems)
+            faults[field_key("choice", line.record_id)] = f"{kind_of(sheet).label}：{''.join(problems)}"
     if faults:
         raise ValidationError(faults)
     return lines
@@ -234,23 +254,28 @@ def _require_complete(batch: RenewalBatch) -> list[RenewalLine]:
 
 def _faults(line: RenewalLine) -> Iterator[tuple[str, str]]:
     if line.choice == RenewalChoice.CHANGE and not line.note:
-        yield "note", "変更する内容と理由を入力してください。"
-    if line.choice == RenewalChoice.END:
+        yield "note", "変更の理由を入力してください。"
+    if line.choice != RenewalChoice.END:
+        yield from renewal_drafts.period_faults(line)
+    if line.draft is None:
         return
-    first, last, record = line.starts_on, line.ends_on, line.record
-    if first is None or last is None:
-        yield "starts_on" if first is None else "ends_on", "新しい契約期間を入力してください。"
-    elif not line.last_day < first <= line.last_day + _YEAR:
-        yield "starts_on", f"現在の契約の末日（{format_date(line.last_day)}）の翌日から1年以内の日にしてください。"
-    elif last < first:
-        yield "ends_on", "初日以後の日にしてください。"
-    elif line.choice == RenewalChoice.RENEW:
-        former = line.last_day - (record.contract_from.start or record.period_from.start or line.last_day)
-        if last - first > max(_YEAR, former + timedelta(days=2)):
-            yield (
-                "ends_on",
-                "契約期間が1年を超え、現在の契約より長くなります。延ばす場合は、「変更」を選択してください。",
-            )
+    is_next_year = (line.starts_on, line.ends_on) == Contract(line.record, line.last_day).next_period
+    if is_next_year and not yearly_contracts.entered_changes(line):
+        yield "choice", "変更する内容がありません。「変更内容を入力」を押すか、「そのまま更新」を選択してください。"
+        return
+    try:
+        require_complete(line.draft.proposal.records())
+    except DomainError as refusal:
+        yield "choice", f"{refusal}「変更内容を入力」から修正します。"
+
+
+def draft_of(batch: RenewalBatch, record: int) -> OutsourcingVersion:
+    """Return the sheet on which a contract's cells are changed. Raises ValidationError by `field_key`."""
+    (line,) = yearly_contracts.with_drafts(batch.lines.filter(record=record))
+    faults = {field_key(name, record): words for name, words in renewal_drafts.period_faults(line)}
+    if faults or line.draft is None:
+        raise ValidationError(faults)
+    return line.draft
 
 
 def _department(batch: RenewalBatch, actor: User) -> Department:

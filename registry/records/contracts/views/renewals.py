@@ -25,7 +25,8 @@ from registry.records.contracts import yearly_contracts
 from registry.records.contracts.forms.renewals import RenewalForm
 from registry.records.contracts.services import renewals
 from registry.records.contracts.yearly_contracts import Contract
-from registry.records.models import OutsourcingVersion, RenewalBatch, RenewalLine
+from registry.records.filings.views.base import filing_url
+from registry.records.models import LinkageVersion, OutsourcingVersion, RenewalBatch, RenewalLine
 from registry.records.models.renewals import OPEN, BatchStatus, RenewalChoice, table_url
 from registry.records.states import SETTLED, WAITING
 
@@ -45,6 +46,7 @@ class RenewContractsView(ServiceFormView):
     heading = "年度更新"
     context_object_name = "department"
     list_page = ("外部委託", "outsourcing_list")
+    draft: OutsourcingVersion | None = None
 
     @cached_property
     def departments(self) -> list[Department]:
@@ -90,7 +92,9 @@ class RenewContractsView(ServiceFormView):
     def perform(self, form: Any) -> RenewalBatch:
         """Nothing is saved unless the step that the button names succeeds too."""
         batch: RenewalBatch = super().perform(form)
-        if self.request.POST.get("then") != "next":
+        if form.opened:
+            self.draft = renewals.draft_of(batch, form.opened)
+        if self.draft or self.request.POST.get("then") != "next":
             return batch
         if self.is_head:
             return renewals.submit_renewal(batch, actor=self.user, on_paper=sent_approval(self.request))
@@ -101,13 +105,15 @@ class RenewContractsView(ServiceFormView):
         return said.get(BatchStatus(result.status), ApproveRenewalView.success_message)
 
     def get_next_url(self, result: RenewalBatch) -> Any:
+        if self.draft:
+            return f"{filing_url(self.user, self.draft.proposal)}?sheet=1"
         return result.table_url if result.status == BatchStatus.DRAFT else result
 
     def page_context(self, form: Any) -> dict[str, Any]:
         earlier = BATCHES.filter(department__in=self.user.department_ids_today).exclude(status__in=OPEN)
         return {
             "batch": self.batch,
-            "rows": form.rows(),
+            "rows": list(form.rows()),
             "under_way": yearly_contracts.under_way(self.object, self.today),
             "left": len(self.contracts) - len(self.shown),
             "days": yearly_contracts.AHEAD.days,
@@ -151,8 +157,10 @@ class ApproveRenewalView(PaperApprovalMixin, ActionView):
         return lines
 
     def get_shown_rows(self) -> list[Model]:
-        """The new sheets are copies of the lines' records."""
-        return [self.object, *(line.record for line in self.lines)]
+        """The new sheets are copies of the lines' records, or their drafts."""
+        sheets = [sheet for line in self.lines for sheet in (line.record, line.linkage) if sheet]
+        drafts = [sheet for line in self.lines if line.draft for sheet in line.draft.proposal.records()]
+        return [self.object, *sheets, *drafts]
 
     def get_own_versions(self) -> dict[str, str]:
         return {"version": yearly_contracts.version_of(self.object, self.lines)}
@@ -202,7 +210,7 @@ class UndoRenewalView(RemaindersMixin, RenewalStepView):
     submit_label = "承認の取消し"
     explanation = (
         "更新した記録票の効力は当初からなかったものとなり、年度更新は下書きに戻ります。"
-        "変更と終了の案件は、受理前のものを取り下げます。受理済みのものは残ります。"
+        "受理前の変更の案件は下書きに戻り、終了の案件は取り下げます。受理済みのものは残ります。"
     )
     success_message = "承認を取り消しました。"
 
@@ -226,8 +234,13 @@ class UndoRenewalView(RemaindersMixin, RenewalStepView):
         sheets = OutsourcingVersion.objects.filter(
             proposal__in=[line.proposal_id for line in renewed], replaces__in=[line.record_id for line in renewed]
         )
+        linkages = LinkageVersion.objects.filter(
+            proposal__in=[line.proposal_id for line in renewed], replaces__in=[line.linkage_id for line in renewed]
+        )
         filed = (line.proposal for line in lines if line.proposal and line not in renewed)
-        return Scope([self.object, *sheets], near=[one for one in filed if one.status in (*WAITING, *SETTLED)])
+        return Scope(
+            [self.object, *sheets, *linkages], near=[one for one in filed if one.status in (*WAITING, *SETTLED)]
+        )
 
     def perform(self, form: Any) -> Any:
         if self.line is None:

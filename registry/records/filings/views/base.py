@@ -9,7 +9,9 @@ from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from nerima_core.web.sheet_margins import read_sheet
 from registry.records.filings.forms import CellForm
-from registry.records.models import Partner, Proposal
+from registry.records.filings.links import question_url
+from registry.records.models import Partner, Proposal, RecordVersion
+from registry.records.pairs.sheets import paired_among
 from registry.records.review.services.remarks import successor_grounds
 from registry.records.sheets.kinds import kind_of
 
@@ -31,6 +33,14 @@ def go_to_cell(request: HttpRequest, url: str) -> HttpResponse:
     return go_to(request, url.partition("#")[0] if has_warnings else url)
 
 
+def next_url(user: User, asked: CellForm, draft: RecordVersion) -> str:
+    """Return the saved cell, or the other sheet's items where the clerk has said that they change too."""
+    records = draft.proposal.records()
+    if asked.pair.is_wanted and asked.pair.is_about_items and (other := paired_among(draft, records)):
+        return question_url(other, cell="items")
+    return cell_url(user, draft.proposal, records.index(draft) + 1, asked.topic.cell)
+
+
 def question_context(asked: CellForm) -> dict[str, object]:
     """Return what records/filings/question.html shows of the form."""
     record = asked.record
@@ -47,5 +57,6 @@ def question_context(asked: CellForm) -> dict[str, object]:
         "asked": asked.page,
         "successors": successor_grounds(record) if "grounds" in asked.page.names else [],
         "form": asked.form,
+        "pair": asked.pair,
         "partners": Partner.objects.values_list("name", flat=True) if "partner_name" in asked.page.names else (),
     }

@@ -24,7 +24,7 @@ from registry.records.filings.forms import CellForm
 from registry.records.filings.links import sheet_url
 from registry.records.filings.topics import CHANGE_DAY, CHOICE, column_of, find_topic
 from registry.records.filings.unsaved import discard_text
-from registry.records.filings.views.base import cell_url, filing_url, go_to_cell, question_context
+from registry.records.filings.views.base import cell_url, filing_url, go_to_cell, next_url, question_context
 from registry.records.interview.duplicates import warn_of_duplicates
 from registry.records.interview.warnings import tell_of_added_sheets, warn_of_sentences, warn_of_spare_sheets
 from registry.records.models import Proposal, RecordVersion, ReviewComment
@@ -85,7 +85,7 @@ def answer_cell(request: SignedInRequest, kind: RecordKind, pk: int, sections: N
             except StaleEdit as stale:
                 differences = conflicts.conflicts(form, stale.current, asked.page.values, in_words_of(record))
                 raise
-            return go_to_cell(request, back_url)
+            return go_to_cell(request, next_url(request.user, asked, record))
     context = question_context(asked) | {
         "proposal": record.proposal,
         "back_url": back_url,
@@ -101,7 +101,9 @@ def _save(request: SignedInRequest, asked: CellForm, before: list[RecordVersion]
     columns = {*asked.page.values, "answers"}
     guard = overwrites.guard(request, lambda row, name: row == asked.record and name in columns)
     with side_effects_as_message(request), guard:
-        remaining = services.answer_cell(asked.record, page=asked.page.arguments(), actor=request.user)
+        remaining = services.answer_cell(
+            asked.record, page=asked.page.arguments(), with_pair=asked.pair.is_wanted, actor=request.user
+        )
     messages.success(request, "保存しました。" if is_changed else "変更はありません。")
     warn_of_sentences(request, remaining)
     records = asked.record.proposal.records()

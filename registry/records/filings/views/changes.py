@@ -24,10 +24,9 @@ from registry.activities.coming import timeline_of
 from registry.records.filings import services
 from registry.records.filings.forms import ChangeForm
 from registry.records.filings.links import question_url
-from registry.records.filings.same_partner import values_like
 from registry.records.filings.sheets import RecordSheet
 from registry.records.filings.topics import Topic, extension_topic, find_topic
-from registry.records.filings.views.base import cell_url, go_to_cell, question_context
+from registry.records.filings.views.base import go_to_cell, next_url, question_context
 from registry.records.models import RecordVersion
 from registry.records.models.record_versions import under_way
 from registry.records.proposals.services.errors import ChangeTooEarly, ChangeTooLate
@@ -90,8 +89,6 @@ class ReviseRecordView(RecordFormView):
         record = self.object
         asked = ChangeForm(data, record, topic, self.known_day)
         form = self.new_sections.form(lambda: asked.form)
-        if data is None:
-            form.initial.update(values_like(self.request.GET.get("like", ""), self.user))
         context = question_context(asked) | {"back_url": question_url(record), "begins_change": True}
         if asked.is_valid():
             with refusals_in(form):
@@ -115,12 +112,13 @@ class ReviseRecordView(RecordFormView):
             page=asked.arguments(),
             starts_on=asked.starts_on,
             reason=given["reason"],
+            with_pair=asked.pair.is_wanted,
             actor=self.user,
         )
         with side_effects_as_message(self.request):
             proposal = create_once(self.request, revise)
         messages.success(self.request, self.success_message)
-        return go_to_cell(self.request, cell_url(self.user, proposal, 1, asked.topic.cell))
+        return go_to_cell(self.request, next_url(self.user, asked, proposal.records()[0]))
 
     def _turn_to(self, version: RecordVersion, asked: ChangeForm) -> dict[str, builtins.object]:
         """Show that version's wording beside what was typed, and send the form to it next time."""

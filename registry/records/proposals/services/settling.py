@@ -15,6 +15,7 @@ from nerima_core.organization.locks import locked
 from registry.activities.models import ActivityStatus, ActivityVersion
 from registry.activities.procedure.approvals import require_same_owner
 from registry.records.models import Confirmation, OutOfPurposeUseVersion, Proposal, RecordVersion
+from registry.records.pairs.services import pair_sheets
 from registry.records.proposals.services.conditions import set_conditions
 from registry.records.proposals.services.criteria import add_precedents
 from registry.records.proposals.services.errors import (
@@ -64,6 +65,7 @@ def accept_proposal(
             record.status, notified = Status.NOTIFIED, True
         if record.route != Route.CONSULTATION:
             put_into_force(record, actor=actor, action="accept_proposal")
+    pair_sheets(records, actor=actor, action="accept_proposal")
     return _settle(proposal, records, actor, "accept_proposal") if notified else proposal
 
 

@@ -14,7 +14,6 @@ from nerima_core.web.editing import ServiceFormView
 from registry.activities.misfits.queries import marks
 from registry.records.contracts.supervising import earlier_parts
 from registry.records.filings.links import sheet_url
-from registry.records.filings.same_partner import left_sheets
 from registry.records.interview.services import add_missing_sheet
 from registry.records.interview.steps import steps_of
 from registry.records.models import Proposal
@@ -65,7 +64,6 @@ def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
         "cards": sheets,
         "papers": papers,
         "late": late_filing(proposal, records),
-        "left_sheets": left_sheets(records, request.user),
         "may_explain": "explain_late_filing" in rights,
         "self_approver": self_approver_of(proposal),
         "steps": Progress(proposal, sheets, papers, unsaved, rights, registrations).steps(),

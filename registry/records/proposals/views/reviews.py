@@ -22,10 +22,10 @@ from registry.activities.cells.views import ReviewView
 from registry.activities.duplicates import near_duplicates
 from registry.activities.misfits.relations import foreseen
 from registry.activities.procedure.approvals import require_same_owner
+from registry.records.contracts.yearly_contracts import approval_in_batch, holding_batch
 from registry.records.filings.comments import OWN, own_reason, wordings_of
 from registry.records.filings.links import question_url, sheet_url
 from registry.records.filings.pages import filing_of, labels_of
-from registry.records.filings.same_partner import left_sheets
 from registry.records.filings.sheets import PaperSheet, RecordSheet
 from registry.records.filings.unsaved import unsaved_text
 from registry.records.models import OutOfPurposeUseVersion, Proposal, ReviewComment
@@ -101,7 +101,7 @@ class FilingView(StepView):
         if self.proposal.status == Status.AWAITING_HEAD:
             returns.append("send_back_proposal")
         approval = approval_lines(self.proposal, hands_on=HANDING_ON, approves="approve_proposal", returns=returns)
-        return [*dict.fromkeys(given), *approval]
+        return [*dict.fromkeys(given), *(approval or approval_in_batch(self.proposal))]
 
     def get_filing(self) -> Filing:
         return filing_of(self.checks, self.comments, self.get_submission(), self.request.GET.get("sheet", ""))
@@ -116,7 +116,6 @@ class FilingView(StepView):
             "foreseen": foreseen(self.records, self.today),
             "duplicates": near_duplicates(self.records),
             "late": self.late,
-            "left_sheets": left_sheets(self.records, self.user),
             "self_approver": self_approver_of(self.proposal),
             "obstacle": self.get_obstacle(),
         }
@@ -150,6 +149,7 @@ class HandOnView(FilingView):
             "filing": filing,
             "return_reason": own_reason(self.proposal, self.comments),
             "record": record,
+            "renewal": holding_batch(self.proposal, self.records),
             "is_untouched": record and is_untouched(record),
             "takes_clauses": record and takes_clauses(record) and not record.is_end,
             "unsaved": elsewhere,

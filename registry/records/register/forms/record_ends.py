@@ -10,6 +10,7 @@ from nerima_core.common.forms import WardForm
 from nerima_core.common.validators import reason_text
 from nerima_core.web.forms import area, day_box
 from registry.records.models import RecordVersion
+from registry.records.pairs.forms import offer_pair
 from registry.records.sheets.kinds import kind_of
 
 
@@ -29,6 +30,10 @@ class EndRecordForm(WardForm):
     reason = _reason()
 
     field_order = ["title", "ends_on", "reason"]
+
+    def __init__(self, *args: Any, other: Any = None, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        offer_pair(self, other, "終了する")
 
 
 class EndActivityRecordsForm(EndRecordForm):

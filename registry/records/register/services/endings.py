@@ -10,18 +10,23 @@ from typing import Any
 from django.db import transaction
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
+from nerima_core.history import side_effects
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM, Actor
 from nerima_core.organization import rules
 from nerima_core.web.tasks import reminders
-from registry.records.models import EndingAnswer, PeriodEnd, RecordVersion, ReminderDay
+from registry.records.models import EndingAnswer, LinkageVersion, PeriodEnd, RecordVersion, ReminderDay
 from registry.records.models.about import column_of
+from registry.records.pairs.sheets import paired_sheet, refusal_of_pair
 from registry.records.proposals.services.locks import locked_record
+from registry.records.register.services.record_ends import end_record
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, RecordKind
 from registry.records.states import Status
 
 # Until the ward has decided otherwise (基礎データ: 継続の確認の時期).
 USUAL_DAYS = (90, 30)
+RAN_OUT = "契約期間の満了"
+_GIVEN_UP = (Status.WITHDRAWN, Status.REJECTED)
 
 
 class NothingEnds(DomainError):
@@ -73,7 +78,7 @@ def send_reminders(day: date, *, actor: Actor = SYSTEM) -> int:
 
 
 @transaction.atomic
-def answer_ending(record: RecordVersion, *, note: str, day: date, actor: Actor) -> PeriodEnd:
+def answer_ending(record: RecordVersion, *, note: str, day: date, actor: Actor, with_pair: bool = False) -> PeriodEnd:
     """「終了する」: the period runs out on its last day, and nobody is asked again. Raises NothingEnds.
 
     A second answer changes its words alone.
@@ -81,8 +86,33 @@ def answer_ending(record: RecordVersion, *, note: str, day: date, actor: Actor) 
     record = locked_record(record, actor, "answer_ending")
     if not record.in_force(day) or record.last_day is None:
         raise NothingEnds
-    end = _end_of(record)
-    return end.store_as(actor, action="answer_ending", answer=EndingAnswer.ENDS, note=note)
+    if with_pair and (other := ending_with(record)):
+        with refusal_of_pair(other):
+            _end_with(other, record.last_day, note, actor)
+    return let_run_out(record, note, actor, "answer_ending")
+
+
+def ending_with(record: RecordVersion) -> RecordVersion | None:
+    """Return the other sheet of its pair, if that runs out on the same day or is a link that outlasts the contract."""
+    other = paired_sheet(record, record.last_day) if record.last_day else None
+    if other is None or answer_of(other) or other.replaced_by.filter(~Q(status__in=_GIVEN_UP), is_called_off=False):
+        return None
+    outlasts = isinstance(other, LinkageVersion) and other.in_force(record.valid_to)
+    return other if outlasts or other.valid_to == record.valid_to else None
+
+
+def _end_with(other: RecordVersion, last_day: date, note: str, actor: Actor) -> None:
+    if other.last_day == last_day:
+        let_run_out(locked_record(other, actor, "answer_ending"), note, actor, "answer_ending")
+        return
+    title = f"{other.shown_title}の終了（電算結合）"[:200]
+    proposal = end_record(other, title=title, ends_on=last_day, reason=note or RAN_OUT, actor=actor)
+    side_effects.report(f"案件「{proposal}」（下書きを作成しました。承認依頼を行ってください）")
+
+
+def let_run_out(record: RecordVersion, note: str, actor: Actor, action: str) -> PeriodEnd:
+    """The record ends with its period: nothing is filed, and nobody is asked again."""
+    return _end_of(record).store_as(actor, action=action, answer=EndingAnswer.ENDS, note=note)
 
 
 def answer_of(record: RecordVersion) -> PeriodEnd | None:

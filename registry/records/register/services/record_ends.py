@@ -12,7 +12,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.common import municipality
-from nerima_core.history import actions
+from nerima_core.history import actions, side_effects
 from nerima_core.history.writing import Actor
 from nerima_core.notices.services import tell
 from nerima_core.organization import rules
@@ -23,6 +23,7 @@ from nerima_core.organization.models.departments import heir_for
 from registry.activities.coming import timeline_of
 from registry.activities.models import ActivityVersion
 from registry.records.models import Proposal, RecordVersion
+from registry.records.pairs.sheets import lasting_beyond, paired_among, refusal_of_pair
 from registry.records.proposals.services.drafting import begin_file, create_proposal
 from registry.records.proposals.services.errors import NotInForce
 from registry.records.proposals.services.locks import lock_record, locked_record
@@ -55,7 +56,9 @@ def department_of(activity: ActivityVersion, actor: Actor) -> Department:
 
 
 @transaction.atomic
-def end_record(record: RecordVersion, *, title: str, ends_on: date, reason: str, actor: Actor) -> Proposal:
+def end_record(
+    record: RecordVersion, *, title: str, ends_on: date, reason: str, actor: Actor, with_pair: bool = False
+) -> Proposal:
     """記録の終了の起案: a new file with the end of one record; `ends_on` is its last day in force.
 
     Raises AlreadyChanged, Ended, ChangeUnderWay, NotInForce, RecordContradictory (a day on which the record is not in
@@ -65,6 +68,9 @@ def end_record(record: RecordVersion, *, title: str, ends_on: date, reason: str,
     department = heir_for(actor, record.owner, timezone.localdate())
     proposal = create_proposal(title=title, department=department, actor=actor)
     _add_ends(proposal, [record], ends_on, reason, actor, "end_record")
+    if with_pair and (other := lasting_beyond(record, ends_on)):
+        with refusal_of_pair(other):
+            add_end(locked_record(other, actor, "end_record"), proposal, 2, ends_on, reason, actor, "end_record")
     return proposal
 
 
@@ -106,10 +112,19 @@ def edit_end(record: RecordVersion, *, ends_on: date, reason: str, lock: int, ac
     """終了の編集: its day and its reason. Raises StaleEdit, RecordContradictory."""
     record = locked_record(record, actor, "edit_end")
     record.check_lock(lock)
-    record.ends_on, record.end_reason = ends_on, reason
-    record.replaces = timeline_of(record).base(record.replaces, ends_on)
-    require_fitting_end(record)
-    return record.store_as(actor, action="edit_end")
+    other = paired_among(record, record.proposal.records())
+    if other and other.ends_on == record.ends_on != ends_on:
+        _store_end(other, ends_on, other.end_reason, actor)
+        side_effects.report(f"{kind_of(other).label}の終了する日")
+    return _store_end(record, ends_on, reason, actor)
+
+
+def _store_end(end: RecordVersion, ends_on: date, reason: str, actor: Actor) -> RecordVersion:
+    end.ends_on = ends_on
+    end.end_reason = reason
+    end.replaces = timeline_of(end).base(end.replaces, ends_on)
+    require_fitting_end(end)
+    return end.store_as(actor, action="edit_end")
 
 
 def _add_ends(

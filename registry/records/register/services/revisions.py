@@ -10,10 +10,10 @@ from registry.records.sheets.kinds import LINKAGE, kind_of
 
 # What says from when a change holds, not what it changes.
 START_FIELDS = frozenset({"changed_on", "period_from", "continues_from", "applied_on"})
-# What a 年度更新 writes into a draft before anybody has opened it.
-_NEW_CONTRACT = frozenset({"period_to", "contract_from", "contract_to", "contract_number", "clauses_signed_on"})
+# What each term of a contract has anew.
+NEW_TERM = START_FIELDS | {"period_to", "contract_from", "contract_to", "contract_number", "clauses_signed_on"}
 # What a later version never takes from a correction of the one before.
-OWN_FIELDS = START_FIELDS | _NEW_CONTRACT | {"linked_until", "continuing_clause"}
+OWN_FIELDS = NEW_TERM | {"linked_until", "continuing_clause"}
 UNTOUCHED = "変更前と同じ内容です。変更する項目を修正してください。"
 
 
@@ -35,6 +35,4 @@ def is_untouched(record: Any) -> bool:
     if record.replaces is None or record.is_end:
         return False
     before, ignored = columns_of(record.replaces), START_FIELDS.union(kind_of(record).not_copied)
-    if record.lock == 0:
-        ignored |= _NEW_CONTRACT
     return all(value == before[name] for name, value in columns_of(record).items() if name not in ignored)

@@ -18,6 +18,9 @@ class AnswerEndingView(RecordFormView):
     template_name = "records/answer_ending.html"
     success_message = "「終了する」と回答しました。期間の末日まで効力があります。"
 
+    def form_options(self) -> dict[str, Any]:
+        return {"other": endings.ending_with(self.object)}
+
     def perform(self, form: Any) -> Any:
         return self.call_service(day=self.today, **form.cleaned_data)
 

@@ -11,6 +11,7 @@ from nerima_core.web.editing import ServiceFormView
 from nerima_core.web.filters import DayParameter
 from registry.activities.coming import timeline_of
 from registry.activities.models import UNDECIDED, ActivityVersion
+from registry.records.pairs.sheets import lasting_beyond
 from registry.records.proposals.views.base import CommentedFormView, RecordFormView, records_of
 from registry.records.register.forms.record_ends import EditEndForm, EndActivityRecordsForm, EndRecordForm
 from registry.records.register.services import record_ends
@@ -27,6 +28,9 @@ class EndRecordView(RecordFormView):
     template_name = "records/end_record.html"
     success_message = FILED
     opens_result = True
+
+    def form_options(self) -> dict[str, Any]:
+        return {"other": lasting_beyond(self.object, max(self.today, self.object.valid_from or self.today))}
 
     @property
     def entry_title(self) -> str:

@@ -29,6 +29,7 @@ from registry.records.contracts.services.supervision import is_supervised
 from registry.records.importing.services.completing import missing_labels
 from registry.records.misfits import ChangedFacts
 from registry.records.models import OutsourcingVersion, RecordVersion
+from registry.records.pairs.sheets import tabs_of
 from registry.records.proposals import mentions
 from registry.records.proposals.late_filings import late_filing
 from registry.records.proposals.presenting import print_changes
@@ -86,6 +87,7 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
         "current": current_version(record),
         "entry": entry_sheet(record, history.numbered, marks_change=marks, confirm_url=confirm_url),
         "marks": marks,
+        "pair": tabs_of(record, asked.day) if vars(record)["is_paired"] else [],
         "partner_slug": partner_slug(kind),
         "scheduled": scheduled_for(record, cast(list[RecordVersion], history.versions), today),
         "misfits": found,

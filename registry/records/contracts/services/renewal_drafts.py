@@ -1,0 +1,134 @@
+"""The next sheets of a 年度更新. A 変更 is a draft from the first save on, so that one approval covers its cells."""
+
+from collections.abc import Iterator, Sequence
+from copy import copy
+from datetime import date, timedelta
+from typing import cast
+from uuid import uuid4
+
+from django.utils import timezone
+
+from nerima_core.common.wareki import BLANK, PartialDate, format_date
+from nerima_core.organization.models import User
+from registry.records.models import LinkageVersion, OutsourcingVersion, Proposal, RecordVersion, RenewalLine
+from registry.records.models.renewals import RenewalChoice
+from registry.records.pairs.changes import change_with, follow_days
+from registry.records.proposals.services.drafting import edit_record, remove_record
+from registry.records.proposals.services.locks import lock_proposal
+from registry.records.proposals.services.steps import move
+from registry.records.register import facts
+from registry.records.register.services.amending import copy_for_change
+from registry.records.register.services.revisions import set_start
+from registry.records.states import Status
+
+ACTION = "renew_contracts"
+_YEAR = timedelta(days=366)
+_TERM = ("period_from", "period_to", "continues_from", "contract_from", "contract_to", "contract_number")
+
+
+def next_versions(lines: Sequence[RenewalLine], proposal: Proposal) -> list[tuple[RenewalLine, RecordVersion]]:
+    """Return the unsaved sheets of the new contracts and then of their links, with the facts of their first day."""
+    contracts = [(line, _next_contract(line, proposal)) for line in lines]
+    linkages = [(line, _next_linkage(line, proposal)) for line in lines if line.takes_linkage]
+    for of_one_kind in filter(None, (contracts, linkages)):
+        sheets = [sheet for _, sheet in of_one_kind]
+        for sheet, values in zip(sheets, facts.outdated(sheets, timezone.localdate()), strict=True):
+            facts.take(sheet, values)
+    for position, (_, sheet) in enumerate([*contracts, *linkages], start=1):
+        sheet.position = position
+    return [*contracts, *linkages]
+
+
+def _next_contract(line: RenewalLine, proposal: Proposal) -> RecordVersion:
+    sheet = cast(OutsourcingVersion, copy_for_change(line.record, proposal, position=1))
+    sheet.partner_id = line.record.partner_id
+    sheet.clauses_signed_on = BLANK
+    _write_term(sheet, line)
+    return sheet
+
+
+def _write_term(sheet: OutsourcingVersion, line: RenewalLine) -> None:
+    """A record without an end, or with a later one, keeps it."""
+    first = cast(date, line.starts_on)
+    last = cast(date, line.ends_on)
+    set_start(sheet, first)
+    if sheet.period_from:
+        own_end = line.record.period_to
+        sheet.period_to = own_end if own_end and own_end.end >= last else PartialDate.of(last)
+    sheet.contract_from = PartialDate.of(first)
+    sheet.contract_to = PartialDate.of(last)
+    sheet.contract_number = line.contract_number
+
+
+def _next_linkage(line: RenewalLine, proposal: Proposal) -> RecordVersion:
+    linkage = cast(LinkageVersion, line.linkage)
+    sheet = cast(LinkageVersion, copy_for_change(linkage, proposal, position=1))
+    sheet.partner_id = linkage.partner_id
+    set_start(sheet, cast(date, line.starts_on))
+    sheet.linked_until = PartialDate.of(cast(date, line.ends_on))
+    return sheet
+
+
+def draft_change(line: RenewalLine, actor: User, action: str) -> None:
+    """Give a 変更 its proposal, with the sheets of the new term. The caller saves the line."""
+    batch = line.batch
+    proposal = Proposal(title=f"{str(line)[:190]}（変更）", department=batch.department, token=uuid4())
+    proposal.written_by = batch.written_by
+    proposal.source_note = f"{batch}から作成"
+    line.proposal = proposal.store_as(actor, action=action, filing_reason=line.note)
+    sheets = [sheet.store_as(actor, action=action, reason=line.note) for _, sheet in next_versions([line], proposal)]
+    line.draft = cast(OutsourcingVersion, sheets[0])
+
+
+def follow_line(line: RenewalLine, saved: RenewalLine, actor: User) -> None:
+    """Make, change or withdraw a line's draft. `saved` is the line as it was. The caller saves the line."""
+    if line.choice != RenewalChoice.CHANGE or line.draft is None:
+        discard_draft(line, actor, ACTION)
+    if line.choice != RenewalChoice.CHANGE or any(period_faults(line)):
+        return
+    if line.draft is None:
+        draft_change(line, actor, ACTION)
+        return
+    proposal = lock_proposal(line.draft.proposal)
+    if line.note != saved.note:
+        proposal.store_as(actor, action=ACTION, filing_reason=line.note, lock=proposal.lock + 1)
+    if (line.starts_on, line.ends_on, line.contract_number) != (saved.starts_on, saved.ends_on, saved.contract_number):
+        moved = copy(line.draft)
+        _write_term(moved, line)
+        edit_record(line.draft, values={name: getattr(moved, name) for name in _TERM}, lock=moved.lock, actor=actor)
+        follow_days(line.draft, actor=actor)
+    if line.takes_linkage and saved.linkage_id is None:
+        change_with(line.draft, actor=actor)
+    elif saved.linkage_id and line.linkage_id is None:
+        for sheet in proposal.records():
+            if sheet.replaces == saved.linkage:
+                remove_record(sheet, actor=actor)
+
+
+def discard_draft(line: RenewalLine, actor: User, action: str, reason: str = "") -> None:
+    """Withdraw the draft that the line holds. One that has gone its own way stays. The caller saves the line."""
+    if line.draft is not None:
+        move(lock_proposal(line.draft.proposal), Status.WITHDRAWN, actor=actor, action=action, reason=reason)
+    line.proposal = None
+    line.draft = None
+
+
+def period_faults(line: RenewalLine) -> Iterator[tuple[str, str]]:
+    """Yield the field and the message of what is wrong with the new term."""
+    first = line.starts_on
+    last = line.ends_on
+    if first is None:
+        yield "starts_on", "新しい契約期間を入力してください。"
+    elif last is None:
+        yield "ends_on", "新しい契約期間を入力してください。"
+    elif not line.last_day < first <= line.last_day + _YEAR:
+        yield "starts_on", f"現在の契約の末日（{format_date(line.last_day)}）の翌日から1年以内の日にしてください。"
+    elif last < first:
+        yield "ends_on", "初日以後の日にしてください。"
+    elif line.choice == RenewalChoice.RENEW:
+        began = line.record.contract_from.start or line.record.period_from.start or line.last_day
+        if last - first > max(_YEAR, line.last_day - began + timedelta(days=2)):
+            yield (
+                "ends_on",
+                "契約期間が1年を超え、現在の契約より長くなります。延ばす場合は、「変更」を選択してください。",
+            )

@@ -76,6 +76,10 @@ class Text(Widget):
         """What a person can choose for the cell, once the rows are read; none for a free text."""
         return []
 
+    def doubt(self, text: str) -> str:
+        """Return why a person must confirm how the text was read; empty where that is sure."""
+        return ""
+
     @property
     def takes_parts(self) -> bool:
         """Whether several columns of a file may make one cell, a line each."""

@@ -47,6 +47,7 @@ def of_values(drafts: Sequence[Draft], column: Column) -> Asked:
             continue
         value = draft.values.get(column.attribute)
         words = doubt(value if is_party and isinstance(value, str) else text.strip(), kind)
+        words = words or column.widget.doubt(text)
         if not words and column.required and text in headings:
             words = HEADING.format(text=text)
         if not words and text in strays:

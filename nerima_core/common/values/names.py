@@ -17,12 +17,22 @@ _ADDRESS = re.compile(
 _ADDRESS_LINE = re.compile(
     r"[^\s\d（(]{1,12}[市区町村郡][^\d（(]{0,20}(?<!第)\d(?!.*(?:[会社園校所店団]|法人|組合|センター)\Z)"
 )
-_PLACE = re.compile(r"(?:東京都|北海道|京都府|大阪府|[^\s]{2,3}県)[^\s]{1,8}[市区町村]")
+_PREFECTURE = r"(?:東京都|北海道|京都府|大阪府|[^\s]{2,3}県)"
+_PLACE = re.compile(rf"{_PREFECTURE}[^\s]{{1,8}}[市区町村]")
+_ADDRESS_START = re.compile(rf"{_PREFECTURE}|{_PREFECTURE}?\s*[^\s]{{1,8}}[市区町村郡]")
 _LABEL = re.compile(r"[（(【]?(?:(?P<address>住\s*所|所在地)|名\s*称|商号|氏\s*名)(?:[)）】:：]|\s)\s*")
+_OFFICERS = r"代表(?:取締役|理事|社員|執行役)|副?理事長|(?:専務|常務)(?:取締役|理事)|取締役"
 _OTHER = re.compile(
-    r"(?:代表(?:取締役|理事|社員|者)|理事長|取締役|担当者?[:：\s]|電話|TEL|ＴＥＬ|FAX|ＦＡＸ|℡|☎)", re.I
+    rf"{_OFFICERS}|代表者|(?:代表|副?会長|社長|[所院園校]長|組合長|支[店社部]長|担当者?)[:：\s]"
+    r"|電話|TEL|ＴＥＬ|FAX|ＦＡＸ|℡|☎|法人番号|T?\d{13}",
+    re.I,
 )
+# A title that touches the name. 見本協会長 is none: nothing tells where the name ends.
+_TOUCHING_TITLE = re.compile(rf"(?<=\S)(?<![副務表])(?=(?:{_OFFICERS}|(?<=[会社])会長)\s+\S)")
+_TITLE_WITHIN = re.compile(r"(?:長|知事|代表者?)\s+\S")
+_LEGAL_FORM = re.compile(r"(?:株式|有限|合同|合資|合名)会社|(?:[一-鿿]{0,8}|NPO|ＮＰＯ)法人")
 _BRACKETED = re.compile(r"[（(]([^（()）]{5,})[)）]")
+_BUILDING = re.compile(r"ビル|タワー|会館|ハイツ|マンション|コーポ|\d\s*(?:階|[FＦ]|号[室館棟]?)?\Z|\A\d")
 
 
 class Party(NamedTuple):
@@ -35,27 +45,67 @@ class Party(NamedTuple):
 def read_party(text: str) -> Read[Party]:
     """Name and address in either order, on two lines, in brackets or after a blank.
 
-    A representative or a telephone number is unused. Without any of these the lines are one wrapped name.
+    A representative or a number is unused. Several lines of a name are joined, which `party_doubt` asks about.
     """
-    whole = Read(Party("".join(line.strip() for line in text.split("\n"))))
-    if len(text) > LONGEST or not re.search(r"[\s（(〒、]", text):
-        return whole
-    text = _BRACKETED.sub(_on_its_own_line, text)
-    parts: dict[str, list[str]] = {"name": [], "address": [], "other": []}
-    for line in re.split(r"\n|(?=〒)", text):
-        for at, word in enumerate(_pieces(line.strip())):
-            kind = _kind(word)
-            if kind == "name" and not at and parts["name"] and _ADDRESS_LINE.match(word):
-                kind = "address"
-            label = _LABEL.match(word)
-            word = word[label.end() :] if label else word
-            # The building behind or under an address, where the name came first.
-            follows_address = kind == "name" and not label and parts["name"] and parts["address"]
-            is_building = follows_address and (at or _is_building(word))
-            parts["address" if is_building else kind].append(word)
+    parts = _parts(text)
     if not parts["name"] or not (parts["address"] or parts["other"]):
-        return whole
-    return Read(Party("".join(parts["name"]), " ".join(parts["address"])), joined(*parts["other"]))
+        return Read(Party("".join(line.strip() for line in text.split("\n"))))
+    return Read(Party("".join(parts["name"]), " ".join(parts["address"])), joined(*parts["other"], *parts["rest"]))
+
+
+def party_doubt(text: str) -> str:
+    """Return why a person must confirm the name that `read_party` gives; empty where it is sure."""
+    parts = _parts(text)
+    name = read_party(text).value.name[:60]
+    # A legal form alone is no name, so it belongs to the line beside it.
+    lines = [line for line in parts["name"] if not _LEGAL_FORM.fullmatch(line)]
+    if len(lines) > 1:
+        return f"「{name}」：複数の行をつないで、1つの名称として読みました。"
+    if parts["rest"]:
+        return f"「{name}」：住所の後にも記載があり、名称の一部か、別の相手方かを判断できません。"
+    if any(map(_TITLE_WITHIN.search, lines)):
+        return f"「{name}」：名称に、代表者の役職や氏名が含まれていると思われます。"
+    return ""
+
+
+def _parts(text: str) -> dict[str, list[str]]:
+    """`rest` has the lines that follow a name and its address, and are not known to be anything."""
+    parts: dict[str, list[str]] = {"name": [], "address": [], "other": [], "rest": []}
+    if len(text) > LONGEST or not re.search(r"[\s（(〒、]", text):
+        return parts
+    text = _TOUCHING_TITLE.sub("\n", _BRACKETED.sub(_on_its_own_line, text))
+    is_name_first = False
+    for line in re.split(r"\n|(?=〒)", text):
+        for at, piece in enumerate(_pieces(line.strip())):
+            kind = _kind(piece)
+            label = _LABEL.match(piece)
+            word = piece[label.end() :] if label else piece
+            if kind == "name" and not label and parts["name"]:
+                kind = _kind_after_name(word, is_in_line=at > 0, has_address=is_name_first)
+            if kind == "address" and not parts["address"]:
+                is_name_first = bool(parts["name"])
+                parts["address"] = _take_address_start(parts["name"])
+            parts[kind].append(word)
+    return parts
+
+
+def _take_address_start(lines: list[str]) -> list[str]:
+    """Remove and return the prefecture or town that ends a name's lines, just before the rest of the address."""
+    taken: list[str] = []
+    while len(lines) > 1 and _ADDRESS_START.fullmatch(lines[-1]):
+        taken.insert(0, lines.pop())
+    if lines and (found := re.search(rf"\s+({_PREFECTURE}|{_PLACE.pattern})\Z", lines[-1])):
+        lines[-1] = lines[-1][: found.start()]
+        taken.insert(0, found[1])
+    return taken
+
+
+def _kind_after_name(word: str, *, is_in_line: bool, has_address: bool) -> str:
+    if not is_in_line and _ADDRESS_LINE.match(word):
+        return "address"
+    if not has_address:
+        return "name"
+    return "address" if is_in_line or _BUILDING.search(word) else "rest"
 
 
 def _on_its_own_line(bracket: re.Match[str]) -> str:
@@ -71,10 +121,6 @@ def _kind(text: str) -> str:
     return "other" if _OTHER.match(text) else "name"
 
 
-def _is_building(text: str) -> bool:
-    return bool(re.search(r"ビル|タワー|会館|\d+\s*(?:階|[FＦ]|号室?)\Z|\A\d", text))
-
-
 def _pieces(line: str) -> list[str]:
     """A line, parted at each blank or comma before which it changes from one kind to another."""
     pieces: list[str] = []
@@ -82,7 +128,9 @@ def _pieces(line: str) -> list[str]:
     for gap in re.finditer(r"[\s、，]+", line):
         before, rest = line[start : gap.start()], line[gap.end() :]
         now, then = _kind(before), _kind(rest)
-        is_after_address = now == "address" and not (pieces or _is_building(rest) or re.fullmatch(_POSTCODE, before))
+        is_after_address = now == "address" and not (
+            pieces or _BUILDING.search(rest) or re.fullmatch(_POSTCODE, before)
+        )
         if not _LABEL.fullmatch(f"{before} ") and now != then and (then != "name" or is_after_address):
             pieces.append(before)
             start = gap.end()

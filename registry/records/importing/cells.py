@@ -73,6 +73,9 @@ class PartnerName(Name):
             draft.remarks.append(Remark(self.label, f"「{address[:_SHOWN]}」は、住所として読みました。"))
         return name
 
+    def doubt(self, text: str) -> str:
+        return names.party_doubt(plain(text))
+
     def same(self, old: Any, new: Any) -> bool:
         """Whether it is another spelling of the same name."""
         return super().same(old, new) or partner_key(old or "") == partner_key(new)

@@ -1,21 +1,47 @@
 """A department's name, its 部 and its 実施機関 as expressions, for whatever expression gives its primary key."""
 
+from datetime import date
 from typing import Any
 
-from django.db.models import CharField, Func
+from django.db.models import BigIntegerField, CharField, Expression, Func
 from django.db.models.lookups import In
 
-from nerima_core.organization.models import Department, DepartmentKind
+from nerima_core.organization.models import Department, DepartmentKind, Succession
 from nerima_core.organization.models.departments import NAMED_WITH_SECTION
 
 _LEVELS = 4  # 課, 部, 局, 実施機関
 
 
-def full_name_of(department: Any) -> Func:
-    """As `Department.full_name`."""
+def full_name_of(department: Any, *, as_on_sheet: bool = False) -> Func:
+    """As `Department.full_name`, or as `sheet_name`."""
+    blank = "\u3000" if as_on_sheet else " "
     parents = ", ".join(f"'{kind.value}'" for kind in NAMED_WITH_SECTION)
     has_both = f"d0.kind = '{DepartmentKind.SECTION.value}' AND d1.kind IN ({parents})"
-    return _select(f"CASE WHEN {has_both} THEN d1.name || ' ' || d0.name ELSE d0.name END", department, levels=2)
+    return _select(f"CASE WHEN {has_both} THEN d1.name || '{blank}' || d0.name ELSE d0.name END", department, levels=2)
+
+
+def name_of(department: Expression) -> Func:
+    return _select("d0.name", department, levels=1)
+
+
+def successor_of(department: Expression | str, day: date) -> Func:
+    """Return the key of the one department that does its work on `day`; its own after a split or an abolition."""
+    units = f'"{Department._meta.db_table}"'
+    ties = f'"{Succession._meta.db_table}"'
+    on = f"'{day.isoformat()}'"
+    line = (
+        f"SELECT u0.id UNION SELECT tie.after_id FROM {ties} tie JOIN line ON tie.before_id = line.id"  # noqa: S608
+        f' WHERE tie."on" <= {on} AND NOT tie.is_cancelled'
+    )
+    heir = (
+        f"WITH RECURSIVE line(id) AS ({line}) SELECT CASE WHEN COUNT(*) = 1 THEN MIN(u1.id) END"  # noqa: S608
+        f" FROM line JOIN {units} u1 ON u1.id = line.id WHERE u1.valid_to IS NULL OR u1.valid_to > {on}"
+    )
+    template = (
+        f"(SELECT COALESCE(CASE WHEN u0.valid_to <= {on} THEN ({heir}) END, u0.id)"  # noqa: S608
+        f" FROM {units} u0 WHERE u0.id = %(expressions)s)"
+    )
+    return Func(department, template=template, output_field=BigIntegerField())
 
 
 def division_of(department: Any) -> Func:

@@ -10,6 +10,7 @@ from django.db.models import Count, Exists, F, OuterRef, Q, QuerySet
 
 from nerima_core.common import fiscal_year
 from nerima_core.history.versions import in_force_on
+from nerima_core.organization.department_names import successor_of
 from nerima_core.organization.models import Department
 from registry.activities.models import ActivityVersion
 from registry.file_register.models import PersonalFileVersion
@@ -20,7 +21,7 @@ _NONE = Q(pk__in=[])
 
 
 def _of_department(model: Any) -> Callable[[date], QuerySet]:
-    return lambda day: model.objects.annotate(holder=F("department"))
+    return lambda day: model.objects.annotate(holder=successor_of("department", day))
 
 
 def _of_business(model: Any) -> Callable[[date], QuerySet]:

@@ -3,7 +3,12 @@
 from dataclasses import dataclass
 from datetime import date
 
+from django.db.models import BigIntegerField, Case, Exists, Func, OuterRef, Subquery, When
+from django.db.models.functions import Coalesce
+
+from nerima_core.organization.department_names import successor_of
 from nerima_core.search.marking import Passage
+from registry.activities.models import ActivityTransfer, ActivityVersion
 from registry.file_register import duties
 from registry.file_register.kinds import PublicRegister
 from registry.file_register.models import PersonalFileVersion
@@ -31,6 +36,20 @@ class Row:
     def pk(self) -> int:
         """By which the row is chosen for printing."""
         return self.version.pk
+
+
+def holder_on(day: date, today: date) -> Func:
+    """Return the key of the department that has a file on `day`.
+
+    A file's versions learn of a transfer only on its day, and of a reorganization when they are renamed.
+    """
+    if day <= today:
+        return successor_of("department", day)
+    used = {"activity__file_links__version": OuterRef("pk"), "activity__file_links__is_linked": True}
+    staying = ActivityVersion.objects.as_of(day).filter(department=OuterRef("department"), **used)
+    coming = ActivityTransfer.objects.due(day).filter(source=OuterRef("department"), **used)
+    target = Case(When(~Exists(staying), then=Subquery(coming.order_by("-on").values("target")[:1])))
+    return successor_of(Coalesce(target, "department", output_field=BigIntegerField()), day)
 
 
 def row(version: PersonalFileVersion, day: date, old: Passage | None = None) -> Row:

@@ -3,11 +3,12 @@
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models import Exists, Func, OuterRef, Q, QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
 from django.utils import timezone
+from django.utils.functional import cached_property
 from django.utils.html import format_html
 from django.utils.safestring import SafeString
 
@@ -18,7 +19,7 @@ from nerima_core.common.templatetags.wording import wareki_plain
 from nerima_core.common.views import as_of
 from nerima_core.history.errors import DomainError
 from nerima_core.organization import rules
-from nerima_core.organization.department_names import full_name_of
+from nerima_core.organization.department_names import full_name_of, name_of
 from nerima_core.printing import output
 from nerima_core.printing import sheets as printing
 from nerima_core.printing.answering import answer_pdf
@@ -70,8 +71,8 @@ class PersonalFileListView(RegisterListView):
             below=lambda row: found_by_old(row.old), expression="name",
         ),
         Column(
-            "所管課", "version.department.name", tooltip="version.department.full_name", heading=ASCENDING,
-            expression=full_name_of("department"), kind=Kind.CHOICE,
+            "所管課", "version.holder_name", tooltip="version.holder_full_name", heading=ASCENDING,
+            expression="holder_full_name", kind=Kind.CHOICE,
         ),
         Column(
             "本人の数", lambda row: row.version.count_text or "未記入", NUMBER, html=_count_cell, expression="lowest"
@@ -87,7 +88,6 @@ class PersonalFileListView(RegisterListView):
         *field_columns(PersonalFileVersion, "has_sensitive", "has_ordinance_sensitive", "items", group="個人情報"),
         *field_columns(PersonalFileVersion, "purpose", "kind", "recipients", "valid_from"),
     ]  # fmt: skip
-    department = "department"
     filters = [
         SearchFilter(label="名称・利用目的・所管課・記録項目などで検索"),
         ChipFilter("state", choices=[one for one in STATES.items() if one[0] != USUAL_STATE]),
@@ -97,11 +97,15 @@ class PersonalFileListView(RegisterListView):
         OWN,
     ]
     queryset = PersonalFileVersion.objects.select_related("file", "department__parent")
-    ordering = ["department__name", "name", "pk"]
+    ordering = ["holder_name", "name", "pk"]
     has_as_of = True
     create = ("create_personal_file", "ファイルを登録")
     batch, list_route, print_route = sheets.BATCH, "personal_file_list", "print_file_entries"
     old_texts: Mapping[int, Any] = {}
+
+    @cached_property
+    def department(self) -> Func:  # type: ignore[override]
+        return listing.holder_on(self.day, self.today)
 
     @property
     def state(self) -> str:
@@ -125,12 +129,13 @@ class PersonalFileListView(RegisterListView):
         return self._versions(self.conditions["state", COMING])
 
     def describe_coming(self, version: PersonalFileVersion) -> tuple[str, str, str]:
-        return version.name, reverse("view_personalfile", args=[version.file_id]), version.department.name
+        return version.name, reverse("view_personalfile", args=[version.file_id]), vars(version)["holder_name"]
 
     def _versions(self, shown: Q) -> QuerySet:
         changes = PersonalFileVersion.objects.filter(file=OuterRef("file"), status__in=UNDECIDED)
         in_sight = rules.permitted(changes, self.user, "view_personalfileversion")
-        return self.found.filter(shown).annotate(is_changing=Exists(in_sight))
+        names = {"holder_name": name_of(self.department), "holder_full_name": full_name_of(self.department)}
+        return self.found.filter(shown).annotate(is_changing=Exists(in_sight), **names)
 
     def filter_q(self, rows: QuerySet, text: str) -> QuerySet:
         return rows.filter(VERSIONS.matches(text))

@@ -5,7 +5,9 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
+from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Department, DepartmentKind, Role
+from registry.activities.transfers.services import transfer_activity
 from registry.records.register import flows
 from registry.records.register.flow_picture import HEAD, MOST_SIDES, MOST_STRONG, picture
 from registry.records.register.flows import Flow
@@ -37,8 +39,9 @@ def test_a_linkage_goes_both_ways_and_a_use_from_who_has_the_information_to_who_
 @pytest.mark.django_db
 def test_a_record_belongs_to_who_runs_its_business_on_the_day():
     taxes = section("税務課")
-    registered_activity(taxes, number_as_printed="1309-14")
-    decided(LINKAGE, activity_number="1309-14")
+    version = registered_activity(number_as_printed="1309-14")
+    decided(LINKAGE, department=version.department, activity_number="1309-14")
+    transfer_activity(version, department=taxes, on=DAY, reason="移管", actor=SYSTEM)
     (flow,) = flows.flows(DAY, KINDS)
     assert flow.source == taxes
 

@@ -21,6 +21,7 @@ from registry.activities.models import ActivityVersion
 from registry.records.contracts.companies import CompanyPeriod, company_periods, period_of_fact, period_on
 from registry.records.models import OutsourcingVersion, SupervisionEntry
 from registry.records.models.record_versions import OWNER
+from registry.records.register.holders import holder_on
 from registry.records.sheets.kinds import OUTSOURCING
 from registry.records.sheets.regimes import is_under_act
 
@@ -163,7 +164,7 @@ def _read(records: QuerySet, days: InspectionDays) -> list[Inspection]:
     activity = ActivityVersion.objects.as_of(days.day).filter(activity=OuterRef("activity"))
     rows = records.values(
         *("pk", "outsourcing", "valid_to", "subject", "activity_name", "partner_name"),
-        owner_name=full_name_of(OWNER),
+        owner_name=full_name_of(holder_on(days.day)),
         owner_id=OWNER,
         activity_owner=Subquery(activity.order_by().values("department")[:1]),
         last_on=days.last_on(),

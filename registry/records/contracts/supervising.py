@@ -17,6 +17,7 @@ from registry.records.contracts.inspections import INSPECTION, of_current_compan
 from registry.records.contracts.services.supervision import SUPERVISED, decided_on, is_supervised
 from registry.records.models import SUPERVISION_KINDS, RecordVersion, SupervisionEntry
 from registry.records.models.supervision import REVIEW
+from registry.records.register.holders import holder_name
 from registry.records.sheets.kinds import KINDS, OUTSOURCING, RecordKind, kind_of
 
 
@@ -113,7 +114,7 @@ def without_review(day: date) -> QuerySet:
     One statement for both kinds, in the order of departments and businesses.
     """
     first, *rest = (_without_review(kind, day) for kind in SUPERVISED)
-    return first.union(*rest, all=True).order_by("department_name", "activity_name", "kind_code", "pk")
+    return first.union(*rest, all=True).order_by("holder_name", "activity_name", "kind_code", "pk")
 
 
 def _without_review(kind: RecordKind, day: date) -> QuerySet:
@@ -130,10 +131,10 @@ def _without_review(kind: RecordKind, day: date) -> QuerySet:
     return waiting.values(
         "pk",
         "activity_name",
-        "department_name",
         "partner_name",
         "valid_from",
         "last_review",
+        holder_name=holder_name(day),
         kind_code=Value(kind.code, output_field=CharField()),
     )
 
@@ -160,7 +161,7 @@ def waiting_row(found: Mapping[str, Any]) -> WaitingRow:
         kind=kind.short,
         title=found["activity_name"],
         url=reverse("supervision", args=[kind, found["pk"]]),
-        department=found["department_name"],
+        department=found["holder_name"],
         partner=found["partner_name"],
         since=wareki_dense(found["valid_from"]),
         last_review=wareki_dense(found["last_review"]) or "なし",

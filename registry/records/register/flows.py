@@ -1,7 +1,7 @@
 """情報の流れ: between whom personal information goes, by the records in force on a day.
 
-A record belongs to the department that runs its business on that day, so that the picture of today has no department
-that is no more. Who is outside the ward is called as the register of partners calls them, else as the record prints it.
+A record belongs to the department that has it on that day.
+Who is outside the ward is called as the register of partners calls them, else as the record prints it.
 """
 
 from collections.abc import Collection, Iterable, Iterator, Mapping
@@ -9,14 +9,14 @@ from dataclasses import dataclass, replace
 from datetime import date
 from urllib.parse import urlencode
 
-from django.db.models import BigIntegerField, Count, F, OuterRef, Q, QuerySet, Subquery
+from django.db.models import Count, F, Q, QuerySet
 from django.db.models.functions import Coalesce
 from django.urls import reverse
 
 from nerima_core.common.wareki import format_date
 from nerima_core.history.memo import Memo
 from nerima_core.organization.models import Department, DepartmentKind
-from registry.activities.models import ActivityVersion
+from registry.records.register.holders import holder_on, provider_on
 from registry.records.review.checks.words import NO_ITEMS
 from registry.records.search import VERSIONS
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, RecordKind
@@ -69,20 +69,14 @@ _MEMO: Memo[list[Flow]] = Memo()
 
 
 def with_sides(rows: QuerySet, day: date) -> QuerySet:
-    """Records with `holder`: the department that runs the business on `day`.
+    """Records with `holder`: the department that has them on `day`.
 
     A use for another purpose has `provider` too, any other record `other`: the partner's name.
     """
-    rows = rows.annotate(holder=_runs(day, "activity", "proposal__department"))
+    rows = rows.annotate(holder=holder_on(day))
     if rows.model is OUT_OF_PURPOSE.model:
-        return rows.annotate(provider=_runs(day, "providing_activity", "providing_department"))
+        return rows.annotate(provider=provider_on(day))
     return rows.annotate(other=Coalesce(F("partner__name"), F("partner_name")))
-
-
-def _runs(day: date, business: str, written: str) -> Coalesce:
-    """The department whose `business` this is on `day`; that of the file, or on the sheet, where there is none."""
-    versions = ActivityVersion.objects.as_of(day).filter(activity=OuterRef(business)).order_by("pk")
-    return Coalesce(Subquery(versions.values("department")[:1]), F(written), output_field=BigIntegerField())
 
 
 def flows(day: date, kinds: Iterable[str], text: str = "") -> list[Flow]:

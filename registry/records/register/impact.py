@@ -26,6 +26,7 @@ from registry.activities.impact import (
 )
 from registry.records.contracts.partner_names import partner_key
 from registry.records.models import LinkageVersion, OutOfPurposeUseVersion, RecordVersion
+from registry.records.register.holders import with_holders
 from registry.records.register.present_names import related_name_keys
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind, kind_of
 
@@ -118,7 +119,7 @@ def _in_force(kind: RecordKind, day: date) -> QuerySet:
     """Each with `goes_on`: whether a change within its period follows it."""
     is_within = Q(linked_on=OuterRef("linked_on")) if kind is LINKAGE else ~Q(period_began__start="")
     following = Q(replaces=OuterRef("pk"), valid_from=OuterRef("valid_to"))
-    rows: QuerySet = kind.model.objects.as_of(day)
+    rows = with_holders(kind.model.objects.as_of(day), day)
     return rows.annotate(goes_on=Exists(kind.model.objects.filter(following, is_within)))
 
 
@@ -154,10 +155,10 @@ def _use_entry(use: OutOfPurposeUseVersion, group: Group) -> Entry:
     kinds = [words[code] for code in words if code in use.kinds]
     return Entry(
         group=group.code,
-        who=place(use.department_name),
+        who=place(vars(use)["holder_name"]),
         business=named(use.activity_number, use.activity_name),
         source=named(use.providing_number, use.providing_activity_name),
-        source_place=place(use.providing_department_name),
+        source_place=place(vars(use)["provider_name"]),
         data=shortened("、".join([*kinds, use.kinds_other] if use.kinds_other else kinds)),
         period=_period(use),
         url=use.get_absolute_url(),
@@ -179,7 +180,7 @@ def _partner_entries(group: Group, rows: Sequence[Any], subject: Subject, day: d
                 group=group.code,
                 who=record.partner_name,
                 business=getattr(record, "subject", ""),
-                source="　".join(part for part in (record.department_name, business) if part),
+                source="　".join(part for part in (record.holder_name, business) if part),
                 data=shortened(record.items),
                 period=_period(record),
                 url=record.get_absolute_url(),
@@ -200,7 +201,7 @@ def _linkage_entry(linkage: LinkageVersion) -> Entry:
         who=linkage.partner_name,
         business="",
         source=named(linkage.activity_number, linkage.activity_name),
-        source_place=place(linkage.department_name),
+        source_place=place(vars(linkage)["holder_name"]),
         leads_to_source=True,
         data="／".join(f"{side}：{shortened(items)}" for side, items in given if items.strip()),
         period=_period(linkage),

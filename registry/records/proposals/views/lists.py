@@ -2,9 +2,10 @@
 
 from typing import Any
 
-from django.db.models import Case, CharField, F, Q, QuerySet, Value, When
+from django.db.models import Case, CharField, F, Func, Q, QuerySet, Value, When
 from django.http import HttpRequest
 from django.urls import reverse
+from django.utils.functional import cached_property
 
 from nerima_core.common.paging import ListPage, page_of
 from nerima_core.exchange.states import by_number
@@ -19,11 +20,11 @@ from registry.activities.coming_lists import COMING, RegisterListView
 from registry.records.contracts.views.supervision_columns import supervision_columns
 from registry.records.models import Proposal, RecordVersion
 from registry.records.models.proposals import PROPOSAL_OWNER
-from registry.records.models.record_versions import OWNER
 from registry.records.proposals.late_filings import MARK, was_filed_late
 from registry.records.proposals.sheet_counts import with_sheet_counts
 from registry.records.register import narrowing
 from registry.records.register.hits import PROPOSAL
+from registry.records.register.holders import holder_on, with_holders
 from registry.records.register.present_names import with_present_names
 from registry.records.register.views import record_columns
 from registry.records.search import VERSIONS, title_of
@@ -76,7 +77,6 @@ class RecordListView(RegisterListView):
     has_as_of = True
     print_route = "print_records"
     start = ("find_procedures", "記録票を作成")
-    department = OWNER
 
     def setup(self, request: HttpRequest, *, kind: RecordKind) -> None:
         super().setup(request, kind=kind)
@@ -87,6 +87,10 @@ class RecordListView(RegisterListView):
             SelectFilter("state", "効力", [("", narrowing.IN_FORCE), *narrowing.STATES.items()]),
             OWN,
         ]
+
+    @cached_property
+    def department(self) -> Func:  # type: ignore[override]
+        return holder_on(self.day)
 
     @property
     def shown(self) -> str:
@@ -108,10 +112,11 @@ class RecordListView(RegisterListView):
     def get_coming(self) -> QuerySet | None:
         if self.values.get("state") in (COMING, "ended"):
             return None
-        return self.filter_queryset(narrowing.standing(self.kind, COMING, self.day).select_related("activity"))
+        rows = self.filter_queryset(narrowing.standing(self.kind, COMING, self.day).select_related("activity"))
+        return with_holders(rows, self.day)
 
     def describe_coming(self, version: RecordVersion) -> tuple[str, str, str]:
-        return title_of(version), version.get_absolute_url(), version.department_name
+        return title_of(version), version.get_absolute_url(), vars(version)["holder_name"]
 
     def paginate(self, rows: QuerySet) -> ListPage:
         """The marks and present names are read for the rows of the page alone."""
@@ -119,13 +124,14 @@ class RecordListView(RegisterListView):
         return page_of(self.request, rows, shown=self.query.sort(self.with_details(shown)))
 
     def with_details(self, rows: QuerySet) -> QuerySet:
+        rows = with_holders(rows, self.day)
         return with_present_names(rows, self.kind, self.today).annotate(filed_on=F("proposal__form_date"))
 
     def get_columns(self) -> list[Column]:
         """With the state, where not all are in force."""
         state = [record_columns.state_on(self.day)] if "state" in self.values else []
         supervision = supervision_columns(self.user, self.day) if self.kind is OUTSOURCING else []
-        usual = [*record_columns.COLUMNS[self.kind.code], *state, record_columns.NOTES]
+        usual = [*record_columns.columns_on(self.kind, self.day), *state, record_columns.NOTES]
         return [*usual, *record_columns.EXTRA[self.kind.code], *supervision]
 
     def get_column_sets(self) -> dict[str, list[str]]:

@@ -1,11 +1,14 @@
 """The columns of the lists of records, and the fields that they read."""
 
 from collections.abc import Callable
+from dataclasses import replace
 from datetime import date
+from functools import partial
 from typing import Any, cast
 
 from django.db.models import Case, CharField, Field, Q, Value, When
 from django.db.models.functions import Cast, Coalesce, Concat, Left, NullIf
+from django.utils import timezone
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString
 
@@ -20,9 +23,9 @@ from registry.records.importing.identifying import subject_of
 from registry.records.models import RecordVersion
 from registry.records.models.grounds import NumberData, SensitiveData
 from registry.records.models.parts import GROUND_CODES, WithPeriod
-from registry.records.models.record_versions import OWNER
 from registry.records.proposals import late_filings
 from registry.records.register.hits import state_of
+from registry.records.register.holders import holder_name, holder_on, provider_name
 from registry.records.register.present_names import renamed_business, renamed_partner
 from registry.records.sheets.data_categories import UNCONFIRMED
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
@@ -79,7 +82,7 @@ def _business(label: str, link: Any = False) -> Column:
     return Column(label, str, link=link, expression="activity_name")
 
 
-def _printed_department(label: str, field: str = "department_name") -> Column:
+def _department(label: str, field: str = "department_name") -> Column:
     return Column(label, field, kind=Kind.CHOICE)
 
 
@@ -99,16 +102,16 @@ COLUMNS = {
     LINKAGE.code: [
         _business("業務の名称", link_to(LINKAGE.view_page)),
         _NUMBER,
-        _printed_department("所管課名"),
+        _department("所管課名"),
         Column("相手方", "partner_name"),
         Column("結合年月日", "linked_on", "num"),
         Column("審議会", _council, "num", expression="council_date"),
     ],
     OUT_OF_PURPOSE.code: [
         _business("利用する業務", link_to(OUT_OF_PURPOSE.view_page)),
-        _printed_department("利用する課"),
+        _department("利用する課"),
         Column("提供する業務", "providing_activity_name"),
-        _printed_department("提供する課", "providing_department_name"),
+        _department("提供する課", "providing_department_name"),
         _PERIOD,
         _ROUTE,
     ],
@@ -120,7 +123,7 @@ COLUMNS = {
         ),
         _business("業務の名称"),
         _NUMBER,
-        _printed_department("所管課名"),
+        _department("所管課名"),
         Column("委託先", "partner_name"),
         _PERIOD,
         Column("手続区分", _route_and_number, "nowrap", expression="route", export_label="経路"),
@@ -128,12 +131,30 @@ COLUMNS = {
     PROVISION.code: [
         _business("提供する業務", link_to(PROVISION.view_page)),
         _NUMBER,
-        _printed_department("提供する課"),
+        _department("提供する課"),
         Column("提供先", "partner_name"),
         _PERIOD,
         _ROUTE,
     ],
 }  # fmt: skip
+
+
+def columns_on(kind: RecordKind, day: date) -> list[Column]:
+    """Return COLUMNS with the departments of `day`, as `with_holders` reads them, in place of the printed ones."""
+    present = {
+        "department_name": ("holder_name", holder_name),
+        "providing_department_name": ("provider_name", provider_name),
+    }
+    columns = []
+    for column in COLUMNS[kind.code]:
+        if column.value in present:
+            annotation, expression = present[column.value]
+            columns.append(replace(column, value=annotation, expression=partial(expression, day)))
+        else:
+            columns.append(column)
+    return columns
+
+
 # By group, the fields that can be asked about; each kind offers those that it has.
 _ASKED = {
     "内容": ("purpose", "work", "linkage_form", "ground_law", "foreign_country", "volume", "consultation_number"),
@@ -154,7 +175,7 @@ def _answer(field: str, no: str) -> Case:
 
 def _extra(kind: RecordKind) -> list[Column]:
     columns = [
-        extra_column("現在の所管課", full_name_of(OWNER), Kind.CHOICE),
+        extra_column("現在の所管課", lambda: full_name_of(holder_on(timezone.localdate())), Kind.CHOICE),
         extra_column("開始年度", _first_day(kind), Kind.YEAR),
         extra_column("期間の末日", "linked_until" if kind is LINKAGE else "period_to", Kind.DATE),
         extra_column("要配慮個人情報", _answer("sensitive_data", SensitiveData.NO), choices=_ANSWERS, group="個人情報"),

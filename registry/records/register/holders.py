@@ -1,0 +1,49 @@
+"""Which 課 has a record on a day, as expressions. The name that its sheet prints is that of its filing."""
+
+from datetime import date
+
+from django.db.models import BigIntegerField, F, Func, OuterRef, Q, QuerySet, Subquery
+from django.db.models.functions import Coalesce
+
+from nerima_core.organization.department_names import full_name_of, successor_of
+from registry.activities.models import ActivityVersion
+from registry.records.models import OutOfPurposeUseVersion
+
+
+def holder_on(day: date) -> Func:
+    """Return the key of the department that has the record."""
+    owner = Coalesce(OuterRef("transferred_to"), OuterRef("proposal__department"))
+    return _following("activity", owner, F("proposal__department"), day)
+
+
+def provider_on(day: date) -> Func:
+    """Return the key of the department that provides for a 目的外利用."""
+    return _following("providing_activity", OuterRef("providing_department"), F("providing_department"), day)
+
+
+def holder_name(day: date) -> Func:
+    return full_name_of(holder_on(day), as_on_sheet=True)
+
+
+def provider_name(day: date) -> Coalesce:
+    return Coalesce(full_name_of(provider_on(day), as_on_sheet=True), "providing_department_name")
+
+
+def with_holders(rows: QuerySet, day: date) -> QuerySet:
+    """Add `holder_name`, and to a 目的外利用 `provider_name`."""
+    annotated: QuerySet = rows.annotate(holder_name=holder_name(day))
+    if rows.model is OutOfPurposeUseVersion:
+        annotated = annotated.annotate(provider_name=provider_name(day))
+    return annotated
+
+
+def _following(link: str, owner: Coalesce | OuterRef, filer: F, day: date) -> Func:
+    """A record goes with its activity, unless its department never had that. A coming one counts from its first day."""
+    versions = ActivityVersion.objects.filter(
+        Q(valid_from__lte=day) | Q(valid_from__lte=OuterRef("valid_from")),
+        activity=OuterRef(link),
+        activity__versions__department=owner,
+        activity__versions__valid_from__isnull=False,
+    )
+    running = Subquery(versions.order_by("-valid_from").values("department")[:1])
+    return successor_of(Coalesce(running, filer, output_field=BigIntegerField()), day)

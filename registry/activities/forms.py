@@ -17,6 +17,7 @@ from nerima_core.web.forms import ECHO, StepForm, area
 from registry.activities.collecting import FormEntry
 from registry.activities.coming import lasting, timeline_of
 from registry.activities.custom_fields.forms import add_custom_fields, custom_names
+from registry.activities.explanations import Explanation, clean_explanations
 from registry.activities.kinds import ItemKind
 from registry.activities.models import ActivityStatus, ActivityVersion, Collection, FiledVersion
 from registry.activities.numbering import next_number
@@ -95,6 +96,10 @@ class ActivityForm(WardModelForm):
     def clean_number_as_printed(self) -> str:
         """Any of the four spellings."""
         return checked_number(self.cleaned_data["number_as_printed"])
+
+    def clean(self) -> dict[str, Any]:
+        clean_explanations(self, [Explanation("collection_note", {"collected_from": Collection.values})])
+        return super().clean()
 
     def values(self) -> dict[str, Any]:
         """The services' `values`."""

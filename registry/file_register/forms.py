@@ -11,6 +11,7 @@ from nerima_core.organization.models import Department, Role, User
 from nerima_core.organization.module_fields import hide_links
 from nerima_core.web.forms import ECHO, area
 from registry.activities.custom_fields.forms import add_custom_fields, custom_names
+from registry.activities.explanations import Explanation, clean_explanations
 from registry.activities.models import Activity, ActivityVersion
 from registry.activities.procedure.forms import add_start, answer_field
 from registry.file_register.activity_lines import ActivityLinesField, as_lines
@@ -21,6 +22,10 @@ from registry.file_register.services.steps import required_on
 
 _YES_NO = [("True", "含む"), ("False", "含まない")]
 _HAS = [("True", "有"), ("False", "無")]
+_EXPLANATIONS = [
+    Explanation("withholding_reason", {"is_withheld": [True], "withheld_parts": WithheldPart.values}),
+    Explanation("published_items", {"withheld_parts": [WithheldPart.ITEMS]}),
+]
 
 SECTIONS: list[tuple[str, list[str]]] = [
     (
@@ -130,6 +135,7 @@ class PersonalFileForm(WardModelForm):
             self.add_error("withholding_reason", "掲載または記載しないときは、その理由を入力してください。")
         if WithheldPart.ITEMS in parts and not given.get("published_items", "").strip():
             self.add_error("published_items", "記録項目の一部を記載しないときは、公表する記録項目を入力してください。")
+        clean_explanations(self, _EXPLANATIONS)
         return given
 
     def values(self) -> dict[str, Any]:

@@ -37,18 +37,18 @@ def expect_refusal(page, label, message):
 
 @pytest.fixture
 def editor(ward):
-    """The cell of the number, on a filled sheet of 収納課."""
+    """The cell of the first day, on a filled sheet of 収納課."""
     draft = collection_draft([BUSINESS], **FILLED)
     page = ward.window("shuno-tanto")
-    page.goto(question_url(draft, field="activity_number"))
+    page.goto(question_url(draft, field="linked_on"))
     return page
 
 
-def test_a_number_that_is_none_is_refused_and_kept(editor):
-    unfolded(field(editor, "業務登録番号")).fill("701")
+def test_a_day_that_is_none_is_refused_and_kept(editor):
+    unfolded(editor.locator("#id_linked_on")).fill("令和4年2月30日")
     assert send(editor, "保存") == 422
-    expect(field(editor, "業務登録番号")).to_have_value("701")
-    expect_refusal(editor, "業務登録番号", "業務登録番号として読めません")
+    expect(editor.locator("#id_linked_on")).to_have_value("令和4年2月30日")
+    expect_refusal(editor, "という日はありません", "令和4年2月30日という日はありません")
 
 
 def test_a_record_of_no_kind_is_refused(ward):

@@ -13,7 +13,7 @@ from tests.organization.factories import person
 from tests.records.cells import send_cell
 from tests.records.factories import LINKAGE_VALUES, draft, the_record
 from tests.wards import shared
-from tests.writes import nothing_written, rolled_back
+from tests.writes import nothing_written
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
 
@@ -47,7 +47,6 @@ def test_bad_input_is_refused_by_name_and_stays_in_the_form(client, clerk, recor
         ("linked_on", "昭和64年1月8日", "昭和64年1月8日"),
         ("linked_on", "令和0年6月1日", "令和0年"),
         ("linked_on", "平成32年5月1日", "令和2年5月1日"),
-        ("activity_number", "13-0914", "業務登録番号"),
     ]:
         with nothing_written():
             answer = send_cell(client, record, name, **{name: value})
@@ -55,14 +54,6 @@ def test_bad_input_is_refused_by_name_and_stays_in_the_form(client, clerk, recor
         assert message in " ".join(answer.context["form"].errors[name])
         assert f'value="{value}"' in answer.text
         assert f'href="#id_{name}"' in answer.text
-
-
-def test_every_spelling_of_a_number_is_taken_and_kept(client, clerk, record):
-    for number in ["0701-01", "（1303-02）", "(0703-15)", "０１０２－０１"]:
-        with rolled_back(number):
-            assert send_cell(client, record, "activity_number", activity_number=number).status_code == 303
-            record.refresh_from_db()
-            assert record.activity_number == number
 
 
 def test_a_date_typed_short_is_kept_and_shown_in_full(client, clerk, record):

@@ -354,6 +354,7 @@ def test_every_question_shows_its_fields(client, monkeypatch, code):
         drawn = dict(drawn_questions(response, response.context["asked"].blocks))
         for question in page.questions:
             expected = {question.key} if question.choices else set(question.names(record))
+            expected = {name.replace("activity_number", "activity") for name in expected}
             assert expected, question.key
             assert expected <= {name.partition(".")[0] for name in drawn[question]}  # rows have "field.column"
 

@@ -153,7 +153,7 @@ def test_names_left_empty_come_from_the_choice_and_the_numbers_and_typed_ones_st
         return the_record(proposal)
 
     empty = dict.fromkeys(("activity_name", "providing_activity_name", "providing_department_name"), "")
-    saved(activity_number="9003-01", activity_name="")
+    saved(activity_name="", activity=own.activity_id)
     record = saved(providing_department=other.department_id, providing_number="9004-01", **empty)
     assert [getattr(record, name) for name in empty] == [
         own.name,

@@ -613,3 +613,10 @@ def test_calling_off_withdraws_what_awaits_the_council_and_keeps_what_it_has_hea
     for user in (ward.clerk, ward.office):
         for url in (proposal.get_absolute_url(), row.get_absolute_url()):
             assert "開始の取りやめ" in text(Visitor(user).open(url))
+
+
+def test_a_later_sheet_loses_the_text_of_a_ground_that_an_earlier_change_takes_away(ward):
+    use = in_force(ward, OUT_OF_PURPOSE)
+    change(ward, use, APRIL, ground_law="四月の法律")
+    change(ward, use, FEBRUARY, grounds=["act_consent"])
+    assert (on(APRIL, use).grounds, on(APRIL, use).ground_law) == (["act_consent"], "")

@@ -34,6 +34,8 @@ def _date(label: str, help_text: str = "", *, required: bool = False) -> Partial
 class _PartialRecordForm(RecordForm):
     """A kind's form without some of its fields, and with the council's date and number."""
 
+    copies_paper = True
+
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.fields["council_date"] = _date("審議会年月日")

@@ -1,7 +1,7 @@
 """The form of a page of the interview: some questions over a part of the sheet's form."""
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from copy import copy
 from dataclasses import replace
 from typing import TypedDict, cast
@@ -28,6 +28,7 @@ from registry.records.sheets import activity_values, data_categories
 from registry.records.sheets.carrying import carried_values, earlier_of_another_kind
 from registry.records.sheets.data_categories import FIELDS as CATEGORIES
 from registry.records.sheets.fields import SheetField
+from registry.records.sheets.forms import activity_choice
 from registry.records.sheets.forms.by_kind import FORMS
 from registry.records.sheets.forms.data_categories import show_suggestions
 from registry.records.sheets.forms.parts import criterion_figures, with_criterion
@@ -57,6 +58,11 @@ def _shown_fields(question: Question, record: RecordVersion, cell: str, only: st
     if printed and stands_alone and not question.choices:
         return [replace(field, is_folded=False) for field in printed]
     return fields
+
+
+def _form_names(fields: Iterable[SheetField]) -> list[str]:
+    """The 業務 is chosen, and its number follows."""
+    return with_criterion("activity" if field.name == "activity_number" else field.name for field in fields)
 
 
 def _kept_alone(data: QueryDict | None, questions: Sequence[Question]) -> list[Question]:
@@ -96,7 +102,7 @@ class PageForm:
         self.record, self.questions = record, questions
         self.choices = [one for one in questions if one.choices]
         self._fields = {question: _shown_fields(question, record, cell, only) for question in questions}
-        self.names = with_criterion(field.name for fields in self._fields.values() for field in fields)
+        self.names = _form_names(field for fields in self._fields.values() for field in fields)
         written = dict.fromkeys(question.target(record) for question in self.choices)
         targets = [name for name in written if name and name not in self.names]
         self.form = form = FORMS[kind_of(record).code](data, instance=copy(record))
@@ -104,6 +110,7 @@ class PageForm:
             for name in CATEGORIES:
                 form.fields[name].widget = forms.RadioSelect(CHIPS, form.fields[name].widget.choices)
             show_suggestions(form, record)
+        self._offer_activities()
         form.fields = {name: form.fields[name] for name in ("lock", *self.names, *targets)}
         self.texts = [form[name] for name in targets]
         for name in {"kinds", "use_forms"} & {*self.names}:
@@ -123,7 +130,7 @@ class PageForm:
         for question in self.choices:
             self._offer(question)
         self._drop_contrary_choices(records)
-        form.needed = form.needed - {*targets} | {"volume", *(one.key for one in self.choices)}
+        form.needed = form.needed - {*targets} | {"activity", "volume", *(one.key for one in self.choices)}
         self.fills_earlier = fills_earlier
         self.alone = _kept_alone(data, questions)
         following = followers(record, questions, records, fills_earlier=fills_earlier)
@@ -145,6 +152,10 @@ class PageForm:
         self._mention_registered_items(offered)
         if "kinds" in self.names:
             form["kinds"].help_text += proposal_note(getattr(record, "items", ""), form.initial["kinds"])
+
+    def _offer_activities(self) -> None:
+        if "activity" in self.names:
+            activity_choice.offer_activities(self.form)
 
     def _mention_registered_items(self, registered: str) -> None:
         """Only the clerk knows whether an item is new or is registered under another name."""
@@ -247,7 +258,7 @@ class PageForm:
     def _block(self, question: Question) -> Block:
         form = self.form
         shown = self._fields[question]
-        names = with_criterion(field.name for field in shown if not field.is_folded)
+        names = _form_names(field for field in shown if not field.is_folded)
         fields = [form[name] for name in names or [question.key]]
         if shown != question.sheet_fields(self.record):  # the question's words are about the other fields
             heading = question.more_label if len(fields) > 1 else ""
@@ -272,6 +283,10 @@ class PageForm:
         self.values = {name: given[name] for name in [*self.names, *(one.name for one in self.texts)]}
         if "criterion" in self.values:
             self.values.update(criterion_figures(self.values.pop("criterion")))
+        if "activity" in self.values:
+            self.values |= activity_choice.activity_values(self.record, given["activity"], given["activity_name"])
+            # A refused save compares these with the stored row.
+            given.update(activity=self.values["activity"], activity_name=self.values["activity_name"])
         if picked := given.get("registered_items"):
             self.values[self.items] = "、".join(filter(None, [*picked, given[self.items]]))
         if given.get("partner_address") == "" and (partner := partner_named(given["partner_name"])):

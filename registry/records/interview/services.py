@@ -117,7 +117,8 @@ def _shared_values(
         texts = filter(None, (question.target(other) for question in questions))
         names += [name for name in texts if getattr(other, name) == getattr(before, name)]
     carried = {name: said_on(saved, other, name) for name in names}
-    return {name: value for name, value in carried.items() if value is not None}
+    link = {"activity": saved.activity} if "activity_name" in names else {}
+    return {name: value for name, value in carried.items() if value is not None} | link
 
 
 def _share_last_day(

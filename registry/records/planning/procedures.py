@@ -219,7 +219,7 @@ def _noted(code: str, record: RecordVersion, namesakes: Sequence[ActivityVersion
 
 def _registration(plan: Plan) -> Procedure:
     if plan.activity is None:
-        return procedure("activity", True, "未登録の業務です。業務登録番号は、記録票の効力が生じるまでに必要です。")
+        return procedure("activity", True, "未登録の業務です。登録すると、記録票に業務登録番号が入ります。")
     reason = "登録済みの業務です。目的や記録項目が変わる場合は、業務登録を変更してください。"
     if plan.activity.valid_from is None:
         reason = "業務登録は手続中です。案件の受理までに、登録が必要です。"

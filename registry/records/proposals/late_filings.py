@@ -37,7 +37,7 @@ class LateFiling:
         """What the mark means."""
         are_changes = all(record.is_change for record in self.records)
         start, deed = ("変更する日", "変更") if are_changes else ("開始日", "開始")
-        if self.proposal.status in _UNFILED:
+        if self.proposal.form_date is None:
             return f"{start}が本日より前のため、事後届出になります。"
         return f"提出日（{format_date(filed_on(self.proposal))}）より前に{deed}しています。"
 
@@ -59,8 +59,8 @@ def late_filing(proposal: Proposal, records: Iterable[RecordVersion]) -> LateFil
 
 
 def filed_on(proposal: Proposal) -> date:
-    """提出日; a returned proposal is submitted again, today at the earliest."""
-    return proposal.form_date if proposal.form_date and proposal.status not in _UNFILED else timezone.localdate()
+    """提出日: the day of the first submission, or today before it."""
+    return proposal.form_date or timezone.localdate()
 
 
 def is_late(record: Any, filed: date) -> bool:

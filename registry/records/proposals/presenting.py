@@ -23,7 +23,7 @@ from registry.records.papers.layouts import headings_of
 from registry.records.register.present_names import has_other_address, naming_partners, with_predecessors
 from registry.records.register.superseded import current_version, version_before
 from registry.records.review.checks import RULES
-from registry.records.review.services.completeness import NO_NUMBER, lacks_number, missing_labels
+from registry.records.review.services.completeness import missing_labels
 from registry.records.review.services.remarks import remarks
 from registry.records.sheets.kinds import KINDS, RecordKind, kind_of
 from registry.records.sheets.sharing import number_of
@@ -57,12 +57,6 @@ class Card:
         if self.record.is_called_off:
             return "取りやめ"
         return "効力発生前に終了" if self.current.is_superseded else ""
-
-    @property
-    def warnings(self) -> list[str]:
-        """Return what the checks say of it too, and what still holds once it is accepted."""
-        is_coming = not (self.cancellation or self.record.is_superseded or self.in_force)
-        return [NO_NUMBER, *self.remarks] if is_coming and lacks_number(self.record) else self.remarks
 
 
 def cards(user: User, records: Iterable[RecordVersion]) -> list[Card]:

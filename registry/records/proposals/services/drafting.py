@@ -16,6 +16,7 @@ from nerima_core.organization.locks import locked
 from nerima_core.organization.models import Department, User
 from nerima_core.organization.services import one_at_a_time
 from registry.activities.coming import timeline_of
+from registry.activities.explanations import drop_unticked
 from registry.activities.models import ActivityVersion
 from registry.records.contracts.company_values import follow_company
 from registry.records.models import Proposal, RecordVersion
@@ -159,6 +160,7 @@ def _write(record: RecordVersion, values: dict[str, Any], actor: Actor, same_com
     for name, value in values.items():
         setattr(record, name, value)
     _follow_day(record)
+    drop_unticked(record, saved, kind_of(record).explanations)
     kind_of(record).derive(record)
     follow_company(record, saved, same_company)
     follow_period(record)

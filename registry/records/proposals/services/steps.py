@@ -70,7 +70,7 @@ def approve_proposal(
     late_reason: str = "",
     on_paper: PaperApproval | None = None,
 ) -> Proposal:
-    """課長承認: the head lets the file go to the office; `on` is the day that the sheets count as submitted."""
+    """課長承認: the head lets the file go to the office; the first `on` is its 提出日."""
     proposal = locked(proposal, actor, "approve_proposal")
     return _submit(proposal, actor=actor, action="approve_proposal", on=on, late_reason=late_reason, on_paper=on_paper)
 
@@ -109,13 +109,13 @@ def _submit(
     proposal: Proposal, *, actor: Actor, action: str, on: date, late_reason: str, on_paper: PaperApproval | None
 ) -> Proposal:
     proposal.late_reason = late_reason.strip() or proposal.late_reason
-    proposal.form_date = on  # the rules that hold are those of the day of submission
+    proposal.form_date = proposal.form_date or on  # a return does not make a filing late
     records = proposal.records()
     require_complete(records)
     note = paper_approvals.note_of(actor, action, proposal, on_paper)
     providers = set()
     for record in records:
-        record.route = suggested_route(record, on)
+        record.route = suggested_route(record, proposal.form_date)
         is_asked = isinstance(record, OutOfPurposeUseVersion) and not record.is_end
         if is_asked and record.confirmation != Confirmation.PENDING:
             record.confirmation, record.confirmation_note = Confirmation.PENDING, ""
@@ -124,7 +124,7 @@ def _submit(
             providers.add(record.providing_department)
     for department in providers:
         ask_provider(proposal, department, actor=actor)
-    return move(proposal, Status.SUBMITTED, actor=actor, action=action, reason=note, form_date=on, records=records)
+    return move(proposal, Status.SUBMITTED, actor=actor, action=action, reason=note, records=records)
 
 
 @transaction.atomic

@@ -16,6 +16,7 @@ from nerima_core.organization.locks import lock_rows
 from nerima_core.organization.models import Department
 from registry.activities.coming import Content, Merge, Plan, Timeline, Version, lasting, timeline_of
 from registry.activities.duplicates import is_nearly_same
+from registry.activities.explanations import drop_unticked
 from registry.activities.procedure.steps import store
 from registry.records.contracts.company_values import merges_by_company
 from registry.records.contracts.partner_names import bare_name
@@ -192,6 +193,7 @@ class Sheets(Timeline):
         """The copy takes no step of its own, so it is 届出済 at once. It prints its original's decision."""
         columns = {one.attname: getattr(version, one.attname) for one in version._meta.concrete_fields}
         merged = self.model(**{**columns, **values, "id": None, "replaces_id": version.pk})
+        drop_unticked(merged, version, self.kind.explanations)
         self.kind.derive(merged)
         followers = list(version.replaced_by.exclude(status__in=[Status.WITHDRAWN, Status.REJECTED]))
         store(version, write, valid_to=version.valid_from, is_superseded=True)

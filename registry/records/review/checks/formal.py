@@ -22,7 +22,7 @@ from registry.records.review.checks.fields import field_of_problem, start_field
 from registry.records.review.checks.items import read_items
 from registry.records.review.checks.reading import Facet, Reading, folded
 from registry.records.review.checks.words import is_public_body
-from registry.records.review.services.completeness import NO_NUMBER, lacks_number, missing_fields, missing_labels
+from registry.records.review.services.completeness import missing_fields, missing_labels
 from registry.records.review.services.contradictions import contradictions
 from registry.records.review.services.remarks import remarks
 from registry.records.sheets.kinds import LINKAGE, kind_of, sheet_name
@@ -161,12 +161,10 @@ def _of_activity(side: _Business, registered: dict[int, list[ActivityVersion]]) 
             yield f"{side.words}が見つかりません。提供する課の登録どおりの名称か、業務登録番号を入力してください。"
         elif started := _started_for(side):
             state = started.get_status_display()
-            yield f"業務登録「{started.name}」は、手続中です（{state}）。記録票の効力が生じるまでに、登録が必要です。"
+            yield f"業務登録「{started.name}」は、手続中です（{state}）。登録されると、記録票に関連付けます。"
         else:
-            yield f"{side.words}が選択されていません。業務登録番号は、効力が生じるまでに必要です。"
+            yield f"{side.words}が選択されていません。一覧から選択するか、新しい業務を登録してください。"
         return
-    if side.is_own and lacks_number(side.record):
-        yield NO_NUMBER
     first, end = kind_of(side.record).period(side.record)
     versions = registered.get(side.activity_id, [])
     standing = versions if first is None else [version for version in versions if version.in_force(first)]

@@ -8,13 +8,6 @@ from registry.records.review.services.contradictions import contradictions
 from registry.records.sheets.kinds import kind_of, sheet_name
 from registry.records.sheets.kinds.base import is_empty
 
-NO_NUMBER = "業務登録番号がありません。効力が生じるまでに必要です。"
-
-
-def lacks_number(record: RecordVersion) -> bool:
-    """Return whether a 業務登録番号 is still to be given. That keeps no filing back."""
-    return not (record.activity_number or record.is_end or record.is_migrated)
-
 
 def missing_fields(record: RecordVersion) -> list[str]:
     """Names of the fields still to be filled in, in the order of the paper."""

@@ -5,7 +5,7 @@ from django import forms
 from nerima_core.web.forms import area
 from registry.records.models import LinkageVersion
 from registry.records.sheets.forms.parts import PARTNER_HELP, OutsourcingField
-from registry.records.sheets.forms.records import NUMBER_BOX, NUMBER_NOTE, RecordForm, date_boxes, typed_fields
+from registry.records.sheets.forms.records import NUMBER_BOX, RecordForm, date_boxes, typed_fields
 from registry.records.sheets.kinds import LINKAGE
 
 
@@ -14,7 +14,6 @@ class LinkageForm(RecordForm):
 
     needed = frozenset(LINKAGE.required)
     optional_notes = {
-        "activity_number": NUMBER_NOTE,
         "changed_on": "変更の場合のみ",
         "linked_until": "終期を定める場合のみ",
     }

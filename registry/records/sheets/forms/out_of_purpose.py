@@ -20,7 +20,7 @@ from registry.records.sheets.forms.parts import (
     PeriodForm,
     with_criterion,
 )
-from registry.records.sheets.forms.records import NUMBER_BOX, NUMBER_NOTE, RecordForm, date_boxes, typed_fields
+from registry.records.sheets.forms.records import NUMBER_BOX, RecordForm, date_boxes, typed_fields
 from registry.records.sheets.kinds import OUT_OF_PURPOSE
 
 
@@ -29,9 +29,7 @@ class OutOfPurposeForm(PeriodForm, GroundsForm, RecordForm):
 
     needed = frozenset(OUT_OF_PURPOSE.required) - {"providing_department_name"}
     optional_notes = (
-        PERIOD_NOTES
-        | GROUND_NOTES
-        | {"activity_number": NUMBER_NOTE, "providing_department_name": "空欄の場合は、選択した課の名称になります"}
+        PERIOD_NOTES | GROUND_NOTES | {"providing_department_name": "空欄の場合は、選択した課の名称になります"}
     )
 
     class Meta:

@@ -10,7 +10,7 @@ from registry.records.contracts.forms.company_question import ask_company
 from registry.records.models import OutsourcingVersion
 from registry.records.models.outsourcings import Arrangement
 from registry.records.sheets.forms.parts import PARTNER_HELP, PERIOD_HELP, PERIOD_NOTES, PeriodForm
-from registry.records.sheets.forms.records import NUMBER_BOX, NUMBER_NOTE, RecordForm, date_boxes, typed_fields
+from registry.records.sheets.forms.records import NUMBER_BOX, RecordForm, date_boxes, typed_fields
 from registry.records.sheets.kinds import OUTSOURCING
 
 
@@ -18,7 +18,7 @@ class OutsourcingForm(PeriodForm, RecordForm):
     """外部委託記録票の入力."""
 
     needed = frozenset(OUTSOURCING.required)
-    optional_notes = PERIOD_NOTES | {"activity_number": NUMBER_NOTE}
+    optional_notes = PERIOD_NOTES
     arrangement = forms.ChoiceField(
         label=OUTSOURCING.label_of("arrangement"),
         choices=Arrangement.choices,

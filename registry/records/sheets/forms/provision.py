@@ -18,7 +18,7 @@ from registry.records.sheets.forms.parts import (
     PeriodForm,
     with_criterion,
 )
-from registry.records.sheets.forms.records import NUMBER_BOX, NUMBER_NOTE, RecordForm, date_boxes, typed_fields
+from registry.records.sheets.forms.records import NUMBER_BOX, RecordForm, date_boxes, typed_fields
 from registry.records.sheets.kinds import PROVISION
 
 
@@ -30,7 +30,6 @@ class ProvisionForm(PeriodForm, GroundsForm, RecordForm):
         PERIOD_NOTES
         | GROUND_NOTES
         | {
-            "activity_number": NUMBER_NOTE,
             "foreign_country": "提供先が外国にある場合",
             "foreign_basis": "提供先が外国にある場合",
             "foreign_information": "本人の同意による場合",

@@ -8,15 +8,15 @@ from django import forms
 from nerima_core.common.forms import WardModelForm
 from nerima_core.common.validators import reason_text
 from nerima_core.web.forms import ECHO, area
+from registry.activities.explanations import clean_explanations
 from registry.activities.forms import checked_number
 from registry.records.proposals.wording import reworded
 from registry.records.sheets.forms.data_categories import ask_for_categories
-from registry.records.sheets.kinds import RecordKind
+from registry.records.sheets.kinds import RecordKind, kind_of
 from registry.records.sheets.kinds.base import find_activity
 
 NUMBER_BOX = {"class": "num-in", "inputmode": "text"}
 MAX_EVIDENCE = 200  # characters
-NUMBER_NOTE = "空欄でも提出できます。効力が生じるまでに必要です"
 
 
 def date_boxes(*names: str) -> dict[str, forms.TextInput]:
@@ -44,6 +44,7 @@ class RecordForm(WardModelForm):
     """What all records share: the lock of the row that was opened."""
 
     lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)
+    copies_paper = False  # a former register may have any text beside any box
 
     def __init__(self, *args: Any, asks_reason: bool = False, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -63,6 +64,8 @@ class RecordForm(WardModelForm):
         """The name of a registered business need not be typed beside its number."""
         super().clean()
         self.name_from_number("activity_name", "activity_number")
+        if not self.copies_paper:
+            clean_explanations(self, kind_of(self.instance).explanations)
         return self.cleaned_data
 
     def name_from_number(self, name: str, number: str) -> None:

@@ -11,15 +11,28 @@ from django.db.models import Q
 from nerima_core.common import business_number
 from nerima_core.common.text import name_key
 from nerima_core.common.wareki import PartialDate
+from registry.activities.explanations import Explanation
 from registry.activities.models import Activity
 from registry.records.contracts.partner_names import partner_key
 from registry.records.models import ActGround, Ground, Partner, RecordVersion
-from registry.records.models.grounds import NEED_LAW, NEED_REASON
+from registry.records.models.grounds import NEED_LAW, NEED_REASON, ForeignBasis
 from registry.records.models.parts import WithGrounds, WithPeriod
 from registry.records.sheets.fields import Owner, SheetField
 
 # First day in force and first day no longer in force; None: not written yet, and no end.
 Period = tuple[date | None, date | None]
+_REQUIRED_TEXTS = (
+    Explanation("kinds_other", {"kinds": ["other"]}),
+    Explanation("use_forms_other", {"use_forms": ["other"]}),
+    Explanation("ground_law", {"grounds": [Ground.LAW, *NEED_LAW]}),
+    Explanation("ground_reason", {"grounds": NEED_REASON}),
+)
+_EXPLANATIONS = (
+    *_REQUIRED_TEXTS,
+    Explanation("criterion_article", {"grounds": [Ground.PREAPPROVED]}),
+    Explanation("criterion_type", {"grounds": [Ground.PREAPPROVED]}),
+    Explanation("foreign_information", {"foreign_basis": [ForeignBasis.CONSENT]}),
+)
 
 
 def nothing(record: RecordVersion) -> Iterator[str]:
@@ -76,6 +89,11 @@ class RecordKind:
     def editable(self) -> tuple[str, ...]:
         """The names of its fields."""
         return tuple(declared.name for declared in self.fields)
+
+    @cached_property
+    def explanations(self) -> list[Explanation]:
+        """The texts of its sheet that belong to a box."""
+        return [explanation for explanation in _EXPLANATIONS if explanation.text in self.editable]
 
     def owned_by(self, *owners: Owner) -> tuple[str, ...]:
         """Return the names of the fields that hold for one of `owners`."""
@@ -175,13 +193,9 @@ OTHERS = (("kinds", "kinds_other"), ("use_forms", "use_forms_other"))
 
 def missing_grounds(record: WithGrounds) -> Iterator[str]:
     """The words that a ticked box asks for."""
-    for codes, other in OTHERS:
-        if "other" in getattr(record, codes) and is_empty(getattr(record, other)):
-            yield other
-    if {Ground.LAW, *NEED_LAW} & set(record.grounds) and not record.ground_law.strip():
-        yield "ground_law"
-    if set(NEED_REASON) & set(record.grounds) and not record.ground_reason.strip():
-        yield "ground_reason"
+    for explanation in _REQUIRED_TEXTS:
+        if explanation.ticked(record) and is_empty(getattr(record, explanation.text)):
+            yield explanation.text
     if Ground.PREAPPROVED in record.grounds:
         yield from (name for name in ("criterion_type", "applied_on") if is_empty(getattr(record, name)))
 

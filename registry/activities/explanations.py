@@ -1,0 +1,75 @@
+"""A text that explains a box belongs to that box: it goes with the tick, and is asked anew for another box."""
+
+from collections.abc import Collection, Iterable, Mapping
+from copy import copy
+from dataclasses import dataclass
+
+from django import forms
+from django.db.models import Model
+
+
+@dataclass(frozen=True)
+class Explanation:
+    """`boxes` gives, for each field of boxes, the values that the field `text` explains."""
+
+    text: str
+    boxes: Mapping[str, Collection[object]]
+
+    def ticked(self, row: Model) -> set[tuple[str, object]]:
+        """Return the boxes of `row` that call for the text."""
+        return {(name, value) for name, codes in self.boxes.items() for value in _ticks(row, name) if value in codes}
+
+
+def _ticks(row: Model, name: str) -> set[object]:
+    value = getattr(row, name)
+    return set(value) if isinstance(value, list) else {value}
+
+
+def drop_unticked(row: Model, saved: Model, explanations: Iterable[Explanation]) -> None:
+    """Empty each text of `row` whose last box was ticked in `saved` and is no longer."""
+    for explanation in explanations:
+        if explanation.ticked(saved) and not explanation.ticked(row):
+            setattr(row, explanation.text, row._meta.get_field(explanation.text).get_default())
+
+
+def clean_explanations(form: forms.ModelForm, explanations: Iterable[Explanation]) -> None:
+    """Call it in `clean`, while the form's instance still has the stored values."""
+    given = form.cleaned_data
+    stored = form.instance
+    for explanation in explanations:
+        name = explanation.text
+        if name not in form.fields or not form.errors.keys().isdisjoint(explanation.boxes):
+            continue
+        field = form[name]
+        # The hidden initial value tells that the page has already emptied the field.
+        was_emptied = field.html_initial_name in form.data
+        field.field.show_hidden_initial = was_emptied
+        if not given.get(name):
+            continue
+        entered = copy(stored)
+        for boxes in explanation.boxes.keys() & given.keys():
+            setattr(entered, boxes, given[boxes])
+        is_untouched = all(_ticks(stored, boxes) == _ticks(entered, boxes) for boxes in explanation.boxes)
+        if is_untouched and getattr(stored, name):
+            continue
+        is_old = given[name] == getattr(stored, name) and not was_emptied
+        before = explanation.ticked(stored)
+        now = explanation.ticked(entered)
+        if is_old and not now:
+            given[name] = ""
+        elif not now:
+            form.add_error(
+                name, f"「{field.label}」は、選択した内容には使わない欄です。空欄にするか、選択を見直してください。"
+            )
+        elif is_old and before and before != now:
+            _ask_anew(form, field)
+
+
+def _ask_anew(form: forms.ModelForm, field: forms.BoundField) -> None:
+    old = form.cleaned_data[field.name]
+    data = form.data.copy()  # type: ignore[attr-defined]
+    data[field.html_name] = ""
+    data[field.html_initial_name] = old
+    form.data = data
+    field.field.show_hidden_initial = True
+    form.add_error(field.name, f"選択が変わったため、「{field.label}」を改めて入力してください。これまでの内容：{old}")

@@ -1,0 +1,63 @@
+"""A sheet's 業務 is chosen from its department's list, which gives the number and the name."""
+
+from django import forms
+from django.db.models import F, Q
+from django.utils import timezone
+
+from registry.activities.models import Activity, ActivityVersion
+from registry.activities.transfers.holders import with_successors
+from registry.records.models import RecordVersion
+from registry.records.sheets.kinds import kind_of
+
+UNREGISTERED = "new"
+
+
+def offer_activities(form: forms.ModelForm) -> None:
+    """Put the list in the place of the typed number. The name is typed only for an unregistered activity."""
+    record = form.instance
+    choices = [(str(version.activity_id), _label(version)) for version in _offered(record)]
+    choices.append((UNREGISTERED, "新しい業務（未登録）"))
+    if record.activity_id:
+        form.initial |= {"activity": str(record.activity_id), "activity_name": ""}
+    elif record.activity_name:
+        form.initial["activity"] = UNREGISTERED
+    else:
+        choices.insert(0, ("", "選択してください"))
+    del form.fields["activity_number"]
+    form.fields["activity"] = forms.ChoiceField(label="業務", choices=choices, required=False)
+
+
+def _offered(record: RecordVersion) -> list[ActivityVersion]:
+    """The sheet's own activity stays in the list, also when it has ended or gone to another department."""
+    owner = record.proposal.owner
+    departments = with_successors(owner) if owner.valid_to else {owner.pk}
+    nameable = ActivityVersion.objects.nameable(timezone.localdate()).filter(department__in=departments)
+    versions = ActivityVersion.objects.filter(Q(pk__in=nameable) | Q(activity=record.activity_id))
+    in_order = versions.order_by(
+        F("activity__number").asc(nulls_last=True), "activity", F("valid_from").asc(nulls_first=True)
+    )
+    named = in_order.select_related("activity").only("name", "activity__number")
+    return list({version.activity_id: version for version in named}.values())
+
+
+def _label(version: ActivityVersion) -> str:
+    number = version.activity.number
+    return f"{version.name}（{number}）" if number else version.name
+
+
+def activity_values(record: RecordVersion, choice: str, typed_name: str) -> dict[str, object]:
+    """Return the link, the number and the name for a valid choice. Without one, the link stays."""
+    if choice in ("", UNREGISTERED):
+        if choice == "" and record.activity_id:
+            typed_name = typed_name or record.activity_name
+        if choice == "" or record.activity_id is None:
+            return {"activity": record.activity, "activity_name": typed_name}
+        return {"activity": None, "activity_number": "", "activity_name": typed_name}
+    activity = Activity.objects.get(pk=choice)
+    first_day = kind_of(record).period(record)[0] or timezone.localdate()
+    day = first_day if record.valid_from is None else max(first_day, timezone.localdate())
+    named = activity.versions.as_of(day).first() or activity.versions.order_by("-pk")[0]
+    values: dict[str, object] = {"activity": activity, "activity_name": named.name}
+    if activity.pk != record.activity_id or not record.activity_number:
+        values["activity_number"] = activity.number or ""
+    return values

@@ -96,7 +96,7 @@ def counted_files(day: date) -> QuerySet[WorkFile]:
     return WorkFile.objects.standing().annotate(
         file_name=Subquery(names.values("name")[:1]),
         lowest=Subquery(counts.values("lowest")[:1]),
-        counted_on=Subquery(counts.values("counted_on")[:1]),
+        counted_on=Subquery(counts.values("day")[:1]),
     )
 
 

@@ -128,7 +128,7 @@ def with_facts(versions: QuerySet, day: date) -> QuerySet:
     ).order_by("-entry__published_on", "-entry", "-since", "-pk")
     return versions.annotate(
         count_text=Subquery(counts.values("text")[:1]),
-        counted_on=Subquery(counts.values("counted_on")[:1]),
+        counted_on=Subquery(counts.values("day")[:1]),
         lowest=Subquery(counts.values("lowest")[:1]),
         highest=Subquery(counts.values("highest")[:1]),
         entry_register=Subquery(entries.values("register")[:1]),

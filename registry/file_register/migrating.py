@@ -141,7 +141,7 @@ def _link(life: Life, links: list[FileActivity], switched: list[FileActivity]) -
 
 
 def _count(life: Life, counts: list[FileCount], corrected: list[FileCount]) -> None:
-    standing: dict[date, FileCount] = {row.counted_on: row for row in life.entry.extras.get("counts", ())}
+    standing: dict[date, FileCount] = {row.day: row for row in life.entry.extras.get("counts", ())}
     for day_text, text, note in life.extras.get("counts", ()):
         day, found = day_of(day_text), persons.parse(text)
         row: Any = standing.get(day) if day else None

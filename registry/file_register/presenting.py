@@ -119,9 +119,9 @@ def _lacks_department(last: PersonalFileVersion, today: date) -> bool:
 
 def _counts(file: PersonalFile, day: date, today: date) -> list[FileCount]:
     """What had been counted by `day`, and what bears a day ahead of today: it has to be seen to be corrected."""
-    rows = file.counts.filter(Q(counted_on__lte=day) | Q(counted_on__gt=today)).order_by("-counted_on")
+    rows = file.counts.dated().filter(Q(day__lte=day) | Q(day__gt=today))
     for row in rows:
-        row.is_ahead = row.counted_on > today
+        row.is_ahead = row.day > today
     return list(rows)
 
 
@@ -150,4 +150,5 @@ def story(user: User, file: PersonalFile) -> Story:
     """Of the file, the versions that `user` may see, their activities and scans, its counts and public entries."""
     versions = list(visible_versions(user, file))
     links = FileActivity.objects.filter(version__in=versions).order_by("pk")
-    return Story(versions, [file, *links, *file.counts.all(), *file.public_entries.all(), *SCANS.every(versions)])
+    counts = file.counts.filter(Q(version=None) | Q(version__in=versions))
+    return Story(versions, [file, *links, *counts, *file.public_entries.all(), *SCANS.every(versions)])

@@ -2,6 +2,8 @@
 
 from typing import Any
 
+from django.utils import timezone
+
 from nerima_core.history.conflicts import Difference
 from nerima_core.history.conflicts import conflicts as fields_in_conflict
 from registry.activities.custom_fields import values as custom_values
@@ -73,7 +75,8 @@ def differences(before: PersonalFileVersion, after: PersonalFileVersion) -> list
     pairs = [(str(_field(name).verbose_name), *_both(name, before, after)) for name in EDITABLE]
     pairs.append(("ファイルを利用する業務", _businesses(before), _businesses(after)))
     if coming := after.coming_count:
-        pairs.append(("本人の数", after.filed_with.replaces.persons, coming))
+        counted = after.file.counts.as_of(after.starts_on or timezone.localdate()).first()
+        pairs.append(("本人の数", counted.text if counted else "", coming))
     return [Difference(*pair) for pair in pairs if pair[1] != pair[2]] + custom_values.differences(before, after)
 
 

@@ -3,8 +3,11 @@
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
+from datetime import date
 from typing import Any
 
+from django.db.models import Q
+from django.utils import timezone
 from tablib import Dataset
 
 from nerima_core.common.business_number import BusinessNumberError, parse
@@ -307,13 +310,13 @@ class PersonalFileResource(CustomFieldsResource):
         for link in links:
             found[link.version_id]["links"][link.activity_id] = link
         self.fields["activities"].widget.learn((link.activity_id, link.activity.number) for link in links)
-        by_file: dict[int, list[FileCount]] = defaultdict(list)
-        for count in FileCount.objects.filter(file__in={version.file_id for version in versions}).order_by(
-            "counted_on"
-        ):
-            by_file[count.file_id].append(count)
+        by_file: dict[int, dict[date, FileCount]] = defaultdict(dict)
+        counts = FileCount.objects.dated().filter(file__in={version.file_id for version in versions})
+        # An import takes no count for a later day, so a coming change's is left out.
+        for count in counts.filter(Q(version=None) | Q(day__lte=timezone.localdate())).reverse():
+            by_file[count.file_id][count.day] = count
         for version in versions:
-            found[version.pk]["counts"] = by_file[version.file_id]
+            found[version.pk]["counts"] = list(by_file[version.file_id].values())
         return found
 
     def own_state(self, entry: Entry, version: PersonalFileVersion) -> dict[str, Any]:
@@ -323,7 +326,7 @@ class PersonalFileResource(CustomFieldsResource):
         words = self.fields["activities"].widget.words
         return {
             "activities": tuple(sorted(linked, key=lambda key: words.get(key, ""))),
-            "counts": [(str(row.counted_on), row.text, row.note) for row in entry.extras.get("counts", ())],
+            "counts": [(str(row.day), row.text, row.note) for row in entry.extras.get("counts", ())],
             "abolished_on": entry.identity.abolished_on,
             "abolition_reason": entry.identity.abolition_reason,
         }

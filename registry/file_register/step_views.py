@@ -121,14 +121,14 @@ class CorrectFileCountView(FileStepView):
     success_message = "本人の数を訂正しました。"
 
     def get_object(self) -> Any:
-        return get_object_or_404(FileCount, pk=self.kwargs["count"], file=self.file)
+        return get_object_or_404(FileCount.objects.dated(), pk=self.kwargs["count"], file=self.file)
 
     def get_initial(self) -> dict[str, Any]:
-        return {name: getattr(self.object, name) for name in ("text", "counted_on", "note")}
+        return {"text": self.object.text, "counted_on": self.object.day, "note": self.object.note}
 
     def get_explanation(self) -> str:
         row = self.object
-        return f"{format_date(row.counted_on)}の人数（{row.text}）を訂正します。訂正前の内容は履歴に残ります。"
+        return f"{format_date(row.day)}の人数（{row.text}）を訂正します。訂正前の内容は履歴に残ります。"
 
 
 class PublishFileEntryView(FileStepView):

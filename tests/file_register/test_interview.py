@@ -256,9 +256,9 @@ def test_a_count_that_changes_with_the_activity_waits_for_its_registration(clerk
     assert page.context["decisions"][0][1].outcome == "not_required"
     send(clerk, open_page(clerk, "answer_personal_file", part, "file"))
     landed = send(clerk, open_page(clerk, "submit_activity", lead))
-    assert (landed.context["page"].companions, file.file.counts.get().text) == ([part], "12,000人")
+    assert (landed.context["page"].companions, file.file.counts.as_of(today).get().text) == ([part], "12,000人")
     filings.register(lead, on=today, actor=SYSTEM)
-    assert file.file.counts.get().text == "800人"
+    assert file.file.counts.as_of(today)[0].text == "800人"
 
 
 def test_a_change_keeps_the_answer_on_files_and_leads_to_an_end(clerk, registered):

@@ -8,6 +8,7 @@ from functools import partial
 from typing import Any, TypeVar
 
 from django.db import transaction
+from django.utils import timezone
 
 from nerima_core.common import municipality
 from nerima_core.history.writing import Actor, Write
@@ -151,7 +152,7 @@ def register(version: Version, *, on: date, actor: Actor, publish: bool = False,
     for part in parts:
         if part.status == Status.SUBMITTED:
             end_review(part.comments.all(), Write(actor, action(part, "register"), ""), is_returned=False)
-        if publish and part.status == Status.SUBMITTED:
+        if publish and part.status == Status.SUBMITTED and on <= timezone.localdate():
             register_of(part).publish(part, actor)
     version.refresh_from_db()
     return version

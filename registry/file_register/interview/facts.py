@@ -30,7 +30,8 @@ def facts_of(version: Version) -> dict[str, Any]:
         note = f"（{version.collection_note}）" if version.collection_note else ""
         facts = {name: getattr(version, own) for name, own in SHARED_FIELDS.items()}
         return facts | {"collection_method": f"{sources}収集{note}" if sources else version.collection_note}
-    count = version.file.counts.as_of(timezone.localdate()).first()
+    today = timezone.localdate()
+    count = version.file.counts.as_of(max(today, version.valid_from or version.starts_on or today)).first()
     facts = {name: getattr(version, name) for name in [*SHARED_FIELDS, "collection_method"] if name != "persons"}
     return facts | {"persons": version.coming_count or (count.text if count else "")}
 

@@ -8,7 +8,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from nerima_core.common.wareki import BLANK, PartialDate
-from nerima_core.history.writing import Actor
+from nerima_core.history.writing import Actor, Write
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
 from nerima_core.organization.models import Department
@@ -31,7 +31,7 @@ from registry.file_register.interview.facts import (
 )
 from registry.file_register.interview.steps import QUESTIONS, is_new, kind_of, label_of
 from registry.file_register.models import PersonalFileVersion
-from registry.file_register.services.counting import count_today
+from registry.file_register.services.counting import count_on, hold_count
 
 Facts = Mapping[str, Any]
 
@@ -128,12 +128,20 @@ def change_cell(
     version_to_change(version, lock=lock, starts_on=starts_on, read_cell=lambda read: answers_of(read, retyped))
     day = starts_on or version.valid_from
     followers = [timeline_of(one).base(one, max(day or date.min, timezone.localdate())) for one in followers]
-    before, own, waiting = facts_of(timeline_of(version).base(version, starts_on)), dict(values), {}
-    leads = [one for one in followers[:1] if isinstance(one, ActivityVersion) and one.valid_from]
-    if own.get("persons") and any(is_same(one.persons, before["persons"]) for one in leads):
-        waiting["persons"] = own.pop("persons")  # as the file's `coming_count`
-    draft = _change(version, own, reason, None, actor, starts_on)
-    return draft, _carry(draft, before, facts_of(draft) | waiting, followers, reason, actor)
+    before = facts_of(timeline_of(version).base(version, starts_on))
+    if isinstance(version, PersonalFileVersion) and _is_plain_count(values, followers, starts_on):
+        for file in (one for one in [version, *followers] if isinstance(one, PersonalFileVersion)):
+            count_on(file.file, starts_on or timezone.localdate(), values["persons"], actor)
+        return version, []
+    draft = _change(version, values, reason, None, actor, starts_on)
+    return draft, _carry(draft, before, facts_of(draft), followers, reason, actor)
+
+
+def _is_plain_count(values: Facts, followers: Sequence[Version], day: date | None) -> bool:
+    """A count that holds already is no 変更 of a file, unless its activity changes with it."""
+    if values.keys() != {"persons"} or any(isinstance(follower, ActivityVersion) for follower in followers):
+        return False
+    return day is None or day <= timezone.localdate()
 
 
 def _carry(
@@ -146,9 +154,8 @@ def _carry(
         if values := carried(follower, before, after):
             if "items" in values and source.has_my_number is not None:  # the same items have the same categories
                 values |= {"has_sensitive": source.has_sensitive, "has_my_number": source.has_my_number}
-            is_changed_file = isinstance(follower, PersonalFileVersion) and not is_new(follower)
-            if is_changed_file and lead and lead.replaces_id and lead.persons and lead.persons == values.get("persons"):
-                del values["persons"]  # it waits as the file's `coming_count`
+            if values.keys() == {"persons"} and not values["persons"]:
+                continue  # a count is never emptied
             drafts.append(draft := _change(follower, values, reason, lead, actor, source.starts_on))
             if lead is None and isinstance(draft, ActivityVersion):
                 lead = draft
@@ -161,10 +168,7 @@ def _carry(
 def _change(
     version: Version, values: Facts, reason: str, lead: ActivityVersion | None, actor: Actor, day: date | None
 ) -> Version:
-    """Its draft with `values`. A file's count alone is no 変更, and needs none."""
-    if isinstance(version, PersonalFileVersion) and values.keys() == {"persons"}:
-        _count(version, values["persons"], actor)
-        return version
+    """Its draft with `values`."""
     if version.status == ActivityStatus.REGISTERED and isinstance(version, ActivityVersion):
         version = activities.revise_activity(version, reason=reason, actor=actor, starts_on=day)
     elif version.status == ActivityStatus.REGISTERED and isinstance(version, PersonalFileVersion):
@@ -189,8 +193,12 @@ def _with_kind(values: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _count(file: PersonalFileVersion, text: str, actor: Actor) -> None:
-    if text and not is_same(facts_of(file)["persons"], text):
-        count_today(file.file, text, actor)
+    if not text or is_same(facts_of(file)["persons"], text):
+        return
+    if is_new(file):
+        count_on(file.file, timezone.localdate(), text, actor)
+    else:
+        hold_count(file, text, Write(actor, "edit_personal_file", ""))
 
 
 def _coming_start(activity: ActivityVersion) -> PartialDate:

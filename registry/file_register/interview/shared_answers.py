@@ -66,8 +66,6 @@ def shared_fact(version: Version, question: Question) -> str:
     # A new file narrows what it took from its activity, but after a return it is mended.
     if is_new(version) and not version.return_reason:
         return ""
-    if question.key == "persons" and not is_new(version) and version.status != ActivityStatus.REGISTERED:
-        return ""  # a draft's count is entered at once
     return next((fact for fact in [*SHARED_FIELDS, "collection_method"] if fact in question.fields), "")
 
 

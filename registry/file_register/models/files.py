@@ -198,8 +198,13 @@ class PersonalFileVersion(DepartmentScoped, FiledVersion):
 
     @property
     def coming_count(self) -> str:
-        """The new 人数 of the business whose change it goes with, if the file holds the old one; else empty."""
-        lead = self.filed_with if self.status in UNDECIDED and self.replaces_id else None
+        """The count that an undecided change holds; else empty."""
+        if self.status not in UNDECIDED or not self.replaces_id:
+            return ""
+        if held := self.file.counts.filter(version=self).first():
+            return held.text
+        # Up to 1.0.0, a change stored no count, but took that of its activity.
+        lead = self.filed_with
         if lead is None or lead.replaces is None or lead.persons == lead.replaces.persons:
             return ""
         counted = self.file.counts.as_of(timezone.localdate()).values_list("text", flat=True).first() or ""

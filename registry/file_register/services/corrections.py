@@ -27,6 +27,7 @@ from registry.activities.transfers.services import forget_move, move_revived
 from registry.file_register import duties, reading
 from registry.file_register.models import FileActivity, PersonalFileVersion
 from registry.file_register.services import steps
+from registry.file_register.services.counting import inherit_counts
 from registry.file_register.services.drafting import COPIED, EDITABLE, follow_split, link_activities
 from registry.file_register.services.errors import FileIncomplete
 from registry.file_register.services.locks import locked_file
@@ -51,6 +52,10 @@ class Files(Register):
 
     def enact(self, version: Any, **arguments: Any) -> Any:
         return steps.register_personal_file(version, **arguments)
+
+    def supersede(self, version: PersonalFileVersion, values: Mapping[str, object], write: Write) -> None:
+        super().supersede(version, values, write)
+        inherit_counts(version.file_id, write)
 
     def abolition_obstacle(self, activity: int, actor: Actor) -> str:
         busy = steps.files_to_follow(activity, actor).filter(file__versions__status__in=UNDECIDED)

@@ -4,13 +4,14 @@ from datetime import date
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.db.models import F
 from django.utils import timezone
 
 from nerima_core.common import persons
-from nerima_core.history.writing import Actor
+from nerima_core.history.writing import Actor, Write
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
-from registry.file_register.models import FileCount, PersonalFile
+from registry.file_register.models import FileCount, PersonalFile, PersonalFileVersion
 from registry.file_register.services.locks import locked_file
 
 COUNTED_AHEAD = "本日より後の日付です。調査した日を入力してください。"
@@ -47,19 +48,36 @@ def correct_file_count(
     rules.require(actor, "correct_file_count", count.file)
     _refuse_ahead(counted_on)
     count = FileCount.objects.get(pk=count.pk)
-    count.counted_on = counted_on
+    if count.version is None or counted_on != count.version.valid_from:
+        count.counted_on = counted_on
+        count.version = None
     found = _read(text)
     count.text, count.lowest, count.highest, count.note = found.text, found.lowest, found.highest, note
     return count.store_as(actor, action="correct_file_count", reason=reason)
 
 
-def count_today(file: PersonalFile, text: str, actor: Actor) -> None:
-    """The count that a filing gives; another figure on the same day corrects it."""
-    today = timezone.localdate()
-    if last := file.counts.filter(counted_on=today).first():
-        correct_file_count(last, counted_on=today, text=text, note=last.note, reason="回答の変更", actor=actor)
+def count_on(file: PersonalFile, day: date, text: str, actor: Actor) -> None:
+    """Enter a count that needs no change; another figure on the same day corrects it."""
+    if last := file.counts.dated().filter(day=day).first():
+        correct_file_count(last, counted_on=day, text=text, note=last.note, reason="回答の変更", actor=actor)
     else:
-        count_personal_file(file, counted_on=today, text=text, actor=actor)
+        count_personal_file(file, counted_on=day, text=text, actor=actor)
+
+
+def hold_count(change: PersonalFileVersion, text: str, write: Write) -> None:
+    """Store the count of a change, which the caller has locked and may write. It counts from the change's day."""
+    count = FileCount.objects.filter(version=change).first() or FileCount(file=change.file, version=change)
+    found = _read(text)
+    if count.text != found.text:
+        values = {"text": found.text, "lowest": found.lowest, "highest": found.highest}
+        count.store_as(write.actor, action=write.action, reason=write.reason, **values)
+
+
+def inherit_counts(file: int, write: Write) -> None:
+    """A version that takes the place of a coming change keeps that change's count."""
+    heirs = PersonalFileVersion.objects.filter(file=file, filed_count=None, supersedes__filed_count__isnull=False)
+    for heir in heirs.exclude(valid_from=None).annotate(text=F("supersedes__filed_count__text")):
+        hold_count(heir, heir.text, write)
 
 
 def _refuse_ahead(day: date) -> None:

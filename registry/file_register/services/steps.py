@@ -23,7 +23,7 @@ from registry.activities.procedure import filings, steps
 from registry.activities.procedure.registers import notify_departments
 from registry.file_register.defaults import organ_name
 from registry.file_register.models import PersonalFileVersion
-from registry.file_register.services.counting import count_today
+from registry.file_register.services.counting import hold_count, inherit_counts
 from registry.file_register.services.drafting import COPIED, EDITABLE, follow_split, link_activities
 from registry.file_register.services.errors import Abolished, AlreadyChanged, ChangeUnderWay
 from registry.file_register.services.locks import locked_file, locked_version
@@ -88,8 +88,11 @@ def register_personal_file(
         return version
     refuse_before_activity(version, on)
     if coming := version.coming_count:
-        count_today(version.file, coming, actor)
-    return follow_split(its.enter(version, write, on=on, registered_on=registered_on, on_paper=on_paper), write)
+        hold_count(version, coming, write)
+    version = its.enter(version, write, on=on, registered_on=registered_on, on_paper=on_paper)
+    if version.supersedes_id:
+        inherit_counts(version.file_id, write)
+    return follow_split(version, write)
 
 
 def refuse_before_activity(version: PersonalFileVersion, on: date) -> None:

@@ -77,5 +77,12 @@ def _activities(snapshot: Snapshot) -> str:
 
 
 def _newest_count(snapshot: Snapshot) -> str:
+    """An undecided change shows the count that it holds."""
     counts = snapshot.rows_of(FileCount)
-    return max(counts, key=lambda count: (count.counted_on, count.pk)).text if counts else ""
+    own = [count for count in counts if count.version_id == snapshot.version.pk]
+    starts = {version.pk: version.valid_from for version in snapshot.rows_of(PersonalFileVersion)}
+    days = {count: count.counted_on or starts.get(count.version_id) for count in counts}
+    dated = sorted(((day, count.pk, count.text) for count, day in days.items() if day), reverse=True)
+    if own and not days[own[0]]:
+        return own[0].text
+    return dated[0][2] if dated else ""

@@ -34,7 +34,7 @@ QUOTATIONS = {
     "incidents/importing/department_cells.py": "reads lists as other bodies write them, too",
     "incidents/cases/figures.py": "reads lists as other bodies write them, too",
     "registry/records/planning/recipient_lists.py": "reads lists as other bodies write them, too",
-    "registry/records/contracts/partner_names.py": "reads lists as other bodies write them, too",
+    "registry/records/partners/names.py": "reads lists as other bodies write them, too",
     "registry/activities/misfits/shapes.py": "reads lists as other bodies write them, too",
     "registry/records/review/checks/items.py": "reads lists as other bodies write them, too",
     "fixtures/layouts/papers.json": "headings and set phrases of the papers of 2013 and of 新宿区, word for word",

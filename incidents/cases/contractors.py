@@ -7,9 +7,9 @@ from django.utils import timezone
 
 from incidents.models import ActorKind, Incident
 from registry.activities.impact import Subject
-from registry.records.contracts.companies import CompanyPeriod, company_periods, period_on, period_with, periods_of
-from registry.records.contracts.partner_names import partner_key
 from registry.records.models import OutsourcingVersion, Partner
+from registry.records.partners.names import partner_key
+from registry.records.partners.periods import CompanyPeriod, company_periods, period_on, period_with, periods_of
 from registry.records.register.present_names import names_of
 
 

@@ -40,7 +40,7 @@ from nerima_core.organization.models import Department
 from nerima_core.organization.municipality import organ_name, signature
 from nerima_core.printing import letterhead
 from nerima_core.printing.prose.filling import TO_FILL
-from registry.records.sheets.kinds.base import partner_named
+from registry.records.partners.names import partner_named
 
 LAW = "law"  # the key of what stands for {law} in a layout
 WITHDRAWN = "取下げのため、記載事項なし"

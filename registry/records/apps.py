@@ -16,7 +16,6 @@ class RecordsConfig(AppConfig):
         from registry.activities.signals import activity_moved, activity_numbered, activity_registered, activity_split
         from registry.activities.transfers.splits import follow_registered
         from registry.file_register.interview.subjects import RECORD_CHOICES
-        from registry.records.contracts import recipient_names  # noqa: F401  declares its source
         from registry.records.contracts.services.supervision_files import register_purpose
         from registry.records.filings.subjects import record_choices
         from registry.records.importing.registration import register_resources
@@ -24,6 +23,7 @@ class RecordsConfig(AppConfig):
         from registry.records.pairs.services import UPGRADE
         from registry.records.papers.attaching import register_attachments
         from registry.records.papers.sheets import register_papers
+        from registry.records.partners import copies, recipient_names  # noqa: F401  they declare their sources
         from registry.records.planning.offers import register_offers
         from registry.records.planning.services.activity_transfers import follow_split, follow_transfer
         from registry.records.planning.services.activity_undos import register_effects

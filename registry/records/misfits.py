@@ -18,11 +18,11 @@ from registry.activities.models import ActivityVersion
 from registry.activities.procedure.effects import named
 from registry.file_register.models import FileActivity, PersonalFile
 from registry.records.contracts import yearly_contracts
-from registry.records.contracts.companies import company_periods, period_with
-from registry.records.contracts.partner_names import PartnerBook, partner_key
 from registry.records.models import OutsourcingVersion, Proposal, RecordVersion
 from registry.records.models.outsourcings import Renewal
 from registry.records.models.record_versions import end_in_effect, under_way
+from registry.records.partners.names import PartnerBook, partner_key
+from registry.records.partners.periods import company_periods, period_with
 from registry.records.planning.recipient_lists import is_listed, is_made_once
 from registry.records.register import facts
 from registry.records.register.fact_filters import may_differ

@@ -14,6 +14,7 @@ from nerima_core.signin.row_buffers import Kind
 from registry.activities.transfers.splits import follow_splits
 from registry.records.models import EditBuffer
 from registry.records.pairs.services import pair_past_filings
+from registry.records.partners.upgrading import link_stored_partners
 from registry.records.planning.services.activity_transfers import follow_past_transfers
 
 logger = logging.getLogger("records.upgrading")
@@ -25,6 +26,7 @@ def after_migrate(using: str, **kwargs: object) -> None:
         return
     try:
         encrypt_buffers()
+        link_stored_partners()
         follow_past_transfers(actor=SYSTEM)
         follow_splits(timezone.localdate())  # up to 0.4.0, both halves kept everything
         pair_past_filings(actor=SYSTEM)

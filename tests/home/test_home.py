@@ -189,7 +189,7 @@ def test_many_alike_are_one_row_that_leads_to_each_of_them(client, department):
         assert "該当する事項は、現在ありません" in client.get(wrong).text
 
 
-SOURCES = 11  # the office's home reads the sources of the copied facts, and again only after one has changed
+SOURCES = 14  # the office's home reads the sources of the copied facts, and again only after one has changed
 # With nothing kept. Each app counts its sources by a query of its own, so that it can be kept apart.
 # For the same reason, the relations of each of the six registers have one.
 MOST = {Role.CLERK: 27, Role.HEAD: 23, Role.OFFICE: 33 + SOURCES, Role.AUDITOR: 5}

@@ -135,10 +135,10 @@ def rename(user, url, answer, **typed):
     page = submit(user, url, **typed)
     if answer is None:
         return page
-    assert (page.status, page.root.xpath("//input[@name='same_company'][@checked]")) == (422, [])
+    assert (page.status, page.root.xpath("//input[@name='partner_change'][@checked]")) == (422, [])
     assert "まだ保存していません" in page.response.text
     button = next(button for button in page.primary() if button.tag == "button")
-    return Visitor(user).press(page, button, {"same_company": answer})
+    return Visitor(user).press(page, button, {"partner_change": answer})
 
 
 def text(user, url):
@@ -153,7 +153,7 @@ def url_of(route, record, *more):
 
 def findings():
     found = queries.of_departments(None, timezone.localdate(), SYSTEM)
-    codes = ("certificate", "unmet-checks", "former-company", "lapsed")
+    codes = ("certificate", "unmet-checks", "lapsed")
     return {(misfit.rule.code, misfit.row.partner_name) for misfit in found if misfit.rule.code in codes}
 
 
@@ -207,7 +207,7 @@ def test_an_entry_belongs_to_the_company_that_was_named_whatever_its_day(ward):
     assert last_inspected_on() is None
 
 
-@pytest.mark.parametrize("cause", ["spelling", "renaming", "merger", "erratum", "interview"])
+@pytest.mark.parametrize("cause", ["spelling", "renaming", "merger", "erratum", "answer"])
 def test_the_same_company_under_another_name_keeps_what_it_has(ward, cause):
     name = {"spelling": "見本印刷サービス㈱", "merger": NEW, "erratum": OLD}.get(cause, "見本プリント株式会社")
     if cause == "renaming":
@@ -216,8 +216,8 @@ def test_the_same_company_under_another_name_keeps_what_it_has(ward, cause):
     if cause == "merger":
         ward.old.store_as(SYSTEM, action="succeed_partner", reason="合併", successor=ward.new, succeeded_on=APRIL)
     sheet = change(ward, partner_name=name)
-    if cause == "interview":
-        submit(ward.clerk, url_of("answer_questions", sheet, "company"), company="same")
+    if cause == "answer":
+        submit(ward.clerk, question_url(sheet, field="partner_name"), partner_change="same")
     sheet = accept(sheet.proposal)
     if cause == "erratum":  # as release 0.7.0 stored it, without an answer
         ward.record.refresh_from_db()
@@ -242,7 +242,7 @@ def test_a_new_name_is_not_saved_without_that_answer(ward):
     url = question_url(sheet, field="partner_name")
     with nothing_written():
         response = Visitor(ward.clerk).client.post(url, {"lock": sheet.lock, "partner_name": NEW})
-    assert [*response.context["form"].errors] == ["same_company"]
+    assert [*response.context["form"].errors] == ["partner_change"]
 
 
 @pytest.mark.parametrize("is_change", [True, False])
@@ -250,7 +250,10 @@ def test_a_draft_keeps_the_company_by_the_answer_too(ward, is_change):
     east = {"partner_name": "東日本電信電話株式会社", "subcontracts": [SECOND_SUBCONTRACT]}
     sheet = change(ward, **east) if is_change else made.the_record(draft(ward, **east))
     url = url_of("answer_questions", sheet, "partner")
-    for name, answer, left in [("西日本電信電話株式会社", "another", []), ("NTT東日本", "same", [SECOND_SUBCONTRACT])]:
+    for name, answer, left in [
+        ("西日本電信電話株式会社", "another", []),
+        ("NTT東日本", "respelt", [SECOND_SUBCONTRACT]),
+    ]:
         with rolled_back():
             rename(ward.clerk, url, answer, partner_name=name, method=True)
             sheet.refresh_from_db()
@@ -289,14 +292,6 @@ def test_a_correction_of_the_old_companys_sheet_does_not_reach_the_new_one(ward)
     correct(ward.record, subcontracts=[SUBCONTRACT], clauses_signed_on="令和7年4月1日")
     sheet = accept(sheet.proposal)
     assert (sheet.subcontracts, sheet.clauses_signed_on.is_blank) == ([], True)
-
-
-def test_a_stored_sheet_with_the_old_companys_values_is_named_and_not_rewritten(ward):
-    sheet = accept(change(ward, partner_name=NEW).proposal)
-    sheet.store_as(SYSTEM, action="load_demo", subcontracts=[SUBCONTRACT])
-    assert f"「再委託」が、前の委託先「{OLD}」" in text(ward.clerk, reverse("misfit_list"))
-    correct(sheet, subcontracts=[SUBCONTRACT | {"permitted_on": "令和8年2月2日"}])
-    assert ("former-company", NEW) not in findings()
 
 
 @pytest.mark.parametrize("is_suggested", [True, False])

@@ -239,7 +239,7 @@ def test_a_change_of_the_contractor_asks_whether_it_is_the_same_company():
     asked = press(clerk, question, "変更の案件を作成", partner_name="見本商事", **WHEN_AND_WHY)
     for answer, number in {"same": "第1号", "another": ""}.items():
         with rolled_back():
-            press(clerk, asked, "変更の案件を作成", same_company=answer)
+            press(clerk, asked, "変更の案件を作成", partner_change=answer)
             assert record.replaced_by.get().contract_number == number
 
 

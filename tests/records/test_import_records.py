@@ -318,4 +318,4 @@ def test_a_command_takes_a_respelt_contractor_for_the_same_company_and_warns(tmp
             answer, code = run("outsourcings", file, *flags)
             stored = OutsourcingVersion.objects.get()
         assert (code, sum(both_names in note["message"] for note in answer["notes"])) == (0, 1), flags
-        assert (stored.partner_name, stored.corrected_names) == ("見本印刷所株式会社", {"見本印刷株式会社": True})
+        assert stored.partner_name == "見本印刷所株式会社"

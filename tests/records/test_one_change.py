@@ -1,6 +1,6 @@
 """A change says what changed, and from when, and nothing else."""
 
-from datetime import date, timedelta
+from datetime import timedelta
 
 import pytest
 from django.urls import reverse
@@ -17,7 +17,6 @@ from registry.activities.models import PlanChange
 from registry.activities.plans import services as plans
 from registry.activities.plans.menu import plan_url
 from registry.activities.services import register_activity
-from registry.records.contracts.services.partners import create_partner
 from registry.records.filings.links import question_url
 from registry.records.filings.services import change_title
 from registry.records.models import OutsourcingVersion
@@ -169,44 +168,6 @@ def test_an_added_item_that_the_activity_lacks_is_a_finding():
         submitted_change_of(activity, items="氏名、電話番号、親族、口座番号の下4桁"), on=SOON, actor=SYSTEM
     )
     assert owed() == []
-
-
-def test_a_move_is_asked_of_the_other_sheets_at_once_and_of_the_register_of_partners_from_its_day(monkeypatch):
-    values = {"name": "見本商事", "address": "見本市旧町1"}
-    partner = create_partner(values=values, actor=SYSTEM)
-    record = running(LINKAGE, partner_name=partner.name, partner_address=partner.address)
-    named = {"partner_name": partner.name, "partner_address": partner.address}
-    other = running(LINKAGE, department=made.section("税務課"), **named)
-    (moved,) = accept(change(record, "partner", partner_address="見本市新町1")[0].proposal)
-
-    def asked(day):
-        monkeypatch.setattr(timezone, "now", clock(day))
-        found = queries.of_departments(None, day, SYSTEM)
-        return {misfit.row: misfit.remedies[0].url for misfit in found if "住所" in misfit.words}
-
-    ((sheet, url),) = asked(SOON - timedelta(days=1)).items()
-    clerk = clerk_of(other.proposal)
-    press(clerk, clerk.open(url), "変更の案件を作成", reason="移転のため")
-    (followed,) = accept(sheet.replaced_by.get().proposal)
-    assert (sheet, followed.partner_address, followed.valid_from) == (other, "見本市新町1", SOON)
-    assert asked(SOON - timedelta(days=1)) == {}
-
-    url = asked(SOON)[moved]
-    clerk = clerk_of(record.proposal)
-    assert "旧町1」です" not in clerk.open(moved.get_absolute_url()).response.text
-    press(clerk, clerk.open(url), "保存")
-    partner.refresh_from_db()
-    assert (partner.address, asked(SOON)) == ("見本市新町1", {})
-
-
-@pytest.mark.parametrize(("answer", "first_day"), [("same", date(2023, 6, 1)), ("another", SOON)])
-def test_another_company_begins_its_own_period(answer, first_day):
-    record = running()
-    clerk = clerk_of(record.proposal)
-    typed = {"partner_name": "見本商事", "starts_on": str(SOON), "reason": "変更のため"}
-    asked = press(clerk, clerk.open(question_url(record, cell="partner")), "変更の案件を作成", **typed)
-    press(clerk, asked, "変更の案件を作成", same_company=answer)
-    assert f"{format_date(first_day)}以降継続" in printed(record.replaced_by.get())
 
 
 def test_an_unchanged_renewal_of_a_migrated_contract_is_no_change_and_asks_for_its_signature(monkeypatch):

@@ -67,7 +67,7 @@ def change_cell(ward, record, key, day=SOON, **typed):
 def to_another_partner(ward, url, button, **typed):
     page = press(ward.visitor, ward.visitor.open(url), button, partner_name=NEW, partner_address="見本町3-5-7", **typed)
     if page.status == 422:
-        page = press(ward.visitor, page, button, same_company="another")
+        page = press(ward.visitor, page, button, partner_change="another")
     assert page.status == 200, str(page)
     return page
 

@@ -5,8 +5,8 @@ from django.core.exceptions import ValidationError
 from incidents.cases.contractors import period_of_incident
 from incidents.cases.forms.facts import IncidentForm
 from incidents.models import Incident
-from registry.records.contracts.companies import periods_of
 from registry.records.contracts.forms.companies import COMPANY, CompanyField
+from registry.records.partners.periods import periods_of
 
 _CONTRACT = "outsourcing"
 

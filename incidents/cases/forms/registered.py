@@ -14,9 +14,9 @@ from django.utils.safestring import SafeString
 from incidents.cases.links import REGISTERS
 from registry.activities.models import Activity
 from registry.file_register.activity_lines import ActivityLinesField, as_lines
-from registry.records.contracts.companies import company_periods
 from registry.records.models import OutsourcingVersion, Partner
-from registry.records.sheets.kinds.base import partner_named
+from registry.records.partners.names import partner_named
+from registry.records.partners.periods import company_periods
 
 MOST = 5  # offered at once
 _NUMBERED = re.compile(r".*［(?P<pk>[0-9]{1,18})］")

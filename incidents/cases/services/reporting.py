@@ -34,7 +34,7 @@ from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
 from nerima_core.organization.models import Department
-from registry.records.sheets.kinds.base import partner_named
+from registry.records.partners.names import partner_named
 
 EDITABLE = (
     "title", "kind", "occurred_on", "noticed_on", "department_knew_on", "office_knew_on", "reported_on",

@@ -26,11 +26,11 @@ from registry.file_register.services import bulk_publishing
 from registry.file_register.services.corrections import correct_personal_file
 from registry.file_register.services.publishing import correct_file_entry, publish_file_entry, remove_file_entry
 from registry.file_register.services.steps import abolish_personal_file
-from registry.records.contracts.partner_names import PartnerBook
 from registry.records.contracts.yearly_contracts import AHEAD
 from registry.records.importing.businesses import Business
 from registry.records.importing.services import migrating
 from registry.records.models import ActGround, Confirmation, Renewal
+from registry.records.partners.names import PartnerBook
 from registry.records.sheets.data_categories import NUMBER_WORDS, SENSITIVE_WORDS
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
 

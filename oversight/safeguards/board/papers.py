@@ -31,11 +31,11 @@ from oversight.safeguards.models import (
     SelfCheckAnswer,
 )
 from oversight.safeguards.services.logs import standing_incident
-from registry.records.contracts.companies import company_periods, period_of_fact
 from registry.records.contracts.inspection_status import departments_of, state_in_year
 from registry.records.contracts.inspections import INSPECTION, inspections_of_year
 from registry.records.models import OutsourcingVersion, SupervisionEntry
 from registry.records.models.supervision import CHECK_RESULTS, REPORT, UNMET
+from registry.records.partners.periods import company_periods, period_of_fact
 
 _DESIGNATION = "事務取扱担当者指定書"
 _NAMES_A_ROW = 40  # a row of a table is not broken across pages

@@ -19,10 +19,12 @@ def source_of(entry: Logged) -> type[Source]:
 def states(logged: Sequence[Logged]) -> list[str]:
     """Return for each entry a digest of all that an undo relies on, with one query for each register."""
     versions: dict[tuple[str, int], list[object]] = defaultdict(list)
-    for register in {source_of(entry).register for entry in logged}:
+    for source in {source_of(entry) for entry in logged}:
+        register = source.register
         keys = [entry["identity"] for entry in logged if entry["register"] == register.identity]
         rows = register.model.objects.filter(**{f"{register.identity}__in": keys}).order_by("pk")
-        columns = ["pk", "status", "valid_from", "valid_to", "department", "replaces", *copied_fields(register.model)]
+        columns = ["pk", "status", "valid_from", "valid_to", source.owner_column, "replaces"]
+        columns += copied_fields(register.model)
         for identity, *values in rows.exclude(status=ActivityStatus.WITHDRAWN).values_list(register.identity, *columns):
             versions[register.identity, identity].append(list(map(str, values)))
     return [sha256(repr(versions[entry["register"], entry["identity"]]).encode()).hexdigest() for entry in logged]

@@ -23,7 +23,7 @@ def outdated(today: date, sources: Iterable[type[Source]] = SOURCES, trail: Trai
     """All of them, whatever the office has decided; all users share the answer."""
     found: Found = {}
     trail = {} if trail is None else trail
-    for source in (one for one in sources if modules.is_on(one.register.page)):
+    for source in (one for one in sources if modules.is_on(one.page())):
         read = partial(_read, source, today, trail)
         for cause, entries in _ENTRIES.get((source.__name__, today), read, trail).items():
             found[cause] = [*found.get(cause, ()), *entries]

@@ -6,13 +6,14 @@ from dataclasses import dataclass, field
 from datetime import date
 from hashlib import sha256
 from types import SimpleNamespace as Row
-from typing import ClassVar, NamedTuple, TypeVar
+from typing import ClassVar, NamedTuple, TypeVar, cast
 
 from django.db.models import Model, Q, QuerySet
 from django.urls import reverse
 
 from nerima_core.history.models import TrackedModel
 from nerima_core.history.writing import Write
+from registry.activities.coming import Timeline
 from registry.activities.models import ActivityStatus
 from registry.activities.procedure.registers import Register
 from registry.activities.transfers.undo_log import UndoLog
@@ -59,7 +60,7 @@ class Outdated(NamedTuple):
 
 @dataclass
 class Entry:
-    """A 業務 or a file that one cause has outdated, with the new values of each of its versions."""
+    """A 業務, a file or a record that one cause has outdated, with the new values of each of its versions."""
 
     source: "type[Source]"
     identity: int
@@ -83,7 +84,7 @@ class Entry:
     @property
     def url(self) -> str:
         """Of its page."""
-        return reverse(self.source.register.page, args=[self.identity])
+        return self.source.url(self.identity)
 
 
 class Source:
@@ -92,13 +93,23 @@ class Source:
     A field is outdated when it holds an earlier value. Any other text is a person's, and `outdated` passes it over.
     """
 
-    register: ClassVar[Register]
+    register: ClassVar[Timeline]
     fields: ClassVar[Sequence[str]]
     reads: ClassVar[Sequence[str]] = ()  # other columns that `outdated` needs
     # A page that writes one of these says how many entries differ.
     saved_in: ClassVar[Sequence[type[TrackedModel]]] = ()
     days: Iterable[date] = ()  # on which the fact changes
     has_changed = True  # False: it has had one value only, so no version is read
+    owner_column = "department"  # an undo is refused once it has changed
+
+    @classmethod
+    def page(cls) -> str:
+        """Return a route that is off together with the register."""
+        return cast(Register, cls.register).page
+
+    @classmethod
+    def url(cls, identity: int) -> str:
+        return reverse(cls.page(), args=[identity])
 
     def outdated(self, held: Row, day: date) -> Iterable[Outdated]:
         """Of a version that has the columns `held`, by what holds on `day`. No query."""

@@ -8,7 +8,6 @@ from collections import defaultdict
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.common import write_lock
@@ -143,7 +142,7 @@ def _notify(update: EntryUpdate, words: str, write: Write) -> None:
         by_department[step.undo_log["department"]].append(step)
     for department in write_lock.in_turns(Department.objects.filter(pk__in=by_department)):
         steps = by_department[department.pk]
-        url = reverse(logs.source_of(steps[0].undo_log).register.page, args=[steps[0].identity])
+        url = logs.source_of(steps[0].undo_log).url(steps[0].identity)
         with transaction.atomic():
             if not _lock_if(update, is_undone=update.is_undone):
                 return

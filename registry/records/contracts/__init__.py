@@ -1,4 +1,4 @@
-"""Contracts: partners (相手方), supervision (監督), on-site inspections and the yearly renewal (年度更新).
+"""Contracts: partners' pages, supervision (監督), on-site inspections and the yearly renewal (年度更新).
 
 Start at `services/partners.py`, `services/supervision.py` or `services/renewals.py`.
 """

@@ -5,9 +5,9 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 
 from nerima_core.printing.models import SheetLayout
-from registry.records.contracts.companies import company_periods, period_of_fact, period_with
 from registry.records.models import OutsourcingVersion
 from registry.records.models.supervision import UNMET, SupervisionEntry
+from registry.records.partners.periods import company_periods, period_of_fact, period_with
 
 BEFORE_CHOOSING, CLAUSES = "選定前の確認", "契約の条項"
 _LAYOUTS = {"checklist-outsourcing-ward": BEFORE_CHOOSING, "checklist-outsourcing-partner": CLAUSES}

@@ -12,12 +12,12 @@ from nerima_core.common.municipality import localize
 from nerima_core.common.wareki import format_date
 from registry.activities.misfits.rules import Cause, Misfit, remedy
 from registry.activities.misfits.shapes import quoted
-from registry.records.contracts.companies import company_periods, period_with
-from registry.records.contracts.company_values import labels_of
-from registry.records.contracts.partner_names import PartnerBook
 from registry.records.contracts.services.contracts import open_fields
 from registry.records.misfits import RecordRule
 from registry.records.models import OutsourcingVersion, Proposal, ProvisionVersion, Renewal
+from registry.records.partners.changes import labels_of
+from registry.records.partners.names import PartnerBook
+from registry.records.partners.periods import company_periods, period_with
 from registry.records.register.facts import RECENT
 from registry.records.states import Status
 

@@ -18,9 +18,9 @@ from nerima_core.common import fiscal_year
 from nerima_core.common.expressions import DayBefore, YearAfter
 from nerima_core.organization.department_names import full_name_of
 from registry.activities.models import ActivityVersion
-from registry.records.contracts.companies import CompanyPeriod, company_periods, period_of_fact, period_on
 from registry.records.models import OutsourcingVersion, SupervisionEntry
 from registry.records.models.record_versions import OWNER
+from registry.records.partners.periods import CompanyPeriod, company_periods, period_of_fact, period_on
 from registry.records.register.holders import holder_on
 from registry.records.sheets.kinds import OUTSOURCING
 from registry.records.sheets.regimes import is_under_act

@@ -1,4 +1,4 @@
-"""What an undo, a check, a new company or a missed renewal leaves open of an outsourcing (`registry.misfits`)."""
+"""What an undo, a check or a missed renewal leaves open of an outsourcing (`registry.misfits`)."""
 
 from collections.abc import Iterator, Sequence
 from datetime import date
@@ -11,8 +11,6 @@ from registry.activities.misfits.rules import Misfit, Remedy, lasts, register, r
 from registry.activities.misfits.shapes import quoted
 from registry.activities.models import Dismissal
 from registry.records.contracts import yearly_contracts
-from registry.records.contracts.companies import company_periods, has_other_names, period_with
-from registry.records.contracts.company_values import TELLING_FIELDS, labels_of, shared_values
 from registry.records.contracts.contractor_checks import unmet_checks
 from registry.records.contracts.follow_ups import (
     DemandedReturns,
@@ -21,13 +19,12 @@ from registry.records.contracts.follow_ups import (
     MissingConsents,
     UnsignedContracts,
 )
-from registry.records.contracts.moved_partners import FormerAddresses, MovedPartners
 from registry.records.misfits import MissingCertificates, RecordRule
 from registry.records.models import OutsourcingVersion
-from registry.records.models.record_versions import under_way
 from registry.records.models.renewals import table_url
 from registry.records.models.supervision import REPORT, UNMET, SupervisionEntry
-from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION
+from registry.records.partners.periods import company_periods, has_other_names, period_with
+from registry.records.sheets.kinds import OUTSOURCING, PROVISION
 
 
 class CertificatesWithoutEnd(RecordRule):
@@ -94,51 +91,6 @@ class UnmetChecks(RecordRule):
                 yield Misfit(self, row, words, sorted(items.items()), since, [enter])
 
 
-class ValuesOfFormerCompany(RecordRule):
-    """A company's sheet repeats what held for the company before it."""
-
-    code = "former-company"
-    label = "前の委託先の記載"
-    audited_in = "outsourcings"
-    columns = ["replaces"]
-
-    def may_apply(self, row: OutsourcingVersion, day: date) -> bool:
-        return row.replaces_id is not None
-
-    def rows(self, day: date) -> QuerySet:
-        lasting = Q(~Q(valid_to__lte=day), valid_from__isnull=False, is_superseded=False)
-        undecided = Q(under_way(), ends_on=None)
-        return OutsourcingVersion.objects.filter(lasting | undecided, has_other_names(), replaces__isnull=False)
-
-    def misfits(self, rows: Sequence[OutsourcingVersion], day: date) -> Iterator[Misfit]:
-        by_contract = company_periods(row.outsourcing_id for row in rows)
-        for row in rows:
-            periods = by_contract.get(row.outsourcing_id, [])
-            own = period_with(periods, row.pk)
-            if own is None:
-                former = period_with(periods, row.replaces_id)
-            else:
-                former = periods[periods.index(own) - 1] if own is not periods[0] else None
-            if former is None:
-                continue
-            shared = {name for sheet in former.versions for name in shared_values(row, sheet, TELLING_FIELDS)}
-            if names := [name for name in TELLING_FIELDS if name in shared]:
-                yield self._misfit(row, former.name, names)
-
-    def _misfit(self, row: OutsourcingVersion, former: str, names: list[str]) -> Misfit:
-        words = (
-            f"{labels_of(names)}が、前の委託先「{former}」の記録票と同じです。"
-            f"「{row.partner_name}」の内容かどうかを確認し、異なる場合は修正してください。"
-        )
-        remedies = [remedy("記録票を編集", "open_sheet", row, self.kind)]
-        if row.valid_from:
-            remedies = [
-                remedy("変更の案件を作成", "revise_record", row, self.kind),
-                remedy("正誤を登録", "correct_record", row, self.kind),
-            ]
-        return Misfit(self, row, words, [getattr(row, name) for name in names], row.valid_from, remedies)
-
-
 class LapsedContracts(RecordRule):
     """A yearly contract has run out, and nobody has said whether it went on. No certificate is asked for yet."""
 
@@ -170,7 +122,6 @@ class LapsedContracts(RecordRule):
             yield Misfit(self, row, words, [row.valid_to], row.valid_to, [answer])
 
 
-register(ValuesOfFormerCompany, OUTSOURCING)
 register(LapsedContracts, OUTSOURCING)
 register(CertificatesWithoutEnd, OUTSOURCING)
 register(UnmetChecks, OUTSOURCING)
@@ -179,6 +130,3 @@ register(MissingConsents, OUTSOURCING)
 register(LaterContracts, OUTSOURCING)
 register(LeftSubcontractors, OUTSOURCING)
 register(DemandedReturns, PROVISION)
-for _kind in (OUTSOURCING, LINKAGE, PROVISION):
-    register(MovedPartners, _kind)
-    register(FormerAddresses, _kind)

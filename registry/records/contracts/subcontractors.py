@@ -4,8 +4,8 @@ from datetime import date
 
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
-from registry.records.contracts.partner_names import partner_key
 from registry.records.models import OutsourcingVersion, Partner
+from registry.records.partners.names import partner_key
 from registry.records.register.present_names import names_of, with_predecessors
 from registry.records.sheets.kinds import OUTSOURCING
 

@@ -12,11 +12,11 @@ from nerima_core.common import fiscal_year
 from nerima_core.common.templatetags.wording import wareki_dense
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
-from registry.records.contracts.companies import CompanyPeriod, company_periods, period_of_fact, period_with
 from registry.records.contracts.inspections import INSPECTION, of_current_companies
 from registry.records.contracts.services.supervision import SUPERVISED, decided_on, is_supervised
 from registry.records.models import SUPERVISION_KINDS, RecordVersion, SupervisionEntry
 from registry.records.models.supervision import REVIEW
+from registry.records.partners.periods import CompanyPeriod, company_periods, period_of_fact, period_with
 from registry.records.register.holders import holder_name
 from registry.records.sheets.kinds import KINDS, OUTSOURCING, RecordKind, kind_of
 

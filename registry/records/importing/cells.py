@@ -27,10 +27,10 @@ from nerima_core.exchange.cells import (
 )
 from nerima_core.exchange.departments import DepartmentName
 from nerima_core.exchange.drafts import Remark
-from registry.records.contracts.partner_names import partner_key
 from registry.records.importing.businesses import Business, BusinessBook
 from registry.records.importing.services.migrating import bare_consultation_number
 from registry.records.models import Ground
+from registry.records.partners.names import partner_key
 from registry.records.register.hits import read_number
 
 _WITHOUT_YEAR = re.compile(r"(?:[同翌]年)?\d+月.*|\d\d?[/／]\d+|\d+(?:年|.月)間|年度末")

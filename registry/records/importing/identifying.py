@@ -7,7 +7,7 @@ from django.utils.text import Truncator
 
 from nerima_core.common.text import name_key
 from nerima_core.common.wareki import PartialDate
-from registry.records.contracts.partner_names import PartnerBook
+from registry.records.partners.names import PartnerBook
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, RecordKind, kind_of
 
 _SUBJECT_LENGTH = 40

@@ -20,12 +20,12 @@ from nerima_core.exchange.lives import Faults
 from nerima_core.exchange.resources import OWN_NUMBERS, RegisterResource, Step, no_step
 from nerima_core.exchange.versioned import ID, id_text, is_number
 from nerima_core.history.writing import Actor
-from registry.records.contracts.partner_names import PartnerBook, bare_name, partner_key
 from registry.records.contracts.services import partners
 from registry.records.importing.cells import PartnerAddress, PartnerName
 from registry.records.importing.record_resource import ANOTHER_ENTRY
 from registry.records.importing.record_tables import field_column
 from registry.records.models import Partner
+from registry.records.partners.names import PartnerBook, bare_name, partner_key
 
 _BATCH = 500
 

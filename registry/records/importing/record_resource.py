@@ -19,14 +19,13 @@ from nerima_core.exchange.questions import Question
 from nerima_core.exchange.resources import OWN_NUMBERS, RegisterResource, Step, no_step
 from nerima_core.exchange.versioned import ID, id_text, is_number
 from nerima_core.history.writing import Actor
-from registry.records.contracts.companies import is_known_name, is_similar_name, note_corrected_name
-from registry.records.contracts.company_values import shared_values
-from registry.records.contracts.partner_names import PartnerBook, bare_name, partner_key
 from registry.records.importing.businesses import BusinessBook
 from registry.records.importing.cells import BusinessName, BusinessNumber, Date, RecordDepartment, start_in
 from registry.records.importing.identifying import RecordIndex, content_fields, content_keys, paper_period, sides
 from registry.records.importing.services import completing, migrating
 from registry.records.models import OutsourcingVersion, RecordVersion
+from registry.records.partners.changes import is_known_name, shared_values
+from registry.records.partners.names import PartnerBook, bare_name, is_similar_name, names_one_body, partner_key
 from registry.records.sheets.kinds import RecordKind
 from registry.records.sheets.kinds.base import is_empty
 from registry.records.states import Status
@@ -319,16 +318,14 @@ class RecordResource(RegisterResource):
     def _settle_company(self, draft: Draft, corrected: OutsourcingVersion) -> Faults:
         """A similar name keeps the facts of a contract, as a guess. Another name needs leave to correct."""
         stored = draft.standing
-        same_company = None
-        if _passes_facts_on(stored, corrected):
-            same_company = is_similar_name(stored, corrected.partner_name)
-            if same_company:
-                words = SAME_COMPANY.format(new=corrected.partner_name, old=stored.partner_name)
-                is_answered = self.corrects and self.options.is_unattended  # --correct-by-id passes --strict.
-                draft.remarks.append(Remark(self._label("partner_name"), words, is_guess=not is_answered))
-            elif not self.corrects:
-                return {"partner_name": [ANOTHER_COMPANY.format(name=stored.partner_name)]}
-        note_corrected_name(corrected, stored, same_company)
+        if not _passes_facts_on(stored, corrected):
+            return {}
+        if is_similar_name(stored.partner_name, corrected.partner_name):
+            words = SAME_COMPANY.format(new=corrected.partner_name, old=stored.partner_name)
+            is_answered = self.corrects and self.options.is_unattended  # --correct-by-id passes --strict.
+            draft.remarks.append(Remark(self._label("partner_name"), words, is_guess=not is_answered))
+        elif not self.corrects:
+            return {"partner_name": [ANOTHER_COMPANY.format(name=stored.partner_name)]}
         return {}
 
     def _means_another(self, draft: Draft) -> bool:
@@ -388,7 +385,9 @@ class RecordResource(RegisterResource):
             return
         self.spellings.add(name)
         partner = self.partners.find(name)
-        if partner is None:
+        if partner is None and not names_one_body(name):
+            yield f"「{name}」は、1つの団体の名称ではないものとして、相手方の台帳には登録しません。"
+        elif partner is None:
             self.partners.add(name)
             yield f"「{name}」を相手方の台帳に登録します。"
         elif partner.name != name:

@@ -13,15 +13,16 @@ from nerima_core.common.municipality import localize
 from nerima_core.web.interview import CHIPS, Block
 from registry.activities.kind_proposals import proposal_note
 from registry.activities.models import ActivityVersion
-from registry.records.contracts.company_values import has_company_values
-from registry.records.contracts.forms import company_question
 from registry.records.interview import script, stored
 from registry.records.interview.causes import cause_of_question
 from registry.records.interview.linked_contracts import linkages_beside
 from registry.records.interview.script import Question
 from registry.records.interview.shared_answers import received_items_note, shared_line, shared_sheets
 from registry.records.interview.steps import followers
-from registry.records.models import LinkageVersion, OutsourcingVersion, RecordVersion
+from registry.records.models import LinkageVersion, RecordVersion
+from registry.records.partners import questions as partner_questions
+from registry.records.partners.names import partner_named
+from registry.records.partners.periods import Sheet
 from registry.records.review.checks.items import split_items
 from registry.records.review.services.completeness import missing_fields
 from registry.records.sheets import activity_values, data_categories
@@ -33,7 +34,6 @@ from registry.records.sheets.forms.by_kind import FORMS
 from registry.records.sheets.forms.data_categories import show_suggestions
 from registry.records.sheets.forms.parts import criterion_figures, with_criterion
 from registry.records.sheets.kinds import is_judged_by_act, kind_of
-from registry.records.sheets.kinds.base import partner_named
 from registry.records.sheets.legal_grounds import BETWEEN_ORGANS, open_families
 
 _NOTHING_KEPT = "nothing_kept"
@@ -77,7 +77,7 @@ class PageArguments(TypedDict):
     lock: int
     alone: Sequence[Question]
     fills_earlier: bool
-    same_company: bool | None
+    partner_change: str
 
 
 class PageForm:
@@ -172,9 +172,7 @@ class PageForm:
         if partner not in self.alone:
             sheets += [other for other, shared in following.items() if partner in shared]
         for sheet in sheets:
-            is_change = sheet.is_change or sheet.valid_from is not None  # a 変更 starts on the accepted sheet
-            if isinstance(sheet, OutsourcingVersion) and (is_change or has_company_values(sheet)):
-                company_question.ask_company(self.form, sheet, script.questions()["company"].example)
+            if partner_questions.ask_in_sheet(self.form, cast(Sheet, sheet)):
                 return
 
     def _propose_responsible(self) -> None:
@@ -263,8 +261,8 @@ class PageForm:
         if shown != question.sheet_fields(self.record):  # the question's words are about the other fields
             heading = question.more_label if len(fields) > 1 else ""
             return Block(question, heading, fields, [])
-        if "partner_name" in names and company_question.FIELD in form.fields:
-            fields.insert(1, form[company_question.FIELD])
+        if "partner_name" in names and partner_questions.FIELD in form.fields:
+            fields.insert(0, form[partner_questions.FIELD])
         if self.items in names and "registered_items" in form.fields:
             fields.insert(0, form["registered_items"])
             fields[1].label, fields[1].help_text = "ほかの項目", ""
@@ -309,7 +307,7 @@ class PageForm:
             lock=self.form.cleaned_data["lock"],
             alone=self.alone,
             fills_earlier=self.fills_earlier,
-            same_company=company_question.company_answer(self.form),
+            partner_change=partner_questions.partner_answer(self.form),
         )
 
     def _answer(self, question: Question, is_strict: bool) -> list[str]:

@@ -74,7 +74,7 @@ def answer_questions(
     actor: Actor,
     alone: Sequence[Question] = (),
     fills_earlier: bool = False,
-    same_company: bool | None = None,
+    partner_change: str = "",
 ) -> list[str]:
     """Save fields and choices, also on the later sheets that share a question. Raises as `edit_record`.
 
@@ -87,14 +87,14 @@ def answer_questions(
     before = next((one for one in records if one == record), record)
     shared = [question for question in questions if question not in alone]
     following = followers(before, shared, records, fills_earlier=fills_earlier)
-    saved = _save(before, values, answers, before.lock if lock is None else lock, actor, same_company)
+    saved = _save(before, values, answers, before.lock if lock is None else lock, actor, partner_change)
     current = list(records)
     for other, its_questions in following.items():
         if type(other) is type(saved) and not sharing.shares_counterpart(saved, other):
             continue  # this very page has set them apart
         carried = _shared_values(before, saved, other, its_questions)
         chosen = {question: answers[question] for question in its_questions if question in answers}
-        current[records.index(other)] = _save(other, carried, chosen, other.lock, actor, same_company)
+        current[records.index(other)] = _save(other, carried, chosen, other.lock, actor, partner_change)
     passed_on = copy(saved)  # what the other sheets may learn of it
     for question in alone:
         for name in question.names(saved):
@@ -186,7 +186,7 @@ def _save(
     answers: Answers,
     lock: int,
     actor: Actor,
-    same_company: bool | None = None,
+    partner_change: str = "",
 ) -> RecordVersion:
     values = dict(values)
     for question, answer in answers.items():
@@ -199,7 +199,7 @@ def _save(
     given = stored.read(record.answers) | {question.key: answer for question, answer in answers.items()}
     given = {key: answer for key, answer in given.items() if answer}
     return drafting.edit_record(
-        copy(record), values=values, answers=given, lock=lock, actor=actor, same_company=same_company
+        copy(record), values=values, answers=given, lock=lock, actor=actor, partner_change=partner_change
     )
 
 

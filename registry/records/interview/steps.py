@@ -8,8 +8,6 @@ from django.urls import reverse
 
 from nerima_core.organization.models import User
 from nerima_core.web.interview import resume_at
-from registry.records.contracts.companies import QUESTION as COMPANY
-from registry.records.contracts.company_values import changes_company
 from registry.records.interview.linked_contracts import may_end_a_linkage
 from registry.records.interview.script import Page, Question, page_url, pages_of, questions_of
 from registry.records.interview.unconfirmed import unconfirmed_of
@@ -40,7 +38,6 @@ _CONDITIONS: dict[str, Callable[[RecordVersion], bool]] = {
     "fixed_term": may_be_repeated,
     "open_term": lambda record: not (getattr(record, "period_to", None) or getattr(record, "contract_to", None)),
     "ordinance": lambda record: not is_judged_by_act(record) or bool(getattr(record, "criterion_type", None)),
-    "other_company": lambda record: not getattr(record, "partner_is_open", True) and changes_company(record),
     "sensitive": lambda record: record.sensitive_data == "yes" or bool(found_by("K7", record)),
     "undecided": lambda record: bool(found_by("K12", record)),
 }
@@ -169,8 +166,7 @@ def steps_of(records: Sequence[RecordVersion]) -> list[Step]:
                 if not any(_is_answered_by(record, other, question) for other in records[:at])
             ]
             own = [question for question in own if not _is_implied(question, record, records[:at])]
-            # The company is asked about beside its name. The page is for a name that came by another way.
-            if own and not (page.slug == COMPANY and own[0].answer(record)):
+            if own:
                 steps.append(Step(record, page, own, records))
     return sorted(steps, key=lambda step: step.page.slug == _LAST_PAGE)
 

@@ -74,6 +74,7 @@ class OutsourcingVersion(WithPeriod, WithPartner, RecordVersion):
     contract_method = models.CharField("契約方法", max_length=100, blank=True)
     clauses_signed_on = PartialDateField("特記事項の締結日", blank=True)
     return_certificate_on = PartialDateField("返還・廃棄の証明書の日付", blank=True)
+    # Written up to 1.0.0, and read by the upgrade alone.
     corrected_names = CorrectedNamesField("訂正前の委託先の名称", default=dict, blank=True)
     # Of a migrated record: the last visit in the former register. Later ones are supervision entries.
     last_inspected_on = models.DateField("前回の実地検査日", null=True, blank=True)

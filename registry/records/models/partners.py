@@ -1,14 +1,24 @@
 """相手方の台帳: companies and bodies outside the ward, once for all kinds of records."""
 
+from datetime import date
+
 from django.db import models
 
 from nerima_core.common.pages import HasPage
-from nerima_core.common.rows import Column, RowsField
+from nerima_core.common.rows import Column, RowsField, date_in
 from nerima_core.common.validators import long_text
 from nerima_core.history.locking import CountedSaves
 from nerima_core.history.models import TrackedModel
 
 FORMER_NAMES = (Column("name", "旧名称", needed=True), Column("until", "新名称の初日", is_date=True))
+DETAIL_CHANGES = (
+    Column("since", "変更する日", needed=True, is_date=True),
+    Column("old_name", "変更前の名称"),
+    Column("new_name", "変更後の名称"),
+    Column("old_address", "変更前の住所"),
+    Column("new_address", "変更後の住所"),
+    Column("sheet", "届け出た記録票"),
+)
 CERTIFICATIONS = (
     Column("name", "認証（プライバシーマークなど）", needed=True),
     Column("number", "登録番号"),
@@ -29,6 +39,8 @@ class Partner(CountedSaves, TrackedModel, HasPage):
     )
     address = models.CharField("住所", max_length=300, blank=True)
     former_names = RowsField("旧名称", FORMER_NAMES)
+    # Each is offered to the sheets that still print the old words (records.partners.copies).
+    detail_changes = RowsField("名称・住所の変更", DETAIL_CHANGES)
     certifications = RowsField("認証", CERTIFICATIONS)
     # 個人情報保護方針、情報セキュリティ方針…: named once, and named again on every paper that attaches them.
     policies = RowsField("方針などの文書", POLICIES)
@@ -48,3 +60,22 @@ class Partner(CountedSaves, TrackedModel, HasPage):
 
     def __str__(self) -> str:
         return self.name
+
+    def name_on(self, day: date) -> str:
+        return name_on(self.name, self.former_names, day)
+
+    def address_on(self, day: date) -> str:
+        return address_on(self.address, self.detail_changes, day)
+
+
+def name_on(name: str, former_names: list[dict[str, str]], day: date) -> str:
+    """Return what stands for a partner's latest `name` on `day`, which may be before a renaming."""
+    return next((row["name"] for row in former_names if (date_in(row, "until").start or date.min) > day), name)
+
+
+def address_on(address: str, changes: list[dict[str, str]], day: date) -> str:
+    """Return what stands for a partner's latest `address` on `day`, which may be before a move."""
+    for change in reversed(changes):
+        if change["new_address"] == address != "" and (date_in(change, "since").start or day) > day:
+            address = change["old_address"]
+    return address

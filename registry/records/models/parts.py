@@ -79,6 +79,11 @@ class WithPartner(models.Model):
     partner = models.ForeignKey(
         Partner, models.PROTECT, null=True, blank=True, related_name="%(class)ss", verbose_name="相手方の台帳"
     )
+    # The versions of a record share it while they have the same partner. None until `records.upgrading` has set it.
+    partner_turn = models.PositiveSmallIntegerField(
+        "相手方の交代の番号", null=True, blank=True, default=0, editable=False
+    )
+    may_name_partner = models.BooleanField("未定の相手方を所管課が登録", default=False, editable=False)
     partner_name = models.CharField("相手方の名称", max_length=200, blank=True)
     partner_address = models.CharField("相手方の住所", max_length=300, blank=True)
     onward_partners = RowsField("経由・最終提供先", ONWARD_PARTNERS)

@@ -79,7 +79,7 @@ class SupervisionEntry(CountedSaves, DepartmentScoped, TrackedModel):
     linkage = models.ForeignKey(
         Linkage, models.PROTECT, null=True, blank=True, related_name="supervision", verbose_name="電算結合"
     )
-    # It says which of several companies is meant. Without it the day decides (records.contracts.companies).
+    # It says which of several companies is meant. Without it the day decides (records.partners.periods).
     contract_version = models.ForeignKey(
         OutsourcingVersion, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="委託先の記録票"
     )

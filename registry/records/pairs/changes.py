@@ -13,6 +13,7 @@ from nerima_core.history.approvals import change_reasons
 from nerima_core.history.writing import Actor
 from registry.records.models import LinkageVersion, OutsourcingVersion, RecordVersion
 from registry.records.pairs.sheets import PairSheet, last_day_of, paired_among, paired_sheet, refusal_of_pair
+from registry.records.partners.changes import partner_change_of
 from registry.records.proposals.services.drafting import edit_record
 from registry.records.proposals.services.locks import lock_record, locked_record
 from registry.records.register.services.amending import add_change, require_latest
@@ -50,7 +51,8 @@ def change_with(draft: RecordVersion, *, actor: Actor) -> PairSheet | None:
         )
         values = _partner(base, change) | _last_day(base, change, cast(PairSheet, added), last_day_of(other))
         side_effects.report(f"{kind_of(added).label}（この案件に追加しました）")
-        return cast(PairSheet, edit_record(added, values=values, lock=added.lock, actor=actor, same_company=False))
+        answer = partner_change_of(change)
+        return cast(PairSheet, edit_record(added, values=values, lock=added.lock, actor=actor, partner_change=answer))
 
 
 def follow_days(before: RecordVersion, *, actor: Actor) -> None:

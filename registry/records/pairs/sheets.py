@@ -12,8 +12,8 @@ from nerima_core.organization import modules
 from nerima_core.organization.models import Department
 from nerima_core.organization.models.departments import successors_on
 from registry.activities.coming import version_on
-from registry.records.contracts.partner_names import partner_key
 from registry.records.models import Linkage, LinkageVersion, OutsourcingVersion, RecordVersion
+from registry.records.partners.names import partner_key
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, RecordKind, kind_of
 
 PairSheet = OutsourcingVersion | LinkageVersion

@@ -3,9 +3,9 @@
 import re
 from datetime import timedelta
 
-from registry.records.contracts.partner_names import partner_key
 from registry.records.interview.script import questions
 from registry.records.models import RecordVersion
+from registry.records.partners.names import partner_key
 from registry.records.sheets.kinds import kind_of
 
 _CONNECTIVES = re.compile("および|及び|ならびに|並びに|または|又は|など|等")

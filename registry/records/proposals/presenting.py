@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
-from datetime import date
 from functools import cached_property
 from typing import Any
 
@@ -17,15 +16,13 @@ from nerima_core.organization.models import User
 from nerima_core.printing import output, pdf, sheets
 from registry.activities.cells.entries import RowTable
 from registry.records.importing.services import completing
-from registry.records.models import LinkageVersion, OutOfPurposeUseVersion, Partner, Proposal, RecordVersion
-from registry.records.models.parts import WithPartner
+from registry.records.models import LinkageVersion, OutOfPurposeUseVersion, Proposal, RecordVersion
 from registry.records.papers.layouts import headings_of
-from registry.records.register.present_names import has_other_address, naming_partners, with_predecessors
 from registry.records.register.superseded import current_version, version_before
 from registry.records.review.checks import RULES
 from registry.records.review.services.completeness import missing_labels
 from registry.records.review.services.remarks import remarks
-from registry.records.sheets.kinds import KINDS, RecordKind, kind_of
+from registry.records.sheets.kinds import RecordKind, kind_of
 from registry.records.sheets.sharing import number_of
 from registry.records.sheets.values import written
 from registry.records.states import Status
@@ -155,22 +152,6 @@ class RecordLine:
     kind: str
     words: str
     url: str
-
-
-def records_of_partner(partner: Partner, user: User, day: date) -> list[RecordLine]:
-    """The records of all kinds with this partner, or one it has succeeded, in force on `day` and seen by `user`."""
-    found, partners = [], with_predecessors([partner])
-    for kind in KINDS.values():
-        if issubclass(kind.model, WithPartner):
-            rows = naming_partners(kind, partners).as_of(day).order_by("pk")
-            for record in rules.permitted(rows, user, kind.view_page):
-                words = f"{record.department_name}　{record.shown_title}"
-                if record.partner_name != partner.name:
-                    words += f"（記録票の記載：{record.partner_name}）"
-                if has_other_address(record.partner_address, partner):
-                    words += f"（記録票の住所：{record.partner_address}）"
-                found.append(RecordLine(kind.short, words, record.get_absolute_url()))
-    return found
 
 
 def _answerable(user: User, records: Iterable[RecordVersion]) -> set[int]:

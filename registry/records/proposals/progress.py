@@ -15,11 +15,11 @@ from nerima_core.organization.paper_approvals import SKIPPED
 from nerima_core.web.steps import Button, Link, Step
 from registry.activities.cells.states import CommentState
 from registry.records.contracts import yearly_contracts
-from registry.records.contracts.companies import last_of_company, last_of_former_company
 from registry.records.contracts.services import contracts
 from registry.records.filings.links import part_url
 from registry.records.models import Confirmation, OutsourcingVersion, Paper, Proposal, RecordVersion, ReviewComment
 from registry.records.models.renewals import RenewalChoice, RenewalLine
+from registry.records.partners.periods import last_of_company, last_of_former_company
 from registry.records.proposals.presenting import Card
 from registry.records.proposals.self_approvals import OWN_FILINGS, self_approver_of
 from registry.records.proposals.services.authorship import edited_since_return, is_own_work

@@ -15,21 +15,22 @@ from django.db.models import Q
 from django.urls import reverse
 from django.utils import timezone
 
-from nerima_core.common.rows import date_in
 from nerima_core.common.text import name_key
 from nerima_core.history import facts
 from nerima_core.organization.models import Department, Succession
 from nerima_core.organization.models.departments import NAMED_WITH_SECTION
 from nerima_core.organization.models.walking import reached
 from registry.activities.models import ActivityVersion
-from registry.records.contracts.company_values import COMPANY_FIELDS
-from registry.records.contracts.partner_names import partner_key
 from registry.records.models import Partner, RecordVersion
+from registry.records.models.partners import address_on, name_on
+from registry.records.models.parts import WithPartner
+from registry.records.partners.changes import partner_fields
+from registry.records.partners.names import partner_key, partner_named
 from registry.records.register.present_names import business_fields
 from registry.records.register.services.revisions import OWN_FIELDS
 from registry.records.register.trails import Trail
-from registry.records.sheets.kinds import OUTSOURCING, kind_of, sheet_name
-from registry.records.sheets.kinds.base import NAMES, partner_named
+from registry.records.sheets.kinds import kind_of, sheet_name
+from registry.records.sheets.kinds.base import NAMES
 from registry.records.sheets.stale import in_words_of
 
 Values = dict[str, object]  # by field
@@ -77,8 +78,8 @@ def take(sheet: RecordVersion, values: Values) -> None:
         route = sheet.route
         kind_of(sheet).derive(sheet)
         sheet.route = route
-    elif "partner_name" in values:
-        setattr(sheet, "partner", partner_named(str(values["partner_name"])))  # noqa: B010  not every kind has one
+    if isinstance(sheet, WithPartner) and "partner_name" in values:
+        sheet.partner = partner_named(sheet.partner_name) or sheet.partner
 
 
 def require_current(sheets: Sequence[RecordVersion]) -> None:
@@ -140,7 +141,9 @@ class _Sources:
         self.units = Trail(Department.history.all(), "kind", "name", "head_title", "parent_id", "is_cancelled", *period)
         self.successions = Trail(Succession.history.all(), "before_id", "after_id", "on", "is_cancelled")
         partners = Partner.history.all() if self.has_partner else Partner.history.none()
-        self.partners = Trail(partners, "name", "address", "former_names", "successor_id", "succeeded_on")
+        self.partners = Trail(
+            partners, "name", "address", "former_names", "detail_changes", "successor_id", "succeeded_on"
+        )
         self.by_name = {partner_key(row.name): pk for pk, rows in self.partners.rows.items() for row in rows}
 
     def compare(self, sheet: RecordVersion, day: date, moment: datetime) -> Values:
@@ -172,7 +175,7 @@ class _Sources:
             then = [row for row in self.sheets.rows[source] if row.history_id < written]
             if not then or getattr(then[-1], name) != value:
                 break
-            if self.kind is OUTSOURCING and name in COMPANY_FIELDS and not _has_partner_of(sheet, then[-1], present):
+            if name in partner_fields(self.kind) and not _has_partner_of(sheet, then[-1], present):
                 break
             if getattr(present, name) != value:
                 return getattr(present, name)
@@ -252,8 +255,9 @@ class _Sources:
         merged = (pk for _, pk in linked if (heir := self._heir(pk, day, written)) and heir.id == named)
         if (partner := self._heir(next(merged, named), day, moment)) is None:
             return
-        borne = [row["name"] for row in partner.former_names if (date_in(row, "until").start or date.min) > day]
-        if text != partner_key(name := [*borne, partner.name][0]):
+        # A name that the register has never had is the sheet's own: a new one, or a spelling that the office linked.
+        name = name_on(partner.name, partner.former_names, day)
+        if text != partner_key(name) and (text in self.by_name or partner.id != named):
             yield "partner_name", name
         if partner.id != named:
             typed = [row.partner_address for row, pk in linked if pk == partner.id]
@@ -263,7 +267,7 @@ class _Sources:
             # A blank is outdated only if there was no address to copy.
             known = self.partners.until(named, written)[0 if texts["partner_address"] else -1 :]
             if texts["partner_address"] in {row.address for row in known}:
-                yield "partner_address", partner.address
+                yield "partner_address", address_on(partner.address, partner.detail_changes, day)
 
     def _heir(self, pk: int | None, day: date, moment: datetime) -> Row | None:
         """The partner, or the one that has succeeded it by `day`; a circle of successions cannot be entered."""

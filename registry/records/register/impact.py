@@ -24,8 +24,8 @@ from registry.activities.impact import (
     register_subject,
     shortened,
 )
-from registry.records.contracts.partner_names import partner_key
 from registry.records.models import LinkageVersion, OutOfPurposeUseVersion, RecordVersion
+from registry.records.partners.names import partner_key
 from registry.records.register.holders import with_holders
 from registry.records.register.present_names import related_name_keys
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind, kind_of

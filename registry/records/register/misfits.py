@@ -27,11 +27,11 @@ from registry.activities.misfits.sources import NOTICE, Reading, Source, Version
 from registry.activities.models import Activity, ActivityVersion
 from registry.file_register.misfits import ACTIVITIES_OF_FILE, FILES_OF_ACTIVITY, SENSITIVE_SINCE, FileRelation
 from registry.file_register.models import PersonalFileVersion
-from registry.records.contracts.partner_names import PartnerBook, partner_key
 from registry.records.misfits import AUDITED_IN, RecordRule, partner_names
 from registry.records.models.grounds import SensitiveData
 from registry.records.models.parts import ChangeKind
 from registry.records.models.record_versions import end_in_effect
+from registry.records.partners.names import PartnerBook, partner_key
 from registry.records.planning.recipient_lists import is_listed, is_made_once
 from registry.records.register.facts import RECENT
 from registry.records.register.lapses import LapsedRecords

@@ -5,14 +5,16 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from datetime import date
 from typing import Any
 
-from django.db.models import F, OuterRef, Q, QuerySet, Subquery
+from django.db.models import Case, F, OuterRef, Q, QuerySet, Subquery, Value, When
+from django.utils import timezone
 
 from nerima_core.common.text import name_key
 from nerima_core.common.wareki import format_date
 from registry.activities.models import ActivityVersion
-from registry.records.contracts.partner_names import PartnerBook, partner_key
 from registry.records.models import Partner, RecordVersion
-from registry.records.sheets.kinds import KINDS, OUT_OF_PURPOSE, RecordKind
+from registry.records.models.partners import name_on
+from registry.records.partners.names import PartnerBook, is_same_name, partner_key
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, RecordKind
 from registry.records.states import Status
 
 ACTIVITY_NAMES, PARTNER_NAMES = "activity_names", "partner_names"
@@ -32,7 +34,16 @@ def with_present_names(rows: QuerySet[Any], kind: RecordKind, day: date) -> Quer
         for field in business_fields(kind)
     }
     if kind is not OUT_OF_PURPOSE:
-        names |= {"partner_now": F("partner__name"), "successor_name": F("partner__successor__name")}
+        names |= {
+            "partner_now": F("partner__name"),
+            "partner_former_names": F("partner__former_names"),
+            "successor_name": F("partner__successor__name"),
+            "named_on": Value(day),
+        }
+    if kind is LINKAGE:  # its 結合年月日 stays that of the first partner
+        same = kind.model.objects.filter(linkage=OuterRef("linkage"), partner_turn=OuterRef("partner_turn"))
+        begun = same.filter(valid_from__isnull=False).order_by("valid_from").values("valid_from")[:1]
+        names["partner_since"] = Case(When(partner_turn__gt=0, then=Subquery(begun)))
     annotated: QuerySet[Any] = rows.annotate(**names)
     return annotated
 
@@ -45,8 +56,14 @@ def renamed_business(record: Any, field: str = "activity") -> str:
 
 def renamed_partner(record: Any) -> str:
     """The present name of the partner; empty where the sheet has it."""
-    now = record.partner_now or ""
-    return now if partner_key(now) != partner_key(record.partner_name) else ""
+    return _newer_name(record.partner_name, record.partner_now, record.partner_former_names or [], record.named_on)
+
+
+def _newer_name(printed: str, latest: str, former_names: list[dict[str, str]], day: date) -> str:
+    """A sheet that the office has linked under a name of its own is not outdated."""
+    now = name_on(latest, former_names, day)
+    is_former = any(is_same_name(printed, row["name"]) for row in former_names)
+    return now if is_former and not is_same_name(printed, now) else ""
 
 
 def name_changes(record: Any) -> list[str]:
@@ -62,21 +79,18 @@ def name_changes(record: Any) -> list[str]:
     partner = record.partner or PartnerBook().find(record.partner_name)
     if partner is None:
         return found
-    if partner_key(partner.name) != partner_key(record.partner_name):
-        found.append(f"相手方「{record.partner_name}」の現在の名称は、「{partner}」です。")
-    if has_other_address(record.partner_address, partner) and not is_former_address(record, partner):
-        found.append(f"相手方の台帳では、「{partner}」の住所は「{partner.address}」です。")
+    today = timezone.localdate()
+    if now := _newer_name(record.partner_name, partner.name, partner.former_names, today):
+        found.append(f"相手方「{record.partner_name}」の現在の名称は、「{now}」です。")
+    address = partner.address_on(max(today, record.valid_from or today))
+    is_old = address and name_key(address) == name_key(getattr(record.replaces, "partner_address", ""))
+    if has_other_address(record.partner_address, address) and not is_old:
+        found.append(f"相手方の台帳では、「{partner.name_on(today)}」の住所は「{address}」です。")
     return found + [succession_words(one) for one in with_successors(partner) if one.successor_id]
 
 
-def has_other_address(printed: str, partner: Partner) -> bool:
-    return bool(printed and partner.address) and name_key(printed) != name_key(partner.address)
-
-
-def is_former_address(change: RecordVersion, partner: Partner) -> bool:
-    """Return whether the register of partners still has the address that `change` replaced."""
-    before = getattr(change.replaces, "partner_address", "")
-    return bool(before) and name_key(before) == name_key(partner.address)
+def has_other_address(printed: str, address: str) -> bool:
+    return bool(printed and address) and name_key(printed) != name_key(address)
 
 
 def succession_words(partner: Any) -> str:

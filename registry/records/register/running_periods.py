@@ -9,9 +9,9 @@ from nerima_core.common.wareki import BLANK, PartialDate
 from nerima_core.history.writing import Write
 from nerima_core.printing import sheets
 from registry.activities.procedure.steps import store
-from registry.records.contracts.company_values import changes_company
 from registry.records.models import RecordVersion
 from registry.records.models.parts import ChangeKind, WithPeriod
+from registry.records.partners.changes import changes_partner
 from registry.records.sheets.kinds import kind_of
 from registry.records.sheets.values import has_change_line
 
@@ -34,7 +34,7 @@ def carry_period(record: RecordVersion, write: Write) -> None:
 def _running_start(change: RecordVersion, own_day: PartialDate) -> PartialDate:
     before = cast(WithPeriod, change.replaces)
     is_over = before.period_to.end is not None and (own_day.start is None or own_day.start > before.period_to.end)
-    if is_over or changes_company(change):
+    if is_over or changes_partner(change):
         return BLANK
     layout = sheets.layout_on(kind_of(change).sheet_code, change.proposal.form_date or timezone.localdate())
     return before.first_day if layout and has_change_line(layout.wording) else BLANK

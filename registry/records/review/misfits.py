@@ -9,10 +9,10 @@ from django.urls import reverse
 from nerima_core.organization import modules
 from registry.activities.misfits.rules import Misfit, Remedy, register
 from registry.activities.models import ActivityVersion
-from registry.records.contracts.partner_names import partner_key
 from registry.records.interview.script import pages
 from registry.records.misfits import RecordRule
 from registry.records.models import CheckAnswer, RecordVersion
+from registry.records.partners.names import partner_key
 from registry.records.review.checks.procedures import CODE, REASONS, chosen_for
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING, RecordKind
 from registry.records.states import SETTLED, WAITING, Status

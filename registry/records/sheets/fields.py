@@ -10,7 +10,7 @@ class Owner(Enum):
     ACTIVITY = auto()  # differs between the sheets that one proposal has for several activities
     PLAN = auto()  # may be shared by all sheets of a proposal
     COUNTERPART = auto()  # is never written into a sheet about another partner or providing activity
-    COMPANY = auto()  # nor does it pass to the company that takes a contract over
+    COMPANY = auto()  # nor does it pass to the partner that takes the record over
 
 
 @dataclass(frozen=True)

@@ -3,8 +3,10 @@
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from datetime import date, timedelta
+from typing import cast
 
 from django.db.models import CharField, Count, Exists, F, OuterRef, Q, QuerySet, Sum, Value
+from django.utils.text import Truncator
 
 from nerima_core.common import fiscal_year
 from nerima_core.organization.models import Department
@@ -23,11 +25,13 @@ from registry.records.models import (
     SurveyStatus,
 )
 from registry.records.models.grounds import MedicalGround
+from registry.records.partners.periods import Sheet, periods_in
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, PROVISION, kind_of
 
 # The kinds that the survey asks about, each with the row's foreign key to its identity.
 KINDS_ASKED = (OUT_OF_PURPOSE, PROVISION)
 CONSENT = {Ground.CONSENT, ActGround.CONSENT, MedicalGround.USE_CONSENT, MedicalGround.CONSENT}
+_COUNTERPART_LENGTH = 420
 DAY = timedelta(days=1)
 # What no source says; on the page, in the files and on the sheet.
 CONSENT_IS_OPEN = "本人の同意による利用・提供は別に集計し、合計には含めていません。"
@@ -43,6 +47,7 @@ class Due:
     version: SurveyedVersion
     starts_on: date
     by_consent: bool
+    counterpart: str
 
     @property
     def key(self) -> Key:
@@ -56,16 +61,20 @@ class Due:
         return {
             "activity_number": version.activity_number,
             "activity_name": version.activity_name,
-            "counterpart": _counterpart(version),
+            "counterpart": self.counterpart,
             "grounds": "、".join(words[code] for code in words if code in version.grounds),
             "starts_on": self.starts_on,
             "by_consent": self.by_consent,
         }
 
 
-def _counterpart(version: SurveyedVersion) -> str:
+def _counterpart(versions: list[SurveyedVersion]) -> str:
+    """The year's persons are given once, so one row names each recipient with its days."""
+    version = versions[-1]
     if isinstance(version, ProvisionVersion):
-        return version.partner_name
+        periods = periods_in(cast(list[Sheet], versions))
+        labels = "、".join(period.label for period in periods)
+        return Truncator(labels).chars(_COUNTERPART_LENGTH) if len(periods) > 1 else version.partner_name
     return "　".join(filter(None, (version.providing_department_name, version.providing_activity_name)))
 
 
@@ -108,7 +117,7 @@ def _meanwhile(year: int) -> Q:
 
 def _due(versions: list[SurveyedVersion]) -> Due:
     by_consent = all(version.grounds and set(version.grounds) <= CONSENT for version in versions)
-    return Due(versions[-1], versions[0].valid_from, by_consent)
+    return Due(versions[-1], versions[0].valid_from, by_consent, _counterpart(versions))
 
 
 def _in_order(due: Due) -> tuple[object, ...]:

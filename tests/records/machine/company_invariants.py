@@ -1,10 +1,10 @@
 """What holds when contracts go from one company to another."""
 
-from registry.records.contracts.companies import periods_of
 from registry.records.contracts.contractor_checks import unmet_checks
 from registry.records.contracts.inspections import next_inspections
 from registry.records.contracts.services.supervision import company_entries
 from registry.records.models import OutsourcingVersion
+from registry.records.partners.periods import periods_of
 from tests.records.machine.company_steps import WINNER
 
 

@@ -4,8 +4,8 @@ from collections.abc import Sequence
 
 from django import forms
 
-from registry.records.contracts.companies import CompanyPeriod, period_with
 from registry.records.models import OutsourcingVersion
+from registry.records.partners.periods import CompanyPeriod, period_with
 
 COMPANY = "contract_version"
 

@@ -6,11 +6,14 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
+from nerima_core.common.municipality import localize
 from nerima_core.web.forms import StepForm, day_box
-from registry.records.contracts.companies import last_of_company
+from registry.records.contracts.services.contracts import has_contract
 from registry.records.contracts.subcontract_consents import open_consents
 from registry.records.models import OutsourcingVersion
-from registry.records.sheets.forms.outsourcing import OutsourcingForm
+from registry.records.partners.periods import last_of_company
+from registry.records.sheets.forms.by_kind import FORMS
+from registry.records.sheets.kinds import kind_of
 
 
 def _early_return_field(record: OutsourcingVersion) -> forms.BooleanField:
@@ -36,8 +39,9 @@ class ContractForm(StepForm):
     def __init__(self, *args: Any, record: OutsourcingVersion, names: Iterable[str], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.fields["lock"].initial = record.lock
-        asked = OutsourcingForm(instance=record).fields
-        for name, position in open_consents(record).items():
+        asked = FORMS[kind_of(record).code](instance=record).fields
+        asked["partner_name"].help_text = localize("相手方が決まった場合に入力します。情報公開課に通知されます。")
+        for name, position in open_consents(record).items() if has_contract(record) else ():
             asked[name] = _consent_field(record.subcontracts[position])
         self.fields |= {name: asked[name] for name in names}
         if "return_certificate_on" in self.fields:

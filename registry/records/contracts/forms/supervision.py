@@ -12,7 +12,6 @@ from nerima_core.common.forms import WardForm
 from nerima_core.common.validators import long_text, reason_text
 from nerima_core.files.forms import CheckedFileField
 from nerima_core.web.forms import ECHO, Section, area
-from registry.records.contracts.companies import CompanyPeriod
 from registry.records.contracts.contractor_checks import BEFORE_CHOOSING, CLAUSES
 from registry.records.contracts.forms.companies import COMPANY, CompanyField
 from registry.records.contracts.inspections import INSPECTION
@@ -20,6 +19,7 @@ from registry.records.contracts.services.supervision import FIELDS
 from registry.records.contracts.services.supervision_files import PURPOSE
 from registry.records.models import SUPERVISION_KINDS, SupervisionEntry
 from registry.records.models.supervision import CHECK_RESULTS, MET, SELECTION, UNMET
+from registry.records.partners.periods import CompanyPeriod
 
 
 def _asking(what: str) -> str:

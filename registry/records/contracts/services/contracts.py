@@ -10,11 +10,12 @@ from django.utils import timezone
 
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.writing import Actor, Write
 from nerima_core.organization import rules
 from registry.records.contracts.subcontract_consents import open_consents
 from registry.records.importing.services.completing import NothingFilledIn
 from registry.records.models import OutsourcingVersion, RecordVersion
+from registry.records.partners import naming
 from registry.records.proposals.services.locks import locked_record
 from registry.records.register.services.errata import carry_into_change, columns_of
 from registry.records.sheets.kinds.base import is_empty
@@ -52,9 +53,12 @@ def open_fields(record: RecordVersion, names: Iterable[str] = (*SIGNING, *ENDING
     return [name for name in names if is_empty(getattr(record, name))]
 
 
-def open_at_signing(record: OutsourcingVersion) -> list[str]:
+def open_at_signing(record: RecordVersion) -> list[str]:
     """Return the names of all that 契約内容の登録 still asks for."""
-    return [*open_fields(record, SIGNING), *open_consents(record)]
+    names = list(naming.FIELDS) if naming.may_be_named(record) else []
+    if isinstance(record, OutsourcingVersion):
+        names += [*open_fields(record, SIGNING), *open_consents(record)]
+    return names
 
 
 def _with_consents(record: OutsourcingVersion, days: Mapping[str, date | None]) -> list[dict[str, str]]:
@@ -71,11 +75,23 @@ def _with_consents(record: OutsourcingVersion, days: Mapping[str, date | None]) 
 def record_contract(
     record: OutsourcingVersion, *, values: Mapping[str, Any], lock: int, actor: Actor
 ) -> OutsourcingVersion:
-    """Fill in empty fields of the contract. Raises NoContract, StaleEdit, NothingFilledIn, ValidationError."""
+    """Fill in a 未定 partner and empty fields. Raises NoContract, StaleEdit, NothingFilledIn, ValidationError."""
     record = locked_record(record, actor, ACTION)
-    if not has_contract(record):
+    if not (has_contract(record) or naming.may_be_named(record)):
         raise NoContract
     record.check_lock(lock)
+    name = values.get("partner_name") if naming.may_be_named(record) else ""
+    if name:
+        write = Write(actor, ACTION, rules.RULES[ACTION].label)
+        naming.name_partner(record, name, values.get("partner_address", ""), write)
+    is_filled = has_contract(record) and _fill_in(record, values, actor)
+    if not (name or is_filled):
+        raise NothingFilledIn
+    return record
+
+
+def _fill_in(record: OutsourcingVersion, values: Mapping[str, Any], actor: Actor) -> bool:
+    """Return whether `values` had anything for an empty field."""
     before = columns_of(record)
     filled = [name for name in open_fields(record) if not is_empty(values.get(name))]
     subcontracts = _with_consents(record, values)
@@ -83,7 +99,7 @@ def record_contract(
         values = {**values, "subcontracts": subcontracts}
         filled.append("subcontracts")
     if not filled:
-        raise NothingFilledIn
+        return False
     for name in filled:
         setattr(record, name, values[name])
         if name in _PAST_DAYS and values[name].start > timezone.localdate():
@@ -92,4 +108,4 @@ def record_contract(
         raise ValidationError(CONTRACT_BACKWARDS)
     record.store_as(actor, action=ACTION)
     carry_into_change(record, filled, before, actor=actor, reason=rules.RULES[ACTION].label)
-    return record
+    return True

@@ -8,13 +8,13 @@ from uuid import uuid4
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from nerima_core.common.wareki import format_date
 from nerima_core.history.bulk import create_all_as, save_all_as
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
 from nerima_core.organization.strike_outs import StrikeOut
 from registry.records.models import Partner
+from registry.records.partners.events import change_details
 from registry.records.proposals.services.notifications import notify_of_partner_address, notify_of_partner_name
 from registry.records.sheets.kinds.base import partner_spelt_like
 
@@ -61,13 +61,11 @@ def edit_partner(partner: Partner, *, values: Mapping[str, Any], lock: int, on: 
 
 def assign(partner: Partner, values: Mapping[str, Any], *, on: date) -> None:
     """Set `values`; a name that changes on `on` stays among the former ones."""
-    before = partner.name
-    for name in FIELDS:
-        if name in values:
-            setattr(partner, name, values[name])
-    former = {row["name"] for row in partner.former_names}
-    if partner.name != before and before not in former:
-        partner.former_names = [*partner.former_names, {"name": before, "until": format_date(on)}]
+    for name in set(FIELDS) & set(values) - {"name", "address"}:
+        setattr(partner, name, values[name])
+    name = values.get("name", partner.name)
+    address = values.get("address", partner.address)
+    change_details(partner, name=name, address=address, old_address=partner.address, on=on)
 
 
 @transaction.atomic

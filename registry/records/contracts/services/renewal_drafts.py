@@ -41,7 +41,6 @@ def next_versions(lines: Sequence[RenewalLine], proposal: Proposal) -> list[tupl
 
 def _next_contract(line: RenewalLine, proposal: Proposal) -> RecordVersion:
     sheet = cast(OutsourcingVersion, copy_for_change(line.record, proposal, position=1))
-    sheet.partner_id = line.record.partner_id
     sheet.clauses_signed_on = BLANK
     _write_term(sheet, line)
     return sheet
@@ -63,7 +62,6 @@ def _write_term(sheet: OutsourcingVersion, line: RenewalLine) -> None:
 def _next_linkage(line: RenewalLine, proposal: Proposal) -> RecordVersion:
     linkage = cast(LinkageVersion, line.linkage)
     sheet = cast(LinkageVersion, copy_for_change(linkage, proposal, position=1))
-    sheet.partner_id = linkage.partner_id
     set_start(sheet, cast(date, line.starts_on))
     sheet.linked_until = PartialDate.of(cast(date, line.ends_on))
     return sheet

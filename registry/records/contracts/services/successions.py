@@ -82,6 +82,7 @@ def undo_partner_rename(partner: Partner, *, reason: str, lock: int, actor: Acto
         raise NotRenamed
     partner.name = before
     partner.former_names = [row for row in partner.former_names if row["name"] != before]
+    partner.detail_changes = [row for row in partner.detail_changes if row["new_name"] != wrong]
     require_new_name(partner)
     partner.store_as(actor, action="undo_partner_rename", reason=reason)
     notify_of_partner(partner, f"相手方「{before}」の「{wrong}」への名称の変更が取り消されました。", actor=actor)

@@ -15,10 +15,10 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from nerima_core.organization.locks import locked
 from registry.activities.coming import timeline_of
-from registry.records.contracts.companies import CompanyPeriod, period_of_fact, period_with, periods_of
 from registry.records.contracts.services.supervision_files import attach_supervision_file
 from registry.records.models import RecordVersion, SupervisionEntry
 from registry.records.models.supervision import SELECTION
+from registry.records.partners.periods import CompanyPeriod, period_of_fact, period_with, periods_of
 from registry.records.proposals.services.locks import locked_record
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, kind_of
 

@@ -8,6 +8,7 @@ from nerima_core.history import conflicts
 from nerima_core.history.errors import StaleEdit
 from registry.records.contracts.forms.contracts import ContractForm
 from registry.records.contracts.services import contracts
+from registry.records.partners.naming import may_be_named
 from registry.records.proposals.views.base import RecordFormView
 from registry.records.sheets.values import OPEN_END, written
 
@@ -19,7 +20,7 @@ class RecordContractView(RecordFormView):
 
     @property
     def is_ending(self) -> bool:
-        return self.request.GET.get("stage") == "end"
+        return self.request.GET.get("stage") == "end" and contracts.has_contract(self.object)
 
     @property
     def title(self) -> str:
@@ -37,12 +38,14 @@ class RecordContractView(RecordFormView):
 
     def get_object(self) -> Any:
         record = super().get_object()
-        if not contracts.has_contract(record):
+        if not (contracts.has_contract(record) or may_be_named(record)):
             raise Http404
         return record
 
     def get_explanation(self) -> str:
         state = "未入力の項目を登録します。" if self.names else "すべて登録済みです。"
+        if not contracts.has_contract(self.object):
+            return "未定の相手方を登録します。"
         start = written(self.object.contract_from or self.object.first_day).removesuffix(OPEN_END)
         contract = f"「{self.object.partner_name}」との、{start}からの契約です。"
         return f"{contract}{state}登録済みの内容は、変更の案件または正誤で修正します。"

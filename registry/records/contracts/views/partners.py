@@ -18,11 +18,11 @@ from nerima_core.web.editing import ServiceFormView
 from nerima_core.web.filters import SearchFilter
 from nerima_core.web.lists import ListView
 from registry.records.contracts.forms.partners import PartnerForm
-from registry.records.contracts.past_contracts import past_contracts
 from registry.records.contracts.services import partners, successions
 from registry.records.contracts.subcontractors import subcontracted_sheets
 from registry.records.models import Partner
-from registry.records.proposals.presenting import records_of_partner, row_tables
+from registry.records.partners.stories import story_of
+from registry.records.proposals.presenting import row_tables
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION, RecordKind
 
 
@@ -58,8 +58,7 @@ class PartnerListView(ListView):
     def get_empty(self) -> dict[str, str]:
         return {
             "title": "該当する相手方はありません" if self.values.get("q") else "登録した相手方はありません",
-            "why": "記録票に入力した相手方は、この台帳に自動では登録されません。"
-            "同じ名称で登録すると、その記録票が表示されます。",
+            "why": "記録票が受理されると、その相手方がこの台帳に登録されます。",
         }
 
     def get_column_sets(self) -> dict[str, list[str]]:
@@ -71,13 +70,17 @@ def view_partner(request: HttpRequest, pk: int) -> HttpResponse:
     partner = rules.find(Partner.objects.select_related("successor"), request.user, "view_partner", pk=pk)
     today = timezone.localdate()
     subcontracted = subcontracted_sheets(partner, request.user, today)
+    story = story_of(partner, request.user, today)
     context = {
         "partner": partner,
         "predecessors": partner.predecessors.all(),
         "is_renamed": bool(successions.name_before(partner)),
         "row_tables": row_tables(partner),
-        "records": records_of_partner(partner, request.user, today),
-        "past_contracts": past_contracts(partner, request.user, today),
+        "name": partner.name_on(today),
+        "address": partner.address_on(today),
+        "today": today,
+        "current": [line for line in story if not line.is_over],
+        "past": [line for line in story if line.is_over],
         "subcontracts": [sheet for sheet in subcontracted if sheet.in_force(today)],
         "past_subcontracts": [sheet for sheet in subcontracted if not sheet.in_force(today)],
         "entries": changes.entries([partner]),
@@ -107,11 +110,6 @@ class EditPartnerView(ServiceFormView):
 
     def form_options(self) -> dict[str, Any]:
         return {"instance": copy(self.object)}
-
-    def get_initial(self) -> dict[str, Any]:
-        """台帳の点検 links here with the address that an accepted change has given."""
-        address = self.request.GET.get("address")
-        return super().get_initial() | ({"address": address} if address and self.request.method == "GET" else {})
 
     def perform(self, form: Any) -> Any:
         return self.call_service(values=form.values(), lock=form.cleaned_data["lock"])

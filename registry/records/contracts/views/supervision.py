@@ -19,7 +19,6 @@ from nerima_core.web.columns import DATE, NUMBER, Column, Kind
 from nerima_core.web.editing import ServiceFormView
 from nerima_core.web.figures import SECTION, SHOWN, STATE_FILTER, STATE_LABELS, overdue_before
 from nerima_core.web.lists import ListView
-from registry.records.contracts.companies import period_on, period_with, periods_of
 from registry.records.contracts.contractor_checks import check_items, unmet_checks
 from registry.records.contracts.forms.companies import COMPANY
 from registry.records.contracts.forms.supervision import CorrectSupervisionForm, SupervisionForm
@@ -28,6 +27,7 @@ from registry.records.contracts.inspections import INSPECTED, Inspection, inspec
 from registry.records.contracts.services import supervision as services
 from registry.records.contracts.supervising import review_start, waiting_row, without_review
 from registry.records.models import OutsourcingVersion, SupervisionEntry, SupervisionFile
+from registry.records.partners.periods import period_on, period_with, periods_of
 from registry.records.proposals.views.base import RecordFormView, records_of
 from registry.records.sheets.kinds import OUTSOURCING, RecordKind, kind_of
 

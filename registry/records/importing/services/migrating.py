@@ -26,11 +26,11 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.services import one_at_a_time
-from registry.records.contracts.partner_names import PartnerBook
 from registry.records.importing.businesses import Business
 from registry.records.importing.identifying import RecordIndex, content_fields, paper_period, subject_of
 from registry.records.models import Partner, Proposal
 from registry.records.models.parts import BACKWARDS_WORDS
+from registry.records.partners.names import PartnerBook, names_one_body
 from registry.records.planning.services.activity_transfers import follow_past_transfers
 from registry.records.register.present_names import business_fields
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, RecordKind, kind_of
@@ -208,7 +208,7 @@ def _link_partners(records: Sequence[Any], partners: PartnerBook) -> list[Partne
     """Give each record its partner, and return those that are not saved yet."""
     unsaved: dict[uuid.UUID, Partner] = {}
     for record in records:
-        if record.partner_is_open:
+        if record.partner_is_open or not (partners.find(record.partner_name) or names_one_body(record.partner_name)):
             record.partner = None
             continue
         record.partner = partner = partners.find(record.partner_name) or partners.add(record.partner_name)

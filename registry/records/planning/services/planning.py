@@ -12,11 +12,11 @@ from registry.records.interview import stored
 from registry.records.interview.script import pages, questions
 from registry.records.models import OutsourcingVersion, Proposal
 from registry.records.models.grounds import NumberData
+from registry.records.partners.names import partner_named
 from registry.records.planning.procedures import UNKNOWN, Plan, further_procedures
 from registry.records.proposals.services import drafting
 from registry.records.sheets.contract_titles import contract_title
 from registry.records.sheets.kinds import RecordKind
-from registry.records.sheets.kinds.base import partner_named
 from registry.records.states import Status
 
 

@@ -10,6 +10,7 @@ from nerima_core.common.validators import reason_text
 from nerima_core.web.forms import ECHO, StepForm, area, text_box
 from nerima_core.web.interview import CHIPS
 from registry.records.models import Proposal, RecordVersion
+from registry.records.partners.acceptance import PartnerChoices
 from registry.records.proposals.late_filings import LateFiling
 from registry.records.proposals.services.routes import offered_routes
 from registry.records.states import Route
@@ -100,10 +101,10 @@ class AcceptForm(StepForm):
             reason = "" if offered[route] == last_reason else offered[route]
             last_reason = offered[route]
             self.rows.append(RouteRow(label, reason, _ROUTES[route], field))
+        self.partners = PartnerChoices(self, self.records)
 
     def arguments(self) -> dict[str, Any]:
-        """`routes` by record."""
-        return {"routes": self._routes()}
+        return {"routes": self._routes(), **self.partners.arguments()}
 
     def _routes(self) -> dict[RecordVersion, Route]:
         asked = {record: self.cleaned_data.get(self._name(record), route) for record, route in self.suggested.items()}

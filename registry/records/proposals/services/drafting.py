@@ -18,8 +18,8 @@ from nerima_core.organization.services import one_at_a_time
 from registry.activities.coming import timeline_of
 from registry.activities.explanations import drop_unticked
 from registry.activities.models import ActivityVersion
-from registry.records.contracts.company_values import follow_company
 from registry.records.models import Proposal, RecordVersion
+from registry.records.partners.changes import follow_partner
 from registry.records.planning.services.activity_transfers import follow_link
 from registry.records.proposals.services.errors import EndHasNoSheet
 from registry.records.proposals.services.locks import lock_proposal, locked_record
@@ -126,13 +126,13 @@ def edit_record(
     lock: int,
     actor: Actor,
     answers: Mapping[str, Sequence[str]] | None = None,
-    same_company: bool | None = None,
+    partner_change: str = "",
 ) -> RecordVersion:
     """記録票の編集: save what was typed. A sheet that would stay as it is is not written.
 
     Raises StaleEdit when somebody saved it in between; ValidationError for what the tables refuse.
     `answers` replaces the interview's stored choices.
-    `same_company`: whether a contractor's new name means the company that was saved before.
+    `partner_change`: what the person who changed the partner's name said of it, a `PartnerChange`.
     """
     record = locked_record(record, actor, "edit_record")
     if record.is_end:
@@ -141,7 +141,7 @@ def edit_record(
         raise StaleEdit(record)
     kind = kind_of(record)
     own, linked = {name: values[name] for name in kind.editable if name in values}, record.activity_id
-    _write(record, own if answers is None else own | {"answers": answers}, actor, same_company)
+    _write(record, own if answers is None else own | {"answers": answers}, actor, partner_change)
     if record.activity_id != linked:
         follow_link(record, actor)
     return record
@@ -154,15 +154,15 @@ def _siblings_of(record: RecordVersion) -> list[RecordVersion]:
     return list(beside.order_by("position", "pk"))
 
 
-def _write(record: RecordVersion, values: dict[str, Any], actor: Actor, same_company: bool | None) -> None:
+def _write(record: RecordVersion, values: dict[str, Any], actor: Actor, partner_change: str) -> None:
     before = _columns(record)
     saved = copy(record)
     for name, value in values.items():
         setattr(record, name, value)
     _follow_day(record)
     drop_unticked(record, saved, kind_of(record).explanations)
+    follow_partner(record, saved, partner_change)
     kind_of(record).derive(record)
-    follow_company(record, saved, same_company)
     follow_period(record)
     if (after := _columns(record)) == before:
         return

@@ -53,8 +53,8 @@ def notify_of_partner_name(partner: Partner, before: str, *, actor: Actor) -> No
 
 def notify_of_partner_address(partner: Partner, before: str, *, actor: Actor) -> None:
     """Notify the same departments if `partner` has moved from the address `before`."""
-    if has_other_address(before, partner):
-        text = f"相手方「{partner}」の住所が、「{partner.address}」に変更されました。変更の案件で改めるまで、"
+    if has_other_address(before, partner.address):
+        text = f"相手方「{partner}」の住所が、「{partner.address}」に変更されました。一括反映までは、"
         notify_of_partner(partner, text, actor=actor)
 
 

@@ -2,7 +2,7 @@
 
 import re
 import unicodedata
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from datetime import date
 
 from django.db import transaction
@@ -14,8 +14,9 @@ from nerima_core.history.writing import Actor, SystemActor
 from nerima_core.organization.locks import locked
 from registry.activities.models import ActivityStatus, ActivityVersion
 from registry.activities.procedure.approvals import require_same_owner
-from registry.records.models import Confirmation, OutOfPurposeUseVersion, Proposal, RecordVersion
+from registry.records.models import Confirmation, OutOfPurposeUseVersion, Partner, Proposal, RecordVersion
 from registry.records.pairs.services import pair_sheets
+from registry.records.partners.links import link_partner, suggested_partner, with_partners
 from registry.records.proposals.services.conditions import set_conditions
 from registry.records.proposals.services.criteria import add_precedents
 from registry.records.proposals.services.errors import (
@@ -39,11 +40,17 @@ _NUMBER = re.compile(r"\s*(?:諮問)?\s*第?\s*(?P<figures>[1-9][0-9]{0,4})\s*�
 
 @transaction.atomic
 def accept_proposal(
-    proposal: Proposal, *, actor: Actor, routes: Mapping[RecordVersion, Route] | None = None
+    proposal: Proposal,
+    *,
+    actor: Actor,
+    routes: Mapping[RecordVersion, Route] | None = None,
+    partners: Mapping[RecordVersion, Partner | None] | None = None,
+    reserved: Collection[RecordVersion] = (),
 ) -> Proposal:
     """受理: the office takes the file and settles the route of each record (`routes`; else as the rules suggest).
 
     A record of the route 報告 is in force from its 適用日; so is one of the route 届出, which is done with that.
+    `partners`: the office's choice of a sheet's row in the register. `reserved`: whose 未定 partner it is to confirm.
     Raises ProviderNotAsked, RouteDoesNotFit, SamePairInForce.
     """
     proposal = locked(proposal, actor, "accept_proposal")
@@ -58,6 +65,10 @@ def accept_proposal(
         if route != record.route:
             record.route = route
             record.save_as(actor, action="accept_proposal")
+    for sheet in with_partners(records):
+        partner = partners[sheet] if partners and sheet in partners else suggested_partner(sheet)
+        link_partner(sheet, partner, actor=actor, action="accept_proposal")
+        sheet.may_name_partner = sheet.partner_is_open and sheet not in reserved
     proposal = move(proposal, Status.ACCEPTED, actor=actor, action="accept_proposal", records=records)
     notified = False
     for record in records:

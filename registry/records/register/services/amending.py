@@ -11,12 +11,12 @@ from nerima_core.common.wareki import BLANK, PartialDate
 from nerima_core.history.writing import Actor, Write
 from nerima_core.organization.models.departments import heir_for
 from registry.activities.coming import timeline_of
-from registry.records.contracts.companies import note_corrected_name
 from registry.records.importing.services.migrating import require_essentials
 from registry.records.interview.stored import lasting
 from registry.records.models import Proposal, RecordVersion
-from registry.records.models.parts import ChangeKind, WithPeriod
+from registry.records.models.parts import ChangeKind, WithPartner, WithPeriod
 from registry.records.models.record_versions import end_in_effect, under_way
+from registry.records.partners.changes import follow_correction
 from registry.records.planning.services.activity_transfers import follow_link
 from registry.records.proposals.services.drafting import create_proposal
 from registry.records.proposals.services.errors import (
@@ -106,6 +106,9 @@ def copy_for_change(record: RecordVersion, proposal: Proposal, *, position: int)
         **{kind.identity: getattr(record, kind.identity)},
         **{name: getattr(record, name) for name in kind.editable},
     )
+    if isinstance(record, WithPartner):
+        for name in ("partner_id", "partner_turn", "may_name_partner"):
+            setattr(draft, name, getattr(record, name))
     if kind.change_bracket is not None:
         # 結合年月日 keeps its own bracket; the change's is filled by the coming decision.
         draft.council_date, draft.consultation_number = record.council_date, record.consultation_number
@@ -164,12 +167,12 @@ def correct_record(
     lock: int,
     actor: Actor,
     evidence: str = "",
-    same_company: bool | None = None,
+    partner_change: str = "",
 ) -> RecordVersion:
     """正誤（決定後の訂正）: the paper was wrong, the use was not; same version, and the trail keeps what stood before.
 
     Boxes that say what the council was asked need `evidence`: the document which shows that the decision said so.
-    `same_company`: whether a contractor's corrected name means the company that stood there.
+    `partner_change`: whether a corrected name means the partner that stood there, a `PartnerChange`.
     Raises StaleEdit, NotInForceYet, NothingToCorrect, NotASlip, RecordIncomplete, RouteDoesNotFit, ChangeTooEarly.
     """
     record = locked_record(record, actor, "correct_record")
@@ -180,7 +183,7 @@ def correct_record(
     was_offered = route in offered_routes(record, record.proposal.form_date)
     stored = copy(record)
     fill_in(record, values, before)
-    note_corrected_name(record, stored, same_company)
+    follow_correction(record, stored, partner_change)
     kind_of(record).derive(record)
     follow_period(record)
     record.route = route  # the office's choice at the acceptance; what is written suggests another at most

@@ -15,9 +15,9 @@ from django.utils import timezone
 from nerima_core.history import side_effects
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor, Write
-from registry.records.contracts.company_values import COMPANY_FIELDS, changes_company
 from registry.records.models import Paper, PaperSection, RecordVersion
 from registry.records.papers.services.papers import keep_rows
+from registry.records.partners.changes import changes_partner, partner_fields
 from registry.records.sheets.kinds import kind_of, sheet_name
 from registry.records.states import FINAL, UNDECIDED, Route
 
@@ -104,8 +104,8 @@ def carry_into_change(
         return
     kind, theirs = kind_of(record), columns_of(draft)
     same = [name for name in names if name not in kind.not_copied and theirs[name] == before[name]]
-    if theirs.get("partner_name") != before.get("partner_name") and changes_company(draft):
-        same = [name for name in same if name not in COMPANY_FIELDS]
+    if theirs.get("partner_name") != before.get("partner_name") and changes_partner(draft):
+        same = [name for name in same if name not in partner_fields(kind)]
     if not same:
         return
     for name in same:

@@ -111,6 +111,8 @@ def _empty(record: Any, undo: str, names: Collection[str], reason: str, actor: A
         raise NothingToReverse("項目")
     for name in chosen:
         setattr(record, record._meta.get_field(name).attname, blanks[name])
+    if "partner_name" in chosen:
+        record.partner = None
     if kind.period(record) != period:
         raise NotReversible(localize("根拠を空欄に戻すと、効力発生日が変わります。情報公開課が正誤で訂正します。"))
     if record.is_migrated:

@@ -18,12 +18,12 @@ from registry.activities.coming import Content, Merge, Plan, Timeline, Version, 
 from registry.activities.duplicates import is_nearly_same
 from registry.activities.explanations import drop_unticked
 from registry.activities.procedure.steps import store
-from registry.records.contracts.company_values import merges_by_company
-from registry.records.contracts.partner_names import bare_name
 from registry.records.interview import stored
 from registry.records.models import Proposal, RecordVersion
 from registry.records.models.record_versions import end_in_effect, under_way
 from registry.records.pairs.sheets import go_together, is_same_section, other_versions
+from registry.records.partners.changes import merges_by_partner
+from registry.records.partners.names import bare_name
 from registry.records.proposals.late_filings import start_of
 from registry.records.proposals.services.notifications import notify
 from registry.records.proposals.services.routes import offered_routes
@@ -82,7 +82,7 @@ class Sheets(Timeline):
 
     def merges(self, change: Version, day: date) -> list[Merge]:
         merges = super().merges(change, day)
-        return list(merges_by_company(change, merges)) if merges and self.kind is OUTSOURCING else merges
+        return list(merges_by_partner(change, merges)) if merges and self.kind is not OUT_OF_PURPOSE else merges
 
     def wanted_day(self, change: RecordVersion) -> date | None:
         return self.kind.period(change)[0]
@@ -194,6 +194,10 @@ class Sheets(Timeline):
         columns = {one.attname: getattr(version, one.attname) for one in version._meta.concrete_fields}
         merged = self.model(**{**columns, **values, "id": None, "replaces_id": version.pk})
         drop_unticked(merged, version, self.kind.explanations)
+        if "partner_name" in values:
+            source = [one for one in self.line(version) if one.valid_from < version.valid_from][-1]
+            merged.partner_id = source.partner_id
+            merged.partner_turn = source.partner_turn
         self.kind.derive(merged)
         followers = list(version.replaced_by.exclude(status__in=[Status.WITHDRAWN, Status.REJECTED]))
         store(version, write, valid_to=version.valid_from, is_superseded=True)

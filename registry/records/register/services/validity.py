@@ -21,6 +21,7 @@ from registry.activities.procedure.steps import store
 from registry.activities.transfers.holders import heirs_of
 from registry.records.models import RecordVersion
 from registry.records.models.record_versions import end_in_effect
+from registry.records.partners.events import follow_event, record_event
 from registry.records.proposals.services.errors import (
     ChangeTooEarly,
     ChangeTooLate,
@@ -72,6 +73,7 @@ def put_into_force(record: RecordVersion, *, actor: Actor, action: str, reason: 
         end = _until(replaced, start, ended)
         if not replaced.is_superseded:
             _end_on(replaced, end, actor=actor, action=action, reason=reason)
+    follow_partner_event = follow_event if record.valid_from else record_event
     record.valid_from = start
     record.valid_to = _until(record, following and following.valid_from, ended)
     record.is_superseded = record.valid_to == start
@@ -80,6 +82,7 @@ def put_into_force(record: RecordVersion, *, actor: Actor, action: str, reason: 
         _end_on(replaced, end, actor=actor, action=action, reason=reason)
     for follower in later:
         store(follower, Write(actor, CARRY, ""), replaces=record)
+    follow_partner_event(record, Write(actor, action, reason))
     timeline_of(record).carry(record, merges, actor)
 
 
@@ -95,6 +98,7 @@ def realign(record: RecordVersion, write: Write) -> None:
         _end_on(row, end, actor=write.actor, action=write.action, reason=write.reason)
         for held in (one for one in (record, record.replaces) if one == row):
             held.valid_to, held.is_superseded = row.valid_to, row.is_superseded
+    follow_event(next((row for row in rows if row == record), record), write)
 
 
 def leave_line(record: RecordVersion, write: Write) -> RecordVersion | None:

@@ -233,6 +233,8 @@ def _notes(record: Any) -> list[str]:
     }
     if hasattr(record, "partner_now"):
         names |= {"現在の相手方名": renamed_partner(record), "承継先": record.successor_name}
+    if since := getattr(record, "partner_since", None):
+        names["この相手方との結合"] = f"{wareki_dense(since)}から"
     marks = [late_filings.MARK] if late_filings.is_late(record, record.filed_on) else []
     return marks + [f"{label}：{name}" for label, name in names.items() if name]
 

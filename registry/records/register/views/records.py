@@ -23,13 +23,14 @@ from nerima_core.web.editing import ActionView
 from registry.activities.coming import timeline_of
 from registry.activities.misfits import queries as misfits
 from registry.activities.plans.menu import Menu, Option, actions_of, change_menu
-from registry.records.contracts.forms.company_question import company_answer
 from registry.records.contracts.services import contracts
 from registry.records.contracts.services.supervision import is_supervised
 from registry.records.importing.services.completing import missing_labels
 from registry.records.misfits import ChangedFacts
 from registry.records.models import OutsourcingVersion, RecordVersion
 from registry.records.pairs.sheets import tabs_of
+from registry.records.partners.naming import may_be_named
+from registry.records.partners.questions import partner_answer
 from registry.records.proposals import mentions
 from registry.records.proposals.late_filings import late_filing
 from registry.records.proposals.presenting import print_changes
@@ -150,7 +151,7 @@ def _menu(user: Any, record: RecordVersion, versions: Any, allowed: set[str], un
 def _contract_fields(record: RecordVersion) -> dict[str, list[str]]:
     """What is still to be entered of an outsourcing's contract, by stage."""
     if not (isinstance(record, OutsourcingVersion) and contracts.has_contract(record)):
-        return {}
+        return {"signing": contracts.open_at_signing(record)} if may_be_named(record) else {}
     return {"signing": contracts.open_at_signing(record), "ending": contracts.open_fields(record, contracts.ENDING)}
 
 
@@ -196,7 +197,7 @@ class CorrectRecordView(RecordFormView):
 
     def perform(self, form: Any) -> Any:
         given = {name: form.cleaned_data[name] for name in ("reason", "evidence", "lock")}
-        return self.call_service(values=form.values(), same_company=company_answer(form), **given)
+        return self.call_service(values=form.values(), partner_change=partner_answer(form), **given)
 
     def compare(self, form: Any, conflict: StaleEdit) -> list[Difference]:
         conflicts.refuse(form, conflict)

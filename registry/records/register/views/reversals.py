@@ -25,7 +25,7 @@ def actions_of(record: Any) -> tuple[str, ...]:
     possible = {
         "undo_record_removal": record.status == Status.WITHDRAWN and record.proposal.status == Status.DRAFT,
         "undo_ending_answer": record.valid_to is not None,
-        "undo_contract": hasattr(record, "contract_number"),
+        "undo_contract": hasattr(record, "contract_number") or getattr(record, "may_name_partner", False),
         "undo_completion": record.is_migrated,
         "undo_migration": record.is_migrated,
         "withdraw_consent": is_use,

@@ -13,10 +13,10 @@ from django.db.models import Model
 from django.urls import reverse
 
 from nerima_core.common.rows import RowsField
-from registry.records.contracts.company_values import changes_company
 from registry.records.interview import script
 from registry.records.interview.unconfirmed import Unconfirmed, confirmed_part, says_unknown, unconfirmed_of
 from registry.records.models import Paper, Proposal, RecordVersion
+from registry.records.partners.changes import changes_partner
 from registry.records.review.checks.items import ItemLists, read_items
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, kind_of
 
@@ -138,7 +138,7 @@ class Reading:
     def before_change(self) -> "Reading | None":
         """Return the same of the sheets that it changes. None if it also files a new sheet, or another company."""
         changes = [record for record in self.records if not record.is_end]
-        if not changes or any(not record.is_change or changes_company(record) for record in changes):
+        if not changes or any(not record.is_change or changes_partner(record) for record in changes):
             return None
         replaced = [cast(RecordVersion, record.replaces) for record in changes]
         return Reading(self.proposal, replaced, (), self.clauses_id)

@@ -7,10 +7,10 @@ from nerima_core.common.rows import date_in
 from nerima_core.common.wareki import format_date
 from nerima_core.organization.models import Department
 from registry.records.contracts.copied_terms import copied_term_remarks
-from registry.records.contracts.partner_names import names_several
 from registry.records.interview.script import questions
 from registry.records.models import ActGround, RecordVersion
 from registry.records.models.parts import WithPartner
+from registry.records.partners.names import names_several
 from registry.records.register.services.validity import is_barred
 from registry.records.sheets.data_categories import NUMBER_WORDS, SENSITIVE_WORDS, UNCONFIRMED, items_of
 from registry.records.sheets.kinds import is_judged_by_act, kind_of
@@ -38,7 +38,12 @@ def remarks(record: RecordVersion) -> list[str]:
                 "ここには1者を入力し、他の相手方は「記録票を追加」から入力してください。"
             )
     if isinstance(record, WithPartner) and record.partner_is_open:
-        found.append("相手方が未定です。決定後に、変更の案件を作成してください。")
+        if record.may_name_partner and record.valid_from:
+            found.append("相手方が未定です。決定後に、「相手方を登録」から名称を入力してください。")
+        elif record.valid_from:
+            found.append("相手方が未定です。決定後に、変更の案件を作成してください。")
+        else:
+            found.append("相手方が未定です。名称は、決定後に登録します。")
     if getattr(record, "subcontracts", None) and questions()["subcontracting"].answer(record) == ["forbidden"]:
         found.append("再委託を「認めない」と回答していますが、再委託先が入力されています。どちらかを修正してください。")
     return found

@@ -6,7 +6,6 @@ from django import forms
 
 from nerima_core.web.forms import area
 from nerima_core.web.interview import CHIPS
-from registry.records.contracts.forms.company_question import ask_company
 from registry.records.models import OutsourcingVersion
 from registry.records.models.outsourcings import Arrangement
 from registry.records.sheets.forms.parts import PARTNER_HELP, PERIOD_HELP, PERIOD_NOTES, PeriodForm
@@ -61,12 +60,6 @@ class OutsourcingForm(PeriodForm, RecordForm):
                 "responsible": "職名のみ入力します。",
             }
         )
-
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        if kwargs.get("asks_reason"):
-            advice = "途中から別の事業者に替わった場合は、正誤ではなく、変更の案件を作成してください。"
-            ask_company(self, self.instance, advice)
 
     def clean(self) -> dict[str, Any]:
         """The contract ends after it begins."""

@@ -10,6 +10,7 @@ from nerima_core.common.validators import reason_text
 from nerima_core.web.forms import ECHO, area
 from registry.activities.explanations import clean_explanations
 from registry.activities.forms import checked_number
+from registry.records.partners.questions import ask_in_correction
 from registry.records.proposals.wording import reworded
 from registry.records.sheets.forms.data_categories import ask_for_categories
 from registry.records.sheets.kinds import RecordKind, kind_of
@@ -55,6 +56,8 @@ class RecordForm(WardModelForm):
         if asks_reason:
             self.fields["reason"] = forms.CharField(label="正誤の理由", widget=area(3), validators=[reason_text])
             self.fields["evidence"] = evidence_field()
+            if "partner_name" in self.fields:
+                ask_in_correction(self, self.instance)
 
     def clean_activity_number(self) -> str:
         """業務登録番号: any of the four spellings, kept as typed."""

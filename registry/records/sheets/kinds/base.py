@@ -13,11 +13,12 @@ from nerima_core.common.text import name_key
 from nerima_core.common.wareki import PartialDate
 from registry.activities.explanations import Explanation
 from registry.activities.models import Activity
-from registry.records.contracts.partner_names import partner_key
 from registry.records.models import ActGround, Ground, Partner, RecordVersion
 from registry.records.models.grounds import NEED_LAW, NEED_REASON, ForeignBasis
 from registry.records.models.parts import WithGrounds, WithPeriod
+from registry.records.partners.names import is_same_name, partner_key, partner_named
 from registry.records.sheets.fields import Owner, SheetField
+from registry.records.states import SETTLED, WAITING
 
 # First day in force and first day no longer in force; None: not written yet, and no end.
 Period = tuple[date | None, date | None]
@@ -155,18 +156,18 @@ def own_activity(record: RecordVersion) -> Activity | None:
     return record.activity if record.activity is not None and record.activity.number is None else None
 
 
-def partner_named(name: str) -> Partner | None:
-    """The partner of the register that bears or bore the name on the sheet, in any spelling; None for none."""
-    wanted, key = name.strip(), partner_key(name)
-    if not wanted:
-        return None
-    known = list(Partner.objects.order_by("pk"))
-    tests: list[Callable[[Partner], bool]] = [
-        lambda partner: partner.name == wanted,
-        lambda partner: any(row["name"] == wanted for row in partner.former_names),
-        lambda partner: partner_key(partner.name) == key,
-    ]
-    return next((partner for test in tests for partner in known if test(partner)), None)
+def derive_partner(record: RecordVersion) -> None:
+    """A draft points to the partner that it goes on with, or to the one that it names. Acceptance settles the link."""
+    former = record.replaces
+    if record.valid_from or record.status in (*WAITING, *SETTLED):
+        return
+    if former and is_same_name(former.partner_name, record.partner_name):
+        record.partner_turn = former.partner_turn
+        record.partner_id = former.partner_id
+        return
+    record.partner = partner_named(record.partner_name)
+    if former and record.partner is None and record.partner_turn == former.partner_turn:
+        record.partner_id = former.partner_id
 
 
 def partner_spelt_like(name: str, *, but: int | None) -> Partner | None:

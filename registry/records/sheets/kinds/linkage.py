@@ -10,15 +10,15 @@ from registry.records.sheets.kinds.base import (
     NAMES,
     Period,
     RecordKind,
+    derive_partner,
     own_activity,
-    partner_named,
     same_partner,
 )
 
 
 def _derive(record: LinkageVersion) -> None:
     record.activity = own_activity(record)
-    record.partner = partner_named(record.partner_name)
+    derive_partner(record)
 
 
 def _period(record: LinkageVersion) -> Period:

@@ -11,9 +11,9 @@ from registry.records.sheets.kinds.base import (
     NAMES,
     Period,
     RecordKind,
+    derive_partner,
     missing_period,
     own_activity,
-    partner_named,
     period_of_lines,
     same_partner,
 )
@@ -23,7 +23,7 @@ CONTRACT_BACKWARDS = "契約期間の末日が、初日より前になってい�
 
 def _derive(record: OutsourcingVersion) -> None:
     record.activity = own_activity(record)
-    record.partner = partner_named(record.partner_name)
+    derive_partner(record)
 
 
 def _period(record: OutsourcingVersion) -> Period:

@@ -12,11 +12,11 @@ from registry.records.sheets.kinds.base import (
     Period,
     RecordKind,
     applied_outside,
+    derive_partner,
     from_applied_day,
     missing_grounds,
     missing_period,
     own_activity,
-    partner_named,
     same_partner,
 )
 from registry.records.sheets.regimes import derive_criterion, provisional_route
@@ -24,7 +24,7 @@ from registry.records.sheets.regimes import derive_criterion, provisional_route
 
 def _derive(record: ProvisionVersion) -> None:
     record.activity = own_activity(record)
-    record.partner = partner_named(record.partner_name)
+    derive_partner(record)
     record.route = provisional_route(record)
     derive_criterion(record, CriterionScope.PROVISION)
 
@@ -59,9 +59,9 @@ _FIELDS = (
     SheetField("sensitive_data", Owner.COUNTERPART, cell="", question="provided_categories"),
     SheetField("number_data", Owner.COUNTERPART, cell="number_data", question="provided_categories"),
     *fields.ground_fields("provision_grounds"),
-    SheetField("foreign_country", Owner.COUNTERPART, cell="foreign_country", question="recipient", is_folded=True),
-    SheetField("foreign_basis", Owner.COUNTERPART, cell="foreign_country", question="recipient", is_folded=True),
-    SheetField("foreign_information", Owner.COUNTERPART, cell="foreign_country", question="recipient", is_folded=True),
+    SheetField("foreign_country", Owner.COMPANY, cell="foreign_country", question="recipient", is_folded=True),
+    SheetField("foreign_basis", Owner.COMPANY, cell="foreign_country", question="recipient", is_folded=True),
+    SheetField("foreign_information", Owner.COMPANY, cell="foreign_country", question="recipient", is_folded=True),
     *fields.use_form_fields("provision_forms"),
     fields.APPLIED_ON,
     fields.FLOW_STEPS,

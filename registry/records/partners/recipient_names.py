@@ -10,8 +10,8 @@ from django.db.models import Q
 from nerima_core.common.rows import date_in
 from registry.activities.copies.sources import Cause, Line, Outdated, register
 from registry.file_register.copies import FileSource
-from registry.records.contracts.partner_names import PartnerBook, partner_key
 from registry.records.models import Partner
+from registry.records.partners.names import PartnerBook, partner_key
 
 _SEPARATOR = re.compile(r"([、，,；;／/\r\n]+)")
 # A name may stand after a number or a bullet, and before a remark in brackets.

@@ -2,6 +2,7 @@
 
 import re
 import uuid
+from difflib import SequenceMatcher
 from functools import lru_cache
 from unicodedata import normalize
 
@@ -33,6 +34,8 @@ _SPELT_OUT = {short: form for form, shorts in _LEGAL_FORMS.items() for short in 
 _ABBREVIATION = re.compile("|".join(map(re.escape, _SPELT_OUT)))
 _LEGAL_FORM = re.compile("|".join(_LEGAL_FORMS))
 _BRACKETED = re.compile(r"\([^()]*\)")
+_NO_BODY = re.compile(r"^各(?!務原)|^本人|、|(等|など|ほか|の各[^ ]+|[ ]様|[ ]氏)$")
+_SIMILARITY = 0.8
 _AND = re.compile(r"[、,/・\n]|および|及び")
 
 
@@ -45,15 +48,38 @@ def partner_key(name: str) -> str:
     return _ABBREVIATION.sub(lambda found: _SPELT_OUT[found[0]], name_key(name))
 
 
+def is_same_name(name: str, other: str) -> bool:
+    return partner_key(name) == partner_key(other)
+
+
+def partner_named(name: str) -> Partner | None:
+    """The partner of the register that bears or bore the name, in any spelling."""
+    if not name.strip():
+        return None
+    book = PartnerBook()
+    # Earlier releases let two rows differ in their spelling alone.
+    return next((partner for partner in book.by_pk.values() if partner.name == name.strip()), book.find(name))
+
+
 def bare_name(name: str) -> str:
     """The key without its legal form."""
     return _LEGAL_FORM.sub("", partner_key(name))
+
+
+def is_similar_name(name: str, other: str) -> bool:
+    """A likeness can deceive, so it serves only to ask in an import, and to read what old releases stored."""
+    return SequenceMatcher(None, bare_name(name), bare_name(other)).ratio() >= _SIMILARITY
 
 
 def names_several(name: str) -> bool:
     """Return whether it lists companies. Those in brackets, such as the members of a 共同企業体, do not count."""
     outside = _BRACKETED.sub("", _ABBREVIATION.sub(lambda found: _SPELT_OUT[found[0]], normalize("NFKC", name)))
     return sum(bool(_LEGAL_FORM.search(part)) for part in _AND.split(outside)) > 1
+
+
+def names_one_body(name: str) -> bool:
+    """Return whether it looks like one body, and not like a list, a class or a person. The office has the last word."""
+    return not (names_several(name) or _NO_BODY.search(_BRACKETED.sub("", normalize("NFKC", name)).strip()))
 
 
 class PartnerBook:
@@ -78,6 +104,11 @@ class PartnerBook:
         partner = self.find(name)
         return partner_key(partner.name if partner else name)
 
+    def last_successor(self, partner: Partner) -> Partner:
+        while partner.successor_id:
+            partner = self.by_pk[partner.successor_id]
+        return partner
+
     def names(self) -> list[str]:
         """Present and former."""
         return [name for row in self.by_pk.values() for name in (*(one["name"] for one in row.former_names), row.name)]
@@ -85,6 +116,10 @@ class PartnerBook:
     def add(self, name: str) -> Partner:
         """An unsaved partner, which other spellings of the name find from now on."""
         return self._index(Partner(name=name, token=uuid.uuid4()))
+
+    def alias(self, name: str, partner: Partner) -> None:
+        """Find `partner` by this name too, unless it is another's."""
+        self._by_key.setdefault(partner_key(name), partner)
 
     def _index(self, partner: Partner) -> Partner:
         self._by_key.setdefault(partner_key(partner.name), partner)

@@ -1,0 +1,155 @@
+"""The period of each partner of a record, derived from the record's versions."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from datetime import date
+from itertools import groupby, pairwise
+from typing import cast
+
+from django.db.models import Count, Exists, OuterRef
+from django.utils import timezone
+
+from nerima_core.common.wareki import format_date
+from registry.records.models import OutsourcingVersion
+from registry.records.partners.names import is_same_name
+from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION, RecordKind, kind_of
+
+PARTNER_KINDS = (OUTSOURCING, LINKAGE, PROVISION)
+Sheet = OutsourcingVersion  # or another kind with a partner, whose columns have the same names
+# The home keeps its tasks until a column that they read changes, so the periods of contracts read few.
+_COLUMNS = (
+    "outsourcing", "replaces", "valid_from", "valid_to", "is_superseded", "activity_name", "partner", "partner_turn",
+    "period_from", "period_to", "continues_from", "continuing_clause",
+    "partner_name", "partner_address", "subcontracts", "contract_number", "clauses_signed_on",
+)  # fmt: skip
+
+
+@dataclass(eq=False)
+class CompanyPeriod:
+    """`versions` are in force one after the other. `keys` also has the company's drafts and superseded versions."""
+
+    versions: list[OutsourcingVersion]
+    keys: set[int]
+
+    @property
+    def latest(self) -> OutsourcingVersion:
+        return self.versions[-1]
+
+    @property
+    def name(self) -> str:
+        return self.latest.partner_name
+
+    @property
+    def first_day(self) -> date:
+        return first_day_of(self.versions[0])
+
+    @property
+    def days(self) -> str:
+        until = f"{format_date(self.latest.last_day)}まで" if self.latest.last_day else ""
+        return f"{format_date(self.first_day)}から{until}"
+
+    @property
+    def label(self) -> str:
+        return f"{self.name}（{self.days}）"
+
+    def version_on(self, day: date) -> OutsourcingVersion:
+        begun = [version for version in self.versions if first_day_of(version) <= day]
+        return begun[-1] if begun else self.versions[0]
+
+
+def is_same_partner(one: Sheet, other: Sheet) -> bool:
+    """Of two versions of one record."""
+    return one.partner_turn == other.partner_turn or is_same_name(one.partner_name, other.partner_name)
+
+
+def last_of_company(record: OutsourcingVersion) -> OutsourcingVersion:
+    """Return the version with which the company of `record` leaves the contract, or still has it."""
+    if record.valid_to is None:
+        return record
+    if period := period_with(periods_of(record.outsourcing_id), record.pk):
+        return period.latest
+    versions = OutsourcingVersion.objects.filter(outsourcing=record.outsourcing_id, is_superseded=False)
+    return versions.exclude(valid_from=None).order_by("valid_from").last() or record
+
+
+def last_of_former_company(record: OutsourcingVersion) -> OutsourcingVersion | None:
+    """Return the last version of the company from which `record` takes the contract over."""
+    replaced = cast(OutsourcingVersion | None, record.replaces)
+    if replaced is None or (replaced.partner_name == record.partner_name and not replaced.is_superseded):
+        return None
+    periods = pairwise(periods_of(record.outsourcing_id))
+    return next((former.latest for former, period in periods if period.versions[0] == record), None)
+
+
+def has_other_names() -> Exists:
+    """Return the condition that a version's contract has an accepted version with another name."""
+    accepted = OutsourcingVersion.objects.filter(outsourcing=OuterRef("outsourcing"), valid_from__isnull=False)
+    return Exists(accepted.exclude(partner_name=OuterRef("partner_name")))
+
+
+def company_periods(
+    contracts: Iterable[int | None] | None = None, kind: RecordKind = OUTSOURCING
+) -> dict[int, list[CompanyPeriod]]:
+    """Return the periods by record, oldest first. A record whose versions all bear one name is left out."""
+    # `has_other_names` would compare each year's version of a contract with every other year's.
+    counted = kind.model.objects.order_by().values(kind.identity)
+    counted = counted.annotate(names=Count("partner_name", distinct=True), accepted=Count("valid_from"))
+    renamed = counted.filter(names__gt=1, accepted__gt=0)
+    if contracts is not None:
+        renamed = renamed.filter(**{f"{kind.identity}__in": {key for key in contracts if key}})
+    rows = kind.model.objects.filter(**{f"{kind.identity}__in": renamed.values(kind.identity)})
+    if kind is OUTSOURCING:
+        rows = rows.only(*_COLUMNS)
+    by_record = defaultdict(list)
+    for version in rows.order_by("valid_from", "pk"):
+        by_record[version.serializable_value(kind.identity)].append(version)
+    return {key: periods_in(versions) for key, versions in by_record.items()}
+
+
+def periods_of(contract: int | None) -> list[CompanyPeriod]:
+    return company_periods([contract]).get(contract or 0, [])
+
+
+def period_with(periods: Sequence[CompanyPeriod], version: int | None) -> CompanyPeriod | None:
+    """Return None for a company that never took the contract over, and where there are no `periods`."""
+    return next((period for period in periods if version in period.keys), None)
+
+
+def period_on(periods: Sequence[CompanyPeriod], day: date) -> CompanyPeriod | None:
+    """Return the last period that has begun by `day`, or else the first."""
+    begun = [period for period in periods if period.first_day <= day]
+    return begun[-1] if begun else next(iter(periods), None)
+
+
+def period_of_fact(periods: Sequence[CompanyPeriod], version: int | None, day: date) -> CompanyPeriod | None:
+    """A fact belongs to the company of the version that it names, and without one to the company of its day."""
+    return period_with(periods, version) if version else period_on(periods, day)
+
+
+def periods_in(versions: Sequence[Sheet]) -> list[CompanyPeriod]:
+    """`versions`: all of one record, by their first days. A company that wins its contract again keeps its period."""
+    line = [version for version in versions if version.valid_from and not version.is_superseded]
+    periods: list[CompanyPeriod] = []
+    for _, group in groupby(line, lambda version: version.partner_turn):
+        run = list(group)
+        named = next((version for version in run if not version.partner_is_open), run[0])
+        if not periods or not is_same_partner(periods[-1].latest, named):
+            periods.append(CompanyPeriod([], set()))
+        periods[-1].versions += run
+        periods[-1].keys.update(version.pk for version in run)
+    for version in versions:
+        if version not in line and (period := _nearest_period(version, periods)):
+            period.keys.add(version.pk)
+    return periods
+
+
+def _nearest_period(version: Sheet, periods: Sequence[CompanyPeriod]) -> CompanyPeriod | None:
+    day = first_day_of(version)
+    if version.partner_is_open and version.is_superseded:
+        return period_on(periods, day)
+    return period_on([period for period in periods if is_same_partner(period.version_on(day), version)], day)
+
+
+def first_day_of(version: Sheet) -> date:
+    return version.valid_from or kind_of(version).period(version)[0] or timezone.localdate()

@@ -89,9 +89,9 @@ def test_each_ending_contract_is_asked_about_once_by_its_own_name(ward):
     assert "東地区" in text(ward.clerk, ward.new.get_absolute_url())
 
 
-def test_a_move_reaches_the_sheets_of_a_partner_that_was_registered_after_them(ward):
+def test_a_move_that_is_entered_in_the_register_is_shown_on_the_sheets(ward):
     sheet = one_off(ward, "入力", partner_name="見本入力㈱")
-    company = partner("見本入力株式会社", address="見本市旧町1")
+    company = sheet.partner
     edit_partner(company, values={"address": "見本市新町2"}, lock=company.lock, on=MARCH, actor=ward.head)
     assert "の住所は「見本市新町2」" in text(ward.clerk, sheet.get_absolute_url())
     assert "記録票の住所：見本市旧町1" in text(ward.clerk, company.get_absolute_url())

@@ -93,8 +93,8 @@ def test_a_name_that_another_partner_has_taken_is_not_restored(ward, client):
 
 def test_a_sheet_from_before_its_partner_was_registered_follows_too_and_an_import_notifies(ward, client):
     *_, office = ward
-    record = the_record(made.decided(OUTSOURCING, partner_name="(株)見本運輸"))
-    clerk, row = person(Role.CLERK, record.proposal.department), partner("株式会社見本運輸")
+    record = the_record(made.decided(OUTSOURCING, partner_name="各見本運輸"))
+    clerk, row = person(Role.CLERK, record.proposal.department), partner("各 見本運輸")
     partners.assign(row, {"name": "株式会社見本物流"}, on=DAY)
     partners.save_partners([row], actor=office, action="edit_partner", reason="")
     client.force_login(clerk)

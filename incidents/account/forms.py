@@ -13,7 +13,7 @@ from incidents.account.checks import doubts_about
 from incidents.account.facts import source_of, typed_labels
 from incidents.account.offers import offers_for, opening_texts
 from incidents.account.readings import POSTING, PUBLIC
-from incidents.account.services import Answer, Wording, version_from
+from incidents.account.services import Answer, Wording, is_investigated, version_from
 from incidents.account.standing import stamp_of, standing_of
 from incidents.account.versions import HARMED, INVESTIGATED, LABELS, PARTS, Account, required_parts
 from incidents.audiences.questions import Question, possible_questions, questions_about
@@ -91,7 +91,7 @@ class AccountFields(StepForm):
             if name == "damage_note" and StatementKind.NOTICE in self.purposes and not incident.secondary_damage:
                 choices = [*SecondaryDamage.choices, (INVESTIGATED, "調査中")]
                 self.fields["damage"] = _choice("二次被害", choices)
-                if self.standing.last and self.standing.last.shown.get("damage") == INVESTIGATED:
+                if is_investigated(incident, self.standing.last):
                     self.optional_notes = self.optional_notes | {"damage": "現在は調査中。判明した場合に選択"}
                 else:
                     self.needed |= {"damage"}

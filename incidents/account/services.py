@@ -15,7 +15,6 @@ from incidents.account.standing import Standing, stamp_of, standing_of
 from incidents.account.versions import INVESTIGATED, LABELS, PARTS, Account, required_parts
 from incidents.audiences.questions import Question, questions_about
 from incidents.models import AccountVersion, Incident, IncidentStatus, SecondaryDamage, StatementKind
-from incidents.models.choices import Harm
 from incidents.statements.staff_names import NamesStaff, staff_names
 from nerima_core.history.errors import StalePage
 from nerima_core.history.writing import Actor
@@ -60,12 +59,18 @@ def version_from(wording: Wording, source: Source, standing: Standing) -> Accoun
     labels = {word: labels[word] for word in typed_labels(source.counts) if labels.get(word)}
     shown = shown_in(source, labels)
     incident = source.incident
-    if incident.leakage == Harm.NO and {incident.loss, incident.damage} <= {"", Harm.NO}:
+    if incident.is_all_clear:
         shown["is_harmless"] = True
-    was_investigated = last.shown.get("damage") == INVESTIGATED or source.incident.is_investigated("secondary_damage")
-    shown["damage"] = shown["damage"] or wording.damage or (INVESTIGATED if was_investigated else "")
+    shown["damage"] = shown["damage"] or wording.damage or (INVESTIGATED if is_investigated(incident, last) else "")
     parts = {name: wording.parts.get(name, getattr(last, name)) for name in PARTS}
     return AccountVersion(incident=source.incident, count_labels=labels, facts=facts_in(source), shown=shown, **parts)
+
+
+def is_investigated(incident: Incident, last: AccountVersion | None) -> bool:
+    """Return whether 二次被害 stays 調査中 without being asked. News of whether anything leaked asks it anew."""
+    if last and last.shown.get("damage") == INVESTIGATED:
+        return bool(last.shown.get("is_harmless")) == incident.is_all_clear
+    return incident.is_investigated("secondary_damage") and not incident.is_all_clear
 
 
 @transaction.atomic

@@ -6,6 +6,7 @@ from datetime import date
 from typing import Any
 
 from incidents.models import AccountVersion, ActorKind, SecondaryDamage, StatementKind
+from incidents.models.incidents import NO_LEAK
 from nerima_core.common.municipality import localize
 
 PARTS = (
@@ -87,7 +88,9 @@ class Account:
 
     @property
     def damage_words(self) -> str:
-        return "\n".join(filter(None, [DAMAGE_SENTENCES.get(self.damage), self.damage_note]))
+        is_ruled_out = self.is_harmless and self.damage == SecondaryDamage.NONE
+        sentence = "漏えいはなく、二次被害もありません。" if is_ruled_out else DAMAGE_SENTENCES.get(self.damage)
+        return "\n".join(filter(None, [sentence, self.damage_note]))
 
     @property
     def content(self) -> str:
@@ -97,7 +100,7 @@ class Account:
     @property
     def page_figures(self) -> str:
         """The page heads them 影響範囲, which would be untrue where nothing came of the incident."""
-        return ("対象となった" if self.is_harmless and self.figures else "") + "、".join(self.figures)
+        return "、".join(self.figures) + (NO_LEAK if self.is_harmless and self.figures else "")
 
     def empty_parts(self, *kinds: str) -> list[str]:
         """Return the names of the parts that papers of these kinds need and that are empty."""

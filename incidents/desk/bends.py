@@ -14,7 +14,8 @@ def _may_report(page: Mapping[str, Any]) -> bool:
 
 
 BENDS = (
-    Bend("send_new_facts", "人数、項目、原因など、新しい事実が分かった", "新しい事実を報告"),
+    Bend("send_new_facts", "見つかった、人数や原因が分かったなど、新しい事実がある", "新しい事実を報告"),
+    Bend("edit_incident", "見つかった、漏えいしていないと分かった", "漏えいの有無の編集", query="#id_leakage"),
     Bend("edit_incident", "回収できた、削除を確認した、二次被害があった", "回収と二次被害の編集", query="#id_recovery"),
     Bend("edit_incident", "人数、項目または原因が変わった", "事故の編集"),
     Bend("report_related_incident", "他の実施機関（教育委員会など）の情報も含まれていた", "他の実施機関の事故の登録"),

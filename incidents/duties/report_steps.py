@@ -9,6 +9,7 @@ from incidents.duties.steps import wait_for_facts
 from incidents.models import LEAK_REPORTS, StatementKind
 from nerima_core.common.leaks import Law
 from nerima_core.common.wareki import month_day
+from nerima_core.dispatches.forms import ISSUING, LEFT
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.web.steps import Link, Step
 
@@ -25,6 +26,10 @@ class ReportSteps(StepParts):
             running = [other.kind for other in self.duties.running if other.law == deadline.law]
             if kind == StatementKind.FINAL and running == [kind]:
                 yield from self._with_interim_report(step, deadline.law, law)
+            elif kind == StatementKind.FINAL and StatementKind.PROMPT in running and step.button and not step.paper:
+                query = f"?{ISSUING}={LEFT}&kind={kind}&law={deadline.law}"
+                links = self._links("既に提出した", "draft_statement", query)
+                yield replace(step, note=f"{step.note}速報の後に作成します。", button=None, links=links)
             else:
                 yield step
         due = next((deadline.last for deadline in self.duties.awaited if deadline.kind == kind), None)

@@ -41,6 +41,7 @@ from registry.records.models.proposals import ShownState
 
 MY_NUMBER_OR_SERIOUS = Q(has_my_number=True) | Q(is_serious=True)
 HARMS = {"leakage": "漏えい", "loss": "滅失", "damage": "毀損"}
+NO_LEAK = "（漏えいなし）"  # behind a count or a heading that would read as that of a leak
 # The facts that the office may mark as 調査中, by the key of the section that prints them.
 INVESTIGABLE = {
     "persons": "件数・人数",
@@ -345,6 +346,15 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, FormerWording, HasP
     def is_harmless(self) -> bool:
         """It is known that nothing leaked, was lost or was damaged."""
         return all(getattr(self, name) == Harm.NO for name in HARMS)
+
+    @property
+    def is_all_clear(self) -> bool:
+        """Nothing leaked, and no loss or damage is known or feared."""
+        return self.leakage == Harm.NO and {self.loss, self.damage} <= {"", Harm.NO}
+
+    @property
+    def leak_mark(self) -> str:
+        return NO_LEAK if self.leakage == Harm.NO else ""
 
     @property
     def harm_words(self) -> str:

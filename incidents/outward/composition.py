@@ -7,6 +7,7 @@ from typing import Any
 
 from incidents.account.versions import Account, public_actor
 from incidents.models import StatementKind, Style
+from incidents.models.incidents import NO_LEAK
 from incidents.models.statements import OWN_WORDS, SEQUEL_MARK
 from incidents.statements.joint_sections import CASE, Drafted, layout_key, one_after_another
 from nerima_core.common.municipality import localize
@@ -40,6 +41,7 @@ _LETTER_SEQUEL = (
     "ご心配とご迷惑をおかけしましたことを、深くお詫び申し上げます。"
 )
 _LABELS = {"persons": "件数・人数", "data_items": "個人情報の項目", "cause": "原因"}
+_ALL_CLEAR_HEADINGS = {"data_items": f"関係する個人情報{NO_LEAK}", "persons": "関係する件数・人数"}
 _LONGEST_TITLE = 196  # so that 「（続報）」 or 「（訂正）」 fits behind it
 
 Wording = Mapping[str, Any]
@@ -138,7 +140,8 @@ def _sections(account: Account, occasion: Occasion, wording: Wording) -> Iterato
         text = _joined(texts.get(spec["key"], ""), _standard_text(spec.get("text", ""), occasion))
         if spec["key"] == "apology" and account.is_one_person:
             text = text.replace("対象となった皆様", "対象となった方")
-        yield Drafted(spec["key"], spec["heading"], spec["style"], text)
+        heading = _ALL_CLEAR_HEADINGS.get(spec["key"], "") if account.is_harmless else ""
+        yield Drafted(spec["key"], heading or spec["heading"], spec["style"], text)
 
 
 def _standard_text(text: str, occasion: Occasion) -> str:

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 
 from incidents.audiences.sequels import last_paper
 from incidents.models import Channel, Statement, StatementKind, StatementSection
-from incidents.models.choices import RECOVERED, Harm
+from incidents.models.choices import RECOVERED
 from incidents.models.quantities import total_persons
 from incidents.models.statements import OWN_WORDS
 from incidents.publication import postings
@@ -15,7 +15,6 @@ from incidents.statements.completeness import states_a_fact
 from incidents.statements.contacts import leavers_in
 from incidents.statements.facts import facts_of
 from incidents.statements.form_items import likely_names
-from incidents.statements.harm import has_harm
 from nerima_core.dispatches.papers import PaperStatus
 
 _CIRCUMSTANCES = re.compile("滞納|差押|生活保護|虐待")
@@ -69,8 +68,7 @@ def _about_other_numbers(statement: Statement) -> Iterator[str]:
 def _about_harmless_report(report: Statement, sections: Sequence[StatementSection]) -> Iterator[str]:
     """A head and the sentence that nothing leaked contradict each other, unless the office explains them."""
     incident = report.incident
-    is_harmless = incident.leakage == Harm.NO and not has_harm(incident)
-    if not is_harmless or not facts_of(incident, day_at_issue(report.paper_day)).heads:
+    if not incident.is_all_clear or not facts_of(incident, day_at_issue(report.paper_day)).heads:
         return
     explanations = [section.text for section in sections if section.key in (OWN_WORDS, "other")]
     if not any(map(states_a_fact, explanations)):

@@ -26,6 +26,7 @@ from incidents.statements import completeness, composition, form_items, joint_re
 from incidents.statements.contacts import without_leavers
 from incidents.statements.facts import Facts, facts_of, quantities_of
 from incidents.statements.measure_notes import says_the_same
+from incidents.statements.merging import as_last_reworded
 from incidents.statements.particulars import without_receivers
 from incidents.statements.sheets import code_of, values
 from nerima_core.common.repeated_reads import read_once, reading_once
@@ -142,7 +143,7 @@ def has_letterhead(statement: Statement) -> bool:
 def sections_to_edit(statement: Statement) -> list[StatementSection]:
     """The sections of a draft and, unsaved and each after its predecessor, those that a report's layout has gained."""
     if statement.pk is None:
-        return [section_of(statement, one) for one in drafted_now(statement)]
+        return as_last_reworded(statement, [section_of(statement, one) for one in drafted_now(statement)])
     stored = list(statement.sections.all())
     rows = [row for row in stored if not row.is_removed]
     if not statement.law or {spec["key"] for spec in wording_of(statement)["sections"]} <= {row.key for row in stored}:

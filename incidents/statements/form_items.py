@@ -23,12 +23,10 @@ from incidents.models import (
     StatementKind,
     StatementSection,
 )
-from incidents.models.choices import Harm
 from incidents.models.statements import NOT_STATED, UNKNOWN_YET
 from incidents.publication.publishing import names_in
 from incidents.statements import citing
 from incidents.statements.facts import Facts
-from incidents.statements.harm import has_harm
 from incidents.statements.particulars import known_days, occurred_words
 from incidents.statements.remarks import remarks_in
 from nerima_core.common import municipality
@@ -118,7 +116,7 @@ def details_of(statement: Statement, facts: Facts) -> dict[str, str]:
         found["report_type"] += f"\nこれまでの報告を取り下げます。理由：{incident.cancel_reason}"
         found["heads"] = WITHDRAWN
         found |= _withdrawn_items(facts)
-    for section in (section for section in _last_reported(statement) if section.key in _CARRIED):
+    for section in (section for section in last_reported(statement) if section.key in _CARRIED):
         is_stated = section.text not in ("", UNKNOWN_YET) and NOT_STATED not in section.text
         if is_stated and (not found[section.key] or TO_FILL in found[section.key]):
             found[section.key] = section.text
@@ -155,7 +153,7 @@ def _left_by(incident: Incident, day: date) -> list[Statement]:
     return list(incident.statements.as_of(day, with_cancelled=True))
 
 
-def _last_reported(report: Statement) -> list[StatementSection]:
+def last_reported(report: Statement) -> list[StatementSection]:
     """Return the sections of the last report that was sent before it, under its own law if there is one."""
     before = _issued_before(report)
     earlier = [row for row in before if row.law == report.law]
@@ -170,7 +168,7 @@ def _sections_of(report: Statement) -> list[StatementSection]:
 
 def unreported(report: Statement, text: str) -> str:
     """Return the lines of a text that the last report did not print. Nobody in the office may have read them yet."""
-    sent = "\n".join(section.text for section in _last_reported(report))
+    sent = "\n".join(section.text for section in last_reported(report))
     return "\n".join(line for line in text.splitlines() if line.strip() not in sent)
 
 
@@ -193,7 +191,7 @@ def _no_head(incident: Incident, law: str, *, is_open: bool) -> str:
     rule = citing.in_full(next(head.article for head in HEADS if head.law == law)).rpartition("第")[0]
     if is_open:
         return f"報告対象事態（{rule}各号）への該当：未判定"
-    if incident.leakage == Harm.NO and not has_harm(incident):
+    if incident.is_all_clear:
         return f"報告対象事態（{rule}各号）への該当：なし"
     return f"報告対象事態（{rule}各号）に該当しない漏えい等事案"
 

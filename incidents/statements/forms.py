@@ -287,7 +287,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
             is_of_rows = section.key in ("events", "measures", "person_response") and section.key not in self.unknown
             if is_of_rows and name not in self.fields and unreported(self.statement, section.text):
                 self._ask(section, is_fact=False)
-                self.fields[name].help_text = f"{_GOES_OUT}ここで改めた文は、この報告だけに記載します。"
+                self.fields[name].help_text = f"{_GOES_OUT}ここで改めた文は、後の報告にも記載します。"
                 self.fields[name].show_hidden_initial = True
                 names.append(name)
         return names

@@ -15,7 +15,7 @@ def has_harm(incident: Incident) -> bool:
 
 def harm_line(incident: Incident) -> str:
     if has_harm(incident):
-        return f"事故の態様：個人情報の{incident.harm_words}{'（漏えいなし）' if incident.leakage == Harm.NO else ''}"
+        return f"事故の態様：個人情報の{incident.harm_words}{incident.leak_mark}"
     return f"事故の態様：{incident.harm_words}" if incident.harm_words else ""
 
 

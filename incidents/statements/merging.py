@@ -2,12 +2,26 @@
 
 from difflib import SequenceMatcher
 
-from incidents.models import StatementSection
+from incidents.models import Statement, StatementSection
 from incidents.statements.completeness import states_a_fact
-from incidents.statements.form_items import PUBLICATIONS, REPORT_TYPES
+from incidents.statements.form_items import PUBLICATIONS, REPORT_TYPES, WITHDRAWN, last_reported
 from nerima_core.printing.prose.filling import TO_FILL, has_blank
 
 CONFLICT = f"{TO_FILL}つぎの変更を本文に反映して、この行を削除してください："
+_DEPARTMENTS_WORDS = (
+    "overview", "data_items", "cause", "secondary_damage", "person_response", "measures", "other", "finder", "media",
+    "contractor", "events",
+)  # fmt: skip
+
+
+def as_last_reworded(report: Statement, sections: list[StatementSection]) -> list[StatementSection]:
+    """Give a new report the office's edits of the last one, so that a name that was taken out stays out."""
+    earlier = {row.key: row for row in last_reported(report) if row.key in _DEPARTMENTS_WORDS}
+    for section in sections:
+        last = earlier.get(section.key)
+        if last and last.text != last.drafted and states_a_fact(last.drafted) and section.text != WITHDRAWN:
+            section.text = refreshed(last, section.text)
+    return sections
 
 
 def refreshed(section: StatementSection, now: str) -> str:

@@ -10,6 +10,7 @@ from incidents.publication.postings import posted_releases
 from incidents.publication.publishing import UPDATED
 
 _CORRECTION = "訂正"
+_UPDATE = "更新"
 
 
 def of(incidents: QuerySet[Incident]) -> list[tuple[date, int, str]]:
@@ -19,21 +20,25 @@ def of(incidents: QuerySet[Incident]) -> list[tuple[date, int, str]]:
     written = set(versions.exclude(corrected_on=None).order_by().values_list("corrected_on", "id", "action").distinct())
     updated = {(day, key) for day, key, action in written if action == UPDATED}
     updated -= {(day, key) for day, key, action in written if action == "decide_publication"}
-    days = {(day, key, "更新" if (day, key) in updated else _CORRECTION) for day, key, _action in written}
-    days.update(_of_releases(incidents))
+    days = {(day, key, _UPDATE if (day, key) in updated else _CORRECTION) for day, key, _action in written}
+    for day, key, what, version in _of_releases(incidents):
+        if version:  # a release and the change of the page that goes with it are one piece of news
+            days.discard((day, key, _UPDATE))
+        if not (version and (day, key, _CORRECTION) in days):
+            days.add((day, key, what))
     return sorted((row for row in days if row[0]), reverse=True)
 
 
-def _of_releases(incidents: QuerySet[Incident]) -> Iterator[tuple[date, int, str]]:
+def _of_releases(incidents: QuerySet[Incident]) -> Iterator[tuple[date, int, str, int | None]]:
     """A correction counts also after it was taken down. A first release of the day of publication is part of that."""
     rows = _postings(incidents, "incident").union(_postings(incidents, "joint__incident"))
-    for key, published_on, sent_on, posted_on, is_correction, is_sequel, is_posted in rows:
+    for key, published_on, sent_on, posted_on, version, is_correction, is_sequel, is_posted in rows:
         if is_correction:
-            yield sent_on, key, _CORRECTION
+            yield sent_on, key, _CORRECTION, version
         elif is_posted and is_sequel:
-            yield posted_on, key, "続報"
+            yield posted_on, key, "続報", version
         elif is_posted and published_on.end and published_on.end < posted_on:
-            yield posted_on, key, "プレスリリースの掲載"
+            yield posted_on, key, "プレスリリースの掲載", version
 
 
 def _postings(incidents: QuerySet[Incident], path: str) -> QuerySet:
@@ -48,4 +53,5 @@ def _postings(incidents: QuerySet[Incident], path: str) -> QuerySet:
         "is_posted": Exists(posted_releases().filter(pk=OuterRef("pk"))),
     }
     papers = papers.annotate(about=F(path)).annotate(**marks).order_by()
-    return papers.values_list("about", f"{path}__published_on", "sending_day", "posting__posted_on", *marks)
+    days = (f"{path}__published_on", "sending_day", "posting__posted_on")
+    return papers.values_list("about", *days, "account_version", *marks)

@@ -21,6 +21,7 @@ class Section:
     heading: str
     text: str
     style: str
+    opens_text: bool  # whether the page heads it 本文, where it has no heading
 
     @property
     def rows(self) -> Sequence[printed_rows.Row]:
@@ -54,5 +55,7 @@ def incident_keys(postings: Sequence[ReleasePosting]) -> list[int]:
 
 def _release(paper: Statement) -> Release:
     printed = [section for section in sheets.values(paper)["sections"] if section["text"].strip()]
-    sections = [Section(section["heading"], section["text"], section["style"]) for section in printed]
+    first = next((section for section in printed if not section["heading"]), None)
+    is_earlier = paper.account_version_id is None  # it stays as an earlier release has shown it
+    sections = [Section(row["heading"], row["text"], row["style"], is_earlier or row is first) for row in printed]
     return Release(paper.title, paper.sent_on, sections)

@@ -318,9 +318,11 @@ def test_the_offered_lines_of_one_day_stand_as_they_were_entered():
 def test_good_news_is_an_update_of_the_page_and_a_changed_figure_a_correction(office, client):
     incident = accepted(leakage="feared")
     confirmed(incident, **WORDS)
-    confirmed(edited(published(incident), "2名分", leakage="no"), **WORDS)
+    confirmed(
+        edited(published(incident), "2名分", leakage="no"), **WORDS | {"summary": "紛失しましたが、発見しました。"}
+    )
     url = reverse("public_entry", args=["incidents", incident.token])
-    assert "対象となった2名分" in public_page(corrected(incident))
+    assert "2名分（漏えいなし）" in public_page(corrected(incident))
     assert client.get(url).context["page"].events[0].what == "更新"
     incident.refresh_from_db()
     confirmed(edited(incident, "3名分"), **WORDS)

@@ -10,7 +10,7 @@ from incidents.duties.standing import duties_of
 from incidents.models import Incident, Measure, Statement, StatementKind
 from incidents.publication.services.publishing import decide_publication
 from incidents.statements.cautions import cautions_of
-from incidents.statements.checks import PartsMissing
+from incidents.statements.checks import PartsMissing, finished_page
 from nerima_core.common.wareki import format_date
 from nerima_core.common.working_days import rolled
 from nerima_core.history.writing import SYSTEM
@@ -220,3 +220,40 @@ def test_a_final_report_that_no_head_asks_for_says_why_it_is_owed_and_is_not_due
     assert row.startswith("速やかに")
     for text in (row, desk.text):
         assert all(words in text for words in ("該当しなくなった号（規則第43条第4号）", "速報の結果を確報で伝えます"))
+
+
+def test_an_all_clear_letter_and_release_do_not_read_as_those_of_a_leak(officer):
+    incident = leak(leakage="feared", loss="yes")
+    confirmed(incident)
+    incident = edited(incident, "150名分", leakage="no", loss="no")
+    desk = DeskUser(officer)
+    desk.page = desk.open(reverse("confirm_account", args=[incident.pk], query={"for": "incident-notice"}))
+    desk.click("この内容で確定", status=422, state="端末が見つかりました。")  # 調査中 does not stay unasked
+    desk.click("この内容で確定", damage="none")
+    for kind in (StatementKind.NOTICE, RELEASE):
+        text = finished_page(drafted(Incident.objects.get(), kind, day=TODAY))
+        assert [words in text for words in ("対象となった個人情報", "確認されていません", "有無は、調査中")] == [
+            0,
+            0,
+            0,
+        ]
+        assert ("関係する個人情報（漏えいなし）" in text, "二次被害もありません" in text) == (True, True)
+
+
+def test_the_desk_leads_to_the_good_news_and_then_shows_it_beside_the_count(officer):
+    incident = leak(leakage="feared")
+    desk = DeskUser(officer).visit(incident)
+    (url,) = desk.page.root.xpath("//a[contains(., '漏えいしていないと分かった')]/@href")
+    desk.page = desk.open(url.partition("#")[0])
+    assert "150名分（漏えいなし）" in desk.click("保存", leakage="no").text
+    assert "150名分（漏えいなし）" in desk.client.get(reverse("incident_list")).text
+    exported = desk.client.get(reverse("incident_list"), {"export": "csv-utf8"}).getvalue().decode()
+    assert ("150名分" in exported, "（漏えいなし）" in exported) == (True, False)
+
+
+def test_the_final_report_is_offered_once_the_prompt_one_has_left(officer):
+    incident = leak()
+    text = DeskUser(officer).visit(incident).text
+    assert ("確報を作成" in text, "速報の後に作成します" in text, "既に提出した" in text) == (False, True, True)
+    sent(incident, PROMPT, TODAY, "act")
+    assert "確報を作成" in DeskUser(officer).visit(incident).text

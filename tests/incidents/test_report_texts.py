@@ -64,3 +64,16 @@ def test_a_past_date_that_the_issue_would_replace_is_refused(officer, kind, law)
     user.page = user.open(page("edit_statement", drafted(leak(), kind, law, TODAY)))
     user.click("保存", status=422, paper_day=str(TODAY - timedelta(days=1)))
     assert "過去の日付にはできません" in user.text
+
+
+def test_a_name_that_the_office_took_out_stays_out_of_each_later_report(officer):
+    incident = leak()
+    event(incident, str(TODAY), "山田さんが送信した")
+    user = DeskUser(officer).visit(incident)
+    line = user.page.root.get_element_by_id("id_text_events").value.strip()
+    user.click("保存して確認", number="第1号", text_events=line.replace("山田さん", "職員"))
+    issued(complete(Statement.objects.get()), TODAY)
+    for kind, news in ((PROMPT, "削除を依頼した"), (StatementKind.FINAL, "削除を確認した")):
+        event(incident, str(TODAY), news)
+        report = issued(complete(drafted(Incident.objects.get(), kind, "act", TODAY)), TODAY)
+        assert [words in texts(report)["events"] for words in ("山田", "職員が送信した", news)] == [False, True, True]

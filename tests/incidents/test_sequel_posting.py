@@ -76,7 +76,8 @@ def test_only_the_public_page_is_owed_the_recovery_and_the_sequel_goes_on_it(off
     assert public_page().rindex(RECOVERED) < public_page().index("一部を回収")
     assert owed() == []
     assert texts(first) == printed
-    assert public_page().rpartition("変更履歴")[2].count("<strong>続報</strong>") == 1
+    assert [public_page().count(f"{word}</") for word in ("続報", "更新", "訂正", " 変更")] == [2, 0, 0, 0]
+    assert [release.count("<h3>本文</h3>") for release in public_page().split("プレスリリース：")[1:]] == [1, 1]
     assert "<strong>続報</strong>" in Client().get(reverse("public_front")).text
     assert "<title>続報：" in Client().get(reverse("public_feed")).text
 

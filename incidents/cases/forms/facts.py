@@ -138,7 +138,7 @@ class IncidentForm(CountForm):
         Harm,
         help_text="外部に流出した、または閲覧された。特定個人情報の違法な利用・提供は、「なし」でも報告します。",
     )
-    loss = choice("滅失", Harm, help_text="誤廃棄、紛失などで、内容が失われた")
+    loss = choice("滅失", Harm, help_text="誤廃棄、紛失などで、内容が失われた。見つかった場合は「なし」")
     damage = choice("毀損", Harm, help_text="改ざん、暗号化などで、利用できなくなった")
     recipient = choice("漏えい先", Recipient)
     recovery = choice("回収の状況", Recovery)

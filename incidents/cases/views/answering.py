@@ -27,7 +27,12 @@ TITLE_COLUMN = Column("件名", "title", link=link_to("view_incident"))
 KIND_COLUMN = Column("種別", "kind.name")
 OCCURRED_COLUMN = Column("発生", "occurred_words", expression=OCCURRED)
 SHARES_COLUMN = Column("所管", lambda row: "、".join(share.name for share in row.shares), kind=Kind.TEXT)
-COUNTS_COLUMN = Column("件数・人数", lambda row: FigureText(_counts_in_words(row.counts)), kind=Kind.TEXT)
+COUNTS_COLUMN = Column(
+    "件数・人数",
+    lambda row: _counts_in_words(row.counts) + row.leak_mark,
+    export_value=lambda row: FigureText(_counts_in_words(row.counts)),
+    kind=Kind.TEXT,
+)
 
 # By the rows of a case, the page on which they are listed and added.
 _EDITORS = {"events": "edit_timeline", "tellings": "edit_tellings", "measures": "edit_measures"}

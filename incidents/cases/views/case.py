@@ -98,7 +98,7 @@ def case_context(request: HttpRequest, incident: Incident) -> dict[str, Any]:
     occurred = incident.occurred_on
     context: dict[str, Any] = {
         "incident": incident,
-        "size": _size(incident),
+        "size": _size(incident) + incident.leak_mark,
         "may": may,
         "tab": tab,
         "tabs": [(label, tab_url(incident, key), key == tab) for key, label in tabs.items()],

@@ -41,7 +41,8 @@ class IncidentListView(ListView):
     title = "事故"
     caption = "事故の一覧。発生日の新しい順。"
     queryset = Incident.objects.order_by("-occurred_on__start", "-pk")
-    shown = queryset.only("title", "occurred_on", "actor", "actor_note", "status").annotate(kind_name=F("kind__name"))
+    shown = queryset.only("title", "occurred_on", "actor", "actor_note", "status", "leakage")
+    shown = shown.annotate(kind_name=F("kind__name"))
     columns = [
         TITLE_COLUMN,
         Column("種別", "kind_name", "nowrap", expression="kind__name", kind=Kind.CHOICE),

@@ -45,7 +45,7 @@ class SimilarIncidentListView(ListView):
     template_name = "incidents/similar_incident_list.html"
     title = "類似の事故"
     caption = "類似の事故の一覧。共通点の多い順、発生日の新しい順。"
-    only = ["title", "occurred_on", "kind__name", "cause_code", "partner"]
+    only = ["title", "occurred_on", "kind__name", "cause_code", "partner", "leakage"]
 
     @cached_property
     def likeness(self) -> Likeness:

@@ -16,6 +16,8 @@ from incidents.account.versions import Account
 from incidents.audiences.messages import logs_of
 from incidents.audiences.updates import is_still_true
 from incidents.models import AccountVersion, Audience, Incident, Publication, Statement, StatementKind
+from incidents.models.choices import Harm
+from incidents.models.incidents import HARMS
 from incidents.publication.postings import PAGE_CORRECTED
 from incidents.publication.publishing import (
     UPDATED,
@@ -164,11 +166,14 @@ def _correct(incident: Incident, published_on: date | None, on: date, actor: Act
 
 
 def _is_update(page: AccountVersion, version: AccountVersion) -> bool:
-    """Only 現在の状況 has moved on, or a cause that was being investigated is known."""
+    """Only 現在の状況 has moved on, a cause that was being investigated is known, or a feared leak has proved none."""
     then = Account.of(page)
-    cause = then.cause if "調査中" in then.cause else version.cause
-    now = replace(Account.of(version), state=then.state, cause=cause, is_harmless=then.is_harmless)
-    return not differences(then, now, PUBLIC)
+    now = Account.of(version)
+    if "調査中" in then.cause:
+        now = replace(now, cause=then.cause)
+    if now.is_harmless and not then.is_harmless and page.facts.get(HARMS["leakage"]) != Harm.YES.label:
+        now = replace(now, summary=then.summary, cause=then.cause)
+    return not differences(then, replace(now, state=then.state, is_harmless=then.is_harmless), PUBLIC)
 
 
 def page_changes(incident: Incident) -> list[ChangedFact]:

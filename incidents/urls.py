@@ -68,7 +68,6 @@ urlpatterns = [
         path("<int:pk>/statements/<int:number>/print/", statements.print_statement, name="print_statement"),
         path("<int:pk>/statements/<int:number>.docx", statements.export_statement, name="export_statement"),
         path("<int:pk>/statements/<int:number>/copy/", statements.copy_statement, name="copy_statement"),
-        path("<int:pk>/statements/<int:number>/edit/", statements.EditStatementView.as_view(), name="edit_statement"),
         path(
             "<int:pk>/statements/<int:number>/redraft/", statements.RedraftSectionView.as_view(), name="redraft_section"
         ),

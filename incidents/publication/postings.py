@@ -5,16 +5,11 @@ from datetime import date
 from django.db.models import Q
 
 from incidents.account.standing import unready
-from incidents.models import Incident, ReleasePosting, Statement, StatementKind
+from incidents.models import Incident, Statement, StatementKind
 from incidents.models.statements import StatementQuerySet
 from incidents.publication.publishing import names_in, policy_on, published
 from incidents.statements.joint_releases import incidents_of, statements_about
 from nerima_core.dispatches.models import Dispatch, Status
-
-# The trail's reasons for taking a release down, after which its correction is posted in its place.
-# `replaces_posted` reads these reasons back from the trail, so they cannot be reworded.
-PAPER_CORRECTED = "書類の訂正"
-PAGE_CORRECTED = "事故の公表内容の訂正"
 
 
 def posted_releases() -> StatementQuerySet:
@@ -43,7 +38,7 @@ def obstacle(release: Statement, day: date) -> str:
 
 def is_postable_sequel(release: Statement, day: date) -> bool:
     """Return whether a draft follows an announced release and could stand on the public page beside or after it."""
-    if release.kind != StatementKind.PRESS_RELEASE or policy_on(day) is None or replaces_posted(release):
+    if release.kind != StatementKind.PRESS_RELEASE or policy_on(day) is None:
         return False
     incidents = incidents_of(release)
     if published(Incident.objects.filter(pk__in=[incident.pk for incident in incidents]), day).count() < len(incidents):
@@ -55,28 +50,3 @@ def is_postable_sequel(release: Statement, day: date) -> bool:
 def possible_names(release: Statement) -> list[str]:
     texts = [f"{section.heading} {section.text}" for section in release.sections.all() if not section.is_removed]
     return names_in("\n".join([release.title, *texts]))
-
-
-def replaces_posted(paper: Statement) -> bool:
-    """Return whether it corrects a release that is posted, or that only a correction has taken down."""
-    if paper.kind != StatementKind.PRESS_RELEASE:
-        return False
-    dispatch = Dispatch.objects.of(Statement.PAPER_KIND, paper.pk).select_related("replaces").first()
-    while dispatch is not None:
-        last = ReleasePosting.history.filter(statement_id=dispatch.row).order_by("history_id").last()
-        if last is not None:
-            is_wanted = not last.is_removed or last.history_change_reason in (PAPER_CORRECTED, PAGE_CORRECTED)
-            return is_wanted and dispatch.row != paper.pk
-        dispatch = dispatch.replaces
-    return False
-
-
-def replacement_note(paper: Statement) -> str:
-    if not replaces_posted(paper):
-        return ""
-    if possible_names(paper):
-        return (
-            "学校名・個人名と思われる語があるため、公表ページのプレスリリースは差し替えずに削除します。"
-            "発表した後に、書類のページの「公表ページに掲載」で掲載してください。"
-        )
-    return "発表すると、訂正前のプレスリリースに代えて、全文を公表ページに掲載します。"

@@ -8,7 +8,6 @@ from incidents.models import Channel, Statement, StatementKind, StatementSection
 from incidents.models.choices import RECOVERED
 from incidents.models.quantities import total_persons
 from incidents.models.statements import OWN_WORDS
-from incidents.publication import postings
 from incidents.statements.changes import day_at_issue
 from incidents.statements.checks import sections_to_edit
 from incidents.statements.completeness import states_a_fact
@@ -41,8 +40,6 @@ def _about_release(release: Statement, sections: Sequence[StatementSection]) -> 
     told = "\n".join(section.text for section in sections if section.key != "contact" and not section.is_removed)
     if words := "、".join(dict.fromkeys(_CIRCUMSTANCES.findall(told))):
         yield f"本人の事情が分かる語（{words}）があります。公表してよいか、確認してください。"
-    if any(section.key == "replaces" for section in sections) and (note := postings.replacement_note(release)):
-        yield note
 
 
 def _about_other_numbers(statement: Statement) -> Iterator[str]:

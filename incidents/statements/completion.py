@@ -116,6 +116,7 @@ def complete_statement(
     lock: int,
     on: date,
     actor: Actor,
+    title: str = "",
     number: str | None = None,
     seal: str | None = None,
     secondary_damage: str = "",
@@ -138,7 +139,7 @@ def complete_statement(
     words = {key: Words(headings[key], text) for key, text in texts.items() if key in headings}
     row = edit_statement(
         statement,
-        title=statement.title,
+        title=title or statement.title,
         issuer=issuer,
         paper_day=paper_day,
         words=words,
@@ -175,42 +176,18 @@ def write_statement(unsaved: Statement, *, on: date, actor: Actor, **typed: obje
     return complete_statement(row, on=on, actor=actor, **typed | {"lock": row.lock})  # type: ignore[arg-type]
 
 
-@transaction.atomic
-def rewrite_statement(
-    statement: Statement, *, words: Mapping[str, Words], on: date, actor: Actor, **head: object
-) -> Statement:
-    """`edit_statement`; the case takes the changed texts that tell what it lacks. Other wording stays the paper's."""
-    before = {section.key: section for section in sections_to_edit(statement)}
-    row = edit_statement(statement, words=words, actor=actor, **head)  # type: ignore[arg-type]
-    # A date or a count is asked where it can be checked.
-    typed = {key: one.text for key, one in words.items() if key in before and one.text != before[key].text}
-    row = store_facts(row, {key: typed[key] for key in typed.keys() - {"discovered", "persons"}}, on=on, actor=actor)
-    if "measures" in typed and row.incident.status == IncidentStatus.OPEN:
-        drafted = set(measure_lines(before["measures"].drafted))
-        lines = measure_lines(typed["measures"])
-        known = drafted | {one.text for one in row.incident.measures.in_use()}
-        added = [line for line in lines if line not in known and completeness.states_a_fact(line)]
-        # Beside a reworded line, a new measure cannot be told from an old one.
-        if drafted and added and set(lines) == {*drafted, *added}:
-            for line in added:
-                edit_measures(row.incident, values={"text": line}, on=on, actor=actor)
-            row = redraft_section(row, key="measures", actor=actor)
-            side_effects.report(f"事故「{row.incident}」")
-    return row
-
-
 def store_facts(
     row: Statement,
     texts: Mapping[str, str],
     *,
     on: date,
     actor: Actor,
-    secondary_damage: str = "",
-    values: Mapping[str, object] | None = None,
-    due_on: date | None = None,
-    counts: Counts | None = None,
-    item_change: str = "",
-    done_on: date | None = None,
+    secondary_damage: str,
+    values: Mapping[str, object] | None,
+    due_on: date | None,
+    counts: Counts | None,
+    item_change: str,
+    done_on: date | None,
 ) -> Statement:
     """In the transaction that saved `texts` into the draft: the case takes what it lacks, and the draft its wording."""
     incident = row.incident = Incident.objects.select_for_update().get(pk=row.incident_id)

@@ -76,10 +76,9 @@ class DraftEditor(StatementView, ServiceFormView, Generic[Form]):
 
     def refuse_past_day(self, form: Form) -> None:
         """A past date would give way to the day of issue unnoticed."""
-        if form.is_valid():
-            day = form.cleaned_data["paper_day"]
-            if day < self.today and day != self.object.paper_day:
-                form.add_error("paper_day", _PAST_DAY)
+        day = form.is_valid() and form.cleaned_data.get("paper_day")
+        if day and day < self.today and day != self.object.paper_day:
+            form.add_error("paper_day", _PAST_DAY)
 
     @cached_property
     def standing(self) -> Standing | None:

@@ -25,11 +25,10 @@ from incidents.models import (
 )
 from incidents.models.choices import MEDIA
 from incidents.models.incidents import HARMS
-from incidents.models.statements import CHANGES, NOT_STATED, OWN_WORDS, UNKNOWN_YET
+from incidents.models.statements import NOT_STATED, OWN_WORDS, UNKNOWN_YET
 from incidents.statements.checks import has_letterhead, sections_to_edit
 from incidents.statements.choice_forms import ChoicesForm
 from incidents.statements.completeness import (
-    LEAK_ITEMS,
     is_item,
     is_named_gap,
     label_of,
@@ -48,7 +47,6 @@ from incidents.statements.contacts import last_mail_address
 from incidents.statements.form_items import DATED_AT_ISSUE, unreported
 from incidents.statements.joint_releases import candidates
 from incidents.statements.open_items import DAY, OpenItemsForm
-from incidents.statements.services import Words
 from incidents.timeline.chronicle_reading import Line
 from nerima_core.common.formfields import RowsChosenField, WholeDateField
 from nerima_core.common.leaks import Law
@@ -78,10 +76,8 @@ _HELP = {
 _EVENTS_HELP = "1行に「日付 時刻 内容」。例：12月3日 午前10時 受信者から連絡"
 _FACT_HELP = {"events": _EVENTS_HELP, "measures": "1行に1つ入力します。事故に登録し、後の報告にも記載します。"}
 _GOES_OUT = "このまま個人情報保護委員会に報告します。氏名や内部のメモがあれば、除いてください。"
-_SHORT = {"basis", "report_type", "reporter", "heads", "occurred", "discovered", "finder", "contractor", "media"}
 _MEASURE_DAYS = {"measures_due_on": "再発防止策の実施期限", "measures_done_on": "再発防止策の完了日"}
 _BLANK = re.compile(rf"(\S+)　{TO_FILL}")
-_ROWS = {Style.HEAD: 2, Style.LIST: 5, Style.PROSE: 6, Style.TIMELINE: 8}
 
 
 class DraftStatementForm(CaseForm):
@@ -129,64 +125,6 @@ class DraftStatementForm(CaseForm):
         return given
 
 
-class StatementForm(OpenItemsForm):
-    """書類の編集 of a report: the law's items in view, and the rest in folds."""
-
-    title = forms.CharField(label="件名", max_length=200)
-    issuer = forms.CharField(label="発出者", max_length=200, required=False, help_text="連名は「／」で区切ります。")
-    paper_day = day_box("書類の日付", help_text=DATED_AT_ISSUE)
-    number = forms.CharField(label="文書番号", max_length=40, required=False, help_text="発出するまでに入力します。")
-    seal = forms.ChoiceField(label="公印", choices=SEALS, required=False)
-    lock = forms.IntegerField(widget=forms.HiddenInput)
-
-    def __init__(self, *args: Any, sections: list[StatementSection], has_letterhead: bool, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        if not has_letterhead:
-            del self.fields["number"], self.fields["seal"]
-        self.keys = []
-        for section in sections:
-            self.keys.append(section.key)
-            name = label_of(section)
-            self.fields[f"heading_{section.key}"] = forms.CharField(
-                label=f"見出し（{name}）", max_length=120, required=False
-            )
-            self.fields[f"text_{section.key}"] = text_box(
-                name,
-                2 if section.key in _SHORT else _ROWS[Style(section.style)],
-                required=False,
-                validators=[long_text],
-                help_text=_HELP.get(section.key) or _HINTS.get(Style(section.style), ""),
-            )
-        self.ask_open_items(sections[0].statement.kind if sections else "", sections)
-        details = [key for key in self.keys if key not in (*LEAK_ITEMS, OWN_WORDS, CHANGES)]
-        self.SECTIONS = (
-            ("報告者、日付、経緯、問合せ先など", tuple(f"text_{key}" for key in details)),
-            ("未判明の項目", (*(f"open_{key}" for key in self.keys), DAY)),
-            ("件名、文書番号、発出者", ("title", "number", "paper_day", "issuer", "seal")),
-            ("見出し", tuple(f"heading_{key}" for key in self.keys)),
-        )
-
-    @classmethod
-    def of(cls, statement: Statement) -> dict[str, Any]:
-        """What the boxes show."""
-        shown = {name: getattr(statement, name) for name in ("title", "issuer", "number", "lock")}
-        shown["seal"] = statement.seal or NO_SEAL
-        shown["paper_day"] = format_date(statement.paper_day)
-        for section in sections_to_edit(statement):
-            shown[f"heading_{section.key}"] = section.heading
-            shown[f"text_{section.key}"] = section.text
-        return shown
-
-    def arguments(self) -> dict[str, Any]:
-        """The service's arguments. A section that the layout gained after the page was opened keeps its text."""
-        given = self.cleaned_data
-        keys = [key for key in self.keys if f"text_{key}" in self.data]
-        words = {key: Words(given[f"heading_{key}"], clean(given[f"text_{key}"])) for key in keys}
-        sent = [name for name in ("number", "seal") if name in given]
-        head = {name: given[name] for name in ("title", "issuer", "paper_day", "lock", *sent)}
-        return head | {"words": words, "follow_ups": self.follow_ups()}
-
-
 def _has_labelled_blanks(section: StatementSection) -> bool:
     """Whether it has blanks, and each is a line like 「電話　（記入してください）」."""
     blanks = [line for line in section.text.split("\n") if has_blank(line)]
@@ -201,9 +139,8 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
     issuer = forms.CharField(label="発出者", max_length=200, required=False)
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
-    of = StatementForm.of
-
-    def __init__(self, *args: Any, statement: Statement, actor: User, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, statement: Statement, actor: User, is_whole: bool = False, **kwargs: Any) -> None:
+        """The desk asks only for what is lacking. On its own page the form `is_whole`, with every other text."""
         super().__init__(*args, **kwargs)
         self.optional_notes = {"measures_due_on": "未実施の場合に入力", "measures_done_on": "実施済みの場合に入力"}
         self.templates: dict[str, list[str]] = {}  # by key, the lines of a section whose blanks are asked one by one
@@ -211,7 +148,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
         self.needed = frozenset(one.field for one in missing_parts(statement, sections, has_letterhead=is_headed))
         if not is_headed:
             del self.fields["number"], self.fields["seal"]
-        if "issuer" not in self.needed:
+        if "issuer" not in self.needed and not is_whole:
             del self.fields["issuer"]
         self.unknown = unknown_facts(statement)
         self.gaps: dict[str, str] = {}  # by key, what stands in a section whose field is left empty
@@ -237,7 +174,29 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
             ("未入力の項目（判明している場合に入力）", folded),
             ("入力済みの内容の変更、経緯の追加", known),
             ("入力済みの項目に、未判明の点がある場合", tuple(f"open_{key}" for key in answered)),
+            ("件名、日付、報告の文の変更", self._offer_texts(sections) if is_whole else ()),
         )
+
+    @staticmethod
+    def of(statement: Statement) -> dict[str, Any]:
+        shown = {name: getattr(statement, name) for name in ("title", "issuer", "number", "lock")}
+        shown |= {"seal": statement.seal or NO_SEAL, "paper_day": format_date(statement.paper_day)}
+        return shown | {f"text_{section.key}": section.text for section in sections_to_edit(statement)}
+
+    def _offer_texts(self, sections: list[StatementSection]) -> tuple[str, ...]:
+        """Add a field for each text that has none yet, and return the names of those to fold away."""
+        self.fields["title"] = forms.CharField(label="件名", max_length=200, required=False)
+        self.fields["paper_day"] = day_box("書類の日付", required=False, help_text=DATED_AT_ISSUE)
+        names = []
+        for section in sections:
+            name = f"text_{section.key}"
+            is_count = section.key == "persons" and section.key in self.unknown
+            if not (name in self.fields or section.key in self.templates or is_count):
+                self._ask(section, is_fact=False)
+                self.fields[name].show_hidden_initial = True
+                names.append(name)
+        self.reviewed += names
+        return ("title", "paper_day", *(() if "issuer" in self.needed else ("issuer",)), *names)
 
     def _propose_texts(self) -> dict[str, str]:
         """Fill in, by key of section, the likely answers to what must be answered. These fields are in view."""
@@ -444,7 +403,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
     def clean_text_discovered(self) -> str:
         """A whole date, or words that say that it is not known."""
         text: str = self.cleaned_data["text_discovered"]
-        if text in ("", UNKNOWN_YET) or is_named_gap(text):
+        if "discovered" not in self.unknown or text in ("", UNKNOWN_YET) or is_named_gap(text):
             return text
         return format_date(WholeDateField(side=Side.PAST).clean(text))
 
@@ -479,5 +438,6 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
         given = {name: one for name, one in given.items() if name != DAY and not name.startswith("open_")}
         given["follow_ups"] = self.follow_ups()
         given["choices"] = self.chosen()
-        head = {"issuer": self.statement.issuer, "paper_day": self.statement.paper_day}
-        return {**head, **given, "texts": texts, "values": values, "events": events}
+        given["paper_day"] = given.get("paper_day") or self.statement.paper_day
+        given["title"] = given.get("title") or self.statement.title
+        return {"issuer": self.statement.issuer, **given, "texts": texts, "values": values, "events": events}

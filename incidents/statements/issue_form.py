@@ -10,17 +10,16 @@ from incidents.statements.paper_kind import RECIPIENTS
 from incidents.statements.paper_names import doubtful_words
 from incidents.statements.recipients import notice_recipients
 from nerima_core.dispatches.papers import PaperStatus
-from nerima_core.web.forms import CaseForm
+from nerima_core.web.forms import LockedForm
 
 
-class IssueForm(CaseForm):
+class IssueForm(LockedForm):
     """書類の発出."""
 
     allow_missing = forms.BooleanField(
         label="外字・未対応文字を〓で印刷する",
         required=False,
     )
-    lock = forms.IntegerField(widget=forms.HiddenInput)
 
     def __init__(self, *args: Any, statement: Statement, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -60,8 +59,3 @@ class IssueForm(CaseForm):
                 initial=number,
                 help_text="空欄は全員です。一部の本人に送る場合は、残りの通知が「対応の手順」に残ります。",
             )
-
-    @classmethod
-    def of(cls, statement: Statement) -> dict[str, Any]:
-        """What the boxes show when the page opens."""
-        return {"lock": statement.lock}

@@ -15,8 +15,7 @@ from incidents.models.tellings import WRITTEN_TO_BEFORE, Audience, Means, Reach,
 from incidents.outward import companions, drafts
 from incidents.outward import services as outward
 from incidents.outward.composition import ANNOUNCED, announced_on
-from incidents.publication.postings import replacement_note
-from incidents.publication.services.postings import post_announced, post_correction, take_down_outdated
+from incidents.publication.services.postings import post_announced, take_down_outdated
 from incidents.publication.services.publishing import is_published, publish_announced, published_with
 from incidents.statements import form_items, services, typed_texts
 from incidents.statements.cautions import cautions_of
@@ -155,8 +154,6 @@ class Statements(PaperKind):
             publish_announced(row, announced_on=dispatch.counts_from, on=on, actor=actor)
         if dispatch.options.get("posts") and dispatch.counts_from and before is None:
             post_announced(row, on=on, actor=actor)
-        if dispatch.replaces_id and dispatch.counts_from:
-            post_correction(row, on=on, actor=actor)
         if not dispatch.counts_from:
             take_down_outdated(
                 Statement.objects.filter(pk=row.pk), reason="書類の取消し、返戻または送付の取消し", actor=actor
@@ -164,11 +161,9 @@ class Statements(PaperKind):
 
     def sending_note(self, row: Statement, dispatch: Dispatch) -> str:
         if dispatch.options.get("posts"):
-            return "送付を登録すると、この続報の全文を公表ページに掲載します。"
+            return "送付を登録すると、全文を公表ページに掲載します。"
         if dispatch.options.get("publishes") and published_with(row):
             return "送付日を公表日として、対外説明の概要を公表ページにも掲載します。掲載は取り消せません。"
-        if dispatch.replaces_id:
-            return replacement_note(row)
         if row.kind in LEAK_REPORTS and not dispatch.sent_on:
             return "個人情報保護委員会への送信は、「報告フォームへ転記」から別途行ってください。"
         return ""

@@ -28,7 +28,7 @@ def completed(statement: Statement, typed: Mapping[str, Any]) -> tuple[Statement
     choices = typed.get("choices", Choices())
     told = {key: text for key, text in typed_facts(statement, texts, damage).items() if not days.get(key)}
     row = copy(statement)
-    for name in typed.keys() & {"number", "seal", "issuer"}:
+    for name in typed.keys() & {"number", "seal", "issuer", "title"}:
         setattr(row, name, typed[name])
     row.change_rows = choices.ticks_of(row)
     row.incident = copy(statement.incident)

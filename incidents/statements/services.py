@@ -17,7 +17,6 @@ from incidents.models import Incident, IncidentStatus, JointIncident, Statement,
 from incidents.models.statements import PROMPT_MARK, SEQUEL_MARK, WORDING_EDITION
 from incidents.outward import drafts
 from incidents.outward.composition import ANNOUNCED, announced_on, is_part
-from incidents.publication.postings import PAPER_CORRECTED
 from incidents.publication.services.postings import take_down_outdated
 from incidents.publication.services.publishing import require_not_held
 from incidents.statements import form_items
@@ -348,7 +347,7 @@ def issue_statement(
         row.store_as(actor, action="issue_statement")
         record_paper(row, actor=actor)
     if dispatch.replaces:
-        take_down_outdated(Statement.objects.filter(pk=dispatch.replaces.row), reason=PAPER_CORRECTED, actor=actor)
+        take_down_outdated(Statement.objects.filter(pk=dispatch.replaces.row), reason="書類の訂正", actor=actor)
     return row
 
 

@@ -1,6 +1,5 @@
 """事故の書類のページ: drafted, read, edited, issued, compared; and their panel on the page of the case."""
 
-from copy import copy
 from datetime import date
 from typing import Any
 
@@ -32,12 +31,11 @@ from incidents.statements.checks import (
     finished_page,
     has_letterhead,
     missing_parts,
-    sections_to_edit,
     undecided_heads,
 )
-from incidents.statements.completion import complete_statement, rewrite_statement, unlisted_measures, write_statement
+from incidents.statements.completion import complete_statement, unlisted_measures, write_statement
 from incidents.statements.editors import DraftEditor, StatementView, find_statement
-from incidents.statements.forms import CompleteStatementForm, DraftStatementForm, StatementForm
+from incidents.statements.forms import CompleteStatementForm, DraftStatementForm
 from incidents.statements.issue_form import IssueForm
 from incidents.statements.joint_releases import incidents_of
 from incidents.statements.left_report_form import LeftReportForm
@@ -232,57 +230,29 @@ def copy_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     return render(request, "incidents/copy_statement.html", context)
 
 
-class ReportEditor(DraftEditor):
-    """Edits a report. Its route opens an outward paper in `WritePaperView`."""
+@method_decorator(shares_reads, name="get")
+class CompleteStatementView(SubmitMixin, DraftEditor):
+    """Edits the draft of a report, or at the desk one that is not saved yet."""
+
+    paper_kind = Statement.PAPER_KIND
+    form_class = CompleteStatementForm
+    service = complete_statement
+    heading = "書類の編集"
+    submit_label = "保存して確認"
+    success_message = ""
+    template_name = "incidents/complete_statement.html"
 
     def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> Any:
         if Statement.objects.filter(pk=kwargs["number"], law="").exists():
             return WritePaperView.as_view()(request, *args, **kwargs)
         return super().dispatch(request, *args, **kwargs)
 
-
-class EditStatementView(ReportEditor):
-    form_class = StatementForm
-    heading = "書類の編集"
-    template_name = "incidents/draft_editor.html"
-
     def form_options(self) -> dict[str, Any]:
-        return {"sections": sections_to_edit(self.object), "has_letterhead": has_letterhead(self.object)}
-
-    def validate(self, form: Any) -> bool:
-        self.refuse_past_day(form)
-        return bool(form.is_valid())
-
-    def preview(self, form: Any) -> str:
-        typed = form.cleaned_data if form.is_bound else {}
-        row = copy(self.object)
-        sections = [copy(section) for section in sections_to_edit(self.object)]
-        for name in typed.keys() & {"title", "issuer", "number", "seal"}:
-            setattr(row, name, typed[name])
-        for section in sections:
-            section.heading = typed.get(f"heading_{section.key}", section.heading)
-            section.text = typed.get(f"text_{section.key}", section.text)
-        return finished_page(row, sections)
-
-    def perform(self, form: Any) -> Statement:
-        return rewrite_statement(self.object, on=self.today, actor=self.user, **form.arguments())
-
-
-@method_decorator(shares_reads, name="get")
-class CompleteStatementView(SubmitMixin, ReportEditor):
-    """For a draft, or at the desk for one that is not saved yet."""
-
-    paper_kind = Statement.PAPER_KIND
-    form_class = CompleteStatementForm
-    form_takes = {"statement": "object", "actor": "user"}
-    service = complete_statement
-    heading = "必要事項の入力"
-    submit_label = "保存して確認"
-    success_message = ""
-    template_name = "incidents/complete_statement.html"
+        return {"statement": self.object, "actor": self.user, "is_whole": not self.route}
 
     def validate(self, form: CompleteStatementForm) -> bool:
         """A paper that is submitted with gaps is refused whole, so that each is named beside its field."""
+        self.refuse_past_day(form)
         if form.is_valid() and SUBMIT in self.request.POST:
             row, sections = completed(self.object, form.arguments())
             row.pk = None  # as for a new paper, saving adds the sections that its layout has gained
@@ -403,7 +373,7 @@ class IssueStatementView(IssueMixin, StatementView, ServiceFormView):
         return context
 
     def _posting_question(self) -> forms.Field:
-        field = yes_or_no("公表ページへの掲載", yes="この続報の全文を掲載する", no="掲載しない")
+        field = yes_or_no("公表ページへの掲載", yes="全文を掲載する", no="掲載しない")
         field.help_text = "発表を登録したときに掲載します。"
         if names := "、".join(possible_names(self.object)):
             field.help_text += f"学校名・個人名と思われる語（{names}）があります。掲載してよいか、確認してください。"

@@ -275,9 +275,8 @@ def test_an_incidents_paper_shows_the_last_number_beside_its_empty_field(desk):
         SYSTEM, action="issue_letter", status="sent"
     )
     desk.prompt.store_as(SYSTEM, action="edit_statement", number="")
-    for route in ("edit_statement", "complete_statement"):
-        page = browser(desk.clerk).get(reverse(route, args=[desk.prompt.incident_id, desk.prompt.pk]))
-        assert "最後に使用した番号は、見本第6号" in page.text
+    page = browser(desk.clerk).get(reverse("complete_statement", args=[desk.prompt.incident_id, desk.prompt.pk]))
+    assert "最後に使用した番号は、見本第6号" in page.text
     notice = complete(drafted(desk.prompt.incident, StatementKind.NOTICE, day=TODAY))
     submitted(notice.store_as(SYSTEM, action="edit_statement", number="見本第7号"), desk)  # its number is encrypted
     assert "最後に使用した番号は、見本第7号" in browser(desk.clerk).get(page.request["PATH_INFO"]).text

@@ -58,7 +58,7 @@ def test_a_draft_of_today_is_composed_anew_for_its_true_day_and_cannot_be_backda
     press(office, incident, "保存して決裁依頼", number="第1号", text_finder="受信者")
     report = Statement.objects.get()
     assert DONE in texts(report)["measures"]
-    editor = reverse("edit_statement", args=[incident.pk, report.pk])
+    editor = reverse("complete_statement", args=[incident.pk, report.pk])
     backdated = boxes(office, editor) | {"paper_day": EARLIER}
     assert "過去の日付にはできません" in office.post(editor, backdated).text
 

@@ -141,25 +141,11 @@ def test_measures_that_are_typed_into_a_paper_need_a_day(people):
     assert incident.measures.get().due_on == TODAY
 
 
-def test_a_measure_that_the_editor_adds_is_the_cases_and_a_rewording_stays_with_the_paper(people):
-    office, incident = people[0], leak()
-    edit_measures(incident, values={"text": "宛先を確認する。"}, on=TODAY, actor=SYSTEM)
-    final = drafted(incident, StatementKind.FINAL, "act", TODAY)
-    url = page("edit_statement", final)
-    for typed, printed in (
-        ("（１）宛先を確認する。\n研修を行う。", "（１）宛先を確認する。\n（２）研修を行う。"),
-        ("（１）宛先を確認します。\n（２）研修を行う。",) * 2,
-    ):
-        assert office.post(url, boxes(office, url) | {"text_measures": typed}).status_code == 303
-        assert [one.text for one in incident.measures.promised()] == ["宛先を確認する。", "研修を行う。"]
-        assert texts(final)["measures"] == printed
-
-
 def test_a_measure_that_stays_with_a_report_is_named_there_and_at_closing_until_it_is_entered(people):
     office, incident, added = people[0], leak(), "研修を行う。"
     edit_measures(incident, values={"text": "宛先を確認する。"}, on=TODAY, actor=SYSTEM)
     report = drafted(incident, StatementKind.FINAL, "act", TODAY)
-    url = page("edit_statement", report)
+    url = page("complete_statement", report)
 
     def named():
         pages = (page("view_statement", report), reverse("close_incident", args=[incident.pk]))
@@ -247,7 +233,7 @@ def test_issuing_registers_no_sending_unless_the_user_says_so(people):
 
 def test_the_whole_editor_also_tells_the_case_what_it_lacks(people):
     incident = leak()
-    url = page("edit_statement", drafted(incident, StatementKind.FINAL, "act", TODAY))
+    url = page("complete_statement", drafted(incident, StatementKind.FINAL, "act", TODAY))
     typed = {"text_events": f"{TODAY} 受信者から連絡\n削除を依頼", "text_measures": "不明（理由：検討中のため）"}
     assert people[0].post(url, boxes(people[0], url) | typed).status_code == 303
     assert ([row.text for row in incident.events.all()], incident.measures.count()) == (

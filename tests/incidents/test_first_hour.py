@@ -66,12 +66,11 @@ def test_what_is_due_today_is_the_first_thing_at_the_desk(people):
     assert words(shown.get_element_by_id(link.get("href")[1:]).find(".//strong")) == "公表"
 
 
-@pytest.mark.parametrize("route", ["complete_statement", "edit_statement"])
 @pytest.mark.parametrize("text", ["結果は3月に出る見込みです。", "調査中", ""])
-def test_an_unknown_is_a_tick_with_a_day_whatever_its_words(people, route, text):
+def test_an_unknown_is_a_tick_with_a_day_whatever_its_words(people, text):
     office, officer = people[0], person(Role.OFFICE)
     final = rewritten(complete(drafted(leak(), StatementKind.FINAL, "act", TODAY)), cause="")
-    url = page(route, final)
+    url = page("complete_statement", final)
     typed = boxes(office, url) | {"text_cause": text, "open_cause": "on"}
     for day in ("", "R2.4.1"):
         assert set(office.post(url, typed | {"follow_up_on": day}).context["form"].errors) == {"follow_up_on"}
@@ -84,7 +83,7 @@ def test_an_unknown_is_a_tick_with_a_day_whatever_its_words(people, route, text)
 
 def test_without_a_tick_no_word_makes_a_task_and_a_refusal_names_the_tick(people):
     office, final = people[0], complete(drafted(leak(), StatementKind.FINAL, "act", TODAY))
-    url = page("edit_statement", final)
+    url = page("complete_statement", final)
     office.post(url, boxes(office, url) | {"text_cause": "調査中"})
     assert "「未判明」にチェック" in office.get(page("issue_statement", final)).text
     office.post(url, boxes(office, url) | {"text_cause": "記録がなく、侵入の経路は不明。"})

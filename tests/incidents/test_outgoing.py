@@ -178,7 +178,7 @@ def test_the_issuer_follows_the_day_to_the_next_head(incident):
 
 def test_issuing_shows_the_finished_page_and_is_refused_with_links_while_a_part_is_missing(office, incident):
     statement = complete(drafted(judged(incident), kind=FINAL, law="act"))
-    edit, issue = page("edit_statement", statement), page("issue_statement", statement)
+    edit, issue = page("complete_statement", statement), page("issue_statement", statement)
     whole = boxes(office, statement)
     assert office.post(edit, whole | {"number": "", "text_finder": "調査中"}).status_code == 303
     refused = office.post(issue, {"issuing": "print", "lock": statement.lock + 1})
@@ -202,7 +202,7 @@ def test_a_draft_of_the_earlier_layout_gains_the_new_sections_when_it_is_edited(
     new.save_as(SYSTEM, action="load_demo")
     with pytest.raises(checks.PartsMissing, match="報告種別"):
         issued(statement)
-    assert office.post(page("edit_statement", statement), boxes(office, statement)).status_code == 303
+    assert office.post(page("complete_statement", statement), boxes(office, statement)).status_code == 303
     assert list(texts(statement)) == [spec["key"] for spec in wording["sections"]]
 
 

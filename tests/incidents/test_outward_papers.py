@@ -156,7 +156,7 @@ def test_a_form_that_was_open_before_a_new_version_rewords_nothing(officer):
     incident = accounted()
     letter = draft(incident, LETTER)
     user = DeskUser(officer)
-    user.page = user.open(page("edit_statement", letter))
+    user.page = user.open(page("complete_statement", letter))
     confirm(incident, cause="設定を誤っていました。")
     services.refresh_statement(letter, on=TODAY, actor=SYSTEM)
     user.click("保存して確認", status=422, number="第1号", addressee=True).click("保存して確認")
@@ -271,7 +271,7 @@ def test_only_a_letter_rewords_a_part(officer, kind):
         with refused(DomainError, match="言い換えられません"):
             reworded(paper, **change)
     user = DeskUser(officer)
-    user.page = user.open(page("edit_statement", paper))
+    user.page = user.open(page("complete_statement", paper))
     assert not user.page.root.xpath("//*[@name='text_overview' or @name='text_cause' or @name='title']")
     end_transaction()
     with nothing_written():
@@ -436,7 +436,7 @@ def test_two_incidents_stand_one_after_the_other_and_each_must_be_confirmed(offi
 @pytest.mark.parametrize("kind", [StatementKind.PROMPT, StatementKind.FINAL, LETTER])
 def test_a_paper_is_edited_beside_its_preview_with_few_fields_in_view(officer, kind):
     paper = drafted(accounted(), kind, "" if kind == LETTER else "act", TODAY)
-    shown = DeskUser(officer).open(page("edit_statement", paper)).root
+    shown = DeskUser(officer).open(page("complete_statement", paper)).root
     in_view = shown.xpath("//form[@id='page-form']//*[self::textarea or self::input][not(ancestor::details)]")
     names = {field.name for field in in_view if field.get("type") != "hidden"}
     assert len(names) <= 9

@@ -61,7 +61,7 @@ def test_a_remark_for_colleagues_is_pointed_out_beside_the_name(officer):
 @pytest.mark.parametrize(("kind", "law"), [(PROMPT, "act"), (StatementKind.PRESS_RELEASE, "")])
 def test_a_past_date_that_the_issue_would_replace_is_refused(officer, kind, law):
     user = DeskUser(officer)
-    user.page = user.open(page("edit_statement", drafted(leak(), kind, law, TODAY)))
+    user.page = user.open(page("complete_statement", drafted(leak(), kind, law, TODAY)))
     user.click("保存", status=422, paper_day=str(TODAY - timedelta(days=1)))
     assert "過去の日付にはできません" in user.text
 

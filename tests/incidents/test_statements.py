@@ -238,7 +238,7 @@ def test_what_was_to_be_filled_in_stops_the_paper(incident):
 
 
 def boxes(client, statement):
-    form = client.get(page("edit_statement", statement)).context["form"]
+    form = client.get(page("complete_statement", statement)).context["form"]
     return {name: form[name].value() for name in form.fields}
 
 
@@ -402,9 +402,10 @@ class TestADraftForTheCouncil:
         first, second = office, signed_in(Role.OFFICE)
         opened = [boxes(client, statement) for client in (first, second)]
         assert (
-            first.post(page("edit_statement", statement), opened[0] | {"text_own_words": "先の文"}).status_code == 303
+            first.post(page("complete_statement", statement), opened[0] | {"text_own_words": "先の文"}).status_code
+            == 303
         )
-        answer = second.post(page("edit_statement", statement), opened[1] | {"text_own_words": "後の文"})
+        answer = second.post(page("complete_statement", statement), opened[1] | {"text_own_words": "後の文"})
         said = answer.content.decode()
         assert (answer.status_code, "先の文" in said, "後の文" in said) == (422, True, True)
         assert texts(statement)["own_words"] == "先の文"
@@ -415,7 +416,7 @@ class TestADraftForTheCouncil:
         clerk = signed_in(Role.CLERK, statement.incident.department)
         assert clerk.get(statement.get_absolute_url()).status_code == 200
         assert clerk.get(page("print_statement", statement)).headers["Content-Type"] == "application/pdf"
-        for name in ("edit_statement", "issue_statement", "drop_statement"):
+        for name in ("complete_statement", "issue_statement", "drop_statement"):
             assert clerk.get(page(name, statement)).status_code == 403, name
         other = signed_in(Role.CLERK, DepartmentFactory(name="別の課"))
         assert other.get(statement.get_absolute_url()).status_code == 404

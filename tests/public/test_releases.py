@@ -7,6 +7,7 @@ from django.urls import reverse
 from incidents.cases.services.reporting import cancel_incident
 from incidents.cases.services.reversals import undo_incident_cancellation
 from incidents.models import JointIncident, ReleasePosting, StatementKind, StatementSection
+from incidents.publication.postings import is_postable_sequel
 from incidents.publication.services.postings import post_release, take_down_release
 from incidents.publication.services.publishing import decide_publication
 from nerima_core.dispatches.models import Dispatch
@@ -160,20 +161,18 @@ def test_what_looks_like_a_name_is_asked_about(release):
     assert "見本台中学校&lt;b&gt;" in public_text(release.incident)
 
 
-def send_correction(release, **parts):
+def send_correction(release, posts=True, **parts):
     if parts:
         confirmed(release.incident, **{"summary": WORDS} | parts)
-    return issued(correct_dispatch(dispatch_of(release), **BY), TODAY, facts_checked=True)
+    return issued(correct_dispatch(dispatch_of(release), **BY), TODAY, facts_checked=True, posts=posts)
 
 
-def test_a_correction_takes_the_place_of_a_posted_release_only(release):
+def test_a_correction_takes_the_place_of_a_posted_release_if_the_office_says_so(release):
     post_release(release, **BY)
     with rolled_back():
-        take_down_release(release, reason="掲載期間の終了", actor=SYSTEM)
-        send_correction(release)
-        assert ITEMS not in public_text(release.incident)
+        assert is_postable_sequel(correct_dispatch(dispatch_of(release), **BY), TODAY)
     with rolled_back():
-        send_correction(release, summary="見本台中学校で紛失しました。")
+        send_correction(release, posts=False)
         assert ITEMS not in public_text(release.incident)
     send_correction(release, contact="電話　2222")
     text = public_text(release.incident)

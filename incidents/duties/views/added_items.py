@@ -6,22 +6,16 @@ from incidents.cases.views.answering import IncidentFormView
 from incidents.duties.forms.tellings import MOST_PERSONS
 from incidents.duties.services.added_items import limit_added_items
 from incidents.duties.standing import duties_of
-from incidents.models import Incident
-from nerima_core.web.forms import CaseForm
+from nerima_core.web.forms import LockedForm
 
 
-class AddedItemsForm(CaseForm):
+class AddedItemsForm(LockedForm):
     persons = forms.IntegerField(
         label="追加した項目に該当しない本人の数",
         min_value=0,
         max_value=MOST_PERSONS,
         help_text="この人数には、改めて通知する必要がなくなります。全員に該当する場合は、0を入力します。",
     )
-    lock = forms.IntegerField(widget=forms.HiddenInput)
-
-    @staticmethod
-    def of(incident: Incident) -> dict[str, int | None]:
-        return {"lock": incident.lock}
 
 
 class LimitAddedItemsView(IncidentFormView):

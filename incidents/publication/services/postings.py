@@ -7,7 +7,7 @@ from django.db import transaction
 from django.db.models import QuerySet
 
 from incidents.models import ReleasePosting, Statement
-from incidents.publication.postings import obstacle, possible_names, replaces_posted
+from incidents.publication.postings import obstacle, possible_names
 from incidents.statements.joint_releases import incidents_of
 from nerima_core.history import side_effects
 from nerima_core.history.errors import DomainError, ReasonRequired
@@ -53,19 +53,9 @@ def take_down_outdated(papers: QuerySet[Statement], *, reason: str, actor: Actor
 
 
 def post_announced(release: Statement, *, on: date, actor: Actor) -> None:
-    """Post a 続報 as was chosen at its issue, where the user also saw the words that look like names."""
+    """Post a 続報 or a correction as was chosen at its issue, where the user saw what looks like a name."""
     release = Statement.objects.get(pk=release.pk)
     is_posted = ReleasePosting.objects.filter(statement=release, is_removed=False).exists()
     if rules.may_on(actor, "post_release", release.incident) and not (is_posted or obstacle(release, on)):
         posting = post_release(release, on=on, actor=actor, names_checked=True)
-        side_effects.report(f"プレスリリース「{posting}」の公表ページへの掲載")
-
-
-def post_correction(release: Statement, *, on: date, actor: Actor) -> None:
-    """Put an announced correction in the place of its posted release. Only a person may pass what looks like a name."""
-    if not replaces_posted(release) or not rules.may_on(actor, "post_release", release.incident):
-        return
-    release = Statement.objects.get(pk=release.pk)
-    if not (obstacle(release, on) or possible_names(release)):
-        posting = post_release(release, on=on, actor=actor)
         side_effects.report(f"プレスリリース「{posting}」の公表ページへの掲載")

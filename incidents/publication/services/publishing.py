@@ -18,7 +18,6 @@ from incidents.audiences.updates import is_still_true
 from incidents.models import AccountVersion, Audience, Incident, Publication, Statement, StatementKind
 from incidents.models.choices import Harm
 from incidents.models.incidents import HARMS
-from incidents.publication.postings import PAGE_CORRECTED
 from incidents.publication.publishing import (
     UPDATED,
     Period,
@@ -160,7 +159,7 @@ def _correct(incident: Incident, published_on: date | None, on: date, actor: Act
     is_update = page is not None and former_day == incident.published_on and _is_update(page, version)
     action = UPDATED if is_update else "decide_publication"
     incident.corrected_on = on
-    take_down_outdated(outdated_papers(incident), reason=PAGE_CORRECTED, actor=actor)
+    take_down_outdated(outdated_papers(incident), reason="事故の公表内容の訂正", actor=actor)
     put_on_page(version, actor=actor, action=action)
     return action
 

@@ -109,8 +109,8 @@ def _measures(facts: Facts, spec: Spec, wording: Wording) -> str:
     """Numbered where the layout says so: 「（１）…」."""
     mark = spec.get("mark", "")
     lines = []
-    for number, text in enumerate(facts.measures, 1):
-        lines.append(mark.replace("{n}", str(number).translate(_FULL)) + text + measure_note(facts, text))
+    for number, row in enumerate(facts.measures, 1):
+        lines.append(mark.replace("{n}", str(number).translate(_FULL)) + row.text + measure_note(facts, row))
     return "\n".join(lines)
 
 

@@ -9,7 +9,6 @@ from django.db.models import OuterRef, Subquery
 from incidents.cases.standing_rows import rows_of
 from incidents.duties import found_heads
 from incidents.models import (
-    ActorKind,
     Audience,
     Counted,
     Incident,
@@ -37,7 +36,7 @@ class Facts:
     day: date
     events: Sequence[Entry]
     figures: dict[str, list[str]]
-    measures: Sequence[str]
+    measures: Sequence[Measure]
     tellings: Sequence[Telling]  # the contacts with the persons
     heads: Sequence[Head]
     released_on: Sequence[date]  # the days of its press releases
@@ -46,9 +45,6 @@ class Facts:
     # Of the paper that is drafted: the law of a report, and `incidents.statements.form_items.details_of`.
     law: str = ""
     details: Mapping[str, str] = field(default_factory=dict)
-    done_measures: Sequence[str] = ()
-    measure_makers: Mapping[str, str] = field(default_factory=dict)  # by a measure's text, its 実施者
-    measure_days: Mapping[str, date | None] = field(default_factory=dict)  # likewise its 期限
     is_substitute_done: bool = False  # the measure that takes the place of a notice
     counts: Sequence[Quantity] = ()  # the affected figures
 
@@ -66,20 +62,14 @@ def facts_of(incident: Incident, day: date) -> Facts:
     papers = _sent_papers(incident, day)
     releases = [paper for paper in papers if paper.kind == StatementKind.PRESS_RELEASE]
     standing = rows_of(Measure, (incident.pk,))
-    measures = [measure for measure in standing if not measure.is_substitute]
-    done = [measure for measure in standing if measure.done_on and measure.done_on <= day]
     return Facts(
         incident=incident,
         day=day,
         events=_events(incident, day),
         figures=figures,
         counts=[quantity for quantity in quantities if quantity.counted == Counted.AFFECTED],
-        measures=[one.text for one in measures],
-        done_measures=[measure.text for measure in done if not measure.is_substitute],
-        # Unless the incident is a contractor's, every reader takes the measures for the ward's own.
-        measure_makers={measure.text: measure.by_whom for measure in measures if incident.actor != ActorKind.WARD},
-        measure_days={measure.text: measure.due_on for measure in measures},
-        is_substitute_done=any(measure.is_substitute for measure in done),
+        measures=[measure for measure in standing if not measure.is_substitute],
+        is_substitute_done=any(row.is_substitute and row.done_on and row.done_on <= day for row in standing),
         tellings=list(incident.tellings.as_of(day).filter(audience=Audience.PERSONS)),
         heads=found_heads(incident),
         released_on=sorted({row.sent_on for row in releases if row.sent_on}),

@@ -2,6 +2,7 @@
 
 import re
 
+from incidents.models import ActorKind, Measure
 from incidents.statements.facts import Facts
 from nerima_core.common.wareki import format_date
 
@@ -10,14 +11,15 @@ NOTE = re.compile("（(実施者：.*|実施済み)）$")  # as a letter or a re
 _STATE = re.compile("（(実施済み|期限：[^）]*)）|、(実施済み|期限：[^）]*)(?=）)")
 
 
-def measure_note(facts: Facts, text: str) -> str:
+def measure_note(facts: Facts, measure: Measure) -> str:
+    """Unless the incident is a contractor's, every reader takes a measure for the ward's own."""
     parts = []
-    if maker := facts.measure_makers.get(text):
-        parts.append(f"実施者：{maker}")
-    if text in facts.done_measures:
+    if measure.by_whom and facts.incident.actor != ActorKind.WARD:
+        parts.append(f"実施者：{measure.by_whom}")
+    if measure.done_on and measure.done_on <= facts.day:
         parts.append("実施済み")
-    elif due_on := facts.measure_days.get(text):
-        parts.append(f"期限：{format_date(due_on)}")
+    elif measure.due_on:
+        parts.append(f"期限：{format_date(measure.due_on)}")
     return f"（{'、'.join(parts)}）" if parts else ""
 
 

@@ -5,7 +5,7 @@ from copy import copy
 from dataclasses import replace
 from typing import Any
 
-from incidents.models import Counted, Quantity, Statement, StatementSection
+from incidents.models import Counted, Measure, Quantity, Statement, StatementSection
 from incidents.models.quantities import count_words
 from incidents.statements.checks import drafted_from, sections_to_edit, wording_of
 from incidents.statements.choices import Choices
@@ -52,14 +52,10 @@ def completed(statement: Statement, typed: Mapping[str, Any]) -> tuple[Statement
 def _with_rows(facts: Facts, told: Mapping[str, str], typed: Mapping[str, Any]) -> Facts:
     """Add the typed lines of the timeline, measures and counts."""
     lines = [*typed.get("events", ()), *event_lines(told.get("events", ""), facts.incident)]
-    measures = measure_lines(told.get("measures", ""))
-    facts = replace(
-        facts,
-        events=in_order([*facts.events, *(Entry(*line) for line in lines)]),
-        measures=[*facts.measures, *measures],
-        done_measures=[*facts.done_measures, *(measures if typed.get("measures_done_on") else ())],
-        measure_days={**facts.measure_days, **dict.fromkeys(measures, typed.get("measures_due_on"))},
-    )
+    days = {"due_on": typed.get("measures_due_on"), "done_on": typed.get("measures_done_on")}
+    measures = [Measure(text=line, **days) for line in measure_lines(told.get("measures", ""))]
+    events = in_order([*facts.events, *(Entry(*line) for line in lines)])
+    facts = replace(facts, events=events, measures=[*facts.measures, *measures])
     if counts := typed.get("counts"):
         affected = [Quantity(**figure._asdict()) for figure in counts.affected]
         handled = [Quantity(**figure._asdict()) for figure in counts.handled]

@@ -22,4 +22,4 @@ def _entered(facts: Facts) -> list[object]:
     incident = facts.incident
     texts = [getattr(incident, field.attname) for field in incident._meta.concrete_fields if not field.choices]
     events = [entry.text for entry in facts.events]
-    return [texts, events, facts.figures, facts.measures]
+    return [texts, events, facts.figures, [measure.text for measure in facts.measures]]

@@ -95,7 +95,7 @@ def test_a_cancelled_incident_withdraws_its_report_and_writes_nothing_else(offic
     final = Statement.objects.get(kind=FINAL)
     url = page("complete_statement", final)
     given = boxes(office, url)
-    assert not given.keys() & {"text_cause", "open_cause"}
+    assert not given.keys() & {"fact_cause", "open_cause"}
     assert texts(final)["overview"] == f"報告を取り下げる事故：{incident.summary}"
     assert groups(officer, TODAY)[0].rows[0].since == TODAY
     assert not Statement.objects.leak_reports_in(KNOWN.year).exists()

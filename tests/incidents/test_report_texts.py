@@ -39,7 +39,7 @@ def test_each_text_is_in_view_and_editable_until_it_has_been_reported(officer):
     confirmed(Incident.objects.get(), cause="確認が不十分でした。", course="")
     final = drafted(Incident.objects.get(), StatementKind.FINAL, "act", TODAY)
     user.page = user.open(page("complete_statement", final))
-    assert (typed & in_view(user), "text_events" in in_view(user)) == (set(), True)
+    assert ({*typed, "text_events"} & in_view(user), texts(final)["events"]) == (set(), "受信者から連絡")
     assert "対外説明の原因：確認が不十分でした。" in user.text
 
 
@@ -77,3 +77,14 @@ def test_a_name_that_the_office_took_out_stays_out_of_each_later_report(officer)
         event(incident, str(TODAY), news)
         report = issued(complete(drafted(Incident.objects.get(), kind, "act", TODAY)), TODAY)
         assert [words in texts(report)["events"] for words in ("山田", "職員が送信した", news)] == [False, True, True]
+
+
+def test_the_one_editor_takes_a_fact_and_a_rewording_and_leaves_the_other_texts(officer):
+    report = complete(drafted(leak(), PROMPT, "act", TODAY))
+    before = texts(report)
+    user = DeskUser(officer)
+    user.page = user.open(page("complete_statement", report))
+    user.click("保存して確認", title="件名の見本", text_lead="前文の見本です。", fact_summary="概要の見本")
+    report = Statement.objects.get()
+    changed = {key for key, text in texts(report).items() if text != before[key]}
+    assert (report.title, changed, report.incident.summary) == ("件名の見本", {"lead", "overview"}, "概要の見本")

@@ -30,6 +30,7 @@ from incidents.publication.publishing import (
 )
 from incidents.publication.services.postings import take_down_outdated
 from incidents.statements.joint_releases import incidents_of, statements_about
+from incidents.timeline.chronicle import is_same_day
 from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.facts import ChangedFact
@@ -153,10 +154,11 @@ def _correct(incident: Incident, published_on: date | None, on: date, actor: Act
     former_day = incident.published_on
     if published_on is not None:
         _set_day(incident, published_on, on)
-    if not page_changes(incident) and former_day == incident.published_on:
+    keeps_day = is_same_day(former_day, incident.published_on)
+    if not page_changes(incident) and keeps_day:
         return "decide_publication"
     page = standing_of(incident).page
-    is_update = page is not None and former_day == incident.published_on and _is_update(page, version)
+    is_update = page is not None and keeps_day and _is_update(page, version)
     action = UPDATED if is_update else "decide_publication"
     incident.corrected_on = on
     take_down_outdated(outdated_papers(incident), reason="事故の公表内容の訂正", actor=actor)

@@ -239,7 +239,7 @@ def test_what_was_to_be_filled_in_stops_the_paper(incident):
 
 def boxes(client, statement):
     form = client.get(page("complete_statement", statement)).context["form"]
-    return {name: form[name].value() for name in form.fields}
+    return {name: value for name in form.fields if (value := form[name].value()) is not None}
 
 
 def test_the_office_drafts_edits_and_issues_on_the_pages(office, incident):

@@ -110,16 +110,11 @@ def draft(page, kind, law="", *, is_first_for_outside=False):
 
 
 def fill_gaps(page, words):
-    """Every empty box of a report gets `words`. Any other paper lacks only its number and its addressee."""
+    """Every blank of a 速報 gets `words`. Any other paper lacks only its number and its addressee."""
     url = page.url
-    is_report = page.get_by_role("link", name="報告フォームへ転記").count()
     follow(page.get_by_role("link", name="編集", exact=True))
-    if is_report:
-        unfold(page)
-    for box in page.locator("textarea").all() if is_report else ():
-        text = box.input_value()
-        if not text.strip() or "調査中" in text or "（記入してください）" in text:
-            box.fill(words)
+    for box in page.locator("input[name^=blank_]:visible").all():
+        box.fill(box.input_value() or words)
     for choice in page.locator("[name=addressee]").all()[:1]:
         choice.check()
     for number in page.locator("input[name=number]").all():

@@ -143,7 +143,7 @@ def has_letterhead(statement: Statement) -> bool:
 def sections_to_edit(statement: Statement) -> list[StatementSection]:
     """The sections of a draft and, unsaved and each after its predecessor, those that a report's layout has gained."""
     if statement.pk is None:
-        return as_last_reworded(statement, [section_of(statement, one) for one in drafted_now(statement)])
+        return as_last_reworded(statement, [section_of(statement, drafted) for drafted in drafted_now(statement)])
     stored = list(statement.sections.all())
     rows = [row for row in stored if not row.is_removed]
     if not statement.law or {spec["key"] for spec in wording_of(statement)["sections"]} <= {row.key for row in stored}:

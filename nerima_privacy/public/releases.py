@@ -55,7 +55,9 @@ def incident_keys(postings: Sequence[ReleasePosting]) -> list[int]:
 
 def _release(paper: Statement) -> Release:
     printed = [section for section in sheets.values(paper)["sections"] if section["text"].strip()]
-    first = next((section for section in printed if not section["heading"]), None)
-    is_earlier = paper.account_version_id is None  # it stays as an earlier release has shown it
-    sections = [Section(row["heading"], row["text"], row["style"], is_earlier or row is first) for row in printed]
+    sections: list[Section] = []
+    for row in printed:
+        is_below_head = bool(sections) and sections[-1].style == Style.HEAD
+        opens_text = is_below_head or paper.account_version_id is None  # as an earlier release has shown it
+        sections.append(Section(row["heading"], row["text"], row["style"], opens_text))
     return Release(paper.title, paper.sent_on, sections)

@@ -169,6 +169,14 @@ def test_a_moved_start_has_the_other_sheet_ticked():
     assert [model.objects.get().valid_from for model in (OutsourcingVersion, LinkageVersion)] == [later] * 2
 
 
+def test_a_link_with_a_day_of_its_own_is_named_when_the_contract_passes_it_and_is_called_off_with_it():
+    ward = filed(first=SOON, linked_on=PartialDate.of(SOON + timedelta(days=3)))
+    plan = Plan(ward.contract, SOON)
+    assert list(plans.remarks([plan], SOON + timedelta(days=3))) == []
+    assert "電算結合が委託より先に始まります" in "".join(plans.remarks([plan], SOON + timedelta(days=4)))
+    assert [member.version for member in plans.together(plan, calls_off=True)] == [ward.contract, ward.linkage]
+
+
 def test_an_end_takes_the_other_sheet_also_when_its_day_is_edited():
     ward = filed(until=None)
     page = ward.visitor.open(reverse("end_record", args=[OUTSOURCING, ward.contract.pk]))

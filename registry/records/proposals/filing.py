@@ -1,6 +1,6 @@
 """起案文: a file as the text of the 起案, for the ward's own document system: page, .txt and Word say the same."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 
@@ -124,15 +124,16 @@ def _sheets(records: Iterable[RecordVersion]) -> Iterator[str]:
         yield from (f"　　{label}：{text}" for label, text in [*lines, *facts(record)] if text)
 
 
-def _routes(records: Iterable[RecordVersion], proposal: Proposal, day: date) -> Iterator[str]:
+def _routes(records: Sequence[RecordVersion], proposal: Proposal, day: date) -> Iterator[str]:
     """The route of each sheet with the rule's reason; before the submission it is what the rules suggest."""
     numbers: dict[str, str] = {}
+    is_renewal = any(getattr(record, "is_renewal", False) for record in records)  # its links are renewed with it
     for number, record in enumerate(records, start=1):
         offered = offered_routes(record, proposal.form_date or day)
         route = Route(record.route) if proposal.form_date else next(iter(offered))
         expected = "" if proposal.form_date else "（見込み）"
         words = f"{route.label}{expected}　{offered.get(route, '')}".rstrip()
-        if getattr(record, "is_renewal", False):
+        if is_renewal:
             words = f"{route.label}　年度更新のため、課長の承認により手続が完了します。"
         numbers[words] = numbers.get(words, "") + f"({number})"
     for words, sheets in numbers.items():

@@ -251,6 +251,9 @@ class Sheets(Timeline):
                 if on <= later.valid_from < plan.day:
                     yield f"{format_date(later.valid_from)}からの記録票は、効力を生じないことになります。"
             return
+        for other in self.companions(plan):
+            if other.day != plan.day and (other.day < on if self.kind is OUTSOURCING else on < other.day):
+                yield f"{other.title}は{format_date(other.day)}のままで、電算結合が委託より先に始まります。"
         decided = getattr(sheet, bracket_of(sheet)[0]).start
         meetings = sheet.proposal.agenda_items.filter(is_removed=False).values_list("meeting__held_on", flat=True)
         council = decided or (None if sheet.has_effect else max(meetings, default=None))

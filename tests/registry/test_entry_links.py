@@ -216,12 +216,13 @@ def test_every_link_opens_at_each_step_of_a_filing(ward, code, filing):
 def test_every_link_of_a_registered_entry_opens(ward, code):
     reader = Reader(ward)
     for make, states in ((entry, OF_AN_ENTRY_IN_FORCE), (coming, OF_A_COMING_ENTRY)):
-        made_row = make(ward, code)
-        for state, bring_about in states.items():
-            with rolled_back(state):
-                row = type(made_row).objects.get(pk=made_row.pk)
-                bring_about(ward, row)
-                reader.read(row, state)
+        with rolled_back(make.__name__):  # a second sheet of one 業務 and partner would be refused
+            made_row = make(ward, code)
+            for state, bring_about in states.items():
+                with rolled_back(state):
+                    row = type(made_row).objects.get(pk=made_row.pk)
+                    bring_about(ward, row)
+                    reader.read(row, state)
     reader.assert_all_opened()
 
 

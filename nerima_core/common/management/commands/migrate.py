@@ -20,6 +20,7 @@ from nerima_core.common.locks import advisory_lock, file_lock
 
 _SPECIAL_RUNS = ("app_label", "fake", "fake_initial", "plan", "check_unapplied", "prune")
 _LOCK = 4_207_135_902  # any number that no other advisory lock of the database has
+_COLLECT_EVERY = 5  # migrations; after each one, the search for garbage would take a third of an upgrade's time
 
 
 class Command(migrate.Command):
@@ -45,12 +46,14 @@ class Command(migrate.Command):
         self._plan = [migration for migration, _ in plan]
 
     def migration_progress_callback(self, action: str, migration: Migration | None = None, fake: bool = False) -> None:
-        """Report progress, and free the model classes that Django rendered for the migration before."""
+        """Report progress, and free the model classes that Django rendered for the migrations before."""
         super().migration_progress_callback(action, migration, fake)
         if action == "apply_start" and migration and not fake:
-            gc.collect()  # they refer to each other, and `manage` looks for cycles too seldom for so many
+            number = self._plan.index(migration) + 1
+            if number % _COLLECT_EVERY == 0:
+                gc.collect()  # they refer to each other, and `manage` looks for cycles too seldom for so many
             if self._progress:
-                self._progress(f"{self._plan.index(migration) + 1}/{len(self._plan)} {migration}")
+                self._progress(f"{number}/{len(self._plan)} {migration}")
 
 
 def _alone(database: BaseDatabaseWrapper) -> AbstractContextManager[None]:

@@ -1,5 +1,7 @@
 """Whose a record, a proposal or a consent is after its activity has moved, whatever state it was in on that day."""
 
+import csv
+from collections import Counter
 from datetime import timedelta
 from types import SimpleNamespace
 
@@ -7,11 +9,12 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
+from lxml import html
 
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization import rules
-from nerima_core.organization.models import Role
+from nerima_core.organization.models import Department, Role
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from registry.activities import corrections
 from registry.activities.models import ActivityVersion
@@ -36,6 +39,7 @@ from tests.records.contracts import LAST, NEXT, TODAY, approve_as_shown, contrac
 from tests.records.factories import section, the_record
 from tests.records.test_comments import signed_in
 from tests.registry.factories import registered_activity, submitted_activity
+from tests.reverses.running import clock
 from tests.wards import shared
 from tests.writes import nothing_written, refused, rolled_back
 
@@ -275,3 +279,49 @@ def test_the_office_is_asked_who_gets_a_first_draft_whose_department_is_split(wa
         == 303
     )
     assert holders(version, day, TODAY + 5 * DAY) == ["保育課" if days < 0 else "保育園課", "保育園課"]
+
+
+def named_on(ward, route, column, day, **query):
+    """Return the departments in that column of the list's export. Its tally must count the same."""
+    client = signed_in(query.pop("user", ward.office))
+    url = reverse(route, query={"as_of": str(day), **query})
+    lines = client.get(f"{url}&export=csv-utf8").content.decode("utf-8-sig").splitlines()
+    names = [row[column].split()[-1] for row in csv.DictReader(lines)]
+    tally = html.fromstring(client.get(f"{url}&tally={column}").text).xpath("//*[@aria-labelledby='tally']//li/a")
+    assert {name.text.split()[-1]: int(count.text.rstrip("件")) for name, count, *_ in tally} == Counter(names)
+    return names
+
+
+@pytest.mark.both_engines
+def test_lists_and_tallies_name_the_department_of_the_day(ward, monkeypatch):
+    day = TODAY + 30 * DAY
+    made.migrated(OUTSOURCING, department=ward.old, business=ward.business)
+    made.migrated(OUT_OF_PURPOSE, providing_department=ward.old, providing_business=ward.business)
+    registered_file(ward.old, activities=[ward.version.activity])
+    lists = {OUTSOURCING.list_page: "所管課名", OUT_OF_PURPOSE.list_page: "提供する課", "personal_file_list": "所管課"}
+    move(ward, on=day)
+    for today in (TODAY + DAY, day):
+        monkeypatch.setattr(timezone, "now", clock(today))
+        complete_due_transfers(today)
+        for route, column in lists.items():
+            assert named_on(ward, route, column, day - DAY) == ["収納課"], route
+            assert named_on(ward, route, column, day) == ["税務課"], route
+        own = {"own": 1, "user": ward.taker}
+        assert named_on(ward, OUTSOURCING.list_page, "所管課名", day - DAY, **own) == []
+        assert named_on(ward, OUTSOURCING.list_page, "所管課名", day, **own) == ["税務課"]
+    every_item = {"export": "csv-utf8", "items": "all"}
+    assert "収納課" in signed_in(ward.office).get(reverse(OUTSOURCING.list_page), every_item).content.decode()
+
+
+@pytest.mark.both_engines
+def test_a_list_names_the_successor_and_leaves_another_departments_record_alone(ward):
+    other = section("国保課")
+    made.migrated(OUTSOURCING, department=other, business=ward.business)
+    registered_file(other)
+    move(ward)
+    for on, name in ((TODAY + DAY, "保険課"), (TODAY + 2 * DAY, "年金課")):
+        before = Department.objects.as_of(on - DAY).get(parent=other.parent)
+        reorganize([before], [NewDepartment(name, other.parent)], on=on, **WHY)
+    for route, column in ((OUTSOURCING.list_page, "所管課名"), ("personal_file_list", "所管課")):
+        names = [named_on(ward, route, column, TODAY + days * DAY) for days in range(3)]
+        assert names == [["国保課"], ["保険課"], ["年金課"]]

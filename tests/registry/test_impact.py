@@ -77,10 +77,10 @@ def test_of_a_business_names_those_who_use_its_data_while_they_do(ward, reader):
     (entry,) = found(reader, "activity", ward["providing"].pk, IN_FORCE)["uses-providing"]
     assert entry == Entry(
         group="uses-providing",
-        who="教育振興部 学校教育支援センター",
+        who="区民部 学校教育支援センター",
         business="1309-14　児童生徒指導上の課題対応に関する業務",
         source="1303-02　指導に関する業務",
-        source_place="教育振興部 区立中学校",
+        source_place="区民部 区立中学校",
         data="戸籍等事項",
         period="令和3年11月30日から令和4年3月31日まで",
         url=ward["use"].get_absolute_url(),

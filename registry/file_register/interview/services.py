@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
-from typing import Any
+from typing import Any, cast
 
 from django.db import transaction
 from django.utils import timezone
@@ -130,7 +130,7 @@ def change_cell(
     followers = [timeline_of(one).base(one, max(day or date.min, timezone.localdate())) for one in followers]
     before = facts_of(timeline_of(version).base(version, starts_on))
     if isinstance(version, PersonalFileVersion) and _is_plain_count(values, followers, starts_on):
-        for file in (one for one in [version, *followers] if isinstance(one, PersonalFileVersion)):
+        for file in cast(list[PersonalFileVersion], [version, *followers]):
             count_on(file.file, starts_on or timezone.localdate(), values["persons"], actor)
         return version, []
     draft = _change(version, values, reason, None, actor, starts_on)
@@ -168,7 +168,7 @@ def _carry(
 def _change(
     version: Version, values: Facts, reason: str, lead: ActivityVersion | None, actor: Actor, day: date | None
 ) -> Version:
-    """Its draft with `values`."""
+    """Return its draft with `values`."""
     if version.status == ActivityStatus.REGISTERED and isinstance(version, ActivityVersion):
         version = activities.revise_activity(version, reason=reason, actor=actor, starts_on=day)
     elif version.status == ActivityStatus.REGISTERED and isinstance(version, PersonalFileVersion):

@@ -23,12 +23,13 @@ from registry.records.models.proposals import PROPOSAL_OWNER
 from registry.records.proposals.late_filings import MARK, was_filed_late
 from registry.records.proposals.sheet_counts import with_sheet_counts
 from registry.records.register import narrowing
+from registry.records.register.flows import with_sides
 from registry.records.register.hits import PROPOSAL
 from registry.records.register.holders import holder_on, with_holders
 from registry.records.register.present_names import with_present_names
 from registry.records.register.views import record_columns
 from registry.records.search import VERSIONS, title_of
-from registry.records.sheets.kinds import KINDS, OUTSOURCING, RecordKind
+from registry.records.sheets.kinds import KINDS, OUT_OF_PURPOSE, OUTSOURCING, RecordKind
 from registry.records.sheets.registration import BATCHES
 from registry.records.states import Status
 
@@ -108,6 +109,13 @@ class RecordListView(RegisterListView):
             self.apply_filters(rows, without=("q", "state")), self.request.GET, self.day
         )
         return rows.filter(VERSIONS[self.kind.code].matches(self.values["q"])) if "q" in self.values else rows
+
+    def filter_own(self, rows: QuerySet, value: str) -> QuerySet:
+        if self.day == self.today:
+            return super().filter_own(rows, value)
+        own = self.user.department_ids_today
+        provided = Q(provider__in=own) if self.kind is OUT_OF_PURPOSE else Q()
+        return with_sides(rows, self.day).filter(Q(holder__in=own) | provided)
 
     def get_coming(self) -> QuerySet | None:
         if self.values.get("state") in (COMING, "ended"):

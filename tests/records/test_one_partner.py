@@ -22,6 +22,7 @@ from registry.records.models import OutsourcingVersion, Partner
 from registry.records.partners.periods import PARTNER_KINDS, company_periods
 from registry.records.partners.upgrading import link_stored_partners
 from registry.records.proposals.services import settling, steps
+from registry.records.register.services.amending import correct_record
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION, kind_of
 from registry.records.states import Route
 from registry.records.surveys.surveys import due_records
@@ -116,6 +117,14 @@ def test_another_partner_needs_another_name():
     typed = {"partner_change": "another", "partner_address": "見本市新町1", "starts_on": str(SOON), "reason": "切替え"}
     page = press(clerk, clerk.open(question_url(record, cell="partner")), "変更の案件を作成", **typed)
     assert (page.status, record.replaced_by.exists()) == (422, False)
+
+
+@pytest.mark.parametrize(("answer", "names"), [("same", [NEW_NAME]), ("another", [OLD["partner_name"], NEW_NAME])])
+def test_a_corrected_name_mends_its_row_or_gets_another(answer, names):
+    record = running(LINKAGE, **OLD)
+    given = {"reason": "誤記", "evidence": "契約書", "lock": record.lock, "actor": person(Role.OFFICE)}
+    record = correct_record(record, values={"partner_name": NEW_NAME}, partner_change=answer, **given)
+    assert (record.partner.name, [row.name for row in Partner.objects.order_by("pk")]) == (NEW_NAME, names)
 
 
 def rename(record, day=SOON):

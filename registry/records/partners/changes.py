@@ -126,30 +126,12 @@ def _turn(draft: Sheet, saved: Sheet, answer: str) -> int | None:
             return former.partner_turn
         if answer == PartnerChange.RESPELT:
             return saved.partner_turn
-    return saved.partner_turn if changes_partner(saved) else _new_turn(draft)
+    return saved.partner_turn if changes_partner(saved) else new_turn(draft)
 
 
-def _new_turn(sheet: Sheet) -> int:
+def new_turn(sheet: Sheet) -> int:
     last: int | None = timeline_of(sheet).versions(sheet).aggregate(last=Max("partner_turn"))["last"]
     return (last or 0) + 1
-
-
-def follow_correction(record: RecordVersion, before: RecordVersion, answer: str = "") -> None:
-    """正誤: the name was misspelt, or the sheet had named the wrong partner all along."""
-    if not isinstance(record, WithPartner):
-        return
-    corrected = cast(Sheet, record)
-    stored = cast(Sheet, before)
-    if is_same_name(corrected.partner_name, stored.partner_name):
-        return
-    if not answer and (stored.partner_is_open or is_known_name(stored, corrected.partner_name)):
-        answer = PartnerChange.SAME
-    named = partner_named(corrected.partner_name)
-    if answer == PartnerChange.SAME:
-        corrected.partner = named or stored.partner
-    else:
-        corrected.partner = named
-        corrected.partner_turn = _new_turn(corrected)
 
 
 def _drop_values(draft: Sheet, former: Sheet, fields: Sequence[str]) -> None:

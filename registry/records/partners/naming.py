@@ -47,7 +47,7 @@ def _name(sheet: Sheet, name: str, address: str, write: Write) -> None:
     sheet.partner_address = address or (partner.address_on(first_day_of(sheet)) if partner else "")
     if partner is None and names_one_body(name):
         partner = new_partner(sheet)
-    link_partner(sheet, partner, actor=write.actor, action=write.action)
+    link_partner(sheet, partner, write)
     require_only_one(sheet, first_day_of(sheet), sheet.valid_to)
     sheet.store_as(write.actor, action=write.action, lock=sheet.lock + 1)
     carry_into_change(sheet, FIELDS, before, actor=write.actor, reason=write.reason)

@@ -59,7 +59,7 @@ class CompanyPeriod:
 
 
 def is_same_partner(one: Sheet, other: Sheet) -> bool:
-    """Of two versions of one record."""
+    """Return whether two versions of one record have one partner."""
     return one.partner_turn == other.partner_turn or is_same_name(one.partner_name, other.partner_name)
 
 

@@ -41,7 +41,8 @@ class ContractForm(StepForm):
         self.fields["lock"].initial = record.lock
         asked = FORMS[kind_of(record).code](instance=record).fields
         asked["partner_name"].help_text = localize("相手方が決まった場合に入力します。情報公開課に通知されます。")
-        for name, position in open_consents(record).items() if has_contract(record) else ():
+        consents = open_consents(record) if has_contract(record) else {}
+        for name, position in consents.items():
             asked[name] = _consent_field(record.subcontracts[position])
         self.fields |= {name: asked[name] for name in names}
         if "return_certificate_on" in self.fields:
@@ -49,6 +50,12 @@ class ContractForm(StepForm):
             last_day = last_of_company(record).last_day
             if last_day is None or last_day > timezone.localdate():
                 self.fields["is_early"] = _early_return_field(record)
+
+    def clean_partner_address(self) -> str:
+        address: str = self.cleaned_data["partner_address"]
+        if address and not self.cleaned_data.get("partner_name"):
+            raise forms.ValidationError("住所は、相手方の名称と併せて入力してください。")
+        return address
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""

@@ -8,6 +8,7 @@ from uuid import uuid4
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
+from nerima_core.common.rows import date_in
 from nerima_core.history.bulk import create_all_as, save_all_as
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
@@ -60,12 +61,13 @@ def edit_partner(partner: Partner, *, values: Mapping[str, Any], lock: int, on: 
 
 
 def assign(partner: Partner, values: Mapping[str, Any], *, on: date) -> None:
-    """Set `values`; a name that changes on `on` stays among the former ones."""
+    """Set `values`; a name changes on `on`, unless it was typed among the former ones with a day."""
     for name in set(FIELDS) & set(values) - {"name", "address"}:
         setattr(partner, name, values[name])
     name = values.get("name", partner.name)
     address = values.get("address", partner.address)
-    change_details(partner, name=name, address=address, old_address=partner.address, on=on)
+    typed = [date_in(row, "until").start for row in partner.former_names if row["name"] == partner.name != name]
+    change_details(partner, name=name, address=address, old_address=partner.address, on=next(filter(None, typed), on))
 
 
 @transaction.atomic

@@ -10,7 +10,7 @@ from django.utils import timezone
 
 from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor, SystemActor
+from nerima_core.history.writing import Actor, SystemActor, Write
 from nerima_core.organization.locks import locked
 from registry.activities.models import ActivityStatus, ActivityVersion
 from registry.activities.procedure.approvals import require_same_owner
@@ -67,7 +67,7 @@ def accept_proposal(
             record.save_as(actor, action="accept_proposal")
     for sheet in with_partners(records):
         partner = partners[sheet] if partners and sheet in partners else suggested_partner(sheet)
-        link_partner(sheet, partner, actor=actor, action="accept_proposal")
+        link_partner(sheet, partner, Write(actor, "accept_proposal", ""))
         sheet.may_name_partner = sheet.partner_is_open and sheet not in reserved
     proposal = move(proposal, Status.ACCEPTED, actor=actor, action="accept_proposal", records=records)
     notified = False

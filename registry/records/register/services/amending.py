@@ -16,7 +16,7 @@ from registry.records.interview.stored import lasting
 from registry.records.models import Proposal, RecordVersion
 from registry.records.models.parts import ChangeKind, WithPartner, WithPeriod
 from registry.records.models.record_versions import end_in_effect, under_way
-from registry.records.partners.changes import follow_correction
+from registry.records.partners.links import follow_correction
 from registry.records.planning.services.activity_transfers import follow_link
 from registry.records.proposals.services.drafting import create_proposal
 from registry.records.proposals.services.errors import (
@@ -183,7 +183,7 @@ def correct_record(
     was_offered = route in offered_routes(record, record.proposal.form_date)
     stored = copy(record)
     fill_in(record, values, before)
-    follow_correction(record, stored, partner_change)
+    follow_correction(record, stored, partner_change, Write(actor, "correct_record", reason))
     kind_of(record).derive(record)
     follow_period(record)
     record.route = route  # the office's choice at the acceptance; what is written suggests another at most

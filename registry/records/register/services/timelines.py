@@ -195,7 +195,7 @@ class Sheets(Timeline):
         merged = self.model(**{**columns, **values, "id": None, "replaces_id": version.pk})
         drop_unticked(merged, version, self.kind.explanations)
         if "partner_name" in values:
-            source = [one for one in self.line(version) if one.valid_from < version.valid_from][-1]
+            source = [earlier for earlier in self.line(version) if earlier.valid_from < version.valid_from][-1]
             merged.partner_id = source.partner_id
             merged.partner_turn = source.partner_turn
         self.kind.derive(merged)

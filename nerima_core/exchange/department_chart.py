@@ -32,7 +32,7 @@ _OTHER_ORGANS = {
 _OWN_OFFICE = re.compile(
     r"(?:委員会?|議会|監査|選挙管理)事務局|委員会$|^(?:教育|消防|[上下]*水道|病院)(?:事業)?本?[局部]$"
 )
-WHICH_ORGAN = "「{name}」は、どの実施機関の組織ですか（コマンドでは --match 実施機関:{name}=実施機関の名称）。"
+WHICH_ORGAN = "「{name}」は、どの実施機関の組織ですか。"
 
 
 def _each_section(record: Record) -> Iterator[Record]:

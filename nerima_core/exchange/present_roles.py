@@ -15,7 +15,7 @@ LABEL, ENDS, STAYS = "現在の担当", "終了", "継続"
 ANSWERS = Choice({ENDS: ENDS, STAYS: STAYS}, also={"異動": ENDS, "兼務": STAYS, "兼任": STAYS, "併任": STAYS})
 QUESTION = (
     "{name}さんの現在の担当（{held}）が残ります。異動の場合は「終了」、兼務の場合は「継続」を選択してください。"
-    "全行で同じ場合は、「列の対応」でまとめて指定できます（コマンドでは --set 現在の担当=終了）。"
+    "全行で同じ場合は、「列の対応」でまとめて指定できます。"
 )
 
 
@@ -36,8 +36,8 @@ class PresentRoles:
             return
         first = draft.target("valid_from")
         words = "、".join(f"{row.department.full_name} {row.title}" for row in held)
-        # Answers are remembered for the next file, so each names its own move.
-        move = f"{user.username} {draft.target('department').full_name} {format_date(first or self.today)}"
+        # Answers are remembered for the next file, so each names its own move; not its day, which may be given later.
+        move = f"{user.username} {words} → {draft.target('department').full_name}"
         answer = draft.values.get("present") or ANSWERS.codes.get(name_key(self.answers.get(name_key(move), "")))
         if not answer:
             message = QUESTION.format(name=user.name, held=words)

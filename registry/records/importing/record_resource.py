@@ -38,7 +38,7 @@ _NUMBERS = {"business": "activity_number", "providing_business": "providing_numb
 _ALWAYS_THERE = (*_NUMBERS, "department", "providing_department", "registered_on")
 ANOTHER_ENTRY = (
     f"この{ID}は「{{name}}」のもので、この行とは別の記録票と思われます。{OWN_NUMBERS}"
-    "登録をこの行の内容に訂正するときも、同じ画面で指定します（--correct-by-id）。"
+    "登録をこの行の内容に訂正するときも、同じ画面で指定します。"
 )
 WHICH_USES = (
     "「{department}」は、利用する業務ではなく、保有する業務「{business}」の所管課です。"
@@ -47,7 +47,7 @@ WHICH_USES = (
 ANOTHER_COMPANY = (
     "この記録票には、「{name}」の再委託、契約、監督または事故の記録があります。"
     "委託先が替わる場合は、記録票の画面で変更の案件を作成してください。"
-    "当初からの誤りを訂正するときは、「列の対応」でそのように指定します（--correct-by-id）。"
+    "当初からの誤りを訂正するときは、「列の対応」でそのように指定します。"
 )
 SAME_COMPANY = (
     "「{new}」は、「{old}」の表記の訂正として扱い、同じ事業者として、再委託、契約、監督および事故の記録を引き継ぎます。"

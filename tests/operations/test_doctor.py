@@ -141,11 +141,11 @@ def test_an_installed_file_is_outdated_by_what_it_lacks_and_not_by_what_the_site
     site = tmp_path / "nginx/conf.d/nerima-privacy.conf"
     site.write_text(FILES.text(NGINX, "hogo.example.jp").replace(":8000", ":8001") + "server { listen 8080; }")
     assert list(FILES.outdated(tmp_path)) == []
-    site.write_text(site.read_text().replace("proxy_set_header Host $host;", "", 1))
+    site.write_text(site.read_text().replace("proxy_set_header Host $http_host;", "", 1))
     unit = tmp_path / "systemd/system/nerima-privacy-worker.service"
     unit.write_text(unit.read_text().replace("KillMode=mixed", ""))
     found = [(path, lacking) for path, _, lacking in FILES.outdated(tmp_path)]
-    assert found == [(unit, ["KillMode=mixed"]), (site, ["proxy_set_header Host $host;"])]
+    assert found == [(unit, ["KillMode=mixed"]), (site, ["proxy_set_header Host $http_host;"])]
 
 
 def test_a_timer_may_have_its_own_hour_but_not_lack_the_time_zone(tmp_path):

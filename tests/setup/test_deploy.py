@@ -34,6 +34,11 @@ def test_no_other_user_of_the_machine_reads_what_a_unit_writes(unit):
     assert makes_the_folder == ("StateDirectoryMode=0700" in lines)
 
 
+def test_no_unit_offers_a_reload_which_would_keep_the_old_code():
+    assert "preload_app = True" in (settings.BASE_DIR / "bin/gunicorn.conf.py").read_text()
+    assert [unit.name for unit in SERVICES if re.search("^ExecReload", unit.read_text(encoding="utf-8"), re.M)] == []
+
+
 def test_systemd_knows_every_word_of_the_units(tmp_path):
     for unit in [*SERVICES, *DEPLOY.glob("*.timer")]:
         text = unit.read_text(encoding="utf-8").replace("/srv/nerima-privacy/var/venv", sys.prefix)

@@ -66,6 +66,19 @@ def test_an_upload_over_the_limit_gets_the_applications_page(proxy):
     assert (response.status, "64MB" in response.read().decode()) == (413, True)
 
 
+def test_a_form_is_taken_on_any_port(proxy):
+    proxy.request("GET", "/login/")
+    page = proxy.getresponse()
+    token = re.search('name="csrfmiddlewaretoken" value="([^"]+)"', page.read().decode())[1]
+    headers = {
+        "Origin": f"http://127.0.0.1:{proxy.port}",
+        "Cookie": "; ".join(cookie.partition(";")[0] for cookie in page.headers.get_all("Set-Cookie")),
+        "Content-Type": "application/x-www-form-urlencoded",
+    }
+    proxy.request("POST", "/login/", f"csrfmiddlewaretoken={token}", headers)
+    assert proxy.getresponse().status in (200, 422)  # the form again, which asks for a name
+
+
 def test_a_long_japanese_search_leads_to_the_sign_in_page(proxy):
     proxy.request("GET", f"/search/?q={quote('個' * 400)}")
     response = proxy.getresponse()

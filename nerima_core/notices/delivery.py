@@ -5,6 +5,7 @@ import smtplib
 import ssl
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
+from email.charset import Charset
 from email.utils import parseaddr
 from typing import cast
 
@@ -21,6 +22,7 @@ _ACCEPTED = 250  # reply codes
 _FORWARDED = 251
 _SEND_THE_MESSAGE = 354
 _REFUSALS = range(400, 600)
+_FULL_NAME = re.compile(r"(?:[a-z0-9-]+\.)+[a-z][a-z0-9-]*", re.IGNORECASE)
 
 
 class Undelivered(Exception):
@@ -41,6 +43,13 @@ class _Unacknowledged(Exception):
 
 class _Connection(smtplib.SMTP):
     _code = 0  # of the last reply
+
+    def ehlo_or_helo_if_needed(self) -> None:
+        """A host without a full name, such as a container, gives its address (RFC 5321, 4.1.4)."""
+        if self.sock and not _FULL_NAME.fullmatch(self.local_hostname):
+            address = self.sock.getsockname()[0]
+            self.local_hostname = f"[IPv6:{address}]" if ":" in address else f"[{address}]"
+        super().ehlo_or_helo_if_needed()
 
     def getreply(self) -> tuple[int, bytes]:
         is_acknowledgement, self._code = self._code == _SEND_THE_MESSAGE, 0
@@ -75,8 +84,12 @@ class _Backend(smtp.EmailBackend):
 def deliver(address: str, subject: str, text: str, *, key: str) -> None:
     """`key` makes the Message-ID, by which a server knows a repeated mail. Raises Undelivered, and OSError to retry."""
     backend, domain = mail.get_connection(), _sender().rpartition("@")[2]
-    message = mail.EmailMessage(subject, text, to=[address], headers={"Message-ID": f"<{key}@{domain}>"})
+    headers = {"Message-ID": f"<{key}@{domain}>", "Auto-Submitted": "auto-generated"}  # no absence reply (RFC 3834)
+    message = mail.EmailMessage(subject, text, to=[address], headers=headers)
     if type(backend) is smtp.EmailBackend:
+        # Base64, whose text has CRLF: Django's own UTF-8 has 8 bits, which not every server takes (RFC 6152).
+        message.encoding = Charset("utf-8")  # type: ignore[assignment]
+        message.body = "\r\n".join(text.splitlines())
         with _session(address) as server:
             server.send_messages([message])
     else:

@@ -1,19 +1,22 @@
-"""What every interview has: pages of plain questions over an editor's form.
+"""What every interview has: one page of plain questions, in groups, over a sheet's form.
 
-A file in fixtures/ declares the pages and questions; the head of fixtures/interview.toml explains their attributes.
+A file in fixtures/ declares the groups and questions; the head of fixtures/interview.toml explains their attributes.
 """
 
 import tomllib
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cache
-from typing import Any, Generic, Protocol, TypeVar
+from typing import Any, Generic, TypeVar, cast
 
 from django.conf import settings
 from django.contrib import messages
+from django.db.models import Model, QuerySet
 from django.forms import BoundField
-from django.http import Http404, HttpRequest
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, render
 
+from nerima_core.common.forms import WardFormMixin
 from nerima_core.common.municipality import localize
 
 CHIPS = {"class": "chips"}
@@ -37,7 +40,9 @@ class Question:
     more: Sequence[str] = ()
     more_label: str = ""
     when: str = ""
+    opens: str = ""
     label: str = ""
+    labels: Mapping[str, str] = field(default_factory=dict)
     choices: Mapping[str, Choice] = field(default_factory=dict)
 
     def word(self, *fields: BoundField) -> str:
@@ -47,24 +52,41 @@ class Question:
         fields[0].label, fields[0].help_text = localize(self.ask), localize(self.example)
         return ""
 
+    def word_rows(self, *fields: BoundField) -> None:
+        """On the page, a field has a short label, and the question or its example as a help line."""
+        for row in fields:
+            row.label = row.field.label = self.labels.get(row.name, row.label)
+            form = cast(WardFormMixin, row.form)
+            form.optional_notes = {row.name: ""} | form.optional_notes  # the page says once what is optional
+        if len(fields) == 1:
+            fields[0].label = fields[0].field.label = self.label or fields[0].label
+            is_clear = self.example.startswith("例：") and not self.choices
+            fields[0].help_text = localize(self.example if is_clear else f"{self.ask}。{self.example}")
+        elif fields:
+            fields[0].help_text = localize(self.example) or fields[0].help_text
+
 
 Asked = TypeVar("Asked", bound=Question)
+Row = TypeVar("Row", bound=Model)
 
 
 @dataclass(frozen=True)
-class Page(Generic[Asked]):
-    slug: str
-    name: str
+class Group(Generic[Asked]):
     title: str
-    questions: Sequence[Asked] = field(compare=False)  # some are made anew whenever they are asked for
+    questions: Sequence[Asked]
+    column: int = 1
+    is_folded: bool = False
+    note: str = ""
+    opens: str = ""
 
 
 @dataclass(frozen=True)
 class Block:
     """A question as it is drawn. `heading` is empty where its first field bears the question.
 
-    `said`: its present answer, under which the whole question is folded away.
     `cause`: what called for the question. `shared`: which other sheets its answer fills, unless it `is_alone`.
+    `source`: where its answer was taken from. `is_shut`: no answer has called for it yet. `aid`: a template below it.
+    `is_routine`: its folded fields are filled in by the product, and stay folded.
     """
 
     question: Question
@@ -72,10 +94,13 @@ class Block:
     fields: list[BoundField]
     more: list[BoundField]
     other: BoundField | None = None
-    said: str = ""
     cause: str = ""
     shared: str = ""
     is_alone: bool = False
+    source: str = ""
+    is_shut: bool = False
+    is_routine: bool = False
+    aid: str = ""
 
     @property
     def folded_names(self) -> list[str]:
@@ -84,17 +109,48 @@ class Block:
 
     @property
     def has_more(self) -> bool:
-        """Whether a folded field has a value or an error."""
-        return any(one.errors or (one.value() and str(one.value()).strip()) for one in self.more)
+        return any(row.errors if self.is_routine else is_filled(row) for row in self.more)
 
     @property
-    def is_touched(self) -> bool:
-        """Whether something was typed into it, or refused."""
-        return any(one.form.is_bound and (one.errors or one.name in one.form.changed_data) for one in self.all_fields)
+    def is_answered(self) -> bool:
+        return any(map(is_filled, self.fields[:1])) and not any(row.errors for row in self.fields)
 
     @property
     def all_fields(self) -> list[BoundField]:
         return [*self.fields, *self.more]
+
+
+def is_filled(field: BoundField) -> bool:
+    """Return whether it has a value or an error."""
+    return bool(field.errors or (field.value() and str(field.value()).strip()))
+
+
+@dataclass(frozen=True)
+class Section:
+    """A group as it is drawn."""
+
+    group: Group[Any]
+    blocks: list[Block]
+
+    @property
+    def is_open(self) -> bool:
+        """A fold never hides an error, an answer, or a required field."""
+        return any(
+            is_filled(field) or getattr(field, "need", "") for block in self.blocks for field in block.all_fields
+        )
+
+
+def columns(groups: Iterable[Group[Any]], blocks: Iterable[Block]) -> list[list[Section]]:
+    """Lay a page out, and put its errors in the same order. A group or a column with nothing to ask is left out."""
+    by_question = {block.question: block for block in blocks}
+    sections: dict[int, list[Section]] = {}
+    for group in groups:
+        own = [by_question[question] for question in group.questions if question in by_question]
+        if not all(block.is_shut for block in own):
+            sections.setdefault(group.column, []).append(Section(group, own))
+        for row in (row for block in own for row in block.all_fields if row.errors):
+            row.form.errors[row.name] = row.form.errors.pop(row.name)
+    return list(sections.values())
 
 
 @cache
@@ -111,54 +167,35 @@ def read_questions(name: str, kind: type[Asked]) -> dict[str, Asked]:
     return known
 
 
-def read_pages(name: str, known: Mapping[str, Asked]) -> dict[str, list[Page[Asked]]]:
+def read_groups(name: str, known: Mapping[str, Asked]) -> dict[str, list[Group[Asked]]]:
     """Those of a fixture, by the code of their kind of sheet."""
     return {
-        code: [Page(**page | {"questions": [known[key] for key in page["questions"]]}) for page in rows]
-        for code, rows in fixture(name)["pages"].items()
+        code: [Group(**group | {"questions": [known[key] for key in group["questions"]]}) for group in rows]
+        for code, rows in fixture(name)["groups"].items()
     }
 
 
-def find_page(pages: Sequence[Page[Asked]], slug: str) -> Page[Asked]:
-    """Raises Http404."""
-    if page := next((one for one in pages if one.slug == slug), None):
-        return page
-    raise Http404
-
-
-class Station(Protocol):
-    """A page of one sheet. `place` orders the stations, also one that an answer has dropped since."""
-
-    @property
-    def url(self) -> str: ...
-    @property
-    def place(self) -> tuple[int, ...]: ...
-    @property
-    def is_awaited(self) -> bool: ...
-
-
-def resume_at(stations: Sequence[Station], check_url: Callable[[], str]) -> str:
-    """The first page that is yet to be answered, else 回答の確認."""
-    return next((one.url for one in stations if one.is_awaited), "") or check_url()
-
-
-def next_url(request: HttpRequest, here: Station, stations: Sequence[Station], check_url: Callable[[], str]) -> str:
-    """Where the button of a saved page leads, by the `stations` as they are now."""
-    if home := paused(request):
-        return home
-    if request.POST.get("then") == "back":
-        return next((one for one in reversed(stations) if one.place < here.place), here).url
-    return next((one.url for one in stations if one.place > here.place), "") or check_url()
-
-
 def goes_on(request: HttpRequest) -> bool:
-    """Whether 次へ was pressed: only then must the page be complete."""
-    return request.POST.get("then") not in ("back", "pause")
+    """Whether the main button was pressed: only then must the page be complete."""
+    return request.POST.get("then") != "pause"
 
 
 def paused(request: HttpRequest) -> str:
-    """The route to go to after 一時保存して中断; empty after any other button."""
-    if request.POST.get("then") != "pause":
+    """The route to go to after 保存して中断; empty after the main button."""
+    if goes_on(request):
         return ""
-    messages.success(request, "一時保存しました。要対応の一覧から再開できます。")
+    messages.success(request, "下書きを保存しました。要対応の一覧から再開できます。")
     return "home"
+
+
+def copy_source(request: HttpRequest, sheets: QuerySet[Row]) -> Row | None:
+    """Return the earlier sheet that 以前の案件から写す has chosen. Raises Http404 for one that is not offered."""
+    if "copy" not in request.GET:
+        return None
+    key = request.GET["copy"]
+    return get_object_or_404(sheets, pk=int(key) if key.isdecimal() and len(key) < 10 else 0)
+
+
+def choose_source(request: HttpRequest, rows: Iterable[tuple[int, str, str]]) -> HttpResponse:
+    """Respond with the earlier sheets to copy from, each given as its key, its name and a note."""
+    return render(request, "web/interview_sources.html", {"rows": rows})

@@ -26,6 +26,12 @@ def starting_values(department: Department, day: date) -> dict[str, str]:
     return values | {"request_office": values.get("request_office") or _request_office(_files_on(day), day)}
 
 
+def request_office(day: date) -> str:
+    """Return what a new file's 開示請求等を受理する組織 starts with."""
+    policy = FilePolicy.objects.as_of(day).first() or FilePolicy()
+    return policy.request_office or _request_office(_files_on(day), day)
+
+
 def present_counters(day: date) -> dict[str, str]:
     """Return the three counters as they hold on `day`: from the policy, the settings, or else most of the files."""
     policy = FilePolicy.objects.as_of(day).first() or FilePolicy()

@@ -160,16 +160,12 @@ class EditPersonalFileForm(PersonalFileForm):
 
 
 class CreatePersonalFileForm(PersonalFileForm):
-    """個人情報ファイルの起案: the fields of the first page."""
+    """個人情報ファイルの起案: with the department."""
 
     department = forms.ModelChoiceField(label="所管課", queryset=Department.objects.none(), empty_label=None)
 
-    field_order = ["name", "department", "activities", "held_from"]
-
     def __init__(self, *args: Any, actor: User, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        for name in set(self.fields) - set(self.field_order):
-            del self.fields[name]
         self.fields["activities"].unregistered = rules.permitted(
             ActivityVersion.objects.all(), actor, "view_activityversion"
         )

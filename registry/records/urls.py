@@ -55,9 +55,7 @@ urlpatterns = [
         path("proposals/new/", proposals.CreateProposalView.as_view(), name="create_proposal"),
         path("proposals/find/", interview.find_procedures, name="find_procedures"),
         path("proposals/<int:pk>/resume/", interview.resume_proposal, name="resume_proposal"),
-        path(
-            "records/<kind:kind>/<int:pk>/questions/<slug:slug>/", interview.answer_questions, name="answer_questions"
-        ),
+        path("records/<kind:kind>/<int:pk>/questions/", interview.answer_questions, name="answer_questions"),
         path("proposals/<int:pk>/", proposals.view_proposal, name="view_proposal"),
         path("proposals/<int:pk>/history/", proposals.proposal_history, name="proposal_history"),
         path("proposals/<int:pk>/checks/", checks.proposal_checks, name="proposal_checks"),

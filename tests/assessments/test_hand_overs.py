@@ -148,8 +148,7 @@ def test_from_the_first_question_to_the_publication_in_21_page_loads(people, set
 
     walk.home(clerk)
     walk.press("必要な手続を調べる*")
-    walk.press("次へ", uses_numbers=True)
-    answers = {"makes_file": "no", "headcount": "350000", "start": "R9.6.1"}
+    answers = {"uses_numbers": "yes", "makes_file": "no", "headcount": "350000", "start": "R9.6.1"}
     walk.press("必要な手続を確認", activity_name="地方税の賦課", **answers)
     walk.press("評価対象の事務を登録")
     walk.press("登録", handlers="600")

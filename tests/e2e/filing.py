@@ -20,10 +20,16 @@ PURPOSE = (
     "また、紙や郵送代の経費削減および回答書の入力などの業務量を削減する。"
 )
 SCHOOL_TITLE = "「指導に関する業務」における目的外利用に関する審議会事前一括承認基準の適用について"
-CHOICES = [  # of a linkage's last two pages, by a word of the question
-    {"回線": "LGWAN", "頻度": "毎日", "どこまで": "未確認", "停止": "紙や郵送で代替"},
-    {"閲覧しますか": "閲覧しない", "操作の記録": "所管課が毎月", "消去": "契約の終了時", "条件": "誓約書"},
-]
+CHOICES = {  # what a linkage is asked for the council's paper
+    "回線": "LGWAN",
+    "頻度": "毎日",
+    "管理の範囲": "未確認",
+    "停止時の対応": "紙や郵送で代替",
+    "従事者の操作": "閲覧しない",
+    "記録の点検": "所管課が毎月",
+    "消去の時期": "契約の終了時",
+    "契約の条件": "誓約書",
+}
 
 BOXES = re.compile("[□☑]")  # printed, but lost in the text of the sources
 
@@ -72,7 +78,7 @@ def create_proposal(page: Page, title: str) -> None:
 
 
 def add_records(page: Page, kind: str, businesses: list[str]) -> None:
-    """From the page 記録票の追加 to the first question."""
+    """From the page 記録票の追加 to the page of questions."""
     page.get_by_label(kind).check()
     for business in businesses:
         page.get_by_label(business).check()
@@ -85,19 +91,14 @@ def choose(page: Page, choices: dict[str, str]) -> None:
         page.get_by_role("group", name=question).get_by_label(choice, exact=True).check()
 
 
-def describe_linkage(page: Page, partner: str, start: str, go_on) -> None:
-    """From the question of a linkage's partner to 回答の確認. `go_on` presses 次へ."""
-    fill(page, {"相手方の名称": partner, "相手方の住所": "見本町1-1", "いつからですか": start})
-    choose(page, {"クラウドサービス": "保存しない"})
-    go_on()
-    page.locator("[name=provided_items]").fill("氏名、住所")
-    page.locator("[name=received_items]").fill("口座の有無")
-    fill(page, {"およそ何人分ですか": "約20,000人"})
-    choose(page, {"要配慮個人情報": "含まない", "特定個人情報": "含まない"})
-    go_on()
-    for choices in CHOICES:
-        choose(page, choices)
-        go_on()
+def describe_linkage(page: Page, purpose: str, partner: str, start: str) -> None:
+    """Answer the page of a linkage, but for its 業務."""
+    fill(page, {"電算結合の目的": purpose, "相手方の名称": partner, "相手方の住所": "見本町1-1", "結合年月日": start})
+    choose(page, {"クラウドへの保存": "保存しない"})
+    fill(page, {"渡す項目": "氏名、住所", "受け取る項目": "口座の有無", "件数・人数": "約20,000人"})
+    choose(page, {"病歴・障害など": "含まない", "マイナンバー": "含まない"})
+    page.locator("summary", has_text="審議会の資料に記載する事項").click()
+    choose(page, CHOICES)
 
 
 def fill(page: Page, texts: dict[str, str]) -> None:

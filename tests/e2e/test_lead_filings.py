@@ -51,30 +51,25 @@ def approve_and_register(ward, seen):
 
 
 @pytest.mark.quick
-def test_an_activity_with_its_file_is_published_in_fourteen_screens_and_changed_in_twelve(ward):
+def test_an_activity_with_its_file_is_published_in_eleven_screens_and_changed_in_twelve(ward):
     Ward.objects.get().store_as(SYSTEM, action="edit_master", reason="見本", head_approves_filings=True)
     clerk = Walk(page := ward.window("shuno-tanto"))
     clerk.start("個人情報を扱う業務を始める")
-    fill(page, {"業務の名称は何ですか": ACTIVITY, "何のために個人情報を扱いますか": "助成金を支給するため"})
-    clerk.next("次へ")
-    fill(page, {"誰の情報を扱いますか": "助成の申請者"})
+    fill(page, {"業務の名称": ACTIVITY, "業務の目的": "助成金を支給するため", "対象者": "助成の申請者"})
     page.get_by_role("textbox", name="記録項目").fill(ITEMS)
     group(page, "要配慮個人情報").get_by_label("あり").check()
     page.get_by_label("本人から").check()
-    clerk.next("次へ")
     page.get_by_label("システムやExcelで探せる").check()
-    fill(page, {"何人分の情報ですか": "12,000人"})
-    clerk.next("次へ")
-    expect(page.get_by_role("region", name="掲載の要否")).to_contain_text("個人情報ファイル簿に掲載")
-    fill(page, {"開示請求は、どこで受け付けますか": OFFICE})
+    fill(page, {"人数": "12,000人", "開示請求等を受理する組織の名称および所在地": OFFICE})
     assert axe_findings(page) == []
-    clerk.next("次へ")
+    clerk.next("登録票を確認")
+    expect(page.get_by_role("main")).to_contain_text("個人情報ファイル簿に掲載")
     clerk.next("承認依頼")
     office, heads = approve_and_register(ward, ITEMS)
     office.start("公表ページ")
     expect(office.page.get_by_role("main")).to_contain_text(FILE)
     assert "/public/" in office.page.url
-    assert clerk.loads + heads + office.loads <= 14
+    assert clerk.loads + heads + office.loads <= 11
     sheet = fold(text_of(downloaded(office.page, office.page.get_by_role("link", name="単票（PDF）"))))
     assert [one for one in (FILE, ITEMS, OFFICE) if fold(one) not in sheet] == [], sheet
 
@@ -122,7 +117,7 @@ def test_the_comments_of_a_return_are_answered_on_their_cells(ward, has_scripts)
     clerk.next("提出")
 
 
-def test_the_only_officer_of_a_town_publishes_a_file_in_six_pages(town):
+def test_the_only_officer_of_a_town_publishes_a_file_in_five_pages(town):
     start = Walk(page := town.window())
     fill(page, {"利用者名": "kanri", "パスワード": PASSWORD})
     start.next("ログイン")
@@ -132,18 +127,16 @@ def test_the_only_officer_of_a_town_publishes_a_file_in_six_pages(town):
 
     walk = Walk(page)
     walk.start("名簿やデータベースを作る")
-    fill(page, {"名簿・データベースの名称は何ですか": FILE, "何人分の情報ですか": "1,200人"})
+    fill(page, {"個人情報ファイルの名称": FILE, "人数": "1,200人"})
     page.get_by_label("システムやExcelで探せる").check()
-    walk.next("次へ")
-    fill(page, {"何のために利用しますか": "助成のため", "誰の情報を記録しますか": "申請者"})
-    fill(page, {"どの項目を記録しますか": ITEMS, "どのように収集しますか": "本人からの申請"})
-    fill(page, {"開示請求は、どこで受け付けますか": OFFICE})
+    fill(page, {"利用目的": "助成のため", "記録範囲": "申請者", "記録項目": ITEMS})
+    fill(page, {"記録情報の収集方法": "本人からの申請", "開示請求等を受理する組織の名称および所在地": OFFICE})
     page.get_by_label("含む", exact=True).first.check()
-    group(page, "条例で定める要配慮個人情報").get_by_label("含まない").check()
-    walk.next("次へ")
+    group(page, "条例要配慮個人情報").get_by_label("含まない").check()
+    walk.next("単票を確認")
     fill(page, {"決裁日": today(), "決裁者": "総務課長"})
     walk.next("登録")
     walk.start("公表ページ")
     expect(page.get_by_role("main")).to_contain_text(FILE)
     assert "/public/" in page.url
-    assert walk.loads <= 6, walk.visited
+    assert walk.loads <= 5, walk.visited

@@ -31,31 +31,23 @@ COMMENT = "照会の対象者を記載してください。"
 def file_linkage(ward, page):
     """From the home to 回答の確認."""
     walk = Walk(page)
-
-    def go_on():
-        expect(page.locator("main").locator(".note-warn, .note-err, .field-notes, .miss")).to_have_count(0)
-        if page.url.endswith("/connection/"):
-            ward.picture(page, "interview-choices")
-        walk.next("次へ")
-
     walk.start("回線で接続する")
-    page.get_by_label("どの業務で行いますか").select_option(index=1)
-    fill(page, {"何のために行いますか": "滞納者の預貯金をオンラインで照会し、財産調査の期間を短縮する。"})
-    choose(page, {"名簿やデータベース": "いいえ"})
-    page.get_by_text("案件の件名を付ける").click()
-    fill(page, {"件名": TITLE})
-    go_on()
-    describe_linkage(page, "見本照会サービス株式会社", "R29.4.1", go_on)
+    field(page, "業務").select_option(index=1)
+    fill(page, {"案件の件名": TITLE})
+    purpose = "滞納者の預貯金をオンラインで照会し、財産調査の期間を短縮する。"
+    describe_linkage(page, purpose, "見本照会サービス株式会社", "R29.4.1")
+    choose(page, {"名簿の作成": "いいえ"})
+    walk.next("記録票を確認")
     return walk
 
 
-def test_a_clerk_files_a_linkage_in_eight_pages_and_the_head_sees_every_answer(ward):
+def test_a_clerk_files_a_linkage_on_one_page_and_the_head_sees_every_answer(ward):
     walk = file_linkage(ward, page := ward.window("shuno-tanto"))
     expect(page.locator("#checks > summary")).to_contain_text("未確認 1件")
     checked = page.locator(".ans > dl dd > span").all_inner_texts()
-    assert {"約20,000人", *CHOICES[0].values(), *CHOICES[1].values()} <= {one.strip() for one in checked}
+    assert {"約20,000人", *CHOICES.values()} <= {one.strip() for one in checked}
     walk.next("承認依頼")
-    assert walk.loads <= 8
+    assert walk.loads <= 4
     expect(state(page)).to_have_text("課長承認待ち")
     ward.picture(page, "proposal-steps")
     ward.settle()
@@ -100,3 +92,29 @@ def test_a_clerk_files_a_linkage_in_eight_pages_and_the_head_sees_every_answer(w
     assert [
         one for one in ("電算結合記録票", "見本照会サービス株式会社", "口座の有無") if fold(one) not in sheet
     ] == [], sheet
+
+
+def test_a_contract_and_its_linkage_take_two_pages_and_what_is_typed_is_kept(ward):
+    walk = Walk(page := ward.window("shuno-tanto"))
+    walk.start("事業者に委託する")
+    assert page.evaluate("document.documentElement.scrollHeight") < 768 * 1.5
+    field(page, "業務").select_option(index=1)
+    expect(page.get_by_text("業務登録の内容から選ぶ")).to_be_visible()
+    fill(page, {"件名": "納税通知書の印刷・封入委託", "委託理由": "大量の通知書を、期限までに発送するため。"})
+    expect(page.locator(".saved-form")).to_contain_text("に一時保存")
+    page.on("dialog", lambda dialog: dialog.accept())
+    page.reload()
+    page.get_by_role("button", name="一時保存を復元").click()
+    expect(field(page, "件名")).to_have_value("納税通知書の印刷・封入委託")
+
+    fill(page, {"委託内容": "通知書の印刷・封入", "委託先の名称": "見本印刷株式会社"})
+    fill(page, {"期間の初日": "R29.4.1", "末日": "R30.3.31", "渡す項目": "氏名、住所", "件数・人数": "約12万人"})
+    expect(page.get_by_role("group", name="電算結合の終了")).to_be_hidden()
+    choose(page, {"病歴・障害など": "含まない", "マイナンバー": "含まない", "受渡しの方法": "回線・クラウド"})
+    choose(page, {"電算結合の終了": "委託とともに終了する", "名簿の作成": "いいえ"})
+    ward.picture(page, "interview-choices")
+    walk.next("記録票を確認")
+    fill(page, {"受け取る項目": "なし"})
+    walk.next("記録票を確認")
+    walk.next("承認依頼")
+    expect(state(page)).to_have_text("課長承認待ち")

@@ -271,9 +271,8 @@ def bring_in_the_registers(city, page):
 def carry_a_proposal(city, clerk, head, office):
     filing.create_proposal(clerk, PROPOSAL)
     filing.add_records(clerk, "電算結合記録票", [city_files.TAX])
-    fill(clerk, {"何のために行いますか": "見本の照会のため"})
-    press(clerk, "button", "次へ")
-    filing.describe_linkage(clerk, "見本情報株式会社", today(), lambda: press(clerk, "button", "次へ"))
+    filing.describe_linkage(clerk, "見本の照会のため", "見本情報株式会社", today())
+    press(clerk, "button", "記録票を確認")
     press(clerk, "link", PROPOSAL)
     proposal = clerk.url
 

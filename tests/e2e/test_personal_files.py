@@ -15,11 +15,11 @@ pytestmark = pytest.mark.sweep
 
 NAME = "納税相談ファイル"
 ENTRY = {
-    "何のために利用しますか": "納税の相談に応じるため",
-    "どの項目を記録しますか": "1氏名、2住所、3電話番号、4相談の内容",
-    "誰の情報を記録しますか": "納税の相談をした人",
-    "どのように収集しますか": "本人からの聴取り",
-    "開示請求は、どこで受け付けますか": "総務部情報公開課",
+    "利用目的": "納税の相談に応じるため",
+    "記録項目": "1氏名、2住所、3電話番号、4相談の内容",
+    "記録範囲": "納税の相談をした人",
+    "記録情報の収集方法": "本人からの聴取り",
+    "開示請求等を受理する組織の名称および所在地": "総務部情報公開課",
 }
 
 
@@ -43,12 +43,11 @@ def draft(clerk):
     """起案, and what the law demands of an entry."""
     clerk.goto("/personal-files/")
     clerk.get_by_role("link", name="ファイルを登録").click()
-    fill(clerk, {"名簿・データベースの名称は何ですか": NAME, "何人分の情報ですか": "不明"})
+    fill(clerk, {"個人情報ファイルの名称": NAME, "人数": "不明"})
     clerk.get_by_label("システムやExcelで探せる").check()
-    follow(clerk.get_by_role("button", name="次へ"))
     fill(clerk, ENTRY)
     clerk.get_by_label("含まない").first.check()
-    follow(clerk.get_by_role("button", name="次へ"))
+    follow(clerk.get_by_role("button", name="単票を確認"))
     follow(clerk.get_by_role("link", name=NAME, exact=True))
     expect(heading(clerk)).to_have_text(NAME)
 

@@ -28,7 +28,7 @@ def call(department, actor, **more):
 
 def sent(department, **changed):
     asked = {"name": VALUES["name"], "keeping": "computer", "persons": "1,234人", "activities": ""}
-    return asked | {"department": department.pk} | changed
+    return asked | {"department": department.pk, "then": "pause"} | changed
 
 
 def test_makes_a_draft_with_its_businesses_and_one_history_row_each(ward):
@@ -61,12 +61,12 @@ def test_changes_nothing_when_the_history_cannot_be_written(ward):
             call(ward.department, clerk, activities=[business])
 
 
-def test_page_leads_to_the_draft_where_the_rest_is_filled_in(ward):
+def test_page_left_half_done_makes_a_draft_with_its_activities(ward):
     registered_activity(ward.department, number_as_printed="1309-14")
     client = ward.client("担当")
     answer = client.post(URL, sent(ward.department, activities="１３０９－１４"))
     version = PersonalFile.objects.get().versions.get()
-    assert answer["Location"] == reverse("answer_personal_file", args=[version.pk, "entry"])
+    assert answer["Location"] == reverse("home")
     assert [row.number for row in version.activities] == ["1309-14"]
 
 

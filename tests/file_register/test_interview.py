@@ -18,7 +18,7 @@ from registry.activities.models import ActivityVersion
 from registry.activities.plans.services import accept_plan_change
 from registry.activities.procedure import filings
 from registry.activities.services import request_activity_abolition
-from registry.file_register.interview.steps import ACTIVITY, FILE, kind_of, url_for
+from registry.file_register.interview.steps import GROUPS, kind_of, url_for
 from registry.file_register.models import PersonalFileVersion
 from registry.file_register.services import count_personal_file
 from tests.file_register.factories import file_draft, registered_file
@@ -36,6 +36,8 @@ PURPOSE = {"name": "補聴器の助成に関する業務", "purpose": "助成の
 ITEMS = {"subjects": "申請者", "items": "氏名、聴力", "has_sensitive": "True", "collected_from": ["person"]}
 KEEPING = {"keeping": "both", "persons": "12,000人"}
 ENTRY = {"request_office": "総務課", "has_ordinance_sensitive": "False"}
+FILE_ENTRY = {f"file-{name}": value for name, value in ENTRY.items()}
+WHOLE = PURPOSE | ITEMS | KEEPING | FILE_ENTRY
 CATEGORIES = {"has_sensitive": "False", "has_my_number": "False"}
 
 
@@ -66,11 +68,9 @@ def send(client, page, **typed):
     return followed(client, client.post(url, data | typed))
 
 
-def answer(client, *pages):
-    page = client.get(reverse("create_activity"))
-    for typed in pages:
-        page = send(client, page, **typed)
-        assert page.status_code == 200, page.context["form"].errors
+def answer(client, **typed):
+    page = send(client, client.get(reverse("create_activity")), **WHOLE | typed)
+    assert page.status_code == 200, html.fromstring(page.text).find_class("summary-errors")[0].text_content()
     return page
 
 
@@ -83,9 +83,8 @@ def change(client, version, cell):
 
 
 def test_the_file_is_drafted_from_the_answers_and_goes_with_its_activity(clerk):
-    page = answer(clerk, PURPOSE, ITEMS, KEEPING)
-    assert page.context["decision"].outcome == "required"
-    page = send(clerk, page, **ENTRY, recipients="国保連合会")
+    page = answer(clerk, **{"file-recipients": "国保連合会"})
+    assert page.context["decisions"][0][1].outcome == "required"
     assert (page.context["filing"].findings, len(page.context["parts"])) == ([], 2)
     send(clerk, page)
     activity, file = ActivityVersion.objects.get(), PersonalFileVersion.objects.get()
@@ -97,19 +96,15 @@ def test_the_file_is_drafted_from_the_answers_and_goes_with_its_activity(clerk):
 
 
 def test_an_answer_that_is_changed_reaches_the_drafted_file_unless_that_says_otherwise(clerk):
-    send(clerk, answer(clerk, PURPOSE, ITEMS, KEEPING), **ENTRY, items="氏名")
+    answer(clerk, **{"file-items": "氏名"})
     activity = ActivityVersion.objects.get()
-    page = open_page(clerk, "answer_activity", activity, "items")
-    (shared,) = [line.text_content() for line in html.fromstring(page.text).find_class("shared-answers")]
-    assert ("「記録範囲」" in shared, "「記録項目」" in shared, page.text.count("反映します")) == (True, False, 1)
-    assert "subjects" in html.fromstring(page.text).xpath("//input[@name='alone']/@value")
+    page = open_page(clerk, "answer_activity", activity)
     assert "保存に伴い" not in send(clerk, page, subjects="受給者", items="氏名、住所").text
-    send(clerk, open_page(clerk, "answer_activity", activity, "items"), subjects="世帯員", alone="subjects")
-    page = send(clerk, open_page(clerk, "answer_activity", activity, "keeping"), persons="900人", keeping="manual")
+    page = send(clerk, open_page(clerk, "answer_activity", activity), persons="900人", keeping="manual")
     file = PersonalFileVersion.objects.get()
     assert (file.scope, file.items, file.kind, file.file.counts.get().text) == ("受給者", "氏名", "manual", "900人")
-    assert page.context["decision"].outcome == "not_required"
-    page = send(clerk, open_page(clerk, "answer_activity", activity, "keeping"), keeping="none")
+    assert page.context["decisions"][0][1].outcome == "not_required"
+    page = send(clerk, open_page(clerk, "answer_activity", activity), keeping="none")
     assert (PersonalFileVersion.objects.get().status, page.context["filing"].findings) == ("withdrawn", [])
 
 
@@ -118,13 +113,11 @@ def test_an_answer_that_is_changed_reaches_the_drafted_file_unless_that_says_oth
     [("耐震診断", "False", []), ("がんの部位", "True", []), ("氏名、病歴", "True", ["戸籍等事項、心身健康"])],
 )
 def test_only_the_kinds_that_the_clerk_ticks_are_stored(clerk, items, has_sensitive, proposed):
-    page = answer(
-        clerk, PURPOSE, ITEMS | {"items": items, "has_sensitive": has_sensitive}, {"keeping": "none", "persons": "9人"}
-    )
+    page = answer(clerk, items=items, has_sensitive=has_sensitive, keeping="none")
     activity = ActivityVersion.objects.get()
     assert activity.item_kinds == []
     assert proposed_kinds(page) == proposed
-    page = open_page(clerk, "answer_activity", activity, "items")
+    page = open_page(clerk, "answer_activity", activity)
     assert len(html.fromstring(page.text).xpath("//input[@name='item_kinds'][not(@checked or ancestor::details)]")) == 8
     assert proposed_kinds(page) == proposed
     send(clerk, page, item_kinds=["health", "other"])
@@ -148,11 +141,11 @@ def test_an_item_that_a_change_of_the_file_adds_ticks_no_kind_of_the_activity(cl
 
 
 def test_a_paused_draft_goes_on_at_the_question_of_the_file_and_is_warned_of_without_it(clerk):
-    answer(clerk, PURPOSE, ITEMS | {"then": "pause"})
+    answer(clerk, keeping=[], persons="", then="pause")
     activity = ActivityVersion.objects.get()
-    assert open_page(clerk, "resume_activity", activity)["Location"].endswith("/questions/keeping/")
+    assert open_page(clerk, "resume_activity", activity)["Location"].endswith("/questions/")
     assert "「個人情報ファイル 無」" in open_page(clerk, "submit_activity", activity).text
-    page = open_page(clerk, "answer_activity", activity, "keeping")
+    page = open_page(clerk, "answer_activity", activity)
     with nothing_written():
         refused = send(clerk, page, persons="たくさん")
     assert (refused.status_code, {*refused.context["form"].errors}) == (422, {"keeping", "persons"})
@@ -160,7 +153,7 @@ def test_a_paused_draft_goes_on_at_the_question_of_the_file_and_is_warned_of_wit
 
 
 def test_an_activity_whose_drafted_file_was_withdrawn_is_warned_of(clerk):
-    answer(clerk, PURPOSE, ITEMS, KEEPING)
+    answer(clerk)
     filings.withdraw(PersonalFileVersion.objects.get(), reason="作り直すため", actor=SYSTEM)
     assert "「個人情報ファイル 無」" in open_page(clerk, "submit_activity", ActivityVersion.objects.get()).text
 
@@ -178,7 +171,8 @@ def test_the_only_officer_corrects_the_day_of_the_approval_on_the_same_page(depa
 
 
 def test_a_page_that_somebody_else_has_saved_shows_both_answers(clerk):
-    page = answer(clerk, PURPOSE)
+    answer(clerk)
+    page = open_page(clerk, "answer_activity", ActivityVersion.objects.get())
     typed = ITEMS | {"item_kinds": ["family_register"]}
     send(clerk, page, **typed)
     refused = send(clerk, page, **typed | {"subjects": "受給者"})
@@ -188,8 +182,7 @@ def test_a_page_that_somebody_else_has_saved_shows_both_answers(clerk):
 def test_a_file_alone_takes_what_its_activity_says(clerk, department):
     activity = registered_activity(department)
     page = clerk.get(reverse("create_personal_file"))
-    page = send(clerk, page, activity=activity.pk, name="相談台帳", keeping="computer", persons="800人")
-    page = send(clerk, page, **ENTRY)
+    page = send(clerk, page, activity=activity.pk, name="相談台帳", keeping="computer", persons="800人", **ENTRY)
     ((file, decision),) = page.context["decisions"]
     assert (file.scope, file.activities) == (VALUES["subjects"], [activity.activity])
     assert decision.outcome == "not_required"
@@ -254,7 +247,7 @@ def test_a_count_that_changes_with_the_activity_waits_for_its_registration(clerk
     (count,) = page.context["filing"].sheets[1].changed_lines
     assert (count.earlier, count.text) == ([("変更前", "12,000人")], "800人")
     assert page.context["decisions"][0][1].outcome == "not_required"
-    send(clerk, open_page(clerk, "answer_personal_file", part, "file"))
+    send(clerk, open_page(clerk, "answer_personal_file", part))
     landed = send(clerk, open_page(clerk, "submit_activity", lead))
     assert (landed.context["page"].companions, file.file.counts.as_of(today).get().text) == ([part], "12,000人")
     filings.register(lead, on=today, actor=SYSTEM)
@@ -312,44 +305,45 @@ def test_the_home_offers_the_own_records_that_have_no_change_under_way(clerk, de
 
 
 def test_every_question_shows_its_fields_on_every_page_that_asks_it(clerk, department):
-    pages = [answer(clerk, PURPOSE, ITEMS, KEEPING)]
+    pages = []
     for draft in (activity_draft(department), file_draft(department)):
         kind = kind_of(draft)
-        pages += [clerk.get(reverse(f"create_{kind.code}"))]
-        pages += [open_page(clerk, f"answer_{kind.code}", draft, page.slug) for page in kind.pages]
-    asked = set()
+        pages += [clerk.get(reverse(f"create_{kind.code}")), open_page(clerk, f"answer_{kind.code}", draft)]
+    asked = {"department"}  # a clerk has only one
     for page in pages:
-        for question, shown in drawn_questions(page, page.context["view"].blocks):
+        view = page.context["view"]
+        for question, names in drawn_questions(page, [*view.blocks, *view.file_blocks]):
             version = page.context["form"].instance
             expected = {*question.fields, *question.more}
             if isinstance(version, PersonalFileVersion):
                 expected.discard("media")  # only a 業務 has it
             if question.key == "business" and version.pk:
                 expected = {"activities"}  # a stored file has its list of 業務 in place of the choice of one
-            assert shown == expected, (page.request["PATH_INFO"], question.key)
+            assert {name.removeprefix("file-") for name in names} == expected, (page.request["PATH_INFO"], question.key)
             asked.add(question.key)
-    assert asked == {question.key for page in [*ACTIVITY.pages, *FILE.pages] for question in page.questions}
+    assert asked == {question.key for groups in GROUPS.values() for group in groups for question in group.questions}
 
 
-def test_the_first_page_of_a_file_stores_since_when_it_is_held(clerk):
-    page = send(clerk, clerk.get(reverse("create_personal_file")), name="名簿", held_from="来春", **KEEPING)
+def test_the_page_of_a_file_stores_since_when_it_is_held(clerk):
+    page = send(clerk, clerk.get(reverse("create_personal_file")), name="名簿", held_from="来春", then="pause")
     assert list(page.context["form"].errors) == ["held_from"]
-    send(clerk, page, held_from="R9.4.1")
+    send(clerk, page, held_from="R9.4.1", then="pause")
     assert PersonalFileVersion.objects.get().held_from.start.isoformat() == "2027-04-01"
 
 
 def test_a_drafted_file_is_asked_what_its_activity_does_not_say(clerk):
-    page = answer(clerk, PURPOSE | {"started_on": "H27.4.1"}, ITEMS, KEEPING)
+    answer(clerk, started_on="H27.4.1")
     assert PersonalFileVersion.objects.get().held_from.is_blank
-    send(clerk, page, request_office="総務課", held_from="R5.4.1", has_ordinance_sensitive="True")
+    page = open_page(clerk, "answer_activity", ActivityVersion.objects.get())
+    send(clerk, page, **{"file-held_from": "R5.4.1", "file-has_ordinance_sensitive": "True"})
     file = PersonalFileVersion.objects.get()
     assert (file.held_from.start.isoformat(), file.has_ordinance_sensitive) == ("2023-04-01", True)
 
 
 def test_the_start_of_a_drafted_file_moves_with_that_of_its_coming_activity(clerk):
     first, later = (timezone.localdate() + timedelta(days=days) for days in (30, 60))
-    answer(clerk, PURPOSE | {"started_on": first}, ITEMS, KEEPING)
-    send(clerk, open_page(clerk, "answer_activity", ActivityVersion.objects.get(), "purpose"), started_on=later)
+    answer(clerk, started_on=first)
+    send(clerk, open_page(clerk, "answer_activity", ActivityVersion.objects.get()), started_on=later)
     assert PersonalFileVersion.objects.get().held_from.start == later
 
 
@@ -357,19 +351,17 @@ def test_the_start_of_a_drafted_file_moves_with_that_of_its_coming_activity(cler
 def test_a_new_file_is_asked_about_the_ordinance_unless_that_defines_nothing(clerk, is_defined):
     if is_defined is not None:
         LeakPolicy(names_ordinance_care=is_defined, basis="見本の条例").save_as(SYSTEM, action="load_demo")
-    page = answer(clerk, PURPOSE, ITEMS, KEEPING)
-    assert ("含まない（条例に定めがないため）" in page.text) == (is_defined is False)
-    page = send(clerk, page, request_office="総務課")
+    typed = PURPOSE | ITEMS | KEEPING | {"file-request_office": "総務課"}
+    page = send(clerk, clerk.get(reverse("create_activity")), **typed)
     if is_defined is not False:
-        assert list(page.context["form"].errors) == ["has_ordinance_sensitive"]
-        page = send(clerk, page, has_ordinance_sensitive="False")
+        assert list(page.context["second_form"].errors) == ["has_ordinance_sensitive"]
+        page = send(clerk, page, **FILE_ENTRY)
     assert page.resolver_match.url_name == "submit_activity"
 
 
 def test_a_file_that_is_held_later_than_its_activity_starts_later_and_is_called_off_with_it(clerk):
     first, later = (timezone.localdate() + timedelta(days=days) for days in (30, 60))
-    page = answer(clerk, PURPOSE | {"started_on": first}, ITEMS, KEEPING)
-    send(clerk, page, **ENTRY, held_from=later)
+    answer(clerk, started_on=first, **{"file-held_from": later})
     activity = filings.submit(ActivityVersion.objects.get(), actor=SYSTEM)
     hint = FilingRegistrationForm(version=activity).fields["on"].help_text
     activity = filings.register(activity, on=first, actor=SYSTEM, publish=True)

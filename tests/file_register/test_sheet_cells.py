@@ -20,10 +20,6 @@ from tests.ending import end_transaction
 from tests.file_register.factories import file_draft, registered_file
 from tests.file_register.test_interview import (
     CATEGORIES,
-    ENTRY,
-    ITEMS,
-    KEEPING,
-    PURPOSE,
     answer,
     change,
     send,
@@ -195,7 +191,7 @@ def test_a_comment_holds_the_filing_back_until_it_is_answered(clerk, office, dep
 
 
 def test_a_mend_of_a_returned_file_reaches_its_activity_or_is_pointed_out_there(clerk, office):
-    send(clerk, send(clerk, answer(clerk, PURPOSE, ITEMS, KEEPING), **ENTRY))
+    send(clerk, answer(clerk))
     activity, file = ActivityVersion.objects.get(), PersonalFileVersion.objects.get()
     send_back(office, file, **dict.fromkeys(["persons", "collection_method", "twin"], "確認してください。"))
     send(clerk, clerk.get(url_for("edit_cell_of", file, "persons")), persons="2,400人")

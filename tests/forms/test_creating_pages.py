@@ -109,7 +109,7 @@ def clerk():
 
 
 def interview():
-    return reverse("find_procedures", query={"started": 1, "kind": "linkage"})
+    return reverse("find_procedures", query={"kind": "linkage"})
 
 
 @pytest.mark.django_db
@@ -117,7 +117,7 @@ def test_the_interview_asks_about_other_answers_and_then_stores_them(clerk):
     activity = registered_activity(the_section())
     served = form_at(clerk, interview())
     first = {"activity": str(activity.pk), "purpose": "一件目の目的", "makes_file": "no"}
-    served.send(first)
+    _, first = served.fill_and_send(first)
     asked = served.send(first | {"purpose": "二件目の目的"})
     assert ASKED in asked.text
     again = came_back(served, asked)

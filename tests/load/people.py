@@ -41,7 +41,7 @@ LISTS = {
     "/personal-files/": "個人情報ファイル",
     "/incidents/": "事故",
 }
-MOST_QUESTION_PAGES = 12
+MOST_QUESTION_PAGES = 4
 LEAVING = "//form[@action='/logout/']"  # on every page of somebody who is signed in
 WORDS = ["保健", "要介護認定", "埋葬", "収納", "申請 審査", "住民"]
 CHECKING = "墨塗りの検査"

@@ -72,6 +72,7 @@ def ward_with_a_contract():
 
 
 rows, built_ward = shared(build)
+REST = {"handover": "paper", "volume": "約9人", "sensitive_data": "no", "number_data": "none"}  # of the page
 
 
 @pytest.fixture
@@ -170,8 +171,8 @@ def test_the_winner_of_the_tender_starts_with_nothing_of_the_old_company(ward, p
     table = head.open(reverse("renew_contracts"))
     head.press(table, table.root.xpath("//button[@name='open']")[0], marks)
     sheet = OutsourcingVersion.objects.get(replaces=ward.record)
-    url = question_url(sheet, field="partner_name") if page == "cell" else url_of("answer_questions", sheet, "partner")
-    saved = rename(ward.clerk, url, "another", partner_name=NEW, method=True)
+    url = question_url(sheet, field="partner_name") if page == "cell" else url_of("answer_questions", sheet)
+    saved = rename(ward.clerk, url, "another", partner_name=NEW, **REST)
     sheet = accept(sheet.proposal)
     assert (sheet.subcontracts, sheet.partner_address, sheet.contract_number) == ([], "", "新第1号")
     assert (sheet.items, "引き継ぎません" in saved.response.text) == (ward.record.items, True)
@@ -249,13 +250,13 @@ def test_a_new_name_is_not_saved_without_that_answer(ward):
 def test_a_draft_keeps_the_company_by_the_answer_too(ward, is_change):
     east = {"partner_name": "東日本電信電話株式会社", "subcontracts": [SECOND_SUBCONTRACT]}
     sheet = change(ward, **east) if is_change else made.the_record(draft(ward, **east))
-    url = url_of("answer_questions", sheet, "partner")
+    url = url_of("answer_questions", sheet)
     for name, answer, left in [
         ("西日本電信電話株式会社", "another", []),
         ("NTT東日本", "respelt", [SECOND_SUBCONTRACT]),
     ]:
         with rolled_back():
-            rename(ward.clerk, url, answer, partner_name=name, method=True)
+            rename(ward.clerk, url, answer, partner_name=name, **REST)
             sheet.refresh_from_db()
             assert (sheet.partner_name, sheet.subcontracts) == (name, left)
 
@@ -338,10 +339,10 @@ def test_a_forgotten_renewal_asks_first_whether_the_contract_went_on(ward, choic
 
 
 def test_a_designated_manager_is_named_so_and_inspected_each_year(ward):
-    assert "指定管理" in text(ward.clerk, reverse("find_procedures"))
+    assert "指定管理" in text(ward.clerk, reverse("find_procedures", query={"kind": "outsourcing"}))
     values = {"subject": "見本会館の運営", "period_to": "令和12年3月31日", "contract_renewal": "", "partner_name": NEW}
     sheet = made.the_record(draft(ward, **values))
-    submit(ward.clerk, url_of("answer_questions", sheet, "work"), arrangement="designation", site=True, duty=True)
+    submit(ward.clerk, url_of("answer_questions", sheet), arrangement="designation", **REST)
     sheet = accept(sheet.proposal)
     (paper,) = Visitor(ward.clerk).open(sheet.get_absolute_url()).root.find_class("desk")
     assert "指定管理" in words_of(paper)

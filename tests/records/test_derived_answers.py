@@ -12,6 +12,7 @@ from nerima_core.organization.models import Role
 from nerima_core.organization.services import name_ward
 from nerima_privacy.bench.timing import statements
 from registry.activities.misfits.queries import of_departments
+from registry.records.interview.script import page_url
 from registry.records.models import Proposal
 from registry.records.proposals.services import drafting, steps
 from registry.records.register.services.record_ends import end_record
@@ -51,7 +52,8 @@ def test_the_sheet_is_named_when_it_comes_and_when_it_is_spare_and_stays_removed
     clerk = clerk_of(client, record.proposal.department)
 
     def said(handover):
-        return client.get(send(client, record, "items", **ITEMS, handover=handover)["Location"], follow=True).text
+        send(client, record, **ITEMS, handover=handover)
+        return client.get(page_url(record)).text
 
     assert "電算結合記録票にも反映します" in said("line")
     with rolled_back():

@@ -13,17 +13,13 @@ from registry.records.proposals.services import steps
 from registry.records.review.checks import RULES
 from registry.records.review.checks.places import notes
 from registry.records.review.checks.running import check_file
-from registry.records.review.examples import examples
 from registry.records.sheets.forms.by_kind import FORMS
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, kind_of
 from tests.files.conftest import pdf
 from tests.organization.factories import person
 from tests.records.factories import (
-    accepted,
-    decided,
     draft,
     edited,
-    submitted,
     the_record,
 )
 from tests.records.paper_factories import TEXTS, paper_draft
@@ -138,17 +134,3 @@ def test_the_clauses_are_attached_without_a_paper_and_removed_again(client, cler
     assert asks_for_clauses()
     steps.request_approval(record.proposal, actor=clerk)
     assert client.post(url, {"upload": SimpleUploadedFile("特記事項.pdf", pdf())}).status_code == 409
-
-
-def test_examples_come_from_similar_accepted_records_that_the_user_may_see(client, clerk, record):
-    def outsourcing(state, purpose, **values):
-        return the_record(state(OUTSOURCING, purpose=purpose, **values))
-
-    outsourcing(decided, "近い<理由>", protection="練馬区個人情報保護条例第13条による。")
-    outsourcing(decided, "やや近い理由", subject="自動車の運行委託", activity_name="車両管理に関する業務")
-    outsourcing(decided, "遠い理由", subject="給食の調理委託", activity_name="学校給食に関する業務")
-    outsourcing(submitted, "未受理の理由", department=record.proposal.department)
-    outsourcing(accepted, "他課の審議前の理由")
-    found = examples(clerk, record, ["purpose", "work", "protection"])
-    offered = {name: [one.text for one in its] for name, its in found.items()}
-    assert offered == {"purpose": ["近い<理由>", "やや近い理由"], "work": [], "protection": []}

@@ -60,7 +60,7 @@ def test_the_answers_make_one_proposal_with_what_the_registers_know(client, depa
 
 def test_a_business_and_a_partner_may_both_be_new(client, department):
     preset = client.get(reverse("find_procedures"), {"kind": "provision"})
-    assert [kind.code for kind in client.get(preset["Location"]).context["kinds"]] == ["provision"]
+    assert preset.context["kind"].code == "provision"
     url = result(**NEW, kind="provision", partner_name="見本協会")
     assert reverse("create_activity") in client.get(url).text
     client.post(url, START | {"registers_partner": "on"})

@@ -11,9 +11,9 @@ from nerima_core.organization.services import name_ward
 from registry.activities.corrections import correct_activity
 from registry.activities.models import ActivityVersion
 from registry.activities.transfers.services import transfer_activity
+from registry.records.interview import pages as interview_pages
 from registry.records.interview import steps as interview_steps
-from registry.records.interview.forms import PageForm
-from registry.records.interview.script import pages
+from registry.records.interview.script import page_url, questions_for
 from registry.records.models import Proposal
 from registry.records.papers.layouts import offered
 from registry.records.papers.services.papers import create_paper
@@ -21,8 +21,8 @@ from registry.records.proposals.services import steps
 from registry.records.review.checks import RULES
 from registry.records.review.checks.running import check_file
 from registry.records.sheets.forms.by_kind import FORMS
-from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, PROVISION, kind_of
-from tests.interviews import drawn_questions
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, PROVISION
+from tests.interviews import drawn_questions, served
 from tests.organization.factories import person
 from tests.organization.test_modules import switch_off
 from tests.records.factories import change_of, decided, draft, edited, section, the_record
@@ -54,13 +54,9 @@ def clerk_of(client, department):
     return user
 
 
-def address(record, slug):
-    return reverse("answer_questions", args=[kind_of(record), record.pk, slug])
-
-
-def send(client, record, slug, **given):
-    record.refresh_from_db()
-    response = client.post(address(record, slug), {"lock": record.lock} | given)
+def send(client, record, **given):
+    """Save the page with what it holds and `given`; by 保存して中断 unless `then` says otherwise."""
+    response = client.post(page_url(record), served(client.get(page_url(record))) | {"then": "pause"} | given)
     record.refresh_from_db()
     return response
 
@@ -68,40 +64,39 @@ def send(client, record, slug, **given):
 def answer_all(client, page, seen=None, **given):
     """Answers page after page, a choice that is not `given` with its first.
 
-    Returns the last page and the questions that were asked. `seen` collects the pages.
+    Returns the last page and the questions that were in view. `seen` collects the pages.
     """
     keys = []
     while "asked" in page.context:
         asked = page.context["asked"]
         if seen is not None:
             seen.append(page)
-        keys += [one.key for one in asked.questions]
-        data = {field.name: field.value() or TYPED.get(field.name, "") for field in asked.form}
-        data = {name: value for name, value in data.items() if value}
-        data = (
-            {one.key: asked.form.fields[one.key].choices[0][0] for one in asked.choices}
-            | data
-            | {"lock": asked.record.lock}
-        )
-        data |= {"cloud": "no", "connects": "no"} | given
-        sent = client.post(address(asked.record, page.context["page"].slug), data)
+        keys += [block.question.key for block in asked.blocks if not block.is_shut]
+        data = {one.key: asked.form.fields[one.key].choices[0][0] for one in asked.choices}
+        data |= {"erasure": "after_processing"} if given.get("cloud") == "yes" else {}
+        data |= dict.fromkeys(["sensitive_data", "number_data"], "unconfirmed")
+        data |= TYPED | {name: values for name, values in served(page).items() if any(values)}
+        if "continues_from" in data:
+            del data["period_from"], data["period_to"]
+        sent = client.post(page_url(asked.record), data | {"cloud": "no", "connects": "no"} | given)
         assert sent.status_code == 303, sent.context["form"].errors
         page = client.get(sent["Location"])
     return page, keys
 
 
 def start(client, *kinds, makes_file="no", **typed):
+    """Return the page of a draft that was left with its 業務 and its purpose."""
     department = section("収納課")
     clerk_of(client, department)
     own = registered_activity(
         department=department, name="収納に関する業務", number_as_printed="0901-01", items="氏名、住所、生年月日、病歴"
     )
     other = registered_activity(department=section("税務課"), name="課税に関する業務", number_as_printed="0902-01")
-    url = reverse("find_procedures", query={"started": 1, "kind": kinds})
+    url = reverse("find_procedures", query={"kind": kinds})
     data = {"activity": own.pk, "providing_activity": other.pk, "purpose": "案内のため。", "makes_file": makes_file}
-    data |= typed | client.tokens_for(url)
-    client.post(url, data)
-    return client.get(client.post(url, data)["Location"])  # as after the browser's Back
+    data = served(client.get(url)) | data | typed | {"then": "pause"}
+    assert [client.post(url, data).status_code for _ in range(2)] == [303, 303]  # as after the browser's Back
+    return client.get(page_url(Proposal.objects.get().records()[0]))
 
 
 def keyword_warnings(proposal):
@@ -109,10 +104,9 @@ def keyword_warnings(proposal):
 
 
 def test_the_script_names_only_what_exists():
-    for code, of_kind in pages().items():
+    for code in KINDS:
         fields = FORMS[code].base_fields
-        questions = [one for page in of_kind for one in page.questions]
-        assert max(len(page.questions) for page in of_kind) <= 4
+        questions = questions_for(code)
         assert {*KINDS[code].required} <= {
             name for one in questions for name in (*one.names(KINDS[code].model()), *one.into)
         }
@@ -142,7 +136,7 @@ def test_what_two_kinds_share_is_asked_once_and_follows_until_one_sheet_says_oth
     assert "個人情報を閲覧しない" in linkage.linkage_form
     edited(linkage, provided_items="氏名")
     written = outsourcing.history.count()
-    send(client, outsourcing, "items", items="住所", volume="約9人", handover="media")
+    send(client, outsourcing, items="住所", volume="約9人", handover="media")
     linkage.refresh_from_db()
     assert outsourcing.history.count() == written + 1, "texts and choices are one write"
     assert (linkage.provided_items, linkage.volume) == ("氏名", "約9人")
@@ -154,9 +148,7 @@ def test_a_change_answers_for_last_time_by_a_choice(client, kind):
     proposal = change_of(the_record(decided(kind, **grounds)), purpose="新しい目的")
     clerk_of(client, proposal.department)
     assert "K11" in keyword_warnings(proposal)
-    send(
-        client, the_record(proposal), "further", duty="unconfirmed", verification="other", verification_other="苦情1件"
-    )
+    send(client, the_record(proposal), duty="unconfirmed", verification="other", verification_other="苦情1件")
     assert "K11" not in keyword_warnings(proposal)
     filing = client.get(reverse("request_approval", args=[proposal.pk])).context["filing"]
     assert "新しい目的" in [line.cell.text for line in filing.shown.lines if line.earlier]
@@ -166,24 +158,24 @@ def test_a_change_answers_for_last_time_by_a_choice(client, kind):
 def test_a_choice_replaces_only_its_own_sentence_and_the_head_sees_them_all(client):
     record = the_record(draft(LINKAGE, volume="約300人"))
     clerk = clerk_of(client, record.proposal.department)
-    send(client, record, "connection", **CONNECTION, linkage_form="通信は暗号化する。")
+    send(client, record, **CONNECTION, linkage_form="通信は暗号化する。")
     assert {"K4", "K6"}.isdisjoint(keyword_warnings(record.proposal))
     assert "K2" in keyword_warnings(record.proposal)
     reworded = record.linkage_form.replace("毎日行う", "毎朝行う")
-    send(client, record, "connection", **CONNECTION | {"line": "dedicated"}, linkage_form=reworded)
+    send(client, record, **CONNECTION | {"line": "dedicated"}, linkage_form=reworded)
     assert record.linkage_form.splitlines()[:3] == [
         "通信は暗号化する。",
         "専用回線により送受信する。",
         "送受信は、毎朝行う。",
     ]
-    page = send(client, record, "connection", **CONNECTION | {"frequency": "monthly"}, linkage_form=record.linkage_form)
+    page = send(client, record, **CONNECTION | {"frequency": "monthly"}, linkage_form=record.linkage_form)
     assert "以前の内容が残っていないか" in client.get(page["Location"]).text
 
     layout = next(one for one in offered(timezone.localdate()) if one.code == "paper-linkage")
     paper = create_paper(record.proposal, layout=layout, actor=SYSTEM)
     assert "LGWANにより送受信する。" in paper.sections.get(key="protection").text
     steps.request_approval(record.proposal, actor=clerk)
-    late = send(client, record, "connection", **CONNECTION, linkage_form="遅れた入力")
+    late = client.post(page_url(record), CONNECTION | {"lock": record.lock, "linkage_form": "遅れた入力"})
     assert (late.status_code, "遅れた入力" in late.text) == (409, True)
     client.force_login(person(Role.HEAD, record.proposal.department))
     shown = client.get(reverse("approve_proposal", args=[record.proposal_id]))
@@ -197,57 +189,49 @@ def test_one_can_stop_half_way_and_resume_but_not_go_on(client):
     page = start(client, "linkage")
     record = page.context["asked"].record
     with nothing_written():
-        for slug, given, words in [
-            ("partner", {"partner_name": "見本社"}, "結合年月日を入力してください。"),
-            ("partner", {"linked_on": "R9.2.30", "then": "pause"}, "という日はありません"),
-            ("connection", CONNECTION | {"line": ""}, "「未確認」を選択します。"),
-            ("connection", CONNECTION | {"line": "other"}, "「その他」の内容を入力してください。"),
-            ("handling", {"terms": ["oath", "unconfirmed"], "then": "pause"}, "同時には選択できません"),
-            ("handling", {"terms": ["clauses", "no_contract"], "then": "pause"}, "同時には選択できません"),
-            ("connection", CONNECTION | {"lock": 0}, "保存"),
+        for given, words in [
+            ({"partner_name": "見本社", "then": ""}, "結合年月日を入力してください。"),
+            ({"linked_on": "R9.2.30"}, "という日はありません"),
+            ({"then": ""}, "「未確認」を選択します。"),
+            ({"line": "other"}, "「その他」の内容を入力してください。"),
+            ({"terms": ["oath", "unconfirmed"]}, "同時には選択できません"),
+            ({"terms": ["clauses", "no_contract"]}, "同時には選択できません"),
+            ({"lock": 0}, "保存"),
         ]:
-            refused = send(client, record, slug, **given)
+            refused = send(client, record, **given)
             assert refused.status_code == 422
             assert words in str(refused.context["form"].errors)
-    assert send(client, record, "partner", partner_name="見本社", then="pause")["Location"] == reverse("home")
+    assert send(client, record, partner_name="見本社")["Location"] == reverse("home")
     resume = reverse("resume_proposal", args=[record.proposal_id])
     [row] = [one for one in client.get(reverse("home")).context["inbox"].own.rows if one.task.step_url == resume]
     assert (row.task.button, row.days <= 7) == ("再開", True)
-    assert (client.get(resume)["Location"], record.partner_name) == (address(record, "partner"), "見本社")
-    assert send(client, record, "items", then="back")["Location"] == address(record, "partner")
-    assert client.get(address(record, "nothing")).status_code == 404
+    assert (client.get(resume)["Location"], record.partner_name) == (page_url(record), "見本社")
     clerk_of(client, section("別の課"))
-    assert client.get(address(record, "partner")).status_code == client.get(resume).status_code == 404
+    assert client.get(page_url(record)).status_code == client.get(resume).status_code == 404
 
 
-def test_the_first_page_needs_an_answer_and_keeps_it_on_the_way_back(client):
+def test_without_a_kind_the_questionnaire_opens_and_leads_to_each_kind(client):
     clerk_of(client, section("収納課"))
-    url = reverse("find_procedures")
-    assert client.get(url, {"started": "1"}).status_code == 422
-    assert client.get(url, {"started": "1", "kind": "activity"})["Location"] == reverse("create_activity")
-    assert 'href="?ticked=linkage"' in client.get(url, {"started": "1", "kind": "linkage"}).text
-    assert client.get(url, {"ticked": "linkage"}).context["ticked"] == ["linkage"]
-    assert "必要な手続を確認" in client.get(url, {"guide": "1"}).text
+    page = client.get(reverse("find_procedures")).text
+    assert ("必要な手続を確認" in page, 'href="?kind=linkage"' in page) == (True, True)
 
 
 def test_the_kinds_of_a_provision_are_named_but_never_ticked_for_the_clerk(client):
     record = start(client, "provision").context["asked"].record
-    send(client, record, "items", items="氏名、病歴", then="pause")
+    send(client, record, items="氏名、病歴")
     assert (record.items, record.kinds) == ("氏名、病歴", [])
-    refused = send(client, record, "items", items="氏名、病歴")
+    refused = send(client, record, then="")
     assert "kinds" in refused.context["form"].errors
     assert "候補（未選択）：戸籍等事項、心身健康。" in refused.text
 
 
 def test_number_data_narrows_the_grounds(client):
     record = start(client, "provision").context["asked"].record
-
-    def grounds():
-        return [code for code, _ in client.get(address(record, "grounds")).context["form"].fields["grounds"].choices]
-
-    assert grounds() == ["act_law", "act_consent", "act_public_body", "act_special"]
-    edited(record, number_data="specific")
-    assert grounds() == ["number_19"]
+    form = send(client, record, number_data="specific", grounds="act_law", then="").context["form"]
+    assert "使えない根拠があります" in form.errors["grounds"][0]
+    assert [code for code, _ in form.fields["grounds"].choices] == ["number_19", "act_law"]
+    form = send(client, record, number_data="specific", grounds="number_19", then="").context["form"]
+    assert "grounds" not in form.errors
 
 
 def test_the_answers_take_a_corrected_activity_in_place_also_in_the_offered_titles(client):
@@ -269,7 +253,7 @@ def test_a_page_whose_activity_has_moved_gives_back_what_was_typed(client):
     record = start(client, "outsourcing").context["asked"].record
     version = ActivityVersion.objects.get(name="収納に関する業務")
     transfer_activity(version, department=section("保育課"), on=timezone.localdate(), reason="分掌の変更", actor=SYSTEM)
-    late = send(client, record, "work", work="<b>印刷</b>")
+    late = client.post(page_url(record), {"lock": record.lock, "work": "<b>印刷</b>"})
     assert late.status_code == 404
     assert ("移管" in late.text, html.fromstring(late.text).xpath("//*[@id='typed']/li/text()")) == (
         True,
@@ -285,9 +269,8 @@ def test_only_the_kinds_in_use_are_offered(client):
     clerk_of(client, department)
     url = reverse("find_procedures")
     adding = reverse("add_record", args=[draft(PROVISION, department=department).pk])
-    for page in (client.get(url), client.get(url, {"guide": "1"}), client.get(adding)):
+    for page in (client.get(url), client.get(url, {"kind": "linkage"}), client.get(adding)):
         assert ('value="provision"' in page.text, 'value="linkage"' in page.text) == (True, False)
-    assert client.get(url, {"started": "1", "kind": "linkage"}).status_code == 422
     answers = {"answered": "1", "activity": "new", "activity_name": "見本", "makes_file": "no", "uses_numbers": "no"}
     for connects in ("yes", "unknown"):
         found = client.get(url, answers | {"uses_cloud": "yes", "connects": connects}).context
@@ -302,19 +285,12 @@ def test_only_the_kinds_in_use_are_offered(client):
         ("1月の所得", ["1月の所得"]),
     ],
 )
-def test_the_items_of_the_activity_are_offered_without_their_numbering(registered, offered):
-    page = next(one for one in pages()["linkage"] if one.slug == "items")
-    form = PageForm(None, the_record(draft(LINKAGE, provided_items="")), page.questions, registered).form
-    assert [value for value, _ in form.fields["registered_items"].choices] == offered
-
-
-@pytest.mark.parametrize("provided", ["", "氏名"])
-def test_the_items_question_says_that_a_new_item_changes_the_activity_too(provided):
-    page = next(one for one in pages()["linkage"] if one.slug == "items")
-    record = the_record(draft(LINKAGE, provided_items=provided))
-    for registered in ("氏名、住所", ""):
-        form = PageForm(None, record, page.questions, registered).form
-        assert ("業務登録の変更も必要" in form["provided_items"].help_text) == bool(registered)
+def test_the_items_of_the_activity_are_offered_without_their_numbering(client, registered, offered):
+    activity = registered_activity(section("収納課"), items=registered, persons="")
+    clerk_of(client, activity.department)
+    page = client.get(reverse("find_procedures"), {"kind": "linkage", "activity": activity.pk})
+    assert html.fromstring(page.text).xpath("//*[@data-fills='provided_items']/@value") == offered
+    assert "業務登録の変更も必要" in page.text
 
 
 def test_the_head_is_told_of_a_new_file(client):
@@ -339,24 +315,24 @@ def test_the_page_after_an_answer_does_not_count_the_tasks_again(client):
     clerk_of(client, department)
     record = the_record(draft(department=department, kind=LINKAGE))
     client.get(reverse("home"))
-    saved = send(client, record, "items", then="back")
+    saved = send(client, record, volume="約9人")
     assert saved.status_code == 303
-    assert "data-counts" not in client.get(saved["Location"], follow=True).text
+    assert "data-counts" not in client.get(page_url(record)).text
 
 
 @pytest.mark.parametrize("code", list(KINDS))
 def test_every_question_shows_its_fields(client, monkeypatch, code):
-    monkeypatch.setattr(interview_steps, "applies", lambda *arguments: True)  # no one sheet meets all conditions
+    for module in (interview_steps, interview_pages):
+        monkeypatch.setattr(module, "applies", lambda *arguments: True)  # no one sheet meets all conditions
     record = the_record(draft(KINDS[code]))
     clerk_of(client, record.proposal.department)
-    for page in pages()[code]:
-        response = client.get(address(record, page.slug))
-        drawn = dict(drawn_questions(response, response.context["asked"].blocks))
-        for question in page.questions:
-            expected = {question.key} if question.choices else set(question.names(record))
-            expected = {name.replace("activity_number", "activity") for name in expected}
-            assert expected, question.key
-            assert expected <= {name.partition(".")[0] for name in drawn[question]}  # rows have "field.column"
+    response = client.get(page_url(record))
+    blocks = [block for column in response.context["columns"] for section in column for block in section.blocks]
+    drawn = dict(drawn_questions(response, blocks))
+    for question in questions_for(code):
+        expected = {question.key} if question.choices else set(question.names(record))
+        assert expected, question.key
+        assert expected - {"activity_number"} <= {name.partition(".")[0] for name in drawn[question]}  # "field.column"
 
 
 @pytest.mark.parametrize(("started_on", "start"), [("令和29年4月1日", "令和29年4月1日"), ("平成12年4月1日", "")])
@@ -367,7 +343,7 @@ def test_a_sheet_opens_with_the_persons_of_its_activity_and_with_a_start_that_is
         department=department, number_as_printed="0701-02", persons="約1,200人", started_on=started_on
     )
     sheet = the_record(draft(department=department, activity_number=activity.activity.number, linked_on=""))
-    assert client.get(address(sheet, "partner")).context["form"]["linked_on"].value() == start
-    page = client.get(address(sheet, "items")).text
+    assert client.get(page_url(sheet)).context["form"]["linked_on"].value() == start
+    page = client.get(page_url(sheet)).text
     assert 'value="約1,200人"' in page
     assert "業務登録から引き継ぎました" in page

@@ -13,6 +13,7 @@ from nerima_core.organization.services import name_ward
 from registry.records.filings.links import question_url
 from registry.records.filings.sheets import RecordSheet
 from registry.records.interview import script, stored
+from registry.records.interview.script import page_url
 from registry.records.interview.services import answer_questions
 from registry.records.models import Proposal
 from registry.records.proposals.presenting import sheet_fragment
@@ -25,7 +26,7 @@ from registry.records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING, PROVISION
 from tests.organization.factories import person
 from tests.organization.test_modules import switch_off
 from tests.records.factories import add_sheet, change_of, decided, draft, edited, section, the_record
-from tests.records.test_interview import address, answer_all, clerk_of, send, start
+from tests.records.test_interview import answer_all, clerk_of, send, start
 from tests.registry.factories import registered_activity
 from tests.writes import nothing_written, rolled_back
 
@@ -58,7 +59,7 @@ def offered(proposal):
 @pytest.mark.parametrize("code", KINDS)
 def test_no_check_is_passed_on_a_choice_that_is_unconfirmed(code):
     record = the_record(draft(KINDS[code], **KNOWN))
-    answer(record, **{one.key: "no" for one in script.questions_of(record) if one.optional})
+    answer(record, **{one.key: "no" for one in script.questions_of(record) if one.when == "sheet"})
     assert waiting(record.proposal) == {}
     for question in (one for one in script.questions_of(record) if one.choices):
         assert question.check in RULES or not question.settles
@@ -96,8 +97,6 @@ def test_no_page_shows_an_unconfirmed_answer_as_passed(client):
     assert ("未確定の事項" in passed, "資料と記録票" in passed) == (True, False)
     answer(record, outage="unconfirmed")
     answer_check(proposal, rule="K6", reason="停止しないため", lock=0, actor=person(Role.CLERK, proposal.department))
-    stations = html.fromstring(client.get(address(record, "work")).text).xpath("//ol[@class='stations']/li[a]")
-    assert [one.findtext("a").strip() for one in stations if not one.get("class")] == ["委託先での取扱い"]
     pages = [client.get(url), client.get(reverse("proposal_checks", args=[proposal.pk]))]
     assert all(f'href="{question_url(record, question="outage")}">停止時の対応' in one.text for one in pages)
     assert ("1件 未確認" in pages[1].text, "指摘事項はありません" in pages[1].text) == (True, False)
@@ -130,7 +129,7 @@ def test_a_choice_whose_sentence_was_reworded_says_so_on_each_sheet_that_has_it(
             {"cloud": "yes"},
             "outsourcing",
             # The period is asked for its end, which a linkage does not need.
-            {"subject", "work", "site", "duty", "period", "method", "linkage_end", "subcontracting"},
+            {"subject", "work", "site", "duty", "period", "method", "subcontracting"},
         ),
     ],
 )
@@ -146,7 +145,6 @@ def test_the_missing_sheet_is_offered_and_asks_only_what_is_new(client, first, c
     with nothing_written():
         client.post(form.action, dict(form.form_values()))
     last, asked = answer_all(client, page)
-    assert asked.pop() == "restriction"  # 追加の確認 closes the interview, and shows its answer
     assert ({*asked}, last.context["obstacle"], last.context["checks"].open) == (left, None, [])
     source, added = proposal.records()
     assert (kind_of(added).code, added.activity, added.partner_name) == (missing, source.activity, source.partner_name)
@@ -296,14 +294,14 @@ def test_answers_stored_under_their_labels_are_kept_also_after_a_rewording(clien
     monkeypatch.setitem(line, "label", "通信の経路")
     monkeypatch.setitem(line["choices"], "dedicated", {"label": "専用線"})
     clerk_of(client, registered.department)
-    form = client.get(address(record, "connection")).context["form"]
+    form = client.get(page_url(record)).context["form"]
     assert [form[name].value() for name in ("line", "frequency", "frequency_other", "boundary")] == [
         "dedicated",
         "other",
         "daily",
         "unconfirmed",
     ]
-    send(client, record, "handling", contact="viewing", terms=["oath", "clauses"], then="pause")
+    send(client, record, contact="viewing")
     assert record.answers == {
         "line": ["dedicated"],
         "frequency": ["other:daily"],
@@ -315,7 +313,7 @@ def test_answers_stored_under_their_labels_are_kept_also_after_a_rewording(clien
     assert ("通信の経路：専用線" in history, "dedicated" in history) == (True, False)
 
 
-def test_an_interview_stopped_before_a_question_was_added_goes_on_where_it_stopped(client):
+def test_an_interview_stopped_before_a_question_was_added_opens_its_page(client):
     record = the_record(draft(LINKAGE, **KNOWN))
     record.answers = {
         "回線": ["LGWAN"],
@@ -325,7 +323,7 @@ def test_an_interview_stopped_before_a_question_was_added_goes_on_where_it_stopp
     }
     record.save_as(SYSTEM, action="edit_record")
     clerk_of(client, record.proposal.department)
-    assert client.get(reverse("resume_proposal", args=[record.proposal_id]))["Location"] == address(record, "handling")
+    assert client.get(reverse("resume_proposal", args=[record.proposal_id]))["Location"] == page_url(record)
     assert waiting(record.proposal)["F13"] == ["クラウドへの保存"]
 
 

@@ -3,14 +3,14 @@
 import pytest
 from lxml import html
 
-from registry.records.interview.script import questions
+from registry.records.interview.script import page_url, questions
 from registry.records.interview.services import answer_questions
 from registry.records.models import Proposal
 from registry.records.proposals.services.drafting import add_records
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, kind_of
 from tests.client import Client
 from tests.records import factories as made
-from tests.records.test_interview import address, answer_all, clerk_of, send, start
+from tests.records.test_interview import answer_all, clerk_of, send, start
 from tests.visiting import words_of
 from tests.wards import shared
 
@@ -31,19 +31,15 @@ def cloud_service():
 
 
 @pytest.mark.parametrize(("first", "called"), [("outsourcing", "linkage"), ("linkage", "outsourcing")])
-def test_a_called_sheet_adds_no_step_behind_the_user_no_banner_and_no_question_twice(client, first, called):
+def test_a_called_sheet_adds_one_page_no_banner_and_no_question_twice(client, first, called):
     pages = []
     last, keys = answer_all(client, start(client, first), pages, **CLOUD)
-    visited = [pages[0].context["steps"][0].url]
+    assert len(pages) == 2
     for page in pages:
-        visited.append(page.request["PATH_INFO"])
-        assert [step.url for step in page.context["steps"]][: len(visited)] == visited
         assert "保存に伴い" not in page.text
         assert "電算結合記録票で変更" not in page.text
     causes = "".join(cause for page in pages for cause in texts(page, "cause"))
     assert causes.count("記録票も作成します") == 1
-    assert "項目に「病歴」があるため" in causes
-    assert (keys.count("restriction"), keys.count("linkage_end"), keys.count("term")) == (1, 1, 0)
     assert [key for key in keys if keys.count(key) > 1 and key != "period"] == []  # an outsourcing needs an end
     source, added = last.context["proposal"].records()
     assert (kind_of(added).code, added.partner_name, added.activity) == (called, source.partner_name, source.activity)
@@ -56,16 +52,14 @@ class TestACloudService:
     def test_a_shared_answer_names_the_other_cell_and_can_be_kept_from_it(self, client, sheets):
         contract, linkage = sheets
         clerk_of(client, contract.proposal.department)
-        page = client.get(address(contract, "purpose"))
+        page = client.get(page_url(contract))
         (shared_answers,) = texts(page, "shared-answers")
         assert (page.text.count("反映します"), "電算結合記録票にも反映します" in shared_answers) == (1, True)
         assert "反映先：電算結合記録票の「電算結合の目的」" in shared_answers
-        assert (
-            "外部委託記録票の「取り扱う個人情報」" in texts(client.get(address(linkage, "items")), "shared-answers")[0]
-        )
-        assert "システムを使わない" not in client.get(address(contract, "handling")).text
-        assert "受け取る項目は、電算結合記録票で変更してください" in client.get(address(contract, "items")).text
-        send(client, contract, "items", items="住所", volume="約9人", handover="line", alone="items")
+        assert "外部委託記録票の「取り扱う個人情報」" in texts(client.get(page_url(linkage)), "shared-answers")[0]
+        assert "システムを使わない" not in client.get(page_url(contract)).text
+        assert "受け取る項目は、電算結合記録票で変更してください" in client.get(page_url(contract)).text
+        send(client, contract, items="住所", volume="約9人", handover="line", alone="items")
         linkage.refresh_from_db()
         assert (linkage.provided_items, linkage.volume) == ("氏名", "約9人")
 
@@ -85,39 +79,40 @@ class TestACloudService:
             return linkage.linked_until.text
 
         assert last_day() == ""
-        send(client, contract, "terms", **TERMS, linkage_end="with_contract")
+        send(client, contract, **TERMS, linkage_end="with_contract")
         assert last_day() == "R30.3.31"
-        send(client, contract, "partner", **PARTNER | {"period_to": "R31.3.31"})
+        send(client, contract, **PARTNER | {"period_to": "R31.3.31"})
         assert last_day() == "R31.3.31"
-        send(client, contract, "terms", **TERMS, linkage_end="open")
+        send(client, contract, **TERMS, linkage_end="open")
         assert last_day() == ""
 
 
 def test_the_term_is_asked_without_a_last_day(client):
     contract = made.the_record(made.draft(OUTSOURCING, period_from="", period_to="", continues_from="R29.4.1"))
     clerk_of(client, contract.proposal.department)
-    assert [*send(client, contract, "terms", **TERMS).context["form"].errors] == ["term"]
-    assert send(client, contract, "terms", **TERMS, term="one_year").status_code == 303
+    assert not html.fromstring(client.get(page_url(contract)).text).xpath("//*[@hidden]//*[@name='term']")
+    assert send(client, contract, **TERMS, term="one_year").status_code == 303
     assert contract.answers["term"] == ["one_year"]
 
 
 def test_a_sheet_that_is_added_by_hand_is_offered_the_partner_and_the_first_day(client):
     contract = start(client, "outsourcing").context["asked"].record
-    send(client, contract, "partner", **PARTNER)
+    send(client, contract, **PARTNER)
     proposal = contract.proposal
     (linkage,) = add_records(proposal, kind=LINKAGE, activities=[], actor=proposal.written_by)
-    form = client.get(address(linkage, "partner")).context["form"]
+    form = client.get(page_url(linkage)).context["form"]
     offered = [form[name].value() for name in ("partner_name", "linked_on", "linked_until")]
     assert offered == ["見本株式会社", "R29.4.1", ""]
 
 
-def test_a_cloud_that_stores_the_data_is_not_offered_to_keep_nothing(client):
-    linkage = start(client, "linkage").context["asked"].record
-    for cloud, is_offered in [("no", True), ("yes", False)]:
-        send(client, linkage, "partner", partner_name="見本株式会社", linked_on="R29.4.1", cloud=cloud)
-        assert ('value="nothing_kept"' in client.get(address(linkage, "handling")).text) == is_offered
-    refused = send(client, linkage, "handling", erasure="nothing_kept", then="pause")
-    assert [*refused.context["form"].errors] == ["erasure"]
+@pytest.mark.parametrize(
+    ("kind", "cause", "contrary"),
+    [("linkage", {"cloud": "yes"}, {"erasure": "nothing_kept"}), ("outsourcing", CLOUD, {"logs": "no_system"})],
+)
+def test_a_choice_that_another_answer_on_the_page_rules_out_is_refused(client, kind, cause, contrary):
+    record = start(client, kind).context["asked"].record
+    assert [*send(client, record, **cause, **contrary).context["form"].errors] == [*contrary]
+    assert send(client, record, **contrary).status_code == 303
 
 
 def test_a_duplicate_is_named_once_as_soon_as_the_partner_is_known(client):
@@ -128,8 +123,9 @@ def test_a_duplicate_is_named_once_as_soon_as_the_partner_is_known(client):
     under_way = made.draft(OUTSOURCING, **same)
 
     def messages_after(name):
-        page = client.get(send(client, contract, "partner", **PARTNER | {"partner_name": name})["Location"])
-        return [set(html.fromstring(str(message)).xpath("//a/@href")) for message in page.context["messages"]]
+        page = client.get(send(client, contract, **PARTNER | {"partner_name": name})["Location"])
+        warnings = [message for message in page.context["messages"] if message.level_tag == "warning"]
+        return [set(html.fromstring(str(message)).xpath("//a/@href")) for message in warnings]
 
     assert messages_after("別の会社") == []
     assert messages_after("見本株式会社") == [{in_force.get_absolute_url(), under_way.get_absolute_url()}]

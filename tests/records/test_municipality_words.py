@@ -25,7 +25,7 @@ def test_a_city_reads_neither_the_wards_words_nor_its_articles(client):
     proposal, small = draft(department=department), counted(registered_file(department, **typed), "20人")
     client.force_login(person(Role.HEAD, department))
     urls = [
-        reverse("answer_questions", args=[LINKAGE, the_record(proposal).pk, "items"]),
+        reverse("answer_questions", args=[LINKAGE, the_record(proposal).pk]),
         *(reverse(name, args=[proposal.pk]) for name in ("proposal_checks", "submit_proposal")),
         reverse("view_personalfile", args=[small.file_id]),
         reverse("submit_personal_file", args=[file_draft(department, **typed).pk]),

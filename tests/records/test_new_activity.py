@@ -51,7 +51,7 @@ def button(client, proposal):
 
 def start(client, url, proposal, name):
     typed = form_data(name=name, department=proposal.department_id)
-    assert client.post(url, served(client.get(url)) | typed).status_code == 303
+    assert client.post(url, served(client.get(url)) | typed | {"then": "pause"}).status_code == 303
     version = ActivityVersion.objects.latest("pk")
     with_later_pages = VALUES | {"name": name}
     return services.edit_activity(version, values=with_later_pages, lock=version.lock, actor=get_user(client))
@@ -184,11 +184,11 @@ def test_a_registration_is_owed_from_the_request_for_approval_and_starts_from_th
     user = person(Role.CLERK, proposal.department)
     assert "unregistered" in at_home(user)
     clerk = signed_in(user)
-    page = send(clerk, clerk.get(reverse("start_registration", args=[proposal.pk])), purpose=PURPOSE["purpose"])
+    send(clerk, clerk.get(reverse("start_registration", args=[proposal.pk])), purpose=PURPOSE["purpose"], then="pause")
     version = ActivityVersion.objects.get()
     assert (version.name, version.responsible, version.persons) == (NAME, sheet.responsible, "約5,000人")
     assert version.has_sensitive
-    assert sheet.provided_items in page.context["form"]["items"].value()
+    assert sheet.provided_items in version.items
     review = signed_in(person(Role.HEAD, proposal.department)).get(reverse("approve_proposal", args=[proposal.pk]))
     assert "手続中です（下書き）" in review.text
     assert reverse("view_activity", args=[version.activity_id]) in review.text

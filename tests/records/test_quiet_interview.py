@@ -5,13 +5,14 @@ from django.urls import reverse
 from lxml import html
 
 from nerima_core.organization.models import Role
+from registry.records.interview.script import page_url
 from registry.records.models.out_of_purpose import Confirmation
 from registry.records.review.checks.running import check_file
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from tests.organization.factories import person
 from tests.records import factories as made
 from tests.records.test_filings import press
-from tests.records.test_interview import address, clerk_of, send
+from tests.records.test_interview import clerk_of, send
 from tests.visiting import Visitor
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
@@ -23,30 +24,25 @@ def drafted(client, kind, **values):
     return record
 
 
-@pytest.mark.parametrize(("first", "companion"), [("linkage", "outsourcing"), ("outsourcing", "linkage")])
-def test_a_linkage_and_its_contract_are_offered_together_without_unfolding(client, first, companion):
-    clerk_of(client, made.section("収納課"))
-    page = client.get(reverse("find_procedures"), {"kind": first, "started": 1})
-    ticks = "//input[@name='further_kinds'][not(ancestor::details)]/@value"
-    assert html.fromstring(page.text).xpath(ticks) == [companion]
-
-
 def test_after_not_included_no_sensitive_item_is_asked_about(client):
     record = drafted(client, LINKAGE, provided_items="氏名、病歴", received_items="なし", sensitive_data="no")
-    assert client.get(address(record, "further")).status_code == 303
+
+    def causes():
+        return html.fromstring(client.get(page_url(record)).text).xpath("//*[@class='cause']/text()")
+
+    assert causes() == []
     made.edited(record, provided_items="氏名、病歴、備考")
-    page = client.get(address(record, "further"))
-    assert ("項目に「備考」があるため" in page.text, "病歴" in page.text) == (True, False)
+    assert causes() == ["項目に「備考」があるため、確認します。"]
     record.refresh_from_db()
     made.edited(record, provided_items="氏名、病歴")
-    send(client, record, "further", restriction="restricted")
+    send(client, record, restriction="restricted")
     assert "restriction" not in record.answers
 
 
 def test_a_contract_without_a_system_settles_logs_and_outages_and_prints_nothing_of_them(client):
     record = drafted(client, OUTSOURCING, work="システムに入力する帳票の運搬", protection="")
-    assert client.get(address(record, "handling")).text.count('value="no_system"') == 2
-    send(client, record, "handling", contact="none", erasure="nothing_kept", logs="no_system", outage="no_system")
+    assert client.get(page_url(record)).text.count('value="no_system"') == 2
+    send(client, record, contact="none", erasure="nothing_kept", logs="no_system", outage="no_system")
     assert record.protection.splitlines() == [
         "相手方の従事者は、個人情報を閲覧しない。",
         "相手方には、個人情報を保存しない。",

@@ -9,13 +9,14 @@ from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.filings.links import question_url
 from registry.records.interview.cells import question_of
+from registry.records.interview.script import page_url
 from registry.records.interview.services import answer_questions
-from registry.records.interview.steps import steps_of
+from registry.records.interview.steps import questions_left
 from registry.records.proposals.services import steps
 from registry.records.register.services.amending import revise_record
 from registry.records.register.services.errata import columns_of
 from registry.records.sheets.fields import Owner
-from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, kind_of
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from tests.organization.factories import person
 from tests.records.factories import (
     UNDER_THE_ACT,
@@ -32,15 +33,12 @@ from tests.writes import trail_breaks
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
 OTHER_ACTIVITY = "見本の別の業務"
 CATEGORIES = {"sensitive_data": "no", "number_data": "none"}
+PAUSED = "下書きを保存しました。要対応の一覧から再開できます。"
 CHANGED = "保存に伴い、つぎの内容も変更しました："
 
 
 def sign_in(client, record):
     client.force_login(person(Role.CLERK, record.proposal.department))
-
-
-def question_page(record, slug):
-    return reverse("answer_questions", args=[kind_of(record), record.pk, slug])
 
 
 def send(client, url, **typed):
@@ -135,10 +133,10 @@ def test_a_counterpart_is_never_replaced_nor_what_belongs_to_it(code):
 def test_the_interview_asks_a_second_sheet_of_one_activity_for_itself(client):
     first, second = two_uses()
     sign_in(client, first)
-    asked = [one.key for step in steps_of([first, second]) if step.record == second for one in step.questions]
+    asked = [one.key for one in questions_left(second, [first, second])]
     assert {"provider", "use_kinds", "use_grounds"} <= {*asked}
-    send(client, question_page(first, "purpose"), providing_department=section("税務課").pk, activity_name="見本")
-    send(client, question_page(first, "items"), kinds=["other"], kinds_other="所得", then="pause")
+    send(client, page_url(first), providing_department=section("税務課").pk, activity_name="見本", then="pause")
+    send(client, page_url(first), kinds=["other"], kinds_other="所得", then="pause")
     assert stored(second).lock == second.lock
 
 
@@ -146,12 +144,13 @@ def test_the_interview_names_the_sheets_that_follow_and_can_leave_them_alone(cli
     first = the_record(draft())
     second = add_sheet(first.proposal, LINKAGE, activity_name=OTHER_ACTIVITY)
     sign_in(client, first)
-    url, name = question_page(first, "purpose"), f"2枚目の電算結合記録票「{OTHER_ACTIVITY}」"
+    url, name = page_url(first), f"2枚目の電算結合記録票「{OTHER_ACTIVITY}」"
     assert f"{name}にも反映します" in client.get(url).text
-    assert send(client, url, purpose="共通の目的") == ""
-    assert CHANGED not in send(client, url, purpose="1枚目の目的", alone="purpose")
+    assert send(client, url, purpose="共通の目的", then="pause") == PAUSED
+    assert CHANGED not in send(client, url, purpose="1枚目の目的", alone="purpose", then="pause")
     assert (stored(second).purpose, stored(second).activity_name) == ("共通の目的", OTHER_ACTIVITY)
-    send(client, question_page(first, "partner"), partner_name="見本の別の会社", linked_on="令和4年7月")
+    other = {"partner_name": "見本の別の会社", "partner_change": "another", "linked_on": "令和4年7月"}
+    send(client, page_url(first), **other, then="pause")
     assert (stored(second).partner_name, stored(second).linked_on) == (second.partner_name, second.linked_on)
 
 
@@ -159,8 +158,8 @@ def test_a_choice_does_not_replace_what_was_typed_on_another_sheet(client):
     first = the_record(draft(OUTSOURCING))
     second = edited(add_sheet(first.proposal, OUTSOURCING, activity_name=OTHER_ACTIVITY), contract_method="見本の方法")
     sign_in(client, first)
-    choices = client.get(question_page(first, "partner")).context["form"].fields["method"].choices
-    send(client, question_page(first, "partner"), method=choices[0][0], then="pause")
+    choices = client.get(page_url(first)).context["form"].fields["method"].choices
+    send(client, page_url(first), method=choices[0][0], then="pause")
     assert stored(first).contract_method
     assert stored(second).contract_method == "見本の方法"
 

@@ -1,6 +1,5 @@
 """A 電算結合 with its 外部委託, read as the council, the office and the auditor get it."""
 
-import uuid
 from datetime import date
 
 import pytest
@@ -10,7 +9,7 @@ from django.utils import timezone
 from nerima_core.common.wareki import parse
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
-from registry.records.interview.script import questions_of
+from registry.records.interview.script import page_url, questions_of
 from registry.records.models import Proposal
 from registry.records.papers import extracting
 from registry.records.papers.layouts import sections_of, unfinished
@@ -21,7 +20,7 @@ from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION, kind_
 from tests.organization.factories import person
 from tests.records import factories as made
 from tests.records.paper_factories import layout, texts_of
-from tests.records.test_interview import address, answer_all, clerk_of, send, start
+from tests.records.test_interview import answer_all, clerk_of, send, start
 from tests.records.test_interview_answers import answer
 from tests.registry.factories import registered_activity
 
@@ -89,7 +88,7 @@ def test_the_contractor_handles_what_is_received_and_the_title_keeps_both_kinds(
     assert (items(), asked.count("items")) == (("氏名、病歴\n登降園時刻", "氏名、病歴"), 1)
     assert proposal.title == "保育ICT運用委託（電算結合を含む）"
     given |= {"items": "氏名、住所\n登降園時刻", "provided_items": "氏名、住所", "volume": "約9人", "handover": "line"}
-    saved = send(client, proposal.records()[0], "items", **given)
+    saved = send(client, proposal.records()[0], **given)
     assert items() == ("氏名、住所\n登降園時刻", "氏名、住所")
     assert "2枚目" not in client.get(saved["Location"]).text
 
@@ -105,9 +104,9 @@ def test_the_offered_title_follows_the_sheets(client):
 
 def test_another_kind_is_added_on_the_page_that_holds_the_answers(client):
     clerk_of(client, made.section("収納課"))
-    url = reverse("find_procedures", query={"started": uuid.uuid4(), "kind": "linkage"})
+    url = reverse("find_procedures", query={"kind": "linkage"})
     data = {"activity": "new", "activity_name": "保育", "purpose": "連絡のため。", "makes_file": "no"}
-    client.post(url, data | {"further_kinds": "outsourcing"})
+    client.post(url, data | {"further_kinds": "outsourcing", "then": "pause"})
     filed = {kind_of(record): record.purpose for record in Proposal.objects.get().records()}
     assert filed == {LINKAGE: "連絡のため。", OUTSOURCING: "連絡のため。"}
 
@@ -115,7 +114,7 @@ def test_another_kind_is_added_on_the_page_that_holds_the_answers(client):
 def test_a_missing_title_of_the_head_is_proposed_with_the_reason(client):
     record = made.the_record(made.draft(LINKAGE, responsible=""))
     clerk_of(client, record.proposal.department)
-    page = client.get(address(record, "purpose"))
+    page = client.get(page_url(record))
     assert page.context["form"]["responsible"].value() == "収納課長"
     assert "責任者が未入力のため" in page.text
 
@@ -123,8 +122,8 @@ def test_a_missing_title_of_the_head_is_proposed_with_the_reason(client):
 def test_a_provision_may_demand_no_measure(client):
     record = made.the_record(made.draft(PROVISION, demanded_measures=""))
     clerk_of(client, record.proposal.department)
-    assert "同時には選択できません" in send(client, record, "period", measures=["none", "staff"], then="pause").text
-    send(client, record, "period", measures="none", then="pause")
+    assert "同時には選択できません" in send(client, record, measures=["none", "staff"]).text
+    send(client, record, measures="none")
     assert record.demanded_measures == "措置は求めない。"
 
 

@@ -55,17 +55,17 @@ def test_page_keeps_the_number_as_it_was_typed(ward):
     client = ward.client("担当")
     for number in ["1309-14", "（1309-14）", "１３０９－１４", "1 3 0 9 _ 1 4"]:
         with rolled_back(number):
-            sent = form_data(number_as_printed=number, department=ward.department.pk)
+            sent = form_data(number_as_printed=number, keeping="none", department=ward.department.pk)
             answer = client.post(URL, sent)
             version = ActivityVersion.objects.get()
             assert answer.status_code == 303
-            assert answer["Location"] == reverse("answer_activity", args=[version.pk, "items"])
+            assert answer["Location"] == reverse("submit_activity", args=[version.pk])
             assert version.number_as_printed == number
-            assert (version.items, version.activity.number) == ("", None), "only what the page asks is taken"
+            assert (version.items, version.activity.number) == (VALUES["items"], None)
 
 
 def test_page_sent_twice_makes_one_business_and_lands_on_it_twice(ward):
-    client, sent = ward.client("担当"), form_data(department=ward.department.pk)
+    client, sent = ward.client("担当"), form_data(keeping="none", department=ward.department.pk)
     sent |= client.tokens_for(URL)
     assert client.post(URL, sent)["Location"] == client.post(URL, sent)["Location"]
     assert Activity.objects.count() == 1
@@ -81,7 +81,7 @@ def test_page_keeps_wrong_input_and_says_what_is_wrong_beside_the_field(ward):
         ("name", "業" * 201, "業務の名称は200文字以内で入力してください（現在201文字です）。"),
     ]:
         with rolled_back((field, typed)):
-            answer = client.post(URL, form_data(department=ward.department.pk) | {field: typed})
+            answer = client.post(URL, form_data(keeping="none", department=ward.department.pk) | {field: typed})
             page = answer.content.decode()
             assert answer.status_code == 422
             assert message in " ".join(answer.context["form"].errors[field])

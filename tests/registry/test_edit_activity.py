@@ -95,7 +95,7 @@ def test_page_never_changes_the_number_that_a_business_was_given(ward):
     draft = change_of(registered_activity(ward.department, number_as_printed="（1309-14）"))
     client = ward.client("担当")
     assert client.post(url(draft, "number"), {"number_as_printed": "9999-99", "lock": draft.lock}).status_code == 404
-    first_page = reverse("answer_activity", args=[draft.pk, "purpose"])
+    first_page = reverse("answer_activity", args=[draft.pk])
     assert send(client, first_page, number_as_printed="9999-99").status_code == 303
     draft.refresh_from_db()
     assert draft.number_as_printed == "（1309-14）"

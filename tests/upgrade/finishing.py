@@ -23,6 +23,7 @@ from django_tasks import TaskContext
 from lxml import html
 
 from nerima_core.printing.prose.filling import TO_FILL
+from tests.interviews import served
 from tests.upgrade.printed import text_of
 
 OFFICE, DEPARTMENT = ("kokai-tanto", "kokai-kacho"), ("shuno-tanto", "shuno-kacho")
@@ -274,10 +275,13 @@ def answers(proposal):
 
 
 def resumed(rows):
-    """Reads the status, and whether the clerk goes on at a page with questions."""
+    """Reads the status, and whether the clerk goes on at the page of questions, which holds what was answered."""
     proposal = rows.get()
     page = opened(signed_in(DEPARTMENT[0])[0], reverse("resume_proposal", args=[proposal.pk]))
-    return [proposal.status, page.status_code, bool(html.fromstring(page.text).xpath("//main//form//fieldset"))]
+    (record,) = proposal.records()
+    shown = served(page)
+    said = {"partner_name": [record.partner_name], "provided_items": [record.provided_items], "line": ["lgwan"]}
+    return [proposal.status, page.status_code, {name: shown.get(name) for name in said} == said]
 
 
 def pair(rows):

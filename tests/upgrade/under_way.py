@@ -66,10 +66,11 @@ from registry.records.contracts.services.partners import create_partner
 from registry.records.contracts.services.successions import succeed_partner
 from registry.records.contracts.services.supervision import add_supervision
 from registry.records.filings import services as filings
-from registry.records.interview.script import pages_of
-from registry.records.interview.services import answer_questions, start_interview
+from registry.records.interview.script import questions
+from registry.records.interview.services import answer_questions
 from registry.records.papers.services.papers import create_paper
 from registry.records.planning.procedures import Plan
+from registry.records.planning.services.planning import start_proposal
 from registry.records.proposals.services.drafting import add_records, create_proposal, edit_record
 from registry.records.proposals.services.settling import accept_proposal
 from registry.records.proposals.services.steps import (
@@ -144,18 +145,12 @@ def interview_halfway(title="口座振替の電算結合（見本）"):
     clerk = user("shuno-tanto")
     activity = ActivityVersion.objects.as_of(TODAY).filter(department=department()).earliest("pk")
     plan = Plan(department(), [LINKAGE], activity, activity.name)
-    proposal = start_interview(plan, title=title, purpose="口座振替のため。（見本）", actor=clerk)
+    proposal = start_proposal(plan, title=title, actor=clerk)
     typed = {"partner_name": "見本株式会社", "provided_items": "氏名、口座番号", "received_items": "振替の結果"}
-    typed["linked_on"] = SOON
-    for page in pages_of(proposal.records()[0])[1:4]:
-        record = proposal.records()[0]
-        values = {
-            name: typed[name] for one in page.questions for name in one.names(proposal.records()[0]) if name in typed
-        }
-        answers = {one: [next(iter(one.choices))] for one in page.questions if one.choices}
-        answer_questions(
-            record, questions=page.questions, values=values, answers=answers, lock=record.lock, actor=clerk
-        )
+    typed |= {"purpose": "口座振替のため。（見本）", "linked_on": SOON}
+    asked = [questions()[key] for key in ("cloud", "line", "frequency", "boundary", "outage")]
+    answers = {one: [next(iter(one.choices))] for one in asked}
+    answer_questions(proposal.records()[0], questions=asked, values=typed, answers=answers, lock=None, actor=clerk)
     return proposal
 
 

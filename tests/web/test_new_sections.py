@@ -33,7 +33,7 @@ def send(client, **typed):
 def test_every_form_with_a_department_offers_it_but_not_to_who_keeps_no_chart(client, officer):
     seed_layouts(SYSTEM)
     routes = ["create_activity", "create_personal_file", "create_proposal", "receive_request", "report_incident"]
-    urls = [*map(reverse, [*routes, "receive_complaint"]), f"{reverse('find_procedures')}?kind=linkage&started=1"]
+    urls = [*map(reverse, [*routes, "receive_complaint"]), f"{reverse('find_procedures')}?kind=linkage"]
     assert [url for url in urls if 'name="new_department"' not in client.get(url).text] == []
     client.force_login(person(Role.OFFICE, section("総務課")))
     assert "new_department" not in client.get(reverse("create_proposal")).text

@@ -1,7 +1,6 @@
 """The form of one cell."""
 
 from collections.abc import Sequence
-from dataclasses import replace
 
 from django import forms
 
@@ -48,7 +47,7 @@ class CellEditor:
         if self.asks_items and WithheldPart.ITEMS in getattr(version, "withheld_parts", []):
             asked.append(QUESTIONS["published_items"])
             form.fields["published_items"].required = True
-        self.blocks = [replace(block, said="") for block in ask(form, version, asked, is_strict=True)]
+        self.blocks = ask(form, version, asked, is_strict=True)
         narrow(form, self.blocks, "lock")
         self.categories = self._ask_categories() if self.asks_items else []
 

@@ -10,7 +10,6 @@ from nerima_core.common.forms import WardModelForm
 from nerima_core.history import conflicts
 from nerima_core.history.errors import DomainError
 from nerima_core.web.forms import text_box
-from nerima_core.web.interview import resume_at
 from registry.activities import impact_paper
 from registry.activities.cells import views
 from registry.activities.cells.forms import take_lock_of
@@ -27,7 +26,7 @@ from registry.file_register.impact import of_file
 from registry.file_register.interview import cell_forms, cells, services
 from registry.file_register.interview.comment_services import find_comment, reply_to_comment
 from registry.file_register.interview.facts import Version
-from registry.file_register.interview.steps import ACTIVITY, FILE, label_of, steps_of, url_for
+from registry.file_register.interview.steps import ACTIVITY, FILE, awaited_url, drafts_of, kind_of, label_of, url_for
 from registry.file_register.interview.views import VersionView
 
 CELL_PAGE = "file_register/cell_question.html"
@@ -67,7 +66,7 @@ class EditCellView(VersionView):
         """On the way back lie the questions of a file that the answer has called for."""
         if self.key != "keeping":
             return self.get_back_url()
-        return resume_at([step for step in steps_of(self.object) if step.kind is FILE], self.get_back_url)
+        return awaited_url(draft for draft in drafts_of(self.object) if kind_of(draft) is FILE) or self.get_back_url()
 
     def page_context(self, form: BaseForm) -> dict[str, Any]:
         comments = [placed for placed in cells.placed_comments(self.object) if placed.field == self.key]

@@ -1,6 +1,6 @@
 """The editors' forms, cut down to the questions of a page."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 
 from django import forms
 from django.http import QueryDict
@@ -78,15 +78,24 @@ def applies(question: Question, version: Version) -> bool:
         return bool(version.replaces_id) and not version.valid_from
     if question.key == "my_number":
         return version.has_my_number is not None and not version.valid_from
-    if question.key == "entry_start":
-        return isinstance(version, PersonalFileVersion) and is_new(version) and version.filed_with_id is not None
     if question.key in ("start", "file_start") and version.valid_from:  # one that is to come is moved, not changed
         return version.valid_from <= timezone.localdate()
     return question.when != "new" or kind_of(version) is FILE or (modules.is_on("files") and is_new(version))
 
 
-def ask(form: WardModelForm, version: Version, asked: Sequence[Question], *, is_strict: bool = False) -> list[Block]:
-    """Word the fields of `form` as the questions. `is_strict`: what is needed may not be left for later."""
+def ask(
+    form: WardModelForm,
+    version: Version,
+    asked: Sequence[Question],
+    *,
+    is_strict: bool = False,
+    in_rows: bool = False,
+    known: Collection[str] = (),
+) -> list[Block]:
+    """Word the fields of `form` as the questions of a cell, or `in_rows` as those of a page.
+
+    `is_strict`: what is needed may not be left for later, unless it is `known` from the 業務.
+    """
     asked = [one for one in asked if applies(one, version)]
     asked = [question for question in asked if question.key in form.fields or not custom_values.is_custom(question.key)]
     keys = {question.key for question in asked}
@@ -104,11 +113,11 @@ def ask(form: WardModelForm, version: Version, asked: Sequence[Question], *, is_
     if "persons" in added:
         field = PersonsField if kind_of(version) is FILE else forms.CharField
         form.fields["persons"] = field(label="人数", max_length=60, required=False)
-    form.initial.update(answers_of(version, added))
-    form.needed = frozenset([*needed_of(version), *(added if is_new(version) else [])])
+    form.initial.update(answers_of(version, added) if version.pk else {})
+    form.needed = frozenset([*needed_of(version), *(added if is_new(version) else [])]).difference(known)
     for name in form.needed & form.fields.keys():
         form.fields[name].required |= is_strict
-    return [_block(form, version, one) for one in asked]
+    return [_block(form, version, one, in_rows) for one in asked]
 
 
 def _ask_about_ordinance(form: WardModelForm, version: Version, *, is_strict: bool) -> None:
@@ -123,25 +132,22 @@ def _ask_about_ordinance(form: WardModelForm, version: Version, *, is_strict: bo
         widget=forms.RadioSelect(CHIPS),
     )
     is_unanswered = is_new(version) and not (version.lock or getattr(version, name))
-    if is_unanswered and not ordinance_categories.defines_none(timezone.localdate()):
-        form.initial[name] = None
+    is_open = is_unanswered and not ordinance_categories.defines_none(timezone.localdate())
+    form.initial[name] = None if is_open else getattr(version, name)
 
 
-def _block(form: forms.BaseForm, version: Version, question: Question) -> Block:
+def _block(form: forms.BaseForm, version: Version, question: Question, in_rows: bool) -> Block:
     fields = [form[name] for name in question.fields if name in form.fields]
     more = [form[name] for name in question.more if name in form.fields]
-    said = text_of(version, question) if question.when == "drafted" else ""
-    if question.key == "ordinance_sensitive" and is_new(version):
-        if not ordinance_categories.defines_none(timezone.localdate()):
-            said = ""
-        elif not fields[0].initial:
-            said += "（条例に定めがないため）"
     if custom_values.is_custom(question.key):  # its label and hint are a user's words, and stay as they are
-        return Block(question, "", fields, [], said=said)
-    heading = question.word(*fields)
+        return Block(question, "", fields, [])
+    heading = "" if in_rows else question.word(*fields)
+    if in_rows:
+        question.word_rows(*fields)
     if question.key == "item_kinds" and isinstance(version, ActivityVersion):
         fields[0].help_text += proposal_note(version.items, version.item_kinds)
-    return Block(question, heading, fields or more, more if fields else [], said=said)
+        fields[0].field.widget.attrs |= CHIPS
+    return Block(question, heading, fields or more, more if fields else [])
 
 
 def narrow(form: WardModelForm, blocks: Sequence[Block], *kept: str) -> None:

@@ -29,7 +29,7 @@ from registry.file_register.interview.facts import (
     is_same,
     keeping_of,
 )
-from registry.file_register.interview.steps import QUESTIONS, is_new, kind_of, label_of
+from registry.file_register.interview.steps import QUESTIONS, companion_of, is_new, kind_of, label_of
 from registry.file_register.models import PersonalFileVersion
 from registry.file_register.services.counting import count_on, hold_count
 
@@ -63,12 +63,10 @@ def answer_questions(
     lock: int,
     actor: Actor,
     followers: Sequence[Version] | None = None,
-    alone: Sequence[str] = (),
 ) -> list[Version]:
     """Save answers of a draft, and return what followed it. Raises what the editors' services do.
 
     Unless `followers` are named, a 業務 is followed by its files, and a file by nothing.
-    The facts of a 業務 that `alone` names stay on its own sheet.
     """
     before = facts_of(version)
     if "starts_on" in values:
@@ -84,13 +82,30 @@ def answer_questions(
     if sentences.get(keeping) and values.get("media", version.media) in sentences.values():
         values = {**values, "media": sentences[keeping]}
     saved = activities.edit_activity(version, values=dict(values), lock=lock, actor=actor)
-    after = facts_of(saved) | {name: value for name, value in before.items() if name in alone}
-    followed = _carry(saved, before, after, followers, f"業務「{saved.name}」の変更に伴う変更", actor)
+    followed = _carry(saved, before, facts_of(saved), followers, f"業務「{saved.name}」の変更に伴う変更", actor)
     if former_start and former_start != saved.started_on:
         _move_starts(saved, former_start, actor)
     if keeping:
         _keep(saved, keeping, actor)
     return followed
+
+
+@transaction.atomic
+def answer_page(
+    version: Version,
+    *,
+    values: Mapping[str, Any],
+    file_values: Facts | None,
+    lock: int,
+    actor: Actor,
+) -> None:
+    """`answer_questions`, and then `file_values` on the file of a 業務. An emptied answer is that of the 業務."""
+    answer_questions(version, values=values, lock=lock, actor=actor)
+    version.refresh_from_db()
+    if file_values is not None and (file := companion_of(version)):
+        known = facts_of(version) | {"name": file.name}
+        filled = {name: known.get(name, value) if value in ("", None) else value for name, value in file_values.items()}
+        _save(file, filled, file.lock, actor)
 
 
 @transaction.atomic

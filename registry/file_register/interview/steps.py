@@ -1,6 +1,6 @@
-"""Which pages a filing is asked, and where a draft goes on."""
+"""What the page of a 業務 or a file asks, and where a draft goes on."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from nerima_core.common.forms import WardModelForm
 from nerima_core.organization import modules
-from nerima_core.web.interview import Page, Question, read_pages, read_questions, resume_at
+from nerima_core.web.interview import Group, Question, read_groups, read_questions
 from registry.activities.custom_fields import values as custom_values
 from registry.activities.forms import EditActivityForm
 from registry.activities.models import ActivityStatus, ActivityVersion
@@ -29,25 +29,33 @@ class Kind:
 
     code: str
     short: str
+    sheet: str
+    heading: str  # of its page of questions
     print_route: str
     model: Any
-    pages: list[Page[Question]]
     fields: Sequence[EntryField]
     form: type[WardModelForm]  # of a draft
 
 
-CUSTOM_PAGE = "custom"
 QUESTIONS = read_questions("filing", Question)
-_PAGES = read_pages("filing", QUESTIONS)
+GROUPS = read_groups("filing", QUESTIONS)
 ACTIVITY = Kind(
-    "activity", "業務", "print_activity", ActivityVersion, _PAGES["activity"], ACTIVITY_FIELDS, EditActivityForm
+    "activity",
+    "業務",
+    "登録票",
+    "個人情報を扱う業務を始める",
+    "print_activity",
+    ActivityVersion,
+    ACTIVITY_FIELDS,
+    EditActivityForm,
 )
 FILE = Kind(
     "personal_file",
     "個人情報ファイル",
+    "単票",
+    "名簿やデータベースを作る",
     "print_file_entry",
     PersonalFileVersion,
-    _PAGES["personal_file"],
     FILE_FIELDS,
     EditPersonalFileForm,
 )
@@ -62,13 +70,11 @@ def custom_questions(version: Version) -> list[Question]:
     return [Question(field.name, field.label, fields=[field.name], label=field.label) for field in fields]
 
 
-def pages_of(version: Version) -> list[Page[Question]]:
-    """The municipality's custom fields are asked on a last page."""
-    pages = kind_of(version).pages
-    questions = custom_questions(version)
-    if not questions:
-        return pages
-    return [*pages, Page(CUSTOM_PAGE, "独自項目", "つぎの項目も入力してください", questions)]
+def groups_of(version: Version, key: str = "") -> list[Group[Question]]:
+    """The municipality's custom fields come last. `key` names other groups than those of its kind."""
+    kind = kind_of(version)
+    groups = GROUPS[key or kind.code]
+    return [*groups, Group(f"{kind.short}の独自項目", custom_questions(version), column=2, opens=groups[-1].opens)]
 
 
 def url_for(verb: str, version: Version, *args: str) -> str:
@@ -103,65 +109,42 @@ def lacks_keeping(version: Version) -> bool:
     return is_unsaid and is_new(version) and modules.is_on("files")
 
 
-@dataclass(frozen=True)
-class Step:
-    """A page of one sheet."""
-
-    record: Version
-    page: Page[Question]
-
-    @property
-    def kind(self) -> Kind:
-        return kind_of(self.record)
-
-    @property
-    def url(self) -> str:
-        return url_for("answer", self.record, self.page.slug)
-
-    @property
-    def place(self) -> tuple[int, int]:
-        slugs = [*(page.slug for page in self.kind.pages), CUSTOM_PAGE]
-        return self.record.pk if self.kind is FILE else 0, slugs.index(self.page.slug)
-
-    @property
-    def is_awaited(self) -> bool:
-        if self.page.slug == CUSTOM_PAGE:
-            return bool(custom_values.missing_labels(self.record))
-        return not self.is_done
-
-    @property
-    def is_done(self) -> bool:
-        if not self.record.pk:
-            return False
-        if self.page.slug == CUSTOM_PAGE:
-            return bool(self.record.custom_values) and not self.is_awaited
-        if self.page.slug == "keeping":
-            return not lacks_keeping(self.record) or len(filings.parts_of(self.record)) > 1
-        if self.page.slug == "entry" and not (self.record.lock or self.record.replaces_id):  # drafted, and never seen
-            return False
-        needed = {*needed_of(self.record)} & {name for one in self.page.questions for name in one.fields}
-        return all(getattr(self.record, name) not in (None, "", []) for name in needed)
+def drafts_of(version: Version) -> list[Version]:
+    return [part for part in filings.parts_of(version) if part.status == ActivityStatus.DRAFT]
 
 
-def steps_of(version: Version) -> list[Step]:
-    """Those of its whole filing. The 業務 has answered the first page of its files."""
-    parts = filings.parts_of(version) if version.pk else [version]
-    return [
-        Step(part, page)
-        for part in parts
-        if part.status == ActivityStatus.DRAFT
-        for page in pages_of(part)
-        if page.slug != "file" or kind_of(parts[0]) is FILE
-    ]
+def companion_of(version: Version) -> PersonalFileVersion | None:
+    """Return the new file that is asked about on the page of this 業務."""
+    parts = drafts_of(version) if version.pk and kind_of(version) is ACTIVITY else []
+    return next((part for part in parts if isinstance(part, PersonalFileVersion) and is_new(part)), None)
+
+
+def lacks_answers(version: Version) -> bool:
+    questions = [question for group in GROUPS[kind_of(version).code] for question in group.questions]
+    own = {name for question in questions for name in question.fields}.intersection(needed_of(version))
+    return any(getattr(version, name) in (None, "", []) for name in own) or bool(custom_values.missing_labels(version))
+
+
+def _is_awaited(version: Version) -> bool:
+    if isinstance(version, PersonalFileVersion):
+        is_unseen = version.filed_with_id is not None and not (version.lock or version.replaces_id)
+        return is_unseen or lacks_answers(version)
+    return lacks_answers(version) or (lacks_keeping(version) and len(filings.parts_of(version)) == 1)
+
+
+def awaited_url(drafts: Iterable[Version]) -> str:
+    """Return the page of the first draft with open questions, if any."""
+    return next((url_for("answer", draft) for draft in drafts if _is_awaited(draft)), "")
 
 
 def check_url(version: Version) -> str:
     """Of 回答の確認."""
-    drafts = (one for one in filings.parts_of(version) if one.status == ActivityStatus.DRAFT)
-    return url_for("submit", next(drafts, version))
+    return url_for("submit", next(iter(drafts_of(version)), version))
 
 
 def resume_url(version: Version) -> str:
-    """The first page that is not done, else 回答の確認, where a returned draft, a change and a 廃止 open."""
-    is_asked = not (version.return_reason or version.replaces_id)
-    return resume_at(steps_of(version) if is_asked else [], lambda: check_url(version))
+    """The page with open questions, else 回答の確認, where a returned draft, a change and a 廃止 open."""
+    drafts = [] if version.return_reason or version.replaces_id else drafts_of(version)
+    if drafts and (file := companion_of(drafts[0])) and _is_awaited(file):
+        return url_for("answer", drafts[0])
+    return awaited_url(drafts) or check_url(version)

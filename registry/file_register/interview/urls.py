@@ -12,7 +12,7 @@ def _pages(kind: Kind, prefix: str, create: type[views.QuestionsView]) -> list[U
     return in_menu(
         f"{code}_list",
         path(f"{prefix}/new/", create.as_view(), name=f"create_{code}"),
-        path(f"{version}/questions/<slug:slug>/", views.AnswerView.as_view(kind=kind), name=f"answer_{code}"),
+        path(f"{version}/questions/", views.AnswerView.as_view(kind=kind), name=f"answer_{code}"),
         path(f"{version}/resume/", views.ResumeView.as_view(kind=kind), name=f"resume_{code}"),
         path(f"{version}/submit/", review.HandOnView.as_view(kind=kind), name=f"submit_{code}"),
         path(f"{version}/approve/", review.ApproveView.as_view(kind=kind), name=f"approve_{code}"),

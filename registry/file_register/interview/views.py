@@ -1,14 +1,14 @@
-"""The pages of questions by which a new activity or file is filed."""
+"""The page of questions by which a new activity, with its file, or a new file is filed."""
 
+from collections.abc import Collection, Sequence
 from copy import copy
 from dataclasses import replace
-from functools import cached_property
 from typing import Any
 
+from django.db.models import QuerySet
 from django.forms import BaseForm, HiddenInput
-from django.http import HttpResponse
+from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
-from django.urls import reverse
 from django.views import View
 from django.views.decorators.http import require_safe
 
@@ -20,48 +20,133 @@ from nerima_core.organization.models import Department, Role
 from nerima_core.web import menu_counts
 from nerima_core.web.base import PageMixin
 from nerima_core.web.editing import ServiceFormView
-from nerima_core.web.interview import Block, Question, find_page, goes_on, next_url, paused
-from registry.activities.duplicates import near_duplicates
+from nerima_core.web.interview import Block, Group, Question, choose_source, columns, copy_source, goes_on, paused
 from registry.activities.forms import CreateActivityForm
 from registry.activities.procedure import filings
 from registry.activities.services import create_activity
-from registry.file_register import duties
-from registry.file_register.forms import CreatePersonalFileForm
+from registry.file_register.defaults import request_office
+from registry.file_register.forms import CreatePersonalFileForm, PersonalFileForm
 from registry.file_register.interview import cells, forms, services
-from registry.file_register.interview.facts import Version
-from registry.file_register.interview.shared_answers import Follower, followers_of, shared_fact, sharing_note
+from registry.file_register.interview.facts import KEEPING, Version, answers_of, current, is_same
 from registry.file_register.interview.steps import (
     ACTIVITY,
     FILE,
-    Step,
+    QUESTIONS,
+    awaited_url,
     check_url,
+    companion_of,
+    drafts_of,
+    groups_of,
     label_of,
-    pages_of,
+    lacks_answers,
     resume_url,
-    steps_of,
+    url_for,
 )
 from registry.file_register.models import PersonalFileVersion
+
+_OF_THE_ACTIVITY = ("purpose", "scope", "items", "has_sensitive", "collection_method")
+_ASKED_ANEW = {
+    *("department", "responsible", "request_office", "number_as_printed", "activities"),
+    *("started_on", "held_from", "persons", "has_sensitive", "has_ordinance_sensitive", "exclusions"),
+}
 
 
 class QuestionsView(ServiceFormView):
     """A form that is drawn as questions."""
 
     kind = ACTIVITY
-    template_name = "file_register/interview_page.html"
     success_message = ""
     blocks: list[Block]
 
+
+class PageView(QuestionsView):
+    """All questions of a sheet. Those of a 業務's file are a second form on its page."""
+
+    template_name = "file_register/interview_page.html"
+    groups: list[Group[Question]]
+    file_form: WardModelForm | None = None
+    file_blocks: Sequence[Block] = ()
+
+    def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        if "earlier" not in request.GET:
+            return super().get(request, *args, **kwargs)
+        sheets = current(self.sources().select_related("department"), "file_id" if self.kind is FILE else "activity_id")
+        return choose_source(request, [(sheet.pk, sheet.name, sheet.department.name) for sheet in sheets])
+
+    def departments(self) -> QuerySet[Department]:
+        return rules.permitted(Department.objects.sections().as_of(self.today), self.user, f"create_{self.kind.code}")
+
+    def sources(self) -> QuerySet[Version]:
+        sheets = self.kind.model.objects.filter(department__in=self.departments())
+        return rules.permitted(sheets, self.user, f"view_{self.kind.model._meta.model_name}")
+
+    def ask(self, form: WardModelForm, version: Version, known: Collection[str] = ()) -> None:
+        self.groups = groups_of(version)
+        asked = [question for group in self.groups for question in group.questions]
+        if "department" not in form.fields or form["department"].is_hidden:
+            asked.remove(QUESTIONS["department"])
+        self.blocks = forms.ask(form, version, asked, is_strict=goes_on(self.request), in_rows=True, known=known)
+        forms.narrow(form, self.blocks, "department", "lock")
+        if source := copy_source(self.request, self.sources()):
+            self.blocks = [self._copied(form, block, source) for block in self.blocks]
+        if self.kind is ACTIVITY and "keeping" in form.fields:
+            self._ask_about_file(companion_of(version))
+
+    def _copied(self, form: WardModelForm, block: Block, source: Version) -> Block:
+        said = answers_of(source, [field.name for field in block.all_fields if field.name not in _ASKED_ANEW])
+        values = {name: value for name, value in said.items() if value not in (None, "", [])}
+        form.initial.update(values)
+        return replace(block, source=f"{label_of(source)}から写しました。") if values else block
+
+    def _ask_about_file(self, file: PersonalFileVersion | None) -> None:
+        file = copy(file) if file else PersonalFileVersion(request_office=request_office(self.today))
+        self.file_form = form = PersonalFileForm(self.request.POST or None, instance=file, prefix="file")
+        groups = groups_of(file, "companion")
+        asked = [question for group in groups for question in group.questions]
+        is_strict = goes_on(self.request) and self.has_file
+        known = [*_OF_THE_ACTIVITY, "name"]
+        self.file_blocks = forms.ask(form, file, asked, is_strict=is_strict, in_rows=True, known=known)
+        forms.narrow(form, self.file_blocks)
+        form.fields["name"].required = False
+        for field in form.fields.values():
+            field.show_hidden_initial = True  # only what was typed on this page replaces an answer of the file
+        self.groups += groups
+
     @property
-    def is_strict(self) -> bool:
-        return goes_on(self.request)
+    def has_file(self) -> bool:
+        return self.request.POST.get("keeping") in KEEPING
 
-    def noted_blocks(self) -> list[tuple[Block, str]]:
-        """Return each question with the line that stands under it."""
-        return [(block, "") for block in self.blocks]
+    def validate(self, form: BaseForm) -> bool:
+        return form.is_valid() and (not (self.file_form and self.has_file) or self.file_form.is_valid())
+
+    def file_values(self) -> dict[str, Any] | None:
+        if not (self.file_form and self.has_file):
+            return None
+        form = self.file_form
+        changed = [form[name] for name in form.changed_data]
+        typed = {
+            field.name: form.cleaned_data[field.name]
+            for field in changed
+            if not is_same(field.data, form.data.get(field.html_initial_name))
+        }
+        return typed if typed or goes_on(self.request) else None
+
+    def following_url(self, version: Version) -> str:
+        """The 業務 may not know all that a file has left to it. A further file has its own page."""
+        if home := paused(self.request):
+            return home
+        if lacks_answers(version):
+            return url_for("answer", version)
+        answered = [version, companion_of(version)]
+        drafts = drafts_of(version) if self.kind is ACTIVITY else []
+        return awaited_url(draft for draft in drafts if draft not in answered) or check_url(version)
+
+    def page_context(self, form: BaseForm) -> dict[str, Any]:
+        return {"columns": columns(self.groups, [*self.blocks, *self.file_blocks]), "second_form": self.file_form}
 
 
-class CreateActivityView(QuestionsView):
-    """The first page, which creates the draft."""
+class CreateActivityView(PageView):
+    """The page before there is a draft."""
 
     form_class: Any = CreateActivityForm
     form_takes = {"actor": "user"}
@@ -72,8 +157,9 @@ class CreateActivityView(QuestionsView):
     def get_initial(self) -> dict[str, Any]:
         given = ("name", "department", "activities", "activity")
         initial = {name: self.request.GET[name] for name in given if name in self.request.GET}
-        sections = Department.objects.sections().as_of(self.today)
-        self.own = list(rules.permitted(sections, self.user, f"create_{self.kind.code}")[:2])
+        if self.kind is FILE:
+            initial["request_office"] = request_office(self.today)
+        self.own = list(self.departments()[:2])
         return initial | {"department": self.own[0].pk} if len(self.own) == 1 else initial
 
     def get_form(self, form_class: type[WardModelForm] | None = None) -> WardModelForm:
@@ -81,26 +167,24 @@ class CreateActivityView(QuestionsView):
         if len(self.own) == 1 and Role.OFFICE not in self.user.roles_today:  # which may add a 課 here
             form.fields["department"].widget = HiddenInput()
             form.initial["responsible"] = form.initial.get("responsible") or self.own[0].head_title
-        if self.kind is FILE:
+        has_activity = False
+        if self.kind is FILE and modules.is_on("activities"):
             form.fields["activity"] = forms.activity_field(self.user)
-        self.blocks = forms.ask(form, self.kind.model(), self.kind.pages[0].questions, is_strict=self.is_strict)
-        forms.narrow(form, self.blocks, "department")
+            has_activity = not form.is_bound or any(form.data.get(name) for name in ("activity", "activities"))
+        self.ask(form, self.kind.model(), _OF_THE_ACTIVITY if has_activity else ())
         return form
 
     def perform(self, form: BaseForm) -> Version:
         given = form.cleaned_data
-        return self.call_service(department=given["department"], values=given)
+        version: Version = self.call_service(department=given["department"], values=given)
+        if given.get("keeping"):
+            values = {"keeping": given["keeping"]}
+            file_values = self.file_values()
+            services.answer_page(version, values=values, file_values=file_values, lock=version.lock, actor=self.user)
+        return version
 
     def get_next_url(self, result: Version) -> str:
-        return paused(self.request) or Step(result, self.kind.pages[1]).url
-
-    def get_back_url(self) -> str:
-        return super().get_back_url() if self.object else reverse(f"{self.kind.code}_list")
-
-    def page_context(self, form: BaseForm) -> dict[str, Any]:
-        steps, asked = steps_of(self.kind.model()), {field.name for one in self.blocks for field in one.all_fields}
-        unasked = [field for field in form.visible_fields() if field.name not in asked]
-        return {"steps": steps, "current": steps[0], "unasked": unasked, "takes_files": modules.is_on("files")}
+        return self.following_url(result)
 
 
 class CreatePersonalFileView(CreateActivityView):
@@ -129,71 +213,27 @@ class VersionView(QuestionsView):
         return filings.page_of(self.object)
 
 
-class AnswerView(VersionView):
-    """One page of a draft."""
+class AnswerView(PageView, VersionView):
+    """The page of a draft."""
 
-    service = services.answer_questions
+    service = services.answer_page
 
     def get_object(self) -> Version:
         version: Version = self.find(self.kind.model.objects.filter(ends_on=None))
-        self.step = Step(version, find_page(pages_of(version), self.kwargs["slug"]))
         return version
 
     def get_form(self, form_class: type[WardModelForm] | None = None) -> WardModelForm:
         form: WardModelForm = super().get_form(form_class)
-        self.blocks = forms.ask(form, self.object, self.step.page.questions, is_strict=self.is_strict)
-        forms.narrow(form, self.blocks, "lock")
+        self.ask(form, self.object)
         return form
 
     def perform(self, form: BaseForm) -> None:
-        alone = [shared_fact(self.object, question) for question in self.answered_alone()]
-        self.call_service(values=form.cleaned_data, lock=form.cleaned_data["lock"], alone=alone)
+        given = form.cleaned_data
+        self.call_service(values=given, file_values=self.file_values(), lock=given["lock"])
         menu_counts.keep(self.request)
 
     def get_next_url(self, result: None) -> str:
-        return next_url(self.request, self.step, steps_of(self.object), lambda: check_url(self.object))
-
-    def page_context(self, form: BaseForm) -> dict[str, Any]:
-        decision = None
-        if isinstance(self.object, PersonalFileVersion) and self.step.page.slug == "entry":
-            decision = duties.judged(duties.as_filed(self.object, self.today), day=self.today)[0]
-        context = {"steps": steps_of(self.object), "current": self.step, "decision": decision}
-        # The name is known from the first page on.
-        return context | {"duplicates": near_duplicates([self.object]) if self.step.page == self.kind.pages[1] else []}
-
-    @cached_property
-    def followers(self) -> dict[str, list[Follower]]:
-        """By the key of each question, the files that say the same. Nothing follows a file's own pages."""
-        blocks = [] if self.kind is FILE else self.blocks
-        return {block.question.key: followers_of(self.object, block.question, self.user) for block in blocks}
-
-    def _filled_by(self, block: Block) -> list[Follower]:
-        return [follower for follower in self.followers.get(block.question.key, []) if follower.is_open]
-
-    def noted_blocks(self) -> list[tuple[Block, str]]:
-        """The files that an answer fills are named once, by `shared_sheets`."""
-        if self.kind is FILE:
-            return super().noted_blocks()
-        noted = []
-        for block in self.blocks:
-            closed = [follower for follower in self.followers[block.question.key] if not follower.is_open]
-            noted.append((block, sharing_note(self.object, block.question, closed)))
-        return noted
-
-    def shared_sheets(self) -> list[str]:
-        names = [label_of(follower.version) for block in self.blocks for follower in self._filled_by(block)]
-        return list(dict.fromkeys(names))
-
-    def shared_blocks(self) -> list[Block]:
-        alone = self.answered_alone()
-        return [
-            replace(block, shared="、".join(cells), is_alone=block.question in alone)
-            for block in self.blocks
-            if (cells := [follower.label for follower in self._filled_by(block)])
-        ]
-
-    def answered_alone(self) -> list[Question]:
-        return [question for question in self.step.page.questions if question.key in self.request.POST.getlist("alone")]
+        return self.following_url(self.object)
 
 
 class ResumeView(PageMixin, View):

@@ -11,24 +11,20 @@ from django.utils.html import format_html
 
 from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.web.forms import day_box, text_box
-from nerima_core.web.interview import CHIPS
 from registry.activities.coming import Plan
 from registry.activities.plans.menu import plan_url
 from registry.records.filings.topics import ITEM_FIELDS, Topic, day_field
-from registry.records.interview import stored
 from registry.records.interview.cells import question_of
 from registry.records.interview.forms import PageArguments, PageForm
 from registry.records.interview.script import Question
 from registry.records.models import LinkageVersion, RecordVersion
-from registry.records.models.grounds import NumberData, SensitiveData
 from registry.records.models.parts import WithPeriod
 from registry.records.pairs.forms import PairQuestion
 from registry.records.proposals.late_filings import start_of
 from registry.records.register.services.revisions import UNTOUCHED
-from registry.records.sheets import data_categories
+from registry.records.sheets.data_categories import FIELDS as CATEGORIES
 from registry.records.sheets.values import written
 
-_CATEGORIES = {"sensitive_data": SensitiveData.choices, "number_data": NumberData.choices}
 _FIRST_DAYS = ("period_from", "continues_from")
 _STARTS = {*_FIRST_DAYS, "linked_on"}
 _OTHER_PERIOD = {"period_from": "変更する日（末日を定める場合）", "continues_from": "変更する日（以降継続にする場合）"}
@@ -73,20 +69,8 @@ class CellForm:
         self.pair = PairQuestion(self.form, record, unshared, records)
 
     def _ask_categories(self) -> None:
-        """未確認 is stored as "", which a radio button would show as chosen."""
-        for name, choices in _CATEGORIES.items():
-            field = forms.TypedChoiceField(
-                label=self.form[name].label,
-                help_text=self.form[name].help_text,
-                choices=[*choices, (stored.UNCONFIRMED, data_categories.UNCONFIRMED)],
-                coerce=lambda code: "" if code == stored.UNCONFIRMED else code,
-                required=False,
-                widget=forms.RadioSelect(CHIPS),
-            )
-            self.form.fields[name] = field
-            self.form[name].field = field
-            self.form.initial[name] = None
-        self.form.optional_notes = self.form.optional_notes | dict.fromkeys(_CATEGORIES, "項目を変更した場合は必須")
+        self.page.ask_categories()
+        self.form.optional_notes = self.form.optional_notes | dict.fromkeys(CATEGORIES, "項目を変更した場合は必須")
 
     @property
     def single_field(self) -> forms.BoundField | None:
@@ -116,7 +100,7 @@ class CellForm:
 
     def _require_categories(self) -> None:
         changes_items = not ITEM_FIELDS.isdisjoint(self.changed_values)
-        for name in _CATEGORIES:
+        for name in CATEGORIES:
             if self.form[name].data:
                 continue
             del self.page.values[name]
@@ -176,7 +160,7 @@ class ChangeForm(CellForm):
     @property
     def values(self) -> dict[str, object]:
         """Return what the clerk has said. The rest is that of the version in force on the day."""
-        said = [*_CATEGORIES, *_FIRST_DAYS, "period_to"]
+        said = [*CATEGORIES, *_FIRST_DAYS, "period_to"]
         return self.changed_values | {name: value for name, value in self.page.values.items() if name in said}
 
     def arguments(self) -> PageArguments:

@@ -1,4 +1,4 @@
-"""Filing by plain questions: the sheets' forms, a few fields a page, and 回答の確認.
+"""Filing by plain questions: the sheets' forms, all questions on one page, and 回答の確認.
 
-Start at `steps.py`; fixtures/interview.toml declares the pages, questions and choices.
+Start at `pages.py`; fixtures/interview.toml declares the groups, questions and choices.
 """

@@ -20,7 +20,7 @@ def question_of(record: RecordVersion, name: str) -> Question | None:
 
 
 def all_questions(record: RecordVersion) -> list[Question]:
-    """Return the questions of its pages, then those that only its sheet opens."""
+    """Return the questions of its page, then those that only its sheet opens."""
     if record.is_end:
         return []
     of_fields = [questions()[field.question] for field in kind_of(record).fields if field.question]

@@ -1,6 +1,5 @@
-"""The form of a page of the interview: some questions over a part of the sheet's form."""
+"""The form of a cell or a page: some questions over a part of the sheet's form."""
 
-import re
 from collections.abc import Iterable, Mapping, Sequence
 from copy import copy
 from dataclasses import replace
@@ -9,7 +8,6 @@ from typing import TypedDict, cast
 from django import forms
 from django.http import QueryDict
 
-from nerima_core.common.municipality import localize
 from nerima_core.web.interview import CHIPS, Block
 from registry.activities.kind_proposals import proposal_note
 from registry.activities.models import ActivityVersion
@@ -20,10 +18,10 @@ from registry.records.interview.script import Question
 from registry.records.interview.shared_answers import received_items_note, shared_line, shared_sheets
 from registry.records.interview.steps import followers
 from registry.records.models import LinkageVersion, RecordVersion
+from registry.records.models.grounds import NumberData, SensitiveData
 from registry.records.partners import questions as partner_questions
 from registry.records.partners.names import partner_named
 from registry.records.partners.periods import Sheet
-from registry.records.review.checks.items import split_items
 from registry.records.review.services.completeness import missing_fields
 from registry.records.sheets import activity_values, data_categories
 from registry.records.sheets.carrying import carried_values, earlier_of_another_kind
@@ -36,16 +34,9 @@ from registry.records.sheets.forms.parts import criterion_figures, with_criterio
 from registry.records.sheets.kinds import is_judged_by_act, kind_of
 from registry.records.sheets.legal_grounds import BETWEEN_ORGANS, open_families
 
-_NOTHING_KEPT = "nothing_kept"
-_NO_SYSTEM = "no_system"
-_NUMBERED = re.compile(r"[(（]?(\d+)[)）.．]?\s*(.+)")
-
-
-def _items_of(text: str) -> list[str]:
-    """Without the register's numbering, which would have gaps in a selection. Only 1, 2, 3… throughout is one."""
-    items = [one.text for one in split_items(text)]
-    numbered = [found for at, one in enumerate(items, 1) if (found := _NUMBERED.fullmatch(one)) and int(found[1]) == at]
-    return [found[2] for found in numbered] if len(numbered) == len(items) > 1 else items
+NOTHING_KEPT = "nothing_kept"
+NO_SYSTEM = "no_system"
+_CATEGORY_CHOICES = {"sensitive_data": SensitiveData.choices, "number_data": NumberData.choices}
 
 
 def _shown_fields(question: Question, record: RecordVersion, cell: str, only: str) -> list[SheetField]:
@@ -83,7 +74,7 @@ class PageArguments(TypedDict):
 class PageForm:
     """The sheet's form with only the fields that `questions` ask, and their choices.
 
-    `offered`: the items of the 業務. `cell`: the row of the sheet from which it was opened. `only`: its one field.
+    `cell`: the row of the sheet from which it was opened. `only`: its one field.
     `records`: the sheets of the proposal. Later ones share its answers, and earlier ones too if it `fills_earlier`.
     """
 
@@ -92,7 +83,6 @@ class PageForm:
         data: QueryDict | None,
         record: RecordVersion,
         questions: Sequence[Question],
-        offered: str = "",
         *,
         cell: str = "",
         only: str = "",
@@ -104,7 +94,7 @@ class PageForm:
         self._fields = {question: _shown_fields(question, record, cell, only) for question in questions}
         self.names = _form_names(field for fields in self._fields.values() for field in fields)
         written = dict.fromkeys(question.target(record) for question in self.choices)
-        targets = [name for name in written if name and name not in self.names]
+        targets = self._text_names([name for name in written if name and name not in self.names])
         self.form = form = FORMS[kind_of(record).code](data, instance=copy(record))
         if {*CATEGORIES} <= {*self.names}:
             for name in CATEGORIES:
@@ -120,17 +110,11 @@ class PageForm:
         if "partner_name" in self.names:
             form.fields["partner_name"].widget.attrs["list"] = "partners"
         self.items = next((name for name in ("items", "provided_items") if name in self.names), "")
-        if self.items and not getattr(record, self.items) and (items := _items_of(offered)):
-            form.fields["registered_items"] = forms.MultipleChoiceField(
-                label="業務登録の項目",
-                choices=dict.fromkeys((one, one) for one in items).keys(),
-                required=False,
-                widget=forms.CheckboxSelectMultiple(CHIPS),
-            )
         for question in self.choices:
             self._offer(question)
         self._drop_contrary_choices(records)
-        form.needed = form.needed - {*targets} | {"activity", "volume", *(one.key for one in self.choices)}
+        required = [question.key for question in self.choices if question.required]
+        form.needed = form.needed - {*targets} | {"activity", "volume", *required}
         self.fills_earlier = fills_earlier
         self.alone = _kept_alone(data, questions)
         following = followers(record, questions, records, fills_earlier=fills_earlier)
@@ -149,7 +133,6 @@ class PageForm:
             self._fill_from(activity_values.activity_of(record))
         self._fill_from_earlier_sheet(records)
         self._propose_responsible()
-        self._mention_registered_items(offered)
         if "kinds" in self.names:
             form["kinds"].help_text += proposal_note(getattr(record, "items", ""), form.initial["kinds"])
 
@@ -157,11 +140,24 @@ class PageForm:
         if "activity" in self.names:
             activity_choice.offer_activities(self.form)
 
-    def _mention_registered_items(self, registered: str) -> None:
-        """Only the clerk knows whether an item is new or is registered under another name."""
-        if self.items and registered:
-            field = self.form[self.items]
-            field.help_text = f"{field.help_text}業務登録にない項目を扱うときは、業務登録の変更も必要です。"
+    def _text_names(self, names: Sequence[str]) -> list[str]:
+        """Return those of the fields with the choices' sentences that can be reworded here."""
+        return list(names)
+
+    def ask_categories(self) -> None:
+        """Serve both with nothing chosen. 未確認 is stored as "", which a radio button would show as chosen."""
+        for name, choices in _CATEGORY_CHOICES.items():
+            field = forms.TypedChoiceField(
+                label=self.form[name].label,
+                help_text=self.form[name].help_text,
+                choices=[*choices, (stored.UNCONFIRMED, data_categories.UNCONFIRMED)],
+                coerce=lambda code: "" if code == stored.UNCONFIRMED else code,
+                required=False,
+                widget=forms.RadioSelect(CHIPS),
+            )
+            self.form.fields[name] = field
+            self.form[name].field = field
+            self.form.initial[name] = None
 
     def _ask_company(self, following: Mapping[RecordVersion, Sequence[Question]]) -> None:
         """Ask where the answer decides something: in a change, or with values that belong to the company."""
@@ -222,7 +218,7 @@ class PageForm:
         field.widget.attrs["class"] = "boxes-v"
 
     def _offer(self, question: Question) -> None:
-        answer = question.answer(self.record)
+        answer = [code for code in question.answer(self.record) if code != stored.LEFT_OPEN]
         labels = {code: one.label for code, one in question.choices.items()} | stored.ADDED
         own, ticked = question.own_words(answer), [one if one in labels else stored.OTHER for one in answer]
         self.form.fields[question.key] = (forms.MultipleChoiceField if question.multiple else forms.ChoiceField)(
@@ -243,10 +239,10 @@ class PageForm:
             return
         linkages = linkages_beside(self.record, records)
         if linkages or isinstance(self.record, LinkageVersion):
-            self._drop_choice("logs", _NO_SYSTEM)
-            self._drop_choice("outage", _NO_SYSTEM)
+            self._drop_choice("logs", NO_SYSTEM)
+            self._drop_choice("outage", NO_SYSTEM)
         if any(script.questions()["cloud"].answer(linkage) == ["yes"] for linkage in linkages):
-            self._drop_choice("erasure", _NOTHING_KEPT)
+            self._drop_choice("erasure", NOTHING_KEPT)
 
     def _drop_choice(self, key: str, dropped: str) -> None:
         if key in self.form.fields and self.form[key].initial != dropped:
@@ -263,45 +259,56 @@ class PageForm:
             return Block(question, heading, fields, [])
         if "partner_name" in names and partner_questions.FIELD in form.fields:
             fields.insert(0, form[partner_questions.FIELD])
-        if self.items in names and "registered_items" in form.fields:
-            fields.insert(0, form["registered_items"])
-            fields[1].label, fields[1].help_text = "ほかの項目", ""
-            form.needed = form.needed - {self.items}
-            form.optional_notes = form.optional_notes | {"registered_items": "必要なものだけを選択", self.items: ""}
         more = [form[field.name] for field in shown if field.is_folded]
         other = form[f"{question.key}_other"] if question.choices else None
-        return Block(question, question.word(*fields), fields, more, other)
+        return Block(question, self._word(question, fields), fields, more, other)
+
+    def _word(self, question: Question, fields: Sequence[forms.BoundField]) -> str:
+        return question.word(*fields)
+
+    def _is_called(self, question: Question, sheet: RecordVersion) -> bool:
+        """Whether the question is put to a sheet with these values."""
+        return True
 
     def is_valid(self, *, is_strict: bool) -> bool:
-        """Sets `values` and `answers`. `is_strict`: what the sheet requires may not be left for later."""
+        """Sets `values`, `answers`, and the sheet as `typed`. `is_strict`: what is required may not be left out."""
         form = self.form
-        if not form.is_valid():
+        if not form.is_bound:
             return False
-        given = form.cleaned_data
-        self.values = {name: given[name] for name in [*self.names, *(one.name for one in self.texts)]}
-        if "criterion" in self.values:
-            self.values.update(criterion_figures(self.values.pop("criterion")))
-        if "activity" in self.values:
-            self.values |= activity_choice.activity_values(self.record, given["activity"], given["activity_name"])
-            # A refused save compares these with the stored row.
-            given.update(activity=self.values["activity"], activity_name=self.values["activity_name"])
-        if picked := given.get("registered_items"):
-            self.values[self.items] = "、".join(filter(None, [*picked, given[self.items]]))
-        if given.get("partner_address") == "" and (partner := partner_named(given["partner_name"])):
-            self.values["partner_address"] = partner.address
-        self.answers = {one: self._answer(one, is_strict) for one in self.choices}
-        draft = copy(self.record)
+        form.is_valid()  # the fields that it refuses are left out below, so that all errors show at once
+        self.values = self._typed_values()
+        self.typed = copy(self.record)
         for name, value in self.values.items():
-            setattr(draft, name, value)
-        missing = [*missing_fields(draft), *(["volume"] if given.get("volume") == "" else [])]
-        for name in [name for name in missing if is_strict and name in self.names]:
-            form.add_error(name, form.fields[name].error_messages["required"])
+            setattr(self.typed, name, value)
+        self.answers = {
+            question: self._answer(question, is_strict)
+            for question in script.in_written_order(self.record, self.choices)
+            if self._is_called(question, self.typed) and question.key in form.cleaned_data
+            if f"{question.key}_other" in form.cleaned_data
+        }
+        missing = [*missing_fields(self.typed), *(["volume"] if self.values.get("volume") == "" else [])]
+        for name in missing:
+            if is_strict and name in self.names and name not in form.errors:
+                form.add_error(name, form.fields[name].error_messages["required"])
         return not form.errors
+
+    def _typed_values(self) -> dict[str, object]:
+        given = self.form.cleaned_data
+        values = {name: given[name] for name in [*self.names, *(one.name for one in self.texts)] if name in given}
+        if "criterion" in values:
+            values.update(criterion_figures(values.pop("criterion")))
+        if "activity" in values:
+            values |= activity_choice.activity_values(self.record, given["activity"], given.get("activity_name", ""))
+            # A refused save compares these with the stored row.
+            given.update(activity=values["activity"], activity_name=values["activity_name"])
+        if given.get("partner_address") == "" and (partner := partner_named(given.get("partner_name", ""))):
+            values["partner_address"] = partner.address
+        return values
 
     def arguments(self) -> PageArguments:
         """Return what `answer_questions` takes from a valid form."""
         return PageArguments(
-            questions=self.questions,
+            questions=[question for question in self.questions if question in self.answers or not question.choices],
             values=self.values,
             answers=self.answers,
             lock=self.form.cleaned_data["lock"],
@@ -322,22 +329,12 @@ class PageForm:
             self.form.add_error(other, "「その他」の内容を入力してください。")
         elif alone and len(ticked) > 1:
             self.form.add_error(question.key, f"「{alone}」は、他の選択肢と同時には選択できません。")
-        elif is_strict and not ticked and question.optional:
-            return question.answer(self.record) or [stored.UNCONFIRMED]
-        elif is_strict and not ticked:
-            self.form.add_error(question.key, "選択してください。分からない場合は「未確認」を選択します。")
+        elif is_strict and not ticked and question.required:
+            self.form.add_error(question.key, stored.CHOOSE)
+        elif not ticked and (is_strict or question.answer(self.record) == [stored.LEFT_OPEN]):
+            return [stored.LEFT_OPEN]
         return [stored.OWN + own if one == stored.OTHER else one for one in ticked]
 
     @property
     def shared_blocks(self) -> list[Block]:
         return [block for block in self.blocks if block.shared]
-
-    @property
-    def sentences(self) -> list[tuple[str, str, str, bool]]:
-        """Of each choice that writes one: its question's key, its code, the sentence, and whether it is ticked."""
-        writing = [(one, self.form[one.key].value() or []) for one in self.choices if one.target(self.record)]
-        return [
-            (one.key, code, localize(choice.sentence), code in (ticked if one.multiple else [ticked]))
-            for one, ticked in writing
-            for code, choice in one.choices.items()
-        ]

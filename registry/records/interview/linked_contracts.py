@@ -22,7 +22,7 @@ def may_end_a_linkage(contract: RecordVersion, records: Sequence[RecordVersion])
 def outlasting_linkages(records: Sequence[RecordVersion]) -> Iterator[tuple[LinkageVersion, date]]:
     """Yield each linkage without a last day, and that of its contract, until the clerk has said which is meant.
 
-    The question is on one of the contract's pages, to which a linkage that is added later does not lead back.
+    The question is on the contract's page, to which a linkage that is added later does not lead back.
     """
     for contract in records:
         if isinstance(contract, OutsourcingVersion) and contract.answers and not contract.answers.get("linkage_end"):

@@ -1,4 +1,4 @@
-"""The pages and questions of fixtures/interview.toml, and what a record has answered to a choice."""
+"""The groups and questions of fixtures/interview.toml, and what a record has answered to a choice."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
@@ -26,7 +26,7 @@ class Question(interview.Question):
     multiple: bool = False
     alone: Sequence[str] = ()
     by_partner: Sequence[str] = ()
-    optional: bool = False
+    required: bool = False
     separable: bool = False
     per_filing: bool = False
 
@@ -86,9 +86,6 @@ class Question(interview.Question):
         return stored.words(self.key, self.answer(record))
 
 
-Page = interview.Page[Question]
-
-
 @cache
 def questions() -> dict[str, Question]:
     """By key."""
@@ -96,23 +93,28 @@ def questions() -> dict[str, Question]:
 
 
 @cache
-def pages() -> dict[str, list[Page]]:
+def groups() -> dict[str, list[interview.Group[Question]]]:
     """By the code of the kind."""
-    return interview.read_pages("interview", questions())
+    return interview.read_groups("interview", questions())
 
 
-def pages_of(record: RecordVersion) -> list[Page]:
-    """None for a 終了, which has no sheet to fill in."""
-    return [] if record.is_end else pages()[kind_of(record).code]
-
-
-def page_url(record: RecordVersion, page: Page) -> str:
-    return reverse("answer_questions", args=[kind_of(record), record.pk, page.slug])
+def questions_for(code: str) -> list[Question]:
+    """All that a kind may be asked, in the order of its page."""
+    return [question for group in groups()[code] for question in group.questions]
 
 
 def questions_of(record: RecordVersion) -> list[Question]:
-    """All that its kind may be asked."""
-    return [question for page in pages_of(record) for question in page.questions]
+    """None for a 終了, which has no sheet to fill in."""
+    return [] if record.is_end else questions_for(kind_of(record).code)
+
+
+def in_written_order(record: RecordVersion, asked: Iterable[Question]) -> list[Question]:
+    order = interview.fixture("interview")["sentences"].get(kind_of(record).code, [])
+    return sorted(asked, key=lambda question: order.index(question.key) if question.key in order else len(order))
+
+
+def page_url(record: RecordVersion) -> str:
+    return reverse("answer_questions", args=[kind_of(record), record.pk])
 
 
 def present(record: RecordVersion, names: Iterable[str]) -> list[str]:
@@ -132,8 +134,8 @@ def settled(records: Sequence[RecordVersion]) -> set[str]:
 
 def in_cell(record: RecordVersion, cell: str) -> str:
     """The answers that this cell of its sheet prints; that of a 終了 prints those of the record which ends."""
-    asked = (one for page in pages()[kind_of(record).code] for one in page.questions if one.cell == cell)
-    return "、".join(filter(None, (one.words(record) for one in asked)))
+    asked = (one for one in questions_for(kind_of(record).code) if one.cell == cell)
+    return "、".join(one.words(record) for one in asked if one.answer(record) not in ([], [stored.LEFT_OPEN]))
 
 
 def measures_of(records: Iterable[RecordVersion]) -> list[str]:

@@ -9,9 +9,10 @@ from django.db.models import TextField
 from nerima_core.common.wareki import PartialDate
 from nerima_core.history.writing import Actor
 from nerima_core.organization.locks import locked
-from registry.records.interview import stored
+from registry.records.interview import script, stored
+from registry.records.interview.forms import PageArguments
 from registry.records.interview.linked_contracts import linkages_beside
-from registry.records.interview.script import Question, pages_of, questions_of
+from registry.records.interview.script import Question, in_written_order, questions_of
 from registry.records.interview.shared_answers import contracts_beside
 from registry.records.interview.steps import followers
 from registry.records.models import LinkageVersion, OutsourcingVersion, PaperSection, Proposal, RecordVersion
@@ -31,13 +32,28 @@ Answers = Mapping[Question, list[str]]
 
 
 @transaction.atomic
-def start_interview(plan: Plan, *, title: str, purpose: str, actor: Actor) -> Proposal:
-    """The draft, with the answers of its first page."""
+def start_interview(plan: Plan, *, title: str, page: PageArguments, actor: Actor) -> Proposal:
+    """The draft, with the answers of its first sheet."""
     proposal = start_proposal(plan, title=title, actor=actor)
     first = proposal.records()[0]
-    asked = pages_of(first)[0].questions
-    answer_questions(first, questions=asked, values={"purpose": purpose}, answers={}, lock=first.lock, actor=actor)
+    answer_page(first, page=page | {"lock": first.lock}, actor=actor)
+    proposal.refresh_from_db()
     return proposal
+
+
+@transaction.atomic
+def answer_page(record: RecordVersion, *, page: PageArguments, actor: Actor) -> list[str]:
+    """`answer_questions`. Which sheets share a question that an answer has called for is known once that is saved."""
+    called = {question: answer for question, answer in page["answers"].items() if question.opens}
+    first = page.copy()
+    first["questions"] = [question for question in page["questions"] if question not in called]
+    first["answers"] = {question: answer for question, answer in page["answers"].items() if question not in called}
+    remaining = answer_questions(record, **first, actor=actor)
+    if called:
+        remaining += answer_questions(
+            record, questions=list(called), values={}, answers=called, lock=None, actor=actor, alone=page["alone"]
+        )
+    return remaining
 
 
 @transaction.atomic
@@ -55,11 +71,12 @@ def add_missing_sheet(proposal: Proposal, *, kind: RecordKind, actor: Actor) -> 
         values["linked_until"] = last_day
     answers = {}
     for question in questions_of(record):
-        if question in questions_of(source):
-            answers[question] = question.answer(source)
-        elif not question.when:  # beside a linkage, an outsourcing's data goes over the line
-            beside = kind_of(source).code
+        if not (question.when or question in questions_of(source)):
+            beside = kind_of(source).code  # beside a linkage, an outsourcing's data goes over the line
             answers[question] = [code for code, one in question.choices.items() if one.calls_for == beside]
+    for question in in_written_order(source, questions_of(source)):
+        if question in questions_of(record):
+            answers[question] = question.answer(source)
     return _save(record, values, answers, record.lock, actor)
 
 
@@ -93,7 +110,7 @@ def answer_questions(
         if type(other) is type(saved) and not sharing.shares_counterpart(saved, other):
             continue  # this very page has set them apart
         carried = _shared_values(before, saved, other, its_questions)
-        chosen = {question: answers[question] for question in its_questions if question in answers}
+        chosen = {question: answer for question, answer in answers.items() if question in its_questions}
         current[records.index(other)] = _save(other, carried, chosen, other.lock, actor, partner_change)
     passed_on = copy(saved)  # what the other sheets may learn of it
     for question in alone:
@@ -189,13 +206,15 @@ def _save(
     partner_change: str = "",
 ) -> RecordVersion:
     values = dict(values)
+    restriction = script.questions()["restriction"]  # its sentence refers to the others, and stays after them
+    closing = restriction.written_on(record)
     for question, answer in answers.items():
         if (name := question.target(record)) and answer != question.answer(record):
             text = str(values.get(name, getattr(record, name)))
             takes_lines = isinstance(record._meta.get_field(name), TextField)
             old = question.written_on(record)
             new = question.sentences(answer)
-            values[name] = _rewritten(text, old, new) if takes_lines or not new else "、".join(new)
+            values[name] = _rewritten(text, old, new, closing) if takes_lines or not new else "、".join(new)
     given = stored.read(record.answers) | {question.key: answer for question, answer in answers.items()}
     given = {key: answer for key, answer in given.items() if answer}
     return drafting.edit_record(
@@ -203,10 +222,11 @@ def _save(
     )
 
 
-def _rewritten(text: str, old: Sequence[str], new: Sequence[str]) -> str:
-    """The new sentences in the place of the old, one a line; every other line stays."""
+def _rewritten(text: str, old: Sequence[str], new: Sequence[str], closing: Sequence[str]) -> str:
+    """The new sentences in the place of the old, or else before the `closing` ones; every other line stays."""
     lines = text.splitlines()
-    at = next((number for number, line in enumerate(lines) if line in old), len(lines))
+    places = [number for known in (old, closing) for number, line in enumerate(lines) if line in known]
+    at = next(iter(places), len(lines))
     kept = [line for line in lines if line in new or line not in old]
     return "\n".join([*kept[:at], *(one for one in new if one not in kept and one not in old), *kept[at:]])
 

@@ -1,100 +1,153 @@
-"""The forms of the interview's first two pages, which create the draft."""
+"""The page of the first sheet, which creates the draft."""
 
 from collections.abc import Sequence
 from copy import deepcopy
-from datetime import date
+from dataclasses import replace
+from typing import cast
 
 from django import forms
-from django.forms.boundfield import BoundWidget
 from django.http import QueryDict
+from django.utils import timezone
 
-from nerima_core.common.forms import WardForm
-from nerima_core.organization.models import User
-from nerima_core.web.interview import CHIPS
-from registry.records.interview.script import pages
-from registry.records.planning.forms import QuestionsForm, intentions
+from nerima_core.organization.models import Department, User
+from nerima_core.web.interview import CHIPS, Block, Group
+from registry.activities.models import ActivityVersion
+from registry.records.interview import script
+from registry.records.interview.forms import PageArguments
+from registry.records.interview.pages import PROVIDER, SheetPage
+from registry.records.interview.script import Question
+from registry.records.models import Proposal, RecordVersion
+from registry.records.planning.forms import SAME_ACTIVITY, OwnActivityField, QuestionsForm, intentions
 from registry.records.planning.procedures import Plan
 from registry.records.sheets.forms.by_kind import FORMS
-from registry.records.sheets.kinds import KINDS, OUT_OF_PURPOSE, OUTSOURCING, RecordKind
+from registry.records.sheets.kinds import KINDS, LINKAGE, RecordKind
+from registry.records.sheets.kinds.base import is_empty
 
-NEW_ACTIVITY = "activity"
-_COMPANIONS = {"linkage": "outsourcing", "outsourcing": "linkage"}
-_EXAMPLES = {
-    "outsourcing": "通知書の印刷と封入、データ入力、窓口の受付、公の施設の指定管理",
-    "linkage": "クラウドサービスの利用、金融機関へのオンライン照会",
-    "out-of-purpose": "給付の対象者を決めるために、税の情報を参照する",
-    "provision": "他の自治体や団体に名簿を送付する",
-}
-
-
-def options() -> list[tuple[str, str, str, str]]:
-    """Code, what one plans to do, an example, and the name of the procedure."""
-    return [
-        *((code, words, _EXAMPLES[code], KINDS[code].short) for code, words in intentions()),
-        (NEW_ACTIVITY, "個人情報を扱う業務を新たに始める", "新しい助成金の申請を受け付ける", "業務登録"),
-    ]
+_BUSINESS = Question(
+    "start",
+    "どの業務で行いますか",
+    example="業務登録番号、所管課名、責任者は、選択した業務から記載します。",
+    more_label="責任者、併せて行う手続など",
+    labels={"activity": "業務"},
+)
+_MAKES_FILE = Question(
+    "makes_file",
+    "氏名や番号で特定の人を探せるものです。紙の台帳も含みます",
+    label="名簿の作成",
+)
+_FILE_GROUP = Group("名簿やデータベースを、新たに作成しますか", [_MAKES_FILE], column=2)
 
 
-class IntentionForm(WardForm):
-    """何をしますか."""
+class StartPage(SheetPage):
+    """The page of the first of `kinds`. `preset`: the key of its 業務, where the URL names one."""
 
-    kind = forms.MultipleChoiceField(
-        label="予定していること",
-        choices=lambda: [option[:2] for option in options()],
-        widget=forms.CheckboxSelectMultiple,
-    )
+    def __init__(
+        self,
+        data: QueryDict | None,
+        kinds: Sequence[RecordKind],
+        actor: User,
+        *,
+        preset: str = "",
+        source: RecordVersion | None = None,
+    ) -> None:
+        self.kinds = kinds
+        self.is_with_linkage = data is not None and LINKAGE.code in data.getlist("further_kinds")
+        planned = QuestionsForm(actor=actor, day=timezone.localdate())
+        self.departments = planned.departments
+        offered: list[ActivityVersion] = list(planned.fields["activity"].queryset)  # type: ignore[attr-defined]
+        chosen = data.get("activity", "") if data else preset
+        activity = next((version for version in offered if str(version.pk) == chosen), None)
+        if source and not data:
+            activity = next((version for version in offered if version.activity_id == source.activity_id), None)
+        department = activity.department if activity else next(iter(self.departments), Department())
+        record = kinds[0].model(proposal=Proposal(department=department), activity=activity and activity.activity)
+        record.activity_name = activity.name if activity else ""
+        super().__init__(data, record, (), source)
+        self.form.fields["lock"].required = False
+        self._ask_business(planned)
+        self.form.initial["activity"] = activity.pk if activity else chosen
+        if source and not data:
+            if activity is None:
+                self.form.initial.update(activity=OwnActivityField.NEW, activity_name=source.activity_name)
+            self.blocks[0] = replace(self.blocks[0], source=self.copy_note)
 
+    def _questions(self, record: RecordVersion) -> list[Question]:
+        return [question for question in super()._questions(record) if question.key != "business"]
 
-class BusinessForm(QuestionsForm):
-    """業務と目的 of a draft that does not exist yet."""
+    def _ask_business(self, planned: QuestionsForm) -> None:
+        form = self.form
+        names = [name for name in ("activity", "activity_name", "department") if name in planned.fields]
+        form.fields |= {name: planned.fields[name] for name in [*names, "makes_file"]}
+        form.fields["makes_file"].widget.attrs |= CHIPS
+        form.fields["responsible"] = deepcopy(FORMS[self.kinds[0].code].base_fields["responsible"])
+        form.fields["title"] = forms.CharField(
+            label="案件の件名", max_length=200, required=False, help_text="空欄の場合は、回答から付けます。"
+        )
+        form.fields["further_kinds"] = forms.MultipleChoiceField(
+            label="併せて行うこと",
+            choices=[(code, words) for code, words in intentions() if KINDS[code] is not self.kinds[0]],
+            initial=[kind.code for kind in self.kinds[1:]],
+            required=False,
+            widget=forms.CheckboxSelectMultiple({"class": "boxes-v"}),
+        )
+        form.needed = form.needed - {"responsible"} | {"department"}
+        form.section_fields = ["department", "providing_department"]  # type: ignore[attr-defined]
+        form["responsible"].help_text = "職名のみ入力します。空欄の場合は、所管課の課長です。"
+        lacks_head = len(self.departments) == 1 and not self.departments[0].head_title
+        if lacks_head:
+            form.initial["responsible"] = f"{self.departments[0].name}長"
+            form["responsible"].help_text = "責任者が未入力のため、候補を表示しています。職名を確認してください。"
+        _BUSINESS.word_rows(*(form[name] for name in names))
+        _MAKES_FILE.word_rows(form["makes_file"])
+        more = [form[name] for name in ("title", "responsible", "further_kinds")]
+        self.blocks = [Block(_BUSINESS, "", [form[name] for name in names], more), *self.blocks]
+        self.blocks.append(Block(_MAKES_FILE, "", [form["makes_file"]], []))
+        first, *others = self.groups
+        first = replace(first, questions=[_BUSINESS, *first.questions])
+        self.groups = sorted([first, *others, _FILE_GROUP], key=lambda group: group.is_folded)
 
-    title = forms.CharField(
-        label="件名", max_length=200, required=False, help_text="空欄の場合は、業務の名称から付けます。"
-    )
+    def _adds_linkage(self) -> bool:
+        return self.is_with_linkage or super()._adds_linkage()
 
-    def __init__(self, data: QueryDict | None, *, kinds: Sequence[RecordKind], actor: User, day: date) -> None:
-        super().__init__(data, actor=actor, day=day)
-        further = [(code, words) for code, words in intentions() if KINDS[code] not in kinds]
-        self._companion = next((_COMPANIONS[kind.code] for kind in kinds if kind.code in _COMPANIONS), "")
-        added = data.getlist("further_kinds") if data else []
-        kinds = [KINDS[code] for code, _ in intentions() if KINDS[code] in kinds or code in added]
-        self.kinds = list(kinds)
-        kept = {"activity", "activity_name", "department", "makes_file", "title"}
-        kept |= {"providing_activity"} if OUT_OF_PURPOSE in kinds else set()
-        self.fields = {name: field for name, field in self.fields.items() if name in kept}
-        self.fields["purpose"] = deepcopy(FORMS[kinds[0].code].base_fields["purpose"])
-        self.fields["purpose"].required = True
-        if OUTSOURCING in kinds:
-            self.fields["title"].help_text = "空欄の場合は、後で入力する委託の件名になります。"
-        if further:
-            self.fields["further_kinds"] = forms.MultipleChoiceField(
-                label="併せて行うこと",
-                choices=further,
-                required=False,
-                widget=forms.CheckboxSelectMultiple,
-            )
-        self.fields["makes_file"].widget.attrs |= CHIPS
-        for field in self.fields.values():
-            field.label = str(field.label).split("\u3000")[-1]  # without its number in the questionnaire
-        pages()[kinds[0].code][0].questions[-1].word(self["purpose"])
+    def is_valid(self, *, is_strict: bool) -> bool:
+        if not self.form.is_bound:
+            return False
+        super().is_valid(is_strict=is_strict)
+        given = self.form.cleaned_data
+        if "activity" in given and given["activity"] is None:
+            for name in ("activity_name", "department"):
+                if name in given and not given[name]:
+                    self.form.add_error(name, self.form.fields[name].error_messages["required"])
+        if given.get("activity") and given["activity"] == given.get(PROVIDER):
+            self.form.add_error(PROVIDER, SAME_ACTIVITY)
+        if is_strict and given.get("responsible") == "" and not self._department().head_title:
+            self.form.add_error("responsible", self.form.fields["responsible"].error_messages["required"])
+        return not self.form.errors
 
-    @property
-    def usual_companion(self) -> BoundWidget | None:
-        """Return the tick for a 電算結合's 外部委託, or the reverse. These two are mostly filed together."""
-        return next((tick for tick in self._further_ticks() if tick.data["value"] == self._companion), None)
+    def _department(self) -> Department:
+        given = self.form.cleaned_data
+        if activity := given.get("activity"):
+            return cast(Department, activity.department)
+        return cast(Department, given.get("department") or self.record.proposal.department)
 
-    @property
-    def rare_companions(self) -> list[BoundWidget]:
-        return [tick for tick in self._further_ticks() if tick.data["value"] != self._companion]
-
-    def _further_ticks(self) -> list[BoundWidget]:
-        return self["further_kinds"].subwidgets if "further_kinds" in self.fields else []
-
-    def clean(self) -> dict[str, object]:
-        self.cleaned_data["kind"] = [kind.code for kind in self.kinds]
-        return super().clean()
+    def _typed_values(self) -> dict[str, object]:
+        self.record.proposal.department = self._department()
+        return super()._typed_values() | {"responsible": self.form.cleaned_data.get("responsible", "")}
 
     def plan(self) -> Plan:
-        unasked = dict.fromkeys(["uses_cloud", "connects", "uses_numbers", "providing_activity", "persons", "start"])
-        self.cleaned_data = unasked | {"partner_name": ""} | self.cleaned_data
-        return super().plan()
+        given = self.form.cleaned_data
+        further = [KINDS[code] for code, _ in intentions() if code in given["further_kinds"]]
+        return Plan(
+            department=self._department(),
+            kinds=[self.kinds[0], *further],
+            activity=given["activity"],
+            activity_name=given["activity"].name if given["activity"] else given["activity_name"],
+            makes_file=given["makes_file"],
+        )
+
+    def arguments(self) -> PageArguments:
+        """A blank leaves what the new sheet has from its 業務 and its department."""
+        arguments = super().arguments()
+        arguments["values"] = {name: value for name, value in self.values.items() if not is_empty(value)}
+        arguments["questions"] = [script.questions()["business"], *arguments["questions"]]
+        return arguments

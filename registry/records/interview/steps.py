@@ -1,16 +1,14 @@
-"""Which pages a proposal's sheets are asked, and where a draft goes on."""
+"""Which questions a proposal's sheets are asked, and where a draft goes on."""
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
 
 from django.db.models import TextField
 from django.urls import reverse
 
 from nerima_core.organization.models import User
-from nerima_core.web.interview import resume_at
+from registry.records.interview import stored
 from registry.records.interview.linked_contracts import may_end_a_linkage
-from registry.records.interview.script import Page, Question, page_url, pages_of, questions_of
-from registry.records.interview.unconfirmed import unconfirmed_of
+from registry.records.interview.script import Question, page_url, questions_of
 from registry.records.models import Proposal, RecordVersion
 from registry.records.planning.recipient_lists import may_be_repeated
 from registry.records.proposals.progress import hand_on_url
@@ -20,10 +18,8 @@ from registry.records.review.checks.reading import Reading
 from registry.records.review.services.completeness import missing_fields
 from registry.records.sheets import sharing
 from registry.records.sheets.carrying import said_on
-from registry.records.sheets.kinds import OUTSOURCING, RecordKind, is_judged_by_act, kind_of
+from registry.records.sheets.kinds import OUTSOURCING, is_judged_by_act, kind_of
 from registry.records.sheets.kinds.base import is_empty
-
-_LAST_PAGE = "further"
 
 
 def found_by(rule: str, record: RecordVersion) -> tuple[str, ...]:
@@ -45,17 +41,13 @@ _CONDITIONS: dict[str, Callable[[RecordVersion], bool]] = {
 
 def applies(question: Question, record: RecordVersion, records: Sequence[RecordVersion]) -> bool:
     """An answer stays in view, and can be changed, when its condition no longer holds. `records`: of the proposal."""
-    if not question.when or question.answer(record):
+    if not question.when or question.answer(record) not in ([], [stored.LEFT_OPEN]):
         return True
     if question.when == "sheet":  # it only finds out whether another sheet is needed
         return question.may_call_for_more(records)
     if question.when == "linked_contract":
         return may_end_a_linkage(record, records)
     return _CONDITIONS[question.when](record)
-
-
-def _lacks(record: RecordVersion, question: Question) -> bool:
-    return not {*question.names(record)}.isdisjoint(missing_fields(record))
 
 
 def _is_alike(record: RecordVersion, earlier: RecordVersion, question: Question) -> bool:
@@ -113,68 +105,36 @@ def followers(
     return {one: its for one, its in shared.items() if its}
 
 
-@dataclass(frozen=True)
-class Step:
-    """A page of one sheet, with the questions that no earlier sheet answers for it."""
-
-    record: RecordVersion
-    page: Page
-    questions: Sequence[Question]
-    records: Sequence[RecordVersion] = ()  # of the proposal
-
-    @property
-    def kind(self) -> RecordKind:
-        return kind_of(self.record)
-
-    @property
-    def url(self) -> str:
-        return page_url(self.record, self.page)
-
-    @property
-    def place(self) -> tuple[int, ...]:
-        # Any sheet's answers can call for a question of 追加の確認, which must not appear behind the user.
-        return self.page.slug == _LAST_PAGE, self.record.position, pages_of(self.record).index(self.page)
-
-    @property
-    def is_awaited(self) -> bool:
-        return not self.is_done
-
-    @property
-    def lacks_fields(self) -> bool:
-        """Whether it asks for something that the sheet requires and does not have."""
-        return any(_lacks(self.record, one) for one in self.questions)
-
-    @property
-    def has_unconfirmed(self) -> bool:
-        return any(answer.page == self.page.slug for answer in unconfirmed_of(self.record, self.records))
-
-    @property
-    def is_done(self) -> bool:
-        needed = (one for one in self.questions if one.choices and not one.optional)
-        return not self.lacks_fields and all(one.answer(self.record) for one in needed)
+def questions_left(record: RecordVersion, records: Sequence[RecordVersion]) -> list[Question]:
+    """Return those that no earlier sheet answers, also the ones that an answer on its page may still call for."""
+    earlier = [other for other in records if other.position < record.position]
+    return [
+        question
+        for question in questions_of(record)
+        if (question.opens or applies(question, record, records))
+        and not any(_is_answered_by(record, other, question) for other in earlier)
+        and not _is_implied(question, record, earlier)
+    ]
 
 
-def steps_of(records: Sequence[RecordVersion]) -> list[Step]:
-    """Sheet by sheet, and 追加の確認 last; a page with nothing left to ask is dropped."""
-    steps = []
-    for at, record in enumerate(records):
-        for page in pages_of(record):
-            applying = [one for one in page.questions if applies(one, record, records)]
-            own = [
-                question
-                for question in applying
-                if not any(_is_answered_by(record, other, question) for other in records[:at])
-            ]
-            own = [question for question in own if not _is_implied(question, record, records[:at])]
-            if own:
-                steps.append(Step(record, page, own, records))
-    return sorted(steps, key=lambda step: step.page.slug == _LAST_PAGE)
+def _is_awaited(record: RecordVersion, records: Sequence[RecordVersion]) -> bool:
+    missing = set(missing_fields(record))
+    return any(
+        missing.intersection(question.names(record)) or (question.choices and not question.answer(record))
+        for question in questions_left(record, records)
+        if applies(question, record, records)
+    )
+
+
+def first_awaited(among: Sequence[RecordVersion], records: Sequence[RecordVersion]) -> RecordVersion | None:
+    """Return the first new sheet with open questions. A change is made on its sheet."""
+    return next((record for record in among if not record.is_change and _is_awaited(record, records)), None)
 
 
 def resume_url(user: User, proposal: Proposal) -> str:
-    """The first page that is not done, else 回答の確認. A returned draft and a change open there."""
+    """The first page with open questions, else 回答の確認. A returned draft opens there."""
     records = proposal.records()
     if not records:
         return reverse("add_record", args=[proposal.pk])
-    new_steps = [step for step in steps_of(records) if not step.record.is_change]
-    return resume_at([] if proposal.return_reason else new_steps, lambda: hand_on_url(user, proposal, records))
+    awaited = None if proposal.return_reason else first_awaited(records, records)
+    return page_url(awaited) if awaited else hand_on_url(user, proposal, records)

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from nerima_core.common.values import counts
 from registry.records.filings.links import question_url
 from registry.records.interview import stored
-from registry.records.interview.script import pages_of
+from registry.records.interview.script import Question, groups, page_url, questions_of
 from registry.records.models import RecordVersion
 from registry.records.sheets.data_categories import FIELDS as CATEGORIES
 from registry.records.sheets.kinds import kind_of
@@ -27,7 +27,6 @@ class Unconfirmed(NamedTuple):
     label: str
     check: str
     url: str
-    page: str = ""  # the slug of the interview's page that asks it
 
 
 def _is_unknown(sentence: str) -> bool:
@@ -48,22 +47,31 @@ def unconfirmed_of(record: RecordVersion, records: Sequence[RecordVersion]) -> l
     if record.is_end:
         return []
     kind, found, own = kind_of(record), [], set()
-    asked: dict[str, tuple[str, str]] = {}  # by field: the check and the page of its question
-    for page in pages_of(record):
-        for question in page.questions:
-            asked |= dict.fromkeys(question.names(record), (question.check, page.slug))
-            answer = question.answer(record)
-            typed = question.own_words(answer)
-            own |= {typed, question.own_line(answer)}
-            is_skipped = question.optional and record.answers and not answer and question.may_call_for_more(records)
-            if is_skipped or stored.UNCONFIRMED in answer or says_unknown(typed):
-                url = question_url(record, question=question.key)
-                found.append(Unconfirmed(question.label, question.check, url, page.slug))
+    checks: dict[str, str] = {}  # by field
+    for question in questions_of(record):
+        checks |= dict.fromkeys(question.names(record), question.check)
+        answer = question.answer(record)
+        typed = question.own_words(answer)
+        own |= {typed, question.own_line(answer)}
+        is_skipped = question.when == "sheet" and record.answers and not answer and question.may_call_for_more(records)
+        if is_skipped or stored.UNKNOWN.intersection(answer) or says_unknown(typed):
+            found.append(Unconfirmed(question.label, question.check, question_url(record, question=question.key)))
     for name in kind.editable:
         value = record.serializable_value(name)
         lines = {*value.splitlines()} - own if isinstance(value, str) else ()
         is_pending = name == "volume" and value.strip() in counts.UNKNOWN
         if is_pending or (name in CATEGORIES and not value) or any(map(says_unknown, lines)):
-            check, slug = asked.get(name, ("", ""))
-            found.append(Unconfirmed(kind.label_of(name), check, question_url(record, field=name), slug))
+            found.append(Unconfirmed(kind.label_of(name), checks.get(name, ""), question_url(record, field=name)))
+    return found
+
+
+def left_for_paper(records: Sequence[RecordVersion]) -> list[tuple[str, str, list[Question]]]:
+    """Return each sheet's name and page with the folded questions that were left open there. A 資料 needs them."""
+    found = []
+    for record in records:
+        folds = [group for group in groups()[kind_of(record).code] if group.is_folded]
+        folded = [question for fold in folds for question in fold.questions]
+        left = [question for question in folded if question.answer(record) == [stored.LEFT_OPEN]]
+        if left and not record.is_end:
+            found.append((kind_of(record).label, f"{page_url(record)}?paper=1", left))
     return found

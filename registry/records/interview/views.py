@@ -1,88 +1,130 @@
 """The pages of the interview. 回答の確認 is the page of the steps that hand a draft on and approve it."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Mapping, Sequence
 from copy import copy
 from functools import partial
-from typing import cast
+from typing import TypeVar
 
+from django.forms import BaseForm
 from django.http import HttpResponse
-from django.utils import timezone
+from django.urls import reverse
 from django.views.decorators.http import require_http_methods, require_safe
 
 from nerima_core.common.boxes import typed_in
-from nerima_core.common.views import answer_form, go_to, url_with
+from nerima_core.common.views import answer_form, go_to
+from nerima_core.common.wareki import format_date
 from nerima_core.history import conflicts
 from nerima_core.history.errors import StaleEdit
 from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
 from nerima_core.web import menu_counts
-from nerima_core.web.interview import find_page, goes_on, next_url, paused
+from nerima_core.web.interview import choose_source, copy_source, goes_on, paused
 from nerima_core.web.new_sections import NewSections, adds_sections
 from nerima_core.web.refusals import refusals_in
 from nerima_core.web.second_presses import create_once
 from nerima_core.web.side_effects import side_effects_as_message
-from registry.activities.models import ActivityVersion
-from registry.records.interview import services
+from registry.records.interview import copies, services
 from registry.records.interview.causes import cause_of_sheet
 from registry.records.interview.duplicates import warn_of_duplicates
-from registry.records.interview.forms import PageForm
-from registry.records.interview.script import pages_of
-from registry.records.interview.start_forms import NEW_ACTIVITY, BusinessForm, IntentionForm, options
-from registry.records.interview.steps import Step, applies, resume_url, steps_of
+from registry.records.interview.pages import SheetPage
+from registry.records.interview.script import page_url
+from registry.records.interview.start_forms import StartPage
+from registry.records.interview.steps import first_awaited, resume_url
 from registry.records.interview.warnings import warn_of_sentences, warn_of_spare_sheets
-from registry.records.models import Partner, Proposal, RecordVersion
-from registry.records.planning.forms import INTENTIONS, OwnActivityField
+from registry.records.models import Partner, RecordVersion
+from registry.records.planning.forms import INTENTIONS, QuestionsForm, intentions
 from registry.records.planning.views import procedures
 from registry.records.proposals.progress import hand_on_url
-from registry.records.proposals.services.copying import files_to_copy
 from registry.records.proposals.views.base import PROPOSALS, records_of
-from registry.records.review.comparing import text_of
-from registry.records.review.examples import examples
 from registry.records.sheets.kinds import KINDS, RecordKind, kind_of
 from registry.records.sheets.stale import in_words_of
 from registry.records.sheets.views.closing import answer_closed
 
-STARTED = "started"  # in the query of the second page
-_EARLIER = 3
-_WITH_EXAMPLES = ("purpose", "work", "items", "provided_items", "ground_reason")
+Page = TypeVar("Page", bound=SheetPage)
+_QUESTIONNAIRE = {procedures.ANSWERED, *QuestionsForm.base_fields} - {"kind", "activity"}
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def find_procedures(request: SignedInRequest) -> HttpResponse:
-    """何をしますか, then 業務と目的. The questionnaire for those who cannot tell has the same address."""
-    is_started = STARTED in request.GET and "uses_numbers" not in request.GET  # a 評価 takes the questionnaire
-    if not is_started and (request.method == "POST" or request.GET.keys() - {"kind", "ticked"}):
-        return procedures.find_procedures(request)
-    if "kind" in request.GET and not is_started:  # the link that was followed has answered the first page
-        return go_to(request, request.path + url_with(request.GET, started=1))
-    form = IntentionForm(request.GET if is_started else None)
-    if form.is_valid():
-        kinds = [KINDS[code] for code in INTENTIONS if code in form.cleaned_data["kind"]]
-        return _ask_business(request, kinds) if kinds else go_to(request, "create_activity")
-    context = {"form": form, "options": options(), "ticked": request.GET.getlist("ticked")}
-    context["asks_numbers"] = rules.may(request.user, "register_assessed_work")
-    context["earlier"] = files_to_copy(request.user).exclude(form_date=None).order_by("-form_date")[:_EARLIER]
-    return answer_form(request, "records/interview_start.html", context, invalid=is_started)
+    """The page of the `kind` that a link names. Without one, the questionnaire for those who cannot tell."""
+    kinds = [KINDS[code] for code, _ in intentions() if code in request.GET.getlist("kind")]
+    if kinds and _QUESTIONNAIRE.isdisjoint(request.GET):
+        return _start(request, kinds)
+    return procedures.find_procedures(request)
 
 
 @adds_sections
-def _ask_business(request: SignedInRequest, kinds: Sequence[RecordKind], sections: NewSections) -> HttpResponse:
+def _start(request: SignedInRequest, kinds: Sequence[RecordKind], sections: NewSections) -> HttpResponse:
+    if "earlier" in request.GET:
+        return _choose_source(request, kinds[0])
     data = request.POST if request.method == "POST" else None
-    form = sections.form(lambda: BusinessForm(data, kinds=kinds, actor=request.user, day=timezone.localdate()))
-    if NEW_ACTIVITY in request.GET.getlist("kind"):
-        form.initial["activity"] = OwnActivityField.NEW
-    if form.is_valid():
-        plan, given = form.plan(), form.cleaned_data
-        title = given["title"] or plan.title
-        start = partial(services.start_interview, plan, title=title, purpose=given["purpose"], actor=request.user)
-        with refusals_in(form):
+    source = copy_source(request, copies.sources(request.user, kinds[0]))
+    preset = request.GET.get("activity", "")
+    asked = _with_sections(sections, lambda: StartPage(data, kinds, request.user, preset=preset, source=source))
+    if asked.is_valid(is_strict=goes_on(request)):
+        plan = asked.plan()
+        title = asked.form.cleaned_data["title"] or plan.title
+        start = partial(services.start_interview, plan, title=title, page=asked.arguments(), actor=request.user)
+        with refusals_in(asked.form):
             proposal = create_once(request, start, draft_name="title")
-            warn_of_duplicates(request, [], proposal.records())
-            return go_to(request, paused(request) or resume_url(request.user, proposal))
-    kinds = form.kinds
-    steps = steps_of([kind.model(proposal=Proposal()) for kind in kinds])
-    context = {"form": form, "steps": steps, "current": steps[0], "kinds": kinds, "ticked": request.GET.getlist("kind")}
-    return answer_form(request, "records/interview_business.html", context, invalid=form.is_bound)
+            records = proposal.records()
+            warn_of_duplicates(request, [], records)
+            return go_to(request, _next_url(request, records[0], records, source))
+    return _render(request, asked, {})
+
+
+def _with_sections(sections: NewSections, make: Callable[[], Page]) -> Page:
+    """The page is made again after a 課 was added."""
+    made = []
+
+    def form() -> BaseForm:
+        made.append(make())
+        return made[-1].form
+
+    sections.form(form)
+    return made[-1]
+
+
+def _choose_source(request: SignedInRequest, kind: RecordKind, own: int | None = None) -> HttpResponse:
+    sheets = copies.sources(request.user, kind).exclude(pk=own).select_related("proposal").order_by("-pk")
+    rows = []
+    for sheet in sheets:
+        partner = getattr(sheet, "partner_name", "") or getattr(sheet, "providing_department_name", "")
+        since = f"{format_date(sheet.valid_from)}から" if sheet.valid_from else sheet.get_status_display()
+        rows.append((sheet.pk, sheet.shown_title, f"{partner}　{since}"))
+    return choose_source(request, rows)
+
+
+def _next_url(
+    request: SignedInRequest, record: RecordVersion, records: Sequence[RecordVersion], source: RecordVersion | None
+) -> str:
+    """A further sheet is filled from the one that was filed with `source`."""
+    if home := paused(request):
+        return home
+    if "paper" in request.GET:
+        return reverse("create_paper", args=[record.proposal_id])
+    following = first_awaited([other for other in records if other.position > record.position], records)
+    if following is None:
+        return hand_on_url(request.user, record.proposal, records)
+    if source and type(following) is not type(source):
+        beside = copies.sources(request.user, kind_of(following)).filter(proposal=source.proposal_id).first()
+        if beside:
+            return f"{page_url(following)}?copy={beside.pk}"
+    return page_url(following)
+
+
+def _render(request: SignedInRequest, asked: SheetPage, context: Mapping[str, object]) -> HttpResponse:
+    kind = kind_of(asked.record)
+    shown = {
+        "heading": INTENTIONS[kind.code],
+        "kind": kind,
+        "asked": asked,
+        "form": asked.form,
+        "second_form": None,
+        "columns": asked.columns,
+        "partners": Partner.objects.values_list("name", flat=True) if "partner_name" in asked.names else (),
+    }
+    return answer_form(request, "records/interview_page.html", shown | dict(context), invalid=asked.form.is_bound)
 
 
 @require_safe
@@ -95,9 +137,7 @@ def resume_proposal(request: SignedInRequest, pk: int) -> HttpResponse:
 
 @require_http_methods(["GET", "HEAD", "POST"])
 @adds_sections
-def answer_questions(
-    request: SignedInRequest, kind: RecordKind, pk: int, slug: str, sections: NewSections
-) -> HttpResponse:
+def answer_questions(request: SignedInRequest, kind: RecordKind, pk: int, sections: NewSections) -> HttpResponse:
     data = request.POST if request.method == "POST" else None
     try:
         rows = kind.model.objects.select_related("proposal").only("proposal")  # `records` reads the sheet itself
@@ -106,68 +146,31 @@ def answer_questions(
         if data is None:
             raise
         record = records_of(kind).get(pk=pk)
-        typed = typed_in(PageForm(data, record, find_page(pages_of(record), slug).questions).form)
+        typed = typed_in(SheetPage(data, record, record.proposal.records()).form)
         return answer_closed(request, record, kind.label, record.proposal, refusal, typed)
+    if "earlier" in request.GET:
+        return _choose_source(request, kind, pk)
     records = record.proposal.records()
     if record in records:
         record = copy(records[records.index(record)])  # it was read with its related rows
-    page = find_page(pages_of(record), slug)
-    steps = steps_of(records)
-    current = next((one for one in steps if (one.record, one.page) == (record, page)), None)
-    questions = [one for one in page.questions if applies(one, record, records)]
-    if current:
-        questions = list(current.questions)
-    if not questions:
+    source = copy_source(request, copies.sources(request.user, kind)) if "copy" in request.GET else None
+    asked = _with_sections(sections, lambda: SheetPage(data, record, records, source))
+    if not asked.columns:
         return go_to(request, "resume_proposal", pk=record.proposal_id)
-    versions = ActivityVersion.objects.filter(activity=getattr(record, "providing_activity_id", record.activity_id))
-    activity = versions.nameable(timezone.localdate()).first()
-    asked = PageForm(data, record, questions, activity.items if activity else "", records=records)
     differences = []
-    form = sections.form(lambda: asked.form)
     if asked.is_valid(is_strict=goes_on(request)):
-        with refusals_in(form):
+        with refusals_in(asked.form):
             try:
                 with side_effects_as_message(request):
-                    _save(request, asked)
+                    remaining = services.answer_page(record, page=asked.arguments(), actor=request.user)
             except StaleEdit as refusal:
-                differences = conflicts.conflicts(form, refusal.current, asked.values, in_words_of(record))
+                differences = conflicts.conflicts(asked.form, refusal.current, asked.values, in_words_of(record))
                 raise
             menu_counts.keep(request)
-            before = records
-            records = record.proposal.records()
-            warn_of_duplicates(request, before, records)
-            warn_of_spare_sheets(request, record, records)
-            check_url = partial(hand_on_url, request.user, record.proposal, records)
-            return go_to(request, next_url(request, Step(record, page, ()), steps_of(records), check_url))
-    names = [name for name in asked.names if name in _WITH_EXAMPLES]
-    similar = examples(request.user, record, names) if names else {}
-    is_first_of_sheet = current and current == next(step for step in steps if step.record == record)
-    context = {
-        "proposal": record.proposal,
-        "kind": kind,
-        "page": page,
-        "asked": asked,
-        "form": form,
-        "steps": steps,
-        "current": current,
-        "differences": differences,
-        "cause": cause_of_sheet(record, records) if is_first_of_sheet else "",
-        "activity": activity,
-        "partners": Partner.objects.values_list("name", flat=True) if "partner_name" in asked.names else (),
-        "last_time": _last_time(asked),
-        "examples": [one for found in similar.values() for one in found[:2]],
-    }
-    return answer_form(request, "records/interview_page.html", context, invalid=form.is_bound)
-
-
-def _save(request: SignedInRequest, asked: PageForm) -> None:
-    remaining = services.answer_questions(asked.record, **asked.arguments(), actor=request.user)
-    warn_of_sentences(request, remaining)
-
-
-def _last_time(asked: PageForm) -> list[tuple[str, str]]:
-    if not (earlier := cast(RecordVersion | None, asked.record.replaces)):
-        return []
-    said = [(kind_of(earlier).label_of(name), text_of(earlier, name)) for name in asked.names]
-    said += [(one.label, one.words(earlier)) for one in asked.choices]
-    return [(label, text) for label, text in said if text]
+            saved = record.proposal.records()
+            warn_of_sentences(request, remaining)
+            warn_of_duplicates(request, records, saved)
+            warn_of_spare_sheets(request, record, saved)
+            return go_to(request, _next_url(request, record, saved, source))
+    context = {"proposal": record.proposal, "differences": differences, "cause": cause_of_sheet(record, records)}
+    return _render(request, asked, context)

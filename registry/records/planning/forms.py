@@ -24,6 +24,7 @@ INTENTIONS = {
     OUT_OF_PURPOSE.code: "他の業務で集めた個人情報を利用する",
     PROVISION.code: localize_lazy("区の外部に個人情報を提供する"),
 }
+SAME_ACTIVITY = "同じ業務の中での利用は目的外利用に該当しません。他の業務を選択してください。"
 
 
 def intentions() -> list[tuple[str, str]]:
@@ -174,9 +175,7 @@ class QuestionsForm(WardForm):
             and given.get("activity")
             and given["activity"] == given.get("providing_activity")
         ):
-            self.add_error(
-                "providing_activity", "同じ業務の中での利用は目的外利用に該当しません。他の業務を選択してください。"
-            )
+            self.add_error("providing_activity", SAME_ACTIVITY)
         if PROVISION.code in kinds and ProvisionVersion(partner_name=given.get("partner_name", "")).partner_is_open:
             self.add_error(
                 "partner_name", "外部提供の相手方は「未定」にできません。名称を入力するか、空欄にしてください。"
@@ -203,7 +202,7 @@ class QuestionsForm(WardForm):
         given = self.cleaned_data
         implied = {OUTSOURCING.code: given["uses_cloud"], LINKAGE.code: given["connects"]}
         activity, codes = given["activity"], {*given["kind"], *(code for code, is_so in implied.items() if is_so)}
-        headcount = given.get("headcount")  # the interview does not ask it
+        headcount = given["headcount"]
         return Plan(
             department=activity.department if activity else given.get("department") or self.departments[0],
             kinds=[KINDS[code] for code, _ in intentions() if code in codes],

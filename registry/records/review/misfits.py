@@ -9,7 +9,7 @@ from django.urls import reverse
 from nerima_core.organization import modules
 from registry.activities.misfits.rules import Misfit, Remedy, register
 from registry.activities.models import ActivityVersion
-from registry.records.interview.script import pages
+from registry.records.interview.script import questions_for
 from registry.records.misfits import RecordRule
 from registry.records.models import CheckAnswer, RecordVersion
 from registry.records.partners.names import partner_key
@@ -81,8 +81,8 @@ class MissingSheets(RecordRule):
         return sheets.exclude(status__in=[Status.WITHDRAWN, Status.REJECTED])
 
 
-for _code, _pages in pages().items():
-    for _question in (one for page in _pages for one in page.questions):
+for _code in KINDS:
+    for _question in questions_for(_code):
         for _key, _choice in _question.choices.items():
             if _choice.calls_for:
                 register(MissingSheets, KINDS[_code], _question.key, _key, KINDS[_choice.calls_for])

@@ -81,7 +81,7 @@ def test_the_interview_asks_a_new_filing_for_a_required_field(kind, office):
     older = kind.registered()
     field = custom_field(kind.register, "区長の決定", "single", ["5年"], is_required=True, hint="区の規程による")
     draft = kind.draft()
-    page = url("answer", kind, draft, "custom")
+    page = url("answer", kind, draft)
 
     with pytest.raises(Incomplete, match="区長の決定"):
         filings.submit(draft, actor=SYSTEM)
@@ -89,7 +89,9 @@ def test_the_interview_asks_a_new_filing_for_a_required_field(kind, office):
     refused = send(office, page)
     assert "区長の決定を選択してください" in refused.text
     assert "区の規程による" in refused.text
-    assert send(office, page, **{field.name: "c1"})["Location"] == url("submit", kind, draft)
+    rest = {"keeping": "none" if kind.register == "activity" else "computer", "persons": "9人"}
+    rest["has_ordinance_sensitive"] = "False"
+    assert send(office, page, **rest, **{field.name: "c1"})["Location"] == url("submit", kind, draft)
     assert stored(filings.submit(draft, actor=SYSTEM)) == {field.name: "c1"}
     change = kind.revise(older, reason="変更", actor=person(Role.OFFICE))
     assert filings.submit(change, actor=SYSTEM).status == "submitted"
@@ -173,7 +175,7 @@ def test_renaming_and_retiring_lose_no_value_and_change_no_registered_sheet(kind
 
     assert "保存期間" in sheet
     assert sheet_html(kind.sheet, version) == sheet
-    fresh = office.get(url("answer", kind, kind.draft(), "custom")).context["form"].fields
+    fresh = office.get(url("answer", kind, kind.draft())).context["form"].fields
     assert text.name not in fresh
     assert [label for _, label in fresh[single.name].choices] == ["未記入", "10年", "長期"]
     assert office.get(reverse("search"), {"q": "五年"}).context["found"].total == 1
@@ -299,13 +301,11 @@ def test_labels_hints_choices_and_values_stay_text(kind, office):
     listed = reverse(f"{kind.route}_list")
     pages = [
         publish(kind, version), filings.page_of(version), url("revise", kind, version), url("correct", kind, version),
-        url("answer", kind, draft, "custom"), url("submit", kind, draft), f"{listed}?pick=1",
+        url("answer", kind, draft), url("submit", kind, draft), f"{listed}?pick=1",
         f"{reverse('search')}?q=100", reverse("master_rows", args=["custom-fields"]),
         reverse("edit_master", args=["custom-fields", multiple.pk]),
     ]  # fmt: skip
-    refused = send(
-        office, url("answer", kind, draft, "custom"), **{text.name: "長" * (MAX_TEXT + 1), multiple.name: "c9"}
-    )
+    refused = send(office, url("answer", kind, draft), **{text.name: "長" * (MAX_TEXT + 1), multiple.name: "c9"})
 
     assert refused.status_code == 422
     for markup in [sheet_html(kind.sheet, version), refused.text, *(office.get(page).text for page in pages)]:

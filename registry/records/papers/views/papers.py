@@ -22,6 +22,7 @@ from nerima_core.printing.answering import answer_pdf
 from nerima_core.printing.models import SheetLayout
 from nerima_core.web.editing import ActionView, ServiceFormView
 from nerima_core.web.word import sheet_word
+from registry.records.interview.unconfirmed import left_for_paper
 from registry.records.models import Paper, PaperAttachment
 from registry.records.papers.composing import heading_of
 from registry.records.papers.forms.papers import CreatePaperForm, PaperForm, paper_form
@@ -42,7 +43,7 @@ from registry.records.review.services.comments import answering_comments
 from registry.records.review.views.aids import ALONE, WHOLE, answer_aid_button, asked, is_aid_button, render_aids
 from registry.records.sheets import buffering
 from registry.records.sheets.views.closing import answer_closed
-from registry.records.states import SETTLED
+from registry.records.states import SETTLED, Status
 
 CLOSED = "この資料は、現在編集できません。入力した内容は保存していませんが、この画面に残っています。"
 MAX_NUMBER = 20  # characters of a 資料番号
@@ -115,6 +116,10 @@ class CreatePaperView(ProposalFormView):
 
     def get_next_url(self, result: Any) -> Any:
         return reverse("edit_paper", args=[result.pk])
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        is_draft = self.object.status == Status.DRAFT
+        return super().page_context(form) | {"unanswered": left_for_paper(self.object.records()), "is_draft": is_draft}
 
 
 def edit_paper(request: HttpRequest, pk: int) -> HttpResponse:

@@ -7,9 +7,10 @@ from django.utils import timezone
 
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
+from registry.activities.models import ActivityVersion
 from registry.records.contracts.services.partners import create_partner
 from registry.records.interview import stored
-from registry.records.interview.script import pages, questions
+from registry.records.interview.script import questions, questions_for
 from registry.records.models import OutsourcingVersion, Proposal
 from registry.records.models.grounds import NumberData
 from registry.records.partners.names import partner_named
@@ -76,7 +77,7 @@ def _answers(plan: Plan, kind: RecordKind) -> dict[str, list[str]]:
         "handover": plan.connects and "line",
         "persons": plan.persons != UNKNOWN and stored.OWN + plan.persons.label,
     }
-    asked = {one.key for page in pages()[kind.code] for one in page.questions}
+    asked = {one.key for one in questions_for(kind.code)}
     return {key: [code] for key, code in given.items() if code and key in asked}
 
 
@@ -94,12 +95,14 @@ def _known(plan: Plan) -> dict[str, Any]:
         values["volume"] = plan.persons.label
     if (partner := partner_named(plan.partner_name)) is not None:
         values |= {"partner_name": partner.name, "partner_address": partner.address}
-    if (provider := plan.providing_activity) is not None:
-        values |= {
-            "providing_activity": provider.activity,
-            "providing_number": provider.activity.number or "",
-            "providing_activity_name": provider.name,
-            "providing_department": provider.department,
-            "providing_department_name": provider.department.sheet_name,
-        }
-    return values
+    return values | (provider_values(plan.providing_activity) if plan.providing_activity else {})
+
+
+def provider_values(provider: ActivityVersion) -> dict[str, Any]:
+    return {
+        "providing_activity": provider.activity,
+        "providing_number": provider.activity.number or "",
+        "providing_activity_name": provider.name,
+        "providing_department": provider.department,
+        "providing_department_name": provider.department.sheet_name,
+    }

@@ -14,9 +14,10 @@ from nerima_core.web.refusals import refusals_in
 from nerima_core.web.second_presses import create_once
 from registry.records.models import Partner
 from registry.records.planning.deadlines import submission_deadline
-from registry.records.planning.forms import QuestionsForm, StartProposalForm
+from registry.records.planning.forms import QuestionsForm, StartProposalForm, intentions
 from registry.records.planning.procedures import further_procedures, open_sheets
 from registry.records.planning.services import planning
+from registry.records.sheets.kinds import KINDS
 
 # In the query of the result; without it the query only presets the answers.
 ANSWERED = "answered"
@@ -33,6 +34,7 @@ def find_procedures(request: HttpRequest) -> HttpResponse:
     else:
         form = QuestionsForm(initial=request.GET.dict() | {"kind": request.GET.getlist("kind")}, **options)
     context = {"form": form, "partners": Partner.objects.values_list("name", flat=True)}
+    context["kinds"] = [KINDS[code] for code, _ in intentions()]
     return answer_form(request, "records/find_procedures.html", context, invalid=form.is_bound)
 
 

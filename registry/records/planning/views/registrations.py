@@ -1,4 +1,4 @@
-"""The 業務登録 of a proposal's new business: its first page, and the button that links the sheets."""
+"""The 業務登録 of a proposal's new business: its page of questions, and the button that links the sheets."""
 
 from typing import Any
 
@@ -17,12 +17,6 @@ class StartRegistrationView(CreateActivityView):
     def get_initial(self) -> dict[str, Any]:
         proposed = values_from_sheets(self.object, self.request.GET.get("name", ""))
         return proposed | {"department": self.object.department_id} | super().get_initial()
-
-    def perform(self, form: Any) -> Any:
-        """The following pages show what the sheets have proposed."""
-        name = self.request.GET.get("name") or form.cleaned_data["name"]
-        form.cleaned_data = values_from_sheets(self.object, name) | form.cleaned_data
-        return super().perform(form)
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return super().page_context(form) | {"proposal": self.object}

@@ -14,8 +14,9 @@ from nerima_core.web.editing import ServiceFormView
 from registry.activities.misfits.queries import marks
 from registry.records.contracts.supervising import earlier_parts
 from registry.records.filings.links import sheet_url
+from registry.records.interview.script import page_url
 from registry.records.interview.services import add_missing_sheet
-from registry.records.interview.steps import steps_of
+from registry.records.interview.steps import first_awaited
 from registry.records.models import Proposal
 from registry.records.papers import clauses
 from registry.records.planning import procedures
@@ -195,7 +196,7 @@ class AddRecordView(ProposalFormView):
     def get_next_url(self, result: Any) -> Any:
         if self.is_offered:
             return reverse("resume_proposal", args=[self.object.pk])
-        awaited = [step for step in steps_of(self.object.records()) if step.record in result and step.is_awaited]
+        awaited = first_awaited(result, self.object.records())
         if awaited and any(map(missing_fields, result)):
-            return awaited[0].url
+            return page_url(awaited)
         return sheet_url(result[0])

@@ -1,6 +1,7 @@
 """F13: a sheet that the answers call for, by whichever way the proposal was begun."""
 
 from collections.abc import Iterator, Sequence
+from datetime import date
 
 from django.utils import timezone
 
@@ -52,13 +53,17 @@ def _speaks_of_it(record: RecordVersion, own: str) -> bool:
 
 
 def _is_filed(kind: RecordKind, record: RecordVersion) -> bool:
-    """Whether another proposal has that sheet for the same business and partner."""
+    """Whether another proposal has that sheet for the same business and partner, still running when this begins."""
     if kind is OUTSOURCING and getattr(record, "over_outsourcing_id", None):
         return True
     names = ("activity_id", "activity_name", "partner_id", "partner_name")
     pair = same_partner(kind.model(proposal=record.proposal, **{name: getattr(record, name) for name in names}))
     rows = kind.model.objects.filter(ends_on=None).exclude(status__in=[Status.WITHDRAWN, Status.REJECTED])
-    return pair is not None and rows.filter(pair).exclude(valid_to__lte=timezone.localdate()).exists()
+    if pair is None:
+        return False
+    day = max(timezone.localdate(), kind_of(record).period(record)[0] or date.min)
+    ends = (row.valid_to if row.valid_from else kind.period(row)[1] for row in rows.filter(pair))
+    return any(end is None or end > day for end in ends)
 
 
 def is_missing(kind: RecordKind, record: RecordVersion, records: Sequence[RecordVersion]) -> bool:

@@ -1,0 +1,236 @@
+"""The page with all open questions of one sheet."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import replace
+from functools import cached_property
+from typing import cast
+
+from django import forms
+from django.db.models import TextField
+from django.http import QueryDict
+from django.utils import timezone
+
+from nerima_core.organization import modules
+from nerima_core.web.interview import Block, Section, columns
+from registry.activities.models import ActivityVersion
+from registry.records.interview import script, stored
+from registry.records.interview.copies import with_copy
+from registry.records.interview.forms import NO_SYSTEM, NOTHING_KEPT, PageForm
+from registry.records.interview.script import Question
+from registry.records.interview.steps import applies, questions_left
+from registry.records.models import LinkageVersion, RecordVersion
+from registry.records.planning.forms import ActivityField
+from registry.records.planning.services.planning import provider_values
+from registry.records.review.checks.items import split_items
+from registry.records.sheets import activity_values
+from registry.records.sheets.data_categories import FIELDS as CATEGORIES
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, is_judged_by_act, kind_of
+from registry.records.sheets.legal_grounds import (
+    BETWEEN_ORGANS,
+    CURRENT_GROUNDS,
+    Family,
+    families_by_body,
+    number_family,
+    open_families,
+)
+
+PROVIDER = "providing_activity"
+_NUMBERED = re.compile(r"[(（]?(\d+)[)）.．]?\s*(.+)")
+
+
+def _items_of(text: str) -> list[str]:
+    """Without the register's numbering, which would have gaps in a selection. Only 1, 2, 3… throughout is one."""
+    items = [one.text for one in split_items(text)]
+    numbered = [found for at, one in enumerate(items, 1) if (found := _NUMBERED.fullmatch(one)) and int(found[1]) == at]
+    return [found[2] for found in numbered] if len(numbered) == len(items) > 1 else items
+
+
+class SheetPage(PageForm):
+    """`records`: the sheets of the proposal. `source`: an earlier sheet that fills the page."""
+
+    def __init__(
+        self,
+        data: QueryDict | None,
+        record: RecordVersion,
+        records: Sequence[RecordVersion],
+        source: RecordVersion | None = None,
+    ) -> None:
+        self.records = records
+        self.groups = script.groups()[kind_of(record).code]
+        self.origins: dict[str, str] = {}  # by field
+        self.copy_note = f"「{source.shown_title}」から写しました。" if source else ""
+        questions = self._questions(record)
+        if source and data is None:
+            record, copied = with_copy(record, source, questions)
+            self.origins = dict.fromkeys(copied, self.copy_note)
+        super().__init__(data, record, questions, records=records)
+        if "sensitive_data" in self.names:
+            self.ask_categories()
+            self.form.initial.update({name: getattr(record, name) or None for name in CATEGORIES})
+        self.form.needed |= {*CATEGORIES, "period_from", "period_to"}
+        self.blocks = [self._finished(block) for block in self.blocks]
+
+    def _questions(self, record: RecordVersion) -> list[Question]:
+        return questions_left(record, self.records)
+
+    def _word(self, question: Question, fields: Sequence[forms.BoundField]) -> str:
+        question.word_rows(*fields)
+        return ""
+
+    def _fill_from(self, activity: ActivityVersion | None) -> None:
+        if not self.copy_note:  # which asks for the period and the count anew
+            super()._fill_from(activity)
+
+    def _name_source(self, name: str, source: str) -> None:
+        self.origins[name] = f"{source}から引き継ぎました。異なる場合は、修正してください。"
+
+    def _finished(self, block: Block) -> Block:
+        question = cast(Question, block.question)
+        names = [field.name for field in block.all_fields]
+        block = replace(
+            block,
+            source="".join(dict.fromkeys(self.origins[name] for name in names if name in self.origins)),
+            is_shut=not self._is_called(question, self.record),
+            is_routine=question.key == "business" and bool(self.record.responsible),
+            aid="records/_registered_values.html" if self.items in names else "",
+        )
+        return self._with_provider(block) if question.key == "provider" else block
+
+    def _with_provider(self, block: Block) -> Block:
+        """The typed names are for an activity that is not registered."""
+        versions = ActivityVersion.objects.as_of(timezone.localdate()).select_related("activity", "department")
+        linked = getattr(self.record, "providing_activity_id", None)
+        self.provider = versions.filter(activity=linked).first() if linked else None
+        self.form.fields[PROVIDER] = ActivityField(
+            versions.order_by("activity__number", "pk"),
+            label="情報を保有している業務",
+            required=False,
+            initial=self.provider,
+            empty_label="選択してください",
+            help_text="どの課の、どの業務の情報ですか。提出すると、その課に確認を求めます。",
+        )
+        self.form.needed = self.form.needed - {field.name for field in block.fields} | {PROVIDER}
+        return replace(block, fields=[self.form[PROVIDER]], more=block.all_fields, is_routine=bool(self.provider))
+
+    def _narrow_grounds(self) -> None:
+        """Answers on this very page decide which grounds are open, so each that may be is offered."""
+        between = [BETWEEN_ORGANS] if kind_of(self.record) is OUT_OF_PURPOSE else []
+        ticked = self.form["grounds"].value() or []
+        self._offer_grounds([*families_by_body(self.record), *between, number_family(self.record)], ticked)
+
+    def _offer_grounds(self, families: Sequence[Family], ticked: Sequence[str]) -> None:
+        grounds = [ground for family in families for ground in family.grounds]
+        grounds += [CURRENT_GROUNDS[code] for code in ticked if code in CURRENT_GROUNDS]
+        field = cast(forms.ChoiceField, self.form.fields["grounds"])
+        field.choices = [(ground.value, str(ground.label)) for ground in dict.fromkeys(grounds)]
+        field.widget.attrs["class"] = "boxes-v"
+
+    def _adds_linkage(self) -> bool:
+        """Whether this page will give a linkage its partner: one that was planned, or that an answer calls for."""
+        if linkages := [other for other in self.records if isinstance(other, LinkageVersion)]:
+            return not all(linkage.partner_name for linkage in linkages)
+        return "line" in (self.form["handover"].value() or []) and modules.is_on(LINKAGE.code)
+
+    def _is_called(self, question: Question, sheet: RecordVersion) -> bool:
+        if question.when == "open_term" and not (getattr(sheet, "continues_from", "") or question.answer(sheet)):
+            return False  # the period is still to be typed
+        if question.when == "fixed_term" and self.form[question.key].value():
+            return bool(getattr(sheet, "period_to", ""))  # also a short period may have several provisions
+        if question.when == "linked_contract" and "handover" in self.form.fields and self._adds_linkage():
+            return kind_of(sheet).period(sheet)[1] is not None
+        return applies(question, sheet, self.records)
+
+    def _typed_values(self) -> dict[str, object]:
+        values = super()._typed_values()
+        provider = self.form.cleaned_data.get(PROVIDER)
+        if provider and provider != self.provider:
+            values |= provider_values(provider)
+        return values
+
+    def is_valid(self, *, is_strict: bool) -> bool:
+        if not self.form.is_bound:
+            return False
+        super().is_valid(is_strict=is_strict)
+        self.blocks = [replace(block, is_shut=self._stays_shut(block)) for block in self.blocks]
+        self._refuse_contrary_choices()
+        if is_strict:
+            self._require_categories()
+            self._require_provider()
+            self._require_sentence()
+            self._refuse_closed_grounds()
+        return not self.form.errors
+
+    def _stays_shut(self, block: Block) -> bool:
+        return block.is_shut and not self.answers.get(cast(Question, block.question)) and not self._has_error(block)
+
+    def _has_error(self, block: Block) -> bool:
+        return bool(block.fields[0].errors or (block.other is not None and block.other.errors))
+
+    def _refuse_contrary_choices(self) -> None:
+        given = self.form.cleaned_data
+        if "handover" in given and self._adds_linkage():
+            for key in [key for key in ("logs", "outage") if given.get(key) == NO_SYSTEM]:
+                self.form.add_error(key, "電算結合を伴う場合は、「システムを使わない」を選択できません。")
+        if given.get("cloud") == "yes" and given.get("erasure") == NOTHING_KEPT and modules.is_on(OUTSOURCING.code):
+            self.form.add_error("erasure", "クラウドに保存する場合は、「相手方には保存しない」を選択できません。")
+
+    def _require_categories(self) -> None:
+        for name in CATEGORIES:
+            if name in self.names and not self.form[name].data:
+                self.form.add_error(name, stored.CHOOSE)
+
+    def _require_provider(self) -> None:
+        """One message at the list, unless the clerk has begun to type what it lacks."""
+        typed = [name for name in self.names if name.startswith("providing_")]
+        if typed and not any(self.form[name].data for name in [PROVIDER, *typed]):
+            for name in typed:
+                self.form.errors.pop(name, None)
+            self.form.add_error(PROVIDER, "業務を選択してください。一覧にない場合は、課と業務の名称を入力します。")
+
+    def _require_sentence(self) -> None:
+        """A cell that only the choices fill is required too."""
+        for field in self.texts:
+            writers = [question for question in self.choices if question.target(self.record) == field.name]
+            sentences = [line for question in writers for line in question.sentences(self.answers.get(question, []))]
+            is_refused = field.errors or any(question.key in self.form.errors for question in writers)
+            if field.name in kind_of(self.record).required and not (sentences or self._own_lines(field) or is_refused):
+                first = next((question for question in writers if not question.opens), writers[0])
+                words = f"「{field.label}」の欄に記載する回答がありません。「未確認」以外を1つ以上選択してください。"
+                self.form.add_error(first.key, words)
+
+    def _refuse_closed_grounds(self) -> None:
+        ticked = self.form.cleaned_data.get("grounds")
+        if not ticked or not is_judged_by_act(self.typed):
+            return
+        families = open_families(self.typed)
+        if set(ticked) - {ground for family in families for ground in family.grounds}:
+            self._offer_grounds(families, ticked)
+            titles = "または".join(f"「{family.title}」" for family in families)
+            self.form.add_error("grounds", f"回答した内容では使えない根拠があります。{titles}から選択してください。")
+
+    def _own_lines(self, field: forms.BoundField) -> set[str]:
+        written = {line for question in self.choices for line in question.written_on(self.record)}
+        return {line for line in str(field.value() or "").splitlines() if line.strip()} - written
+
+    def _text_names(self, names: Sequence[str]) -> list[str]:
+        """A choice replaces the whole of a one-line field, which then needs no box."""
+        return [name for name in names if isinstance(self.record._meta.get_field(name), TextField)]
+
+    @property
+    def has_own_text(self) -> bool:
+        return bool(self.copy_note) and any(map(self._own_lines, self.texts))
+
+    @property
+    def columns(self) -> list[list[Section]]:
+        return columns(self.groups, self.blocks)
+
+    @cached_property
+    def registered(self) -> list[tuple[str, object]]:
+        """Return what the 業務 has registered, each value with the field that it fits."""
+        activity = activity_values.activity_of(self.record)
+        if activity is None:
+            return []
+        known = activity_values.values_from(activity, self.record)
+        count = [("volume", known["volume"])] if "volume" in known and "volume" in self.names else []
+        return [*((self.items, item) for item in _items_of(activity.items)), *count]

@@ -1,0 +1,149 @@
+"""All questions of a sheet on one page: what it gives, what it requires, and what it copies."""
+
+import json
+from pathlib import Path
+
+import pytest
+from django.urls import reverse
+from lxml import html
+
+from nerima_core.organization.models import Role
+from registry.activities.models import ActivityVersion
+from registry.records.interview.script import page_url
+from registry.records.models import Proposal
+from registry.records.proposals.presenting import sheet_fragment
+from registry.records.review.checks.running import check_file
+from registry.records.sheets.kinds import KINDS, OUTSOURCING
+from tests.interviews import served
+from tests.organization.factories import person
+from tests.records import factories as made
+from tests.records.complete_answers import CASES, outcome, walk
+from tests.registry.factories import registered_activity
+from tests.writes import nothing_written
+
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
+RECORDED = json.loads(Path(__file__).with_name("complete_answers.json").read_text(encoding="utf-8"))
+CONTRACT = CASES["outsourcing"][1]
+REQUIRED = "subject purpose work partner_name period_from period_to items volume sensitive_data number_data handover"
+LEAST = {name: CONTRACT[name] for name in REQUIRED.split()} | {"makes_file": "no", "sensitive_data": "no"}
+LEAST |= {"items": "氏名"}
+
+
+@pytest.fixture
+def activities(client):
+    department = made.section("収納課")
+    client.force_login(person(Role.CLERK, department))
+    own = registered_activity(
+        department=department, name="収納に関する業務", number_as_printed="0901-01", items="氏名、住所、生年月日、病歴"
+    )
+    return own, registered_activity(made.section("税務課"), name="課税に関する業務", number_as_printed="0902-01")
+
+
+def start_url(kind="outsourcing", **query):
+    return reverse("find_procedures", query={"kind": kind} | query)
+
+
+def send(client, url, **typed):
+    return client.post(url, served(client.get(url)) | typed)
+
+
+@pytest.mark.parametrize("case", CASES)
+def test_complete_answers_give_what_the_paged_interview_gave_on_one_page_a_sheet(client, activities, case):
+    code, answers = CASES[case]
+    page, count = walk(client, code, answers, *activities)
+    assert json.loads(json.dumps(outcome(code, page), default=str)) == RECORDED[case]
+    assert count == (2 if "with its" in case else 1)
+
+
+def test_an_empty_page_lists_all_that_is_required_at_once_and_no_more(client, activities):
+    with nothing_written():
+        refused = send(client, start_url(), period_to="R9.2.30")
+    assert {*refused.context["form"].errors} == {"activity", "makes_file", *REQUIRED.split()}
+    page = html.fromstring(refused.text)
+    assert len(page.xpath("//*[contains(@class, 'summary-errors')]//a")) == len(page.find_class("is-error")) == 13
+    assert "R9.2.30" in refused.text
+
+
+def test_a_choice_left_open_prints_nothing_passes_no_check_and_is_asked_for_a_paper(client, activities):
+    proposal = walk(client, "outsourcing", LEAST, *activities)[0].context["proposal"]
+    record = made.the_record(proposal)
+    assert (record.protection, "未確認" in sheet_fragment(record)) == ("個人情報は、電磁的記録媒体で受け渡す。", False)
+    checks = check_file(proposal)
+    assert {"K1", "K2", "K3", "K6", "K10"} <= {result.rule.code for result in checks.unconfirmed}
+    assert "再委託" in [answer.label for answer in checks.reading.unconfirmed]
+
+    paper = client.get(reverse("create_paper", args=[proposal.pk]))
+    assert "システムが停止したときは" in paper.text
+    (url,) = html.fromstring(paper.text).xpath("//a[.='先に質問に回答する']/@href")
+    assert html.fromstring(client.get(url).text).xpath("//details[@open]//*[@name='outage']")
+    assert send(client, url, outage="paper")["Location"] == reverse("create_paper", args=[proposal.pk])
+    assert "システムが停止したときは" not in client.get(reverse("create_paper", args=[proposal.pk])).text
+
+
+def test_a_cell_that_the_choices_fill_needs_one_answer(client, activities):
+    refused = send(client, start_url(), **LEAST | {"activity": activities[0].pk, "handover": "unconfirmed"})
+    assert "欄に記載する回答がありません" in refused.context["form"].errors["handover"][0]
+
+
+def test_without_scripts_a_required_question_that_an_answer_calls_for_opens_at_the_next_press(client, activities):
+    shut = "//*[@hidden]//*[@name='linkage_end']"
+    assert html.fromstring(client.get(start_url()).text).xpath(shut)
+    refused = send(client, start_url(), **LEAST | {"activity": activities[0].pk, "handover": "line"})
+    assert ([*refused.context["form"].errors], html.fromstring(refused.text).xpath(shut)) == (["linkage_end"], [])
+
+
+@pytest.mark.parametrize("code", KINDS)
+def test_a_page_that_is_left_half_done_opens_again_with_its_answers(client, activities, code):
+    typed = {"purpose": "案内のため。", "sensitive_data": "yes"}
+    paused = send(client, start_url(code), activity=activities[0].pk, makes_file="no", then="pause", **typed)
+    assert paused["Location"] == reverse("home")
+    record = made.the_record(Proposal.objects.get())
+    assert client.get(reverse("resume_proposal", args=[record.proposal_id]))["Location"] == page_url(record)
+    page = client.get(page_url(record))
+    assert {name: served(page)[name] for name in typed} == {name: [value] for name, value in typed.items()}
+    assert record.answers == {}
+
+
+def test_a_copy_fills_both_pages_names_its_source_and_asks_the_rest_anew(client, activities):
+    walk(client, *CASES["outsourcing with its linkage"], *activities)
+    earlier = Proposal.objects.get().records()
+    (link,) = html.fromstring(client.get(start_url(earlier=1)).text).xpath(f"//a[.='{CONTRACT['subject']}']/@href")
+    url = reverse("find_procedures") + link
+    page = client.get(url)
+    filled = {name for name, values in served(page).items() if any(values)}
+    assert filled >= {"activity", "subject", "purpose", "work", "partner_name", "items", "handover", "terms", "logs"}
+    anew = ["period_from", "period_to", "volume", "sensitive_data", "number_data", "makes_file", "linkage_end"]
+    assert filled.isdisjoint([*anew, "restriction", "protection"])
+    origins = html.fromstring(page.text).find_class("origin")
+    assert {line.text for line in origins} == {f"「{CONTRACT['subject']}」から写しました。"}
+
+    typed = {name: CONTRACT[name] for name in anew} | {"subject": "来年の委託", "erasure": "contract_end"}
+    typed |= {"period_from": "R30.4.1", "period_to": "R31.3.31"}  # last year's linkage has ended by then
+    second = send(client, url, **typed, restriction="restricted")["Location"]
+    assert served(client.get(second))["received_items"] == [CONTRACT["received_items"]]
+    assert send(client, second).status_code == 303
+    for old, new in zip(earlier, Proposal.objects.latest("pk").records(), strict=True):
+        assert new.answers == old.answers | {"erasure": ["contract_end"]}
+    assert "処理の終了後" not in Proposal.objects.latest("pk").records()[0].protection
+
+
+def test_a_sheet_without_choices_is_copied_with_its_own_words_but_not_its_contract_or_by_another_department(
+    client, activities
+):
+    values = {"protection": "施錠して保管する。", "contract_number": "第7号"}
+    values["subcontracts"] = [{"name": "見本運送", "work": "配送", "permitted_on": ""}]
+    source = made.the_record(made.decided(OUTSOURCING, department=activities[0].department, **values))
+    page = client.get(start_url(copy=source.pk))
+    assert (served(page)["protection"], served(page)["work"]) == ([source.protection], [source.work])
+    assert ("第7号" in page.text, "見本運送" in page.text) == (False, False)
+    client.force_login(person(Role.CLERK, activities[1].department))
+    assert [client.get(start_url(copy=key)).status_code for key in (source.pk, "x", "9" * 30)] == [404] * 3
+
+
+def test_the_page_of_an_activity_is_filled_from_an_earlier_one(client, activities):
+    url = reverse("create_activity")
+    (link,) = html.fromstring(client.get(url, {"earlier": 1}).text).xpath("//ul[@class='panel lines']//a/@href")
+    values = served(client.get(url + link))
+    own = ActivityVersion.objects.get(pk=activities[0].pk)
+    assert (values["items"], values["purpose"]) == ([own.items], [own.purpose])
+    assert not any(value for name in ("persons", "number_as_printed") for value in values.get(name, []))

@@ -93,6 +93,8 @@ def test_a_move_that_is_entered_in_the_register_is_shown_on_the_sheets(ward):
     sheet = one_off(ward, "入力", partner_name="見本入力㈱")
     company = sheet.partner
     edit_partner(company, values={"address": "見本市新町2"}, lock=company.lock, on=MARCH, actor=ward.head)
+    assert "見本市新町2" not in text(ward.clerk, sheet.get_absolute_url())
+    ward.travel(MARCH)
     assert "の住所は「見本市新町2」" in text(ward.clerk, sheet.get_absolute_url())
     assert "記録票の住所：見本市旧町1" in text(ward.clerk, company.get_absolute_url())
     assert Notice.objects.filter(user=ward.clerk, text__contains="見本市新町2").count() == 1

@@ -111,6 +111,13 @@ def test_the_survey_asks_once_and_names_each_recipient_with_its_days():
     assert [due.texts()["counterpart"] for due in due_records(2024)] == [NEW_NAME]
 
 
+@pytest.mark.parametrize(("answer", "words"), [("another", "とは別の相手方です"), ("same", "の名称の変更です")])
+def test_the_office_reads_what_the_department_said_of_a_new_name(answer, words):
+    draft, _ = change(running(LINKAGE, **OLD), "partner", partner_name=NEW_NAME, partner_change=answer)
+    steps.approve_proposal(steps.request_approval(draft.proposal, actor=SYSTEM), actor=SYSTEM, on=timezone.localdate())
+    assert words in main_of(person(Role.OFFICE), reverse("accept_proposal", args=[draft.proposal_id]))
+
+
 def test_another_partner_needs_another_name():
     record = running(LINKAGE, **OLD)
     clerk = clerk_of(record.proposal)

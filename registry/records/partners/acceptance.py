@@ -1,10 +1,13 @@
 """What the office settles about partners when it accepts a proposal."""
 
 from collections import defaultdict
+from typing import cast
 
 from django import forms
 
+from nerima_core.web.forms import StepForm
 from registry.records.models import Partner, RecordVersion
+from registry.records.partners.changes import changes_partner
 from registry.records.partners.links import keeps_link, new_partner, suggested_partner, with_partners
 from registry.records.partners.names import partner_key, partner_named
 from registry.records.partners.periods import Sheet
@@ -17,7 +20,7 @@ _RESERVE = "reserves_partner"
 class PartnerChoices:
     """Adds to `form` one field for each name that is to be linked, and one for all that are 未定."""
 
-    def __init__(self, form: forms.BaseForm, records: list[RecordVersion]) -> None:
+    def __init__(self, form: StepForm, records: list[RecordVersion]) -> None:
         self.form = form
         sheets = with_partners(records)
         self.open = [sheet for sheet in sheets if sheet.partner_is_open]
@@ -28,6 +31,7 @@ class PartnerChoices:
         self.sheets = {f"partner_{number}": named for number, named in enumerate(by_name.values(), start=1)}
         for name, named in self.sheets.items():
             form.fields[name] = _partner_field(named[0])
+        form.optional_notes = form.optional_notes | dict.fromkeys(self.sheets, "")
         if self.open:
             form.fields[_RESERVE] = forms.BooleanField(
                 label="未定の相手方は、決まった後に変更の案件で確認する",
@@ -59,7 +63,17 @@ def _partner_field(sheet: Sheet) -> forms.ChoiceField:
         choices=choices,
         initial=(suggested.pk or _NEW) if suggested else _NONE,
         required=False,
+        help_text=_answer_of_department(sheet),
     )
+
+
+def _answer_of_department(sheet: Sheet) -> str:
+    former = cast(Sheet | None, sheet.replaces)
+    if former is None or former.partner_is_open:
+        return ""
+    if changes_partner(sheet):
+        return f"所管課の回答：「{former.partner_name}」とは別の相手方です。"
+    return f"所管課の回答：「{former.partner_name}」の名称の変更です。同じ相手方を選択すると、台帳の名称も変わります。"
 
 
 def _chosen(choice: str, sheet: Sheet) -> Partner | None:

@@ -4,6 +4,7 @@ from typing import cast
 
 from django import forms
 
+from nerima_core.common.forms import WardModelForm
 from nerima_core.web.interview import CHIPS
 from registry.records.models import OutsourcingVersion
 from registry.records.partners.changes import PartnerChange, changes_partner, has_partner_values, is_known_name
@@ -29,7 +30,7 @@ class PartnerChangeField(forms.ChoiceField):
         super().validate(value)
 
 
-def ask_in_sheet(form: forms.BaseForm, sheet: Sheet) -> bool:
+def ask_in_sheet(form: WardModelForm, sheet: Sheet) -> bool:
     """Add the question where its answer decides something, and return whether it does. A 変更 starts on `sheet`."""
     if not (sheet.valid_from or sheet.is_change):
         if has_partner_values(sheet):
@@ -50,6 +51,7 @@ def ask_in_sheet(form: forms.BaseForm, sheet: Sheet) -> bool:
     field.has_former_name = is_same_name(_typed_name(form), former.partner_name)
     field.is_needed = not field.has_former_name and _has_new_name(form, sheet)
     form.fields[FIELD] = field
+    form.optional_notes = form.optional_notes | {FIELD: "名称を変更する場合は必須"}
     return True
 
 

@@ -14,7 +14,6 @@ from nerima_core.organization.scoping import DepartmentScoped
 from registry.records.models.linkages import LinkageVersion
 from registry.records.models.outsourcings import OutsourcingVersion
 from registry.records.models.proposals import Proposal, ShownState
-from registry.records.models.record_versions import RecordVersion
 from registry.records.states import Status
 
 
@@ -131,7 +130,8 @@ def is_held() -> Q:
     return Q(proposal__in=holding_lines().values("proposal"))
 
 
-def is_followed(model: type[RecordVersion]) -> Exists:
+def is_followed(model: type[OutsourcingVersion | LinkageVersion]) -> Exists:
     """Return the condition that a change or an end of a version is filed outside an open 年度更新."""
-    followers = model._default_manager.filter(~is_held(), replaces=OuterRef("pk"), is_called_off=False)
+    versions: QuerySet = model.objects.all()
+    followers = versions.filter(~is_held(), replaces=OuterRef("pk"), is_called_off=False)
     return Exists(followers.exclude(status__in=[Status.WITHDRAWN, Status.REJECTED]))

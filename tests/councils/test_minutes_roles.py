@@ -301,3 +301,35 @@ def test_officials_stand_under_the_heading_of_an_assemblys_minutes(heading):
     top = "第1回見本審議会会議録\n日時　平成25年7月18日\n出席委員　内田会長"
     read = parse(f"{top}\n{heading}\n収納課長　見本　次郎\n傍聴人　なし")
     assert (read.ward_side, [name.surname for name in read.members]) == (["収納課長　見本　次郎"], ["内田"])
+
+
+TOP = "第9回 見本審議会 会議録\n日時 平成27年9月4日(金)\n"
+PRESENT = "出席者\n会長 見本一郎、副会長 見本二郎、委員 見本三郎、見本四郎、見本五郎、見本六郎"
+AGENDA = "\n議題\n(1)見本の事務について\n(2)その他"
+WORDS = "\n(会長) 見本の発言です。"
+
+
+def questioned(read):
+    return [doubt.words for doubt in read.doubts if doubt.weight]
+
+
+def test_names_are_joined_across_no_heading_and_two_whole_names_are_asked_about():
+    read = parse(f"{TOP}{PRESENT}\n欠席者\n見本七郎{AGENDA}{WORDS}")
+    assert (len(read.members), list(map(str, read.absent)), questioned(read)) == (6, ["見本七郎"], [])
+    read = parse(f"{TOP}{PRESENT}\n見本七郎{AGENDA}{WORDS}")
+    assert (len(read.members), questioned(read)) == (7, ["見本七郎"])
+    read = parse(f"{TOP}{PRESENT}、見本\n七郎{AGENDA}{WORDS}")
+    assert (str(read.members[-1]), questioned(read)) == ("見本七郎", [])
+
+
+@pytest.mark.parametrize(("heading", "is_known"), [("出席並びに欠席委員", True), ("当日の顔ぶれ", False)])
+def test_a_heading_below_the_agenda_is_known_or_asked_about(heading, is_known):
+    read = parse(f"{TOP}{AGENDA}\n{heading}\n出席 見本一郎、見本二郎{WORDS}")
+    assert (heading in [item.title for item in read.items], questioned(read) == [heading]) == (not is_known,) * 2
+    assert len(read.members) == 2
+
+
+def test_an_item_that_ends_like_a_block_has_a_subtitle_too():
+    read = parse(minutes(agenda="1 答申案に関する事項\n　　保存期間の見直しについて\n2 乙制度について"))
+    assert [item.title for item in read.items] == ["答申案に関する事項", "乙制度について"]
+    assert questioned(read) == ["保存期間の見直しについて"]

@@ -102,10 +102,16 @@ def is_set_off(line: str) -> bool:
 
 
 def may_be_subtitle(line: str, above: str) -> bool:
-    """Whether the line has no number and is no sentence, and the item `above` does not head a list of items."""
-    if _MARKER.match(line) or is_prose(line) or above.endswith(("事項", "案件")):
+    """Whether the line has no number and is no sentence, and `above` is an item and no block."""
+    return not (_MARKER.match(line) or is_prose(line)) and _may_belong_to(line, above)
+
+
+def may_be_heading(line: str, last: str) -> bool:
+    """Whether a line that fits the agenda by its place alone could as well begin the next part of the minutes."""
+    if _MARKER.match(line) or is_heading_of_item(line) or block_of(line) or (last and continues(last, line)):
         return False
-    return _may_belong_to(line, above)
+    ends_agenda = bool(marker_of(last)) and fold(without_marker(last)) == "その他"
+    return not _HANDOUT.match(line) and (ends_agenda or bool(re.search("[出欠]席|出欠|傍聴", line)))
 
 
 def fits_list(line: str, last: str, *, is_next_heading: bool) -> bool:

@@ -111,9 +111,9 @@ def groups_of(text: str, group: Role, *, is_chosen: bool) -> tuple[Role, Role]:
 
 
 def read_attendees(lines: list[Line], doubts: list[Doubt], typed: Mapping[str, str] | None = None) -> Attendees:
-    """From the lines of `PEOPLE`. `typed` replaces whole groups, and takes a member out of the other one."""
+    """Reads the lines of `PEOPLE`. `typed` replaces whole groups, and takes a member out of the other one."""
     own: list[Doubt] = []
-    found = _read(list(_groups(lines)), own)
+    found = _read(list(_groups(lines, own)), own)
     texts = {group: text for group in PEOPLE if (text := (typed or {}).get(group)) is not None}
     if Role.OFFICIALS in texts:
         found.officials = [part.strip() for part in re.split("[、\n]", texts.pop(Role.OFFICIALS)) if part.strip()]
@@ -161,12 +161,20 @@ def _printed(members: list[str], absent: list[str]) -> str:
     return "、".join(members) + (f"\u3000欠席：{'、'.join(absent)}" if absent else "")
 
 
-def _groups(lines: list[Line]) -> Iterator[tuple[int, Role, str]]:
-    """Each stretch of text with its group; lines of a page are joined first."""
+def _groups(lines: list[Line], doubts: list[Doubt]) -> Iterator[tuple[int, Role, str]]:
+    """Each stretch of text with its group; lines of a page are joined first, but never across a heading."""
     joined: list[Line] = []
     goes_on = False
     for line in lines:
-        if goes_on and line.value == line.text and not line.is_chosen and not has_label(line.value):
+        if line.role not in PEOPLE:
+            goes_on = goes_on and line.role == Role.LEFT_OUT  # a page's number
+            continue
+        is_rest = goes_on and line.value == line.text and not line.is_chosen and not has_label(line.value)
+        if is_rest and line.role != Role.OFFICIALS and _parts_two_names(joined[-1].value, line.value):
+            question = "上の行の最後の氏名とは、別の委員として読みました。続きであれば、氏名を修正してください。"
+            doubts.append(Doubt(line.number, line.text, question, Weight.RISKY, column=line.role.label))
+            is_rest = False
+        if is_rest:
             joined[-1] = replace(joined[-1], value=joined[-1].value + line.value)
         else:
             joined.append(line)
@@ -175,6 +183,18 @@ def _groups(lines: list[Line]) -> Iterator[tuple[int, Role, str]]:
     for line in joined:
         stretches = _stretches(line.value, line.role, is_chosen=line.is_chosen)
         yield from ((line.number, group, text) for group, text in stretches if text)
+
+
+def _parts_two_names(above: str, below: str) -> bool:
+    """Whether the words on both sides of a line break are each as long as a whole name of the list."""
+    *others, last = (_bare(part) for part in _SEPARATOR.split(above))
+    first = _bare(_SEPARATOR.split(below)[0])
+    shortest = min((len(name) for name in others if name), default=0)
+    return 1 < shortest <= min(len(last), len(first))
+
+
+def _bare(part: str) -> str:
+    return _ROLES.sub("", fold(_NOTE.sub("", part)))
 
 
 def _stretches(line: str, group: Role, *, is_chosen: bool) -> Iterator[tuple[Role, str]]:

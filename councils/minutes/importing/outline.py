@@ -351,7 +351,7 @@ class _Outline:
         if section is None or (ceremony_of(text) and not (section == Role.DATE and times.has_time(text))):
             return False
         if section == Role.ITEM:
-            fits = agenda.fits_list(text, last, is_next_heading=is_next_heading) and not self._is_turn(text)
+            fits = self._fits_agenda(line, last, is_next_heading=is_next_heading)
         elif section == Role.OPENNESS and last.endswith("理由："):
             fits = not is_next_heading and not _LABEL.match(text)
         elif is_prose(text) or (is_next_heading and section != Role.HANDOUT):
@@ -372,6 +372,15 @@ class _Outline:
         if fits:
             self._take(line, section)
         return fits
+
+    def _fits_agenda(self, line: Line, last: str, *, is_next_heading: bool) -> bool:
+        if not agenda.fits_list(line.text, last, is_next_heading=is_next_heading) or self._is_turn(line.text):
+            return False
+        if agenda.may_be_heading(line.text, last):
+            self._ask(
+                line, "番号がありませんが、議題として読みました。見出しであれば、変更してください。", Role.HEADING
+            )
+        return True
 
     def _is_turn(self, text: str) -> bool:
         turn = self.speakers.turn_of(text)
@@ -422,7 +431,7 @@ class _Outline:
     def _enter_speech(self, at: int) -> SpeechReader:
         self.section = Role.UTTERANCE
         if self.speech is None:
-            people = attendees.read_attendees(self.people, [])
+            people = attendees.read_attendees(self.lines[:at], [])
             self.speakers = Speakers([*people.members, *people.absent], people.officials)
             self.speech = SpeechReader(self.lines, at, self._items(at), self.speakers, self.doubts)
         return self.speech

@@ -14,6 +14,7 @@ from councils.meetings.views.steps import (
     StepView,
 )
 from councils.models import Amendment
+from councils.undone import typed_before
 from nerima_core.organization import rules
 from nerima_core.web.columns import Column
 from nerima_core.web.filters import SearchFilter
@@ -111,7 +112,8 @@ class EnactAmendmentView(AmendmentFormView):
     submit_label = "公布を登録"
 
     def get_initial(self) -> dict[str, Any]:
-        return {"effective_on": self.object.effective_on}
+        undone = typed_before(self.object, "undo_enactment", "enacted_on", "effective_on")
+        return {"effective_on": self.object.effective_on} | undone
 
 
 class CorrectEnactmentView(AmendmentFormView):
@@ -139,6 +141,8 @@ class FileAmendmentView(AmendmentFormView):
     submit_label = "届出を登録"
 
     def get_initial(self) -> dict[str, Any]:
+        if self.object.filed_on is None:
+            return typed_before(self.object, "undo_enactment", "filed_on", "filing_note")
         return {"filed_on": self.object.filed_on, "filing_note": self.object.filing_note}
 
 

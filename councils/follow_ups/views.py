@@ -19,6 +19,7 @@ from councils.meetings.views.steps import (
 )
 from councils.minutes import confidentiality
 from councils.models import CouncilLetter, FollowUp, FollowUpKind, FollowUpStatus, Utterance
+from councils.undone import typed_before
 from nerima_core.common.text import row_number
 from nerima_core.organization import rules
 from nerima_core.organization.department_names import full_name_of
@@ -161,6 +162,10 @@ class AnswerFollowupView(FollowupFormView):
     heading = "要対応事項への回答"
     submit_label = "回答"
 
+    def get_initial(self) -> dict[str, Any]:
+        undone = {} if self.object.answer else typed_before(self.object, "undo_followup_answer", "answer")
+        return super().get_initial() | undone
+
 
 class ReportFollowupView(FollowupFormView):
     form_class = ReportForm
@@ -174,6 +179,9 @@ class DropFollowupView(FollowupFormView):
     form_class = DropForm
     service = services.drop_followup
     submit_label = "対応不要として登録"
+
+    def get_initial(self) -> dict[str, Any]:
+        return {"reason": typed_before(self.object, "reopen_followup", "drop_reason").get("drop_reason")}
 
 
 class UndoAnswerView(FollowupFormView):

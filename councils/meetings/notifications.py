@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from django.urls import reverse
 from django.utils import timezone
 
-from councils.models import AgendaItem, FollowUp, Meeting, Minutes
+from councils.models import AgendaItem, FollowUp, Meeting, Minutes, Outcome
 from nerima_core.common.wareki import format_date
 from nerima_core.history.writing import Actor, SystemActor
 from nerima_core.notices.services import tell
@@ -69,9 +69,32 @@ def tell_departments(
     names = [name for item in items if item.proposal is None for name in item.presenter_names]
     departments = {item.proposal.owner for item in items if item.proposal is not None}
     departments |= set(Department.objects.filter(name__in=names))
-    people = {user for one in departments for user in holders(SECTION_STAFF, timezone.localdate(), one)}
-    for user in _others(people, actor):
+    for user in _others(_staff_of(departments), actor):
         tell(user, f"{meeting}{words}", reverse(page, args=[meeting.pk]))
+
+
+def tell_result(outcome: Outcome, actor: Actor) -> None:
+    """Notify whoever presented an item that is no proposal."""
+    words = f"の結果は、「{outcome.phrase}」です。"
+    if outcome.conditions:
+        words += f"付された条件：{outcome.conditions}　"
+    if outcome.opinion:
+        words += f"付帯意見：{outcome.opinion}"
+    tell_presenters(outcome.item, words.strip(), actor)
+
+
+def tell_presenters(item: AgendaItem, words: str, actor: Actor) -> None:
+    """Notify the 説明担当課. Two may bear one name, so a closed item is told only to one that may read it."""
+    departments = list(Department.objects.filter(name__in=item.presenter_names))
+    if item.is_closed:
+        itself = AgendaItem.objects.filter(pk=item.pk)
+        departments = [named for named in departments if itself.filter(AgendaItem.owned_by([named.pk])).exists()]
+    for user in _others(_staff_of(departments), actor):
+        tell(user, f"{item.meeting}の議題「{item}」{words}", item.meeting.get_absolute_url())
+
+
+def _staff_of(departments: Iterable[Department]) -> set[User]:
+    return {user for section in departments for user in holders(SECTION_STAFF, timezone.localdate(), section)}
 
 
 def tell_secretariat(item: AgendaItem, words: str, actor: Actor) -> None:

@@ -232,7 +232,7 @@ class AgendaItem(CountedSaves, OfMeeting, TrackedModel):
     @property
     def presenter_names(self) -> list[str]:
         """説明する課, one by one: 「高齢社会対策課・光が丘総合福祉事務所」."""
-        return [name.strip() for name in self.presenter.split("・") if name.strip()]
+        return [name.strip() for name in self.presenter.replace("、", "・").split("・") if name.strip()]
 
     def clean(self) -> None:
         """The block is the meeting's, a 諮問 stands in a block of 諮問 and belongs to the body (ValidationError)."""

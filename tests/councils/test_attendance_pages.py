@@ -147,16 +147,16 @@ def test_a_meeting_does_not_close_before_somebody_came():
     assert meeting.status == MeetingStatus.OPEN
 
 
-def test_an_open_meeting_or_one_with_people_in_it_is_not_moved_to_a_day_to_come():
+def test_an_open_meeting_is_not_moved_to_a_day_to_come_and_nobody_came_to_one_that_is():
     tomorrow = timezone.localdate() + timedelta(days=1)
     term = TermFactory()
     AppointmentFactory(term=term)
     meeting = meeting_of(term)
     (row,) = call_members(meeting, actor=SYSTEM)
     record_presence(row, came=True, actor=SYSTEM)
-    for held in (meeting, sitting(members=1, present=0)):
-        with pytest.raises(services.HasBegun, match="将来の日"):
-            edit(held, held_on=tomorrow)
+    assert edit(meeting, held_on=tomorrow).attendances.get().came is None
+    with pytest.raises(services.HasBegun, match="将来の日"):
+        edit(sitting(members=1, present=0), held_on=tomorrow)
 
 
 def test_a_meeting_is_not_moved_to_a_day_on_which_who_came_had_no_seat():

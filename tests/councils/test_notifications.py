@@ -3,9 +3,11 @@
 import pytest
 from django.urls import reverse
 
+from councils.agenda.services.agenda import add_block, add_item, give_number
 from councils.follow_ups.services import create_followup, edit_followup
+from councils.meetings.services.outcomes import settle_items, undo_outcome
 from councils.minutes.services.minutes import begin_minutes, return_minutes, send_minutes
-from councils.models import FollowUp
+from councils.models import BlockKind, FollowUp, Result
 from nerima_core.history.writing import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
@@ -50,3 +52,29 @@ def test_a_follow_up_goes_to_its_department_once_and_to_the_one_that_takes_it_ov
     for department in (first, second):
         row = edit_followup(row, department=department, passage="", due_on=None, lock=row.lock, **given)
     assert notified() == [(clerks[1].pk, row.get_absolute_url())]
+
+
+def test_whoever_presented_an_item_hears_its_result_its_opinion_and_an_undo():
+    clerks = [person(Role.CLERK, section(name)) for name in ("収納課", "税務課", "保育課")]
+    meeting, secretary = sitting(), person(Role.SECRETARIAT)
+    block = add_block(meeting, kind=BlockKind.CONSULTATION, actor=SYSTEM)
+    asked = add_item(block, title="防犯カメラについて", presenter="収納課、税務課", actor=SYSTEM)
+    give_number(asked, actor=SYSTEM)
+    report = told(meeting).store_as(
+        SYSTEM, action="edit_agenda_item", presenter="収納課", is_public=False, closed_ground="人事"
+    )
+    notified()
+    given = {"method": "none", "actor": secretary}
+    settle_items(meeting, [asked], result=Result.APPROVED, opinion="周知に努めること。", **given)
+    (outcome,) = settle_items(meeting, [report], result=Result.REPORTED, **given)
+    undo_outcome(outcome, reason="誤りのため", actor=secretary)
+    heard = [
+        [notice.text.partition("の議題")[2] for notice in Notice.objects.filter(user=one).order_by("pk")]
+        for one in clerks
+    ]
+    approval = "「防犯カメラについて」の結果は、「原案どおり承認」です。付帯意見：周知に努めること。"
+    reported = [
+        "「監査について」の結果は、「報告（了承）」です。",
+        "「監査について」の結果が取り消されました。理由：誤りのため",
+    ]
+    assert heard == [[approval, *reported], [approval], []]

@@ -8,7 +8,13 @@ from django.utils import timezone
 
 from councils.agenda.candidates import candidates
 from councils.agenda.services.agenda import give_number, put_on_agenda, remove_agenda_item
-from councils.follow_ups.services import create_followup, drop_followup, reopen_followup
+from councils.follow_ups.services import (
+    answer_followup,
+    create_followup,
+    drop_followup,
+    reopen_followup,
+    undo_followup_answer,
+)
 from councils.meetings.discrepancies import discrepancies
 from councils.meetings.services import meetings
 from councils.meetings.services.attendance import call_members, record_all_present, record_presence
@@ -23,7 +29,7 @@ from councils.minutes.services.minutes import (
     send_minutes,
     settle_minutes,
 )
-from councils.models import Answer, BlockKind, Meeting, Outcome, Result, Vote
+from councils.models import Answer, BlockKind, FollowUpKind, Meeting, Outcome, Result, Vote
 from councils.papers.services import add_paper
 from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.writing import SYSTEM
@@ -253,7 +259,33 @@ def test_an_undone_opening_frees_the_meeting_to_be_postponed(ward):
         undo_opening(meeting, reason="", actor=secretary)
     meeting = undo_opening(meeting, reason=REASON, actor=secretary)
     assert (meeting.status, meeting.starts_at) == ("preparing", None)
+    assert {row.came for row in meeting.attendances.all()} == {True}
+    meetings.cancel_meeting(meeting, reason=REASON, actor=secretary)
     assert {row.came for row in meeting.attendances.all()} == {None}
+
+
+def test_the_form_of_an_undone_step_offers_what_was_typed(ward, client):
+    meeting, *_, secretary = ward
+    client.force_login(secretary)
+
+    def offered(route, row, name):
+        return client.get(reverse(route, args=[row.pk])).context["form"][name].value()
+
+    item = told(meeting)
+    assert offered("close_meeting", meeting, "ends_at") is None
+    meetings.close_meeting(meeting, carry_over=True, **HOURS)
+    reopen_meeting(meeting, reason=REASON, actor=secretary)
+    assert 'value="12:00"' in client.get(reverse("close_meeting", args=[meeting.pk])).text
+    settle(meeting, item, Result.REPORTED, taken_at=time(12, 30))
+    assert offered("close_meeting", meeting, "ends_at") is None
+    later = meeting_of(meeting.term, COUNCIL_DATE + timedelta(days=30))
+    meetings.cancel_meeting(later, reason="台風のため", actor=secretary)
+    undo_cancellation(later, reason=REASON, actor=secretary)
+    assert offered("cancel_meeting", later, "reason") == "台風のため"
+    row = create_followup(meeting, kind=FollowUpKind.values[0], task="確認する", actor=SYSTEM)
+    answer_followup(row, answer="確認しました。", lock=row.lock, actor=SYSTEM)
+    undo_followup_answer(row, reason=REASON, actor=SYSTEM)
+    assert offered("answer_followup", row, "answer") == "確認しました。"
 
 
 def test_no_minutes_are_settled_after_the_opening_was_undone(ward):

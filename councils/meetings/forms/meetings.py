@@ -1,7 +1,8 @@
 """会議と出欠の入力らん."""
 
 from collections.abc import Sequence
-from datetime import date
+from datetime import date, time
+from functools import partial
 from typing import Any
 
 from django import forms
@@ -15,6 +16,7 @@ from councils.meetings import stretches
 from councils.meetings.services.attendance import Entry, Row, office_holders, saved_row, stretches_of
 from councils.meetings.services.meetings import EDITABLE
 from councils.models import AgendaItem, Answer, Attendance, Body, Meeting, Office, Restart, Term
+from councils.undone import typed_before
 from nerima_core.common import wareki
 from nerima_core.common.formfields import ClockField
 from nerima_core.common.forms import WardForm
@@ -199,16 +201,28 @@ class CloseMeetingForm(WardForm):
 
     @staticmethod
     def of(meeting: Meeting) -> dict[str, Any]:
-        """The end is now, unless the meeting is entered on a later day."""
-        now = timezone.localtime().replace(second=0, microsecond=0)
-        ends_at = meeting.ends_at or (now.time() if now.date() == meeting.held_on else None)
+        """The end is looked up only where the form is shown."""
+        ends_at = meeting.ends_at or partial(_likely_end, meeting)
         return {"starts_at": meeting.starts_at, "ends_at": ends_at, "observers": meeting.observers}
+
+
+def _likely_end(meeting: Meeting) -> time | None:
+    """Return the time of a close that was undone, unless the meeting went on; else now, on the day itself."""
+    closed_at: time | None = typed_before(meeting, "reopen_meeting", "ends_at").get("ends_at")
+    if closed_at and not meeting.items.filter(Q(begun_at__gt=closed_at) | Q(outcome__taken_at__gt=closed_at)).exists():
+        return closed_at
+    now = timezone.localtime().replace(second=0, microsecond=0)
+    return now.time() if now.date() == meeting.held_on else None
 
 
 class CancelMeetingForm(WardForm):
     """中止."""
 
     reason = forms.CharField(label="中止の理由", widget=area(3), validators=[reason_text])
+
+    @staticmethod
+    def of(meeting: Meeting) -> dict[str, Any]:
+        return {"reason": typed_before(meeting, "undo_cancellation", "cancel_reason").get("cancel_reason")}
 
 
 class UndoCancellationForm(WardForm):

@@ -24,6 +24,7 @@ from councils.models import (
     WardAttendee,
 )
 from nerima_core.common.wareki import format_date
+from nerima_core.history import side_effects
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
@@ -150,6 +151,13 @@ def record_presence(
         presence = Presence(attendance=attendance, arrived_at=arrived_at, left_at=left_at)
         presence.store_as(actor, action="record_presence")
     return attendance
+
+
+def clear_presences(meeting: Meeting, actor: Actor) -> None:
+    """Nobody came to a meeting that is put off or cancelled."""
+    for row in meeting.attendances.filter(came__isnull=False):
+        record_presence(row, came=None, actor=actor)
+        side_effects.report("出欠（未入力に変更）")
 
 
 @transaction.atomic

@@ -8,7 +8,6 @@ from councils.agenda.candidates import standing, waiting
 from councils.agenda.matters import open_items
 from councils.meetings import notifications
 from councils.meetings.locks import locked_meeting
-from councils.meetings.services.attendance import record_presence
 from councils.meetings.services.meetings import save_meeting
 from councils.meetings.services.outcomes import take_back
 from councils.meetings.services.proposal_sync import align, route_of, written_by
@@ -26,15 +25,13 @@ class CannotGoBack(DomainError):
 
 @transaction.atomic
 def undo_opening(meeting: Meeting, *, reason: str, actor: Actor) -> Meeting:
-    """開会の取消し: nobody was present and nothing was begun; the members' answers stay. Raises CannotGoBack."""
+    """開会の取消し: nothing was begun; the members' answers and attendance stay. Raises CannotGoBack."""
     action = "undo_opening"
     meeting = locked_meeting(meeting, actor, action)
     if Outcome.objects.filter(item__meeting=meeting, is_undone=False).exists():
         raise CannotGoBack("結果が記録された議題があります。先に、「当日」で結果を取り消してください。")
     if Minutes.objects.filter(meeting=meeting, settled_on__isnull=False).exists():
         raise CannotGoBack("会議要録が確定しています。先に会議要録を差し戻してください。")
-    for row in meeting.attendances.filter(came__isnull=False):
-        record_presence(row, came=None, actor=actor)
     for item in meeting.items.filter(begun_at__isnull=False):
         item.begun_at = None
         item.save_as(actor, action=action, reason=reason)

@@ -21,7 +21,7 @@ from councils.meetings.locks import locked_meeting
 from councils.meetings.quorum import clock_of, counts_since, members_present, quorum_needed
 from councils.meetings.roster import AmbiguousTermError
 from councils.meetings.services import outcomes
-from councils.meetings.services.attendance import call_members, require_all_within
+from councils.meetings.services.attendance import call_members, clear_presences, require_all_within
 from councils.minutes.drafting import headings_of
 from councils.minutes.services.minutes import update_headings
 from councils.models import Answer, Body, Consultation, Meeting, MeetingStatus, Outcome, Term
@@ -62,8 +62,8 @@ class HasBegun(DomainError):
 
     def __init__(self, meeting: Meeting, day: date) -> None:
         super().__init__(
-            f"{meeting}は既に開会したか、出席が記録されているため、将来の日（{format_date(day)}）に変更できません。"
-            "延期するときは、先に「開会の取消し」を行うか、出欠を未入力に戻してください。議題と資料は残ります。"
+            f"{meeting}は既に開会したため、将来の日（{format_date(day)}）に変更できません。"
+            "延期するときは、先に「開会の取消し」を行ってください。議題と資料は残ります。"
         )
 
 
@@ -163,6 +163,8 @@ def edit_meeting(meeting: Meeting, *, values: Mapping[str, Any], lock: int, acto
     meeting.check_lock(lock)
     if values["held_on"] != meeting.held_on:
         _require_movable(meeting, values["held_on"])
+        if values["held_on"] > timezone.localdate():
+            clear_presences(meeting, actor)
     before, headings = copy(meeting), headings_of(meeting)
     for name in EDITABLE:
         setattr(meeting, name, values[name])
@@ -329,6 +331,7 @@ def cancel_meeting(meeting: Meeting, *, reason: str, actor: Actor) -> Meeting:
     notifications.tell_departments(meeting, f"は中止となりました。理由：{reason}", actor)
     for item in meeting.items.filter(is_removed=False):
         remove_agenda_item(item, actor=actor, reason=reason)
+    clear_presences(meeting, actor)
     meeting.refresh_from_db()
     meeting.status, meeting.cancel_reason = MeetingStatus.CANCELLED, reason
     return meeting.store_as(actor, action="cancel_meeting", reason=reason)
@@ -356,8 +359,7 @@ def _require_before_close(meeting: Meeting) -> None:
 def _require_movable(meeting: Meeting, day: date) -> None:
     if Outcome.objects.filter(item__meeting=meeting, is_undone=False).exists():
         raise OutcomesRecorded(meeting)
-    has_begun = meeting.status == MeetingStatus.OPEN or meeting.attendances.filter(came=True).exists()
-    if has_begun and day > timezone.localdate():
+    if meeting.status in (MeetingStatus.OPEN, MeetingStatus.CLOSED) and day > timezone.localdate():
         raise HasBegun(meeting, day)
 
 

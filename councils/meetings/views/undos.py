@@ -21,7 +21,7 @@ class MeetingUndoView(MeetingFormView):
 class UndoOpeningView(MeetingUndoView):
     service = meeting_undos.undo_opening
     heading = "開会の取消し"
-    explanation = "開会前の状態に戻します。記録した出席は未入力に戻ります。委員の回答は残ります。"
+    explanation = "開会前の状態に戻します。記録した出欠は残り、会議を延期または中止すると未入力に戻ります。"
 
 
 class ReopenMeetingView(MeetingUndoView):

@@ -30,6 +30,8 @@ EVENT_WORDS: dict[str, EventWords] = {
     EventKind.ORAL_SET: EventWords("期日を指定", "指定した日", due="口頭意見陳述の期日"),
     EventKind.ORAL_HELD: EventWords("口頭意見陳述を実施した", "実施した日", "陳述の要旨", _RECITED),
     EventKind.ORAL_DROPPED: EventWords("実施しないこととなった", "取下げまたは決定のあった日"),
+    EventKind.JOINED: EventWords("審理手続を併合した", "併合した日", "併合した審査請求（請求の受付番号など）"),
+    EventKind.SEPARATED: EventWords("審理手続を分離した", "分離した日", "分離した審査請求（請求の受付番号など）"),
     EventKind.STAY_ASKED: EventWords("執行停止の申立てがあった", "申立てのあった日", "申立ての要旨"),
     EventKind.STAY_ANSWERED: EventWords("申立人に結果を通知した", "通知した日", "通知の方法、文書番号など"),
     EventKind.REPORT_SENT: EventWords("答申書の写しが送付された", "審査会が送付した日"),

@@ -21,6 +21,8 @@ _SENTENCES: dict[str, str] = {
     EventKind.ORAL_ASKED: "口頭意見陳述の申立てがあった。",
     EventKind.ORAL_HELD: "口頭意見陳述を実施した。",
     EventKind.ORAL_DROPPED: "口頭意見陳述は、実施しないこととなった。",
+    EventKind.JOINED: "他の審査請求と審理手続を併合した。",
+    EventKind.SEPARATED: "併合した審理手続を分離した。",
     EventKind.STAY_ASKED: "審査請求人から執行停止の申立てがあった。",
     EventKind.STAY_REFUSED: "執行停止をしないことを決定した。",
     EventKind.STAY: "執行停止をした。",

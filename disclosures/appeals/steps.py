@@ -101,7 +101,7 @@ def _hearing(progress: Progress, appeal: Appeal) -> Iterator[Step]:
     if not appeal.ruled_on:
         yield from (_aside(step, bool(appeal.draft_ruling)) for step in hearing_steps.duties(progress, appeal))
         yield from _waits(progress, appeal, Expected.REBUTTAL, Expected.ORAL_HEARING)
-        note = waits or "補正命令、反論書、意見書または口頭意見陳述があるときに登録します。"
+        note = waits or "補正命令、反論書、意見書、口頭意見陳述または併合があるときに登録します。"
         button = progress.button("経過を登録", "record_appeal_event", appeal.pk)
         yield Step("審理の経過", optional=True, note=note, button=button)
     if appeal.consulted_on or not appeal.ruled_on:

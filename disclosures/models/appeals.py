@@ -15,7 +15,7 @@ from nerima_core.history.sealed import SealedField
 
 
 class EventKind(models.TextChoices):
-    """行政不服審査法第23条, 第25条, 第30条, 第31条, 第51条, 第79条."""
+    """行政不服審査法第23条, 第25条, 第30条, 第31条, 第39条, 第51条, 第79条."""
 
     ORDER = "order", "補正命令"
     CORRECTED = "corrected", "補正書の受領"
@@ -36,6 +36,8 @@ class EventKind(models.TextChoices):
     REPORT_SENT = "report_sent", "答申書の写しの送付"
     PUBLISHED = "published", "答申の内容の公表"
     POSTED = "posted", "裁決書の公示送達の開始"
+    JOINED = "joined", "審理手続の併合"
+    SEPARATED = "separated", "審理手続の分離"
 
 
 class AppealEvent(AboutRequest, TrackedModel):

@@ -12,6 +12,7 @@ from disclosures.appeals.decisions import Part, changes, in_force
 from disclosures.appeals.figures import results_after_appeal
 from disclosures.appeals.papers import doubts
 from disclosures.appeals.proceedings import lateness, omissions, term_end
+from disclosures.appeals.recitals import facts_of
 from disclosures.appeals.rules import results_after
 from disclosures.appeals.services import course as appeals
 from disclosures.appeals.services.hearing import record_appeal_event, redecide_appeal
@@ -387,3 +388,34 @@ def test_an_appeal_stays_while_a_disclosure_rests_on_its_ruling(case, office):
     office.post(reverse("remove_execution", args=[case.pk, execution.pk]), typed)
     office.post(url, typed)
     assert not case.appeals.standing().exists()
+
+
+def test_two_appeals_are_heard_together_and_end_with_one_set_of_papers(case, office):
+    """As the manual says: the joint papers are made outside, and each appeal gets their days."""
+    pair = [refusal_appealed(one) for one in (case, received())]
+    for appeal, other in zip(pair, reversed(pair), strict=True):
+        party = appeal.parties.get()
+        for route, row, typed in [
+            ("record_appeal_event", appeal, {"kind": "joined", "happened_on": ON, "note": other.case.number}),
+            ("notify_party", party, {"defence_told_on": ON}),
+            ("record_appeal_event", appeal, {"kind": "rebuttal", "happened_on": ON}),
+            ("consult_appeal", appeal, {"consulted_on": ON, "number": "1"}),
+            ("notify_party", party, {"consultation_told_on": ON, "conclusion_told_on": ON}),
+            ("report_appeal", appeal, {"reported_on": ON, "number": "1", "conclusion": "rejected"}),
+            ("rule_appeal", appeal, {"ruled_on": ON, "ruling": "rejected"}),
+            ("notify_party", party, {"ruling_told_on": ON}),
+        ]:
+            assert office.post(reverse(route, args=[appeal.case_id, row.pk]), typed).status_code == 303, route
+        ended = again(appeal.case)
+        assert refusals(ended) == []
+        assert not ended.letters.filter(appeal=appeal, status="draft").exists()
+        assert "審理手続を併合した" in facts_of(ended.appeals.get(), names_parts=False)["appeal_course"]
+    assert tasks(person(Role.OFFICE), "appeals") == []
+
+
+def test_only_a_joined_hearing_is_separated(case):
+    appeal = refusal_appealed(case)
+    with refused(ValidationError, match="併合"):
+        record_appeal_event(appeal, kind=EventKind.SEPARATED, happened_on=ON, **BY)
+    record_appeal_event(appeal, kind=EventKind.JOINED, happened_on=ON, **BY)
+    assert record_appeal_event(appeal, kind=EventKind.SEPARATED, happened_on=ON, **BY).pk

@@ -45,6 +45,7 @@ _FOLLOWS = {
     EventKind.ORAL_DROPPED: (EventKind.ORAL_ASKED,),
     EventKind.ORAL_SET: (EventKind.ORAL_ASKED,),
     EventKind.STAY_ANSWERED: STAY_DECISIONS,
+    EventKind.SEPARATED: (EventKind.JOINED,),
 }
 # The events that would be left without their ground if such an event were taken back.
 _ANSWERS: dict[str, tuple[EventKind, ...]] = {
@@ -52,6 +53,7 @@ _ANSWERS: dict[str, tuple[EventKind, ...]] = {
     EventKind.STAY_REFUSED: (EventKind.STAY_ANSWERED,),
     EventKind.STAY: (EventKind.STAY_ANSWERED,),
     EventKind.ORAL_ASKED: (EventKind.ORAL_SET,),
+    EventKind.JOINED: (EventKind.SEPARATED,),
 }
 # The notices that are owed once more after such an event.
 _RENEWS = {

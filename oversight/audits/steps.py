@@ -94,6 +94,11 @@ class Progress:
             marks = "、".join(item.mark for item in gaps.without_finding)
             button = self._button("add_finding", "指摘事項を登録", f"?item={gaps.without_finding[0].pk}")
             return Step(title, note=f"「行っていない」の監査項目（{marks}）には、指摘事項が必要です。", button=button)
+        if gaps.contradicted:
+            marks = "、".join(item.mark for item in gaps.contradicted)
+            note = f"指摘事項のある監査項目（{marks}）は、結果を「行っていない」にするか、指摘事項を見直してください。"
+            links = [Link("指摘事項", "#findings")]
+            return Step(title, note=note, links=links, button=self._button("answer_audit", "結果を編集"))
         if not self.audit.held_on or gaps.unanswered:
             return Step(title, note="「行っていない」の監査項目がある場合に登録します。")
         if self.findings:

@@ -13,10 +13,11 @@ from nerima_core.history.writing import SYSTEM, request_id
 from nerima_core.organization.models import Role
 from nerima_core.organization.permissions import PARTS, RULES
 from nerima_core.organization.permissions.grants import READS
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from nerima_core.organization.row_history import readable_entries
 from nerima_privacy.bench.timing import statements
 from oversight.audits.change_search import paging
-from oversight.audits.change_search.field_changes import net_changes
+from oversight.audits.change_search.field_changes import FieldChange, net_changes
 from oversight.audits.change_search.operations import Operation
 from oversight.audits.models import IndexedChange, TrainingKind
 from oversight.audits.services.trail_checks import check_trail
@@ -36,6 +37,7 @@ from tests.organization.factories import person
 from tests.records import factories as made
 from tests.records.test_filings import CATEGORIES
 from tests.records.test_one_change import SOON, change, running
+from tests.registry.factories import change_of, registered_activity
 from tests.seeds import seed_layouts
 from tests.visiting import Visitor, words_of
 
@@ -300,3 +302,40 @@ def test_lines_that_only_made_room_do_not_name_the_operation():
         for key, (record, (action, change)) in enumerate([(1, shift), (2, edit), (2, shift)])
     ]
     assert Operation(rows, len(rows), [], {}).act.action == "edit_utterance"
+
+
+def test_an_activitys_number_finds_what_its_name_finds(auditor):
+    version = registered_activity(name="口座振替に関する業務", number_as_printed="1309-14")
+    change_of(version, items="口座番号")
+    by_name = cells(page_of(auditor, q="口座振替に関する業務"))
+    assert "口座番号" in by_name[0][2]
+    assert [cells(page_of(auditor, q=number)) for number in ("1309-14", "１３０９－１４")] == [by_name] * 2
+
+
+def test_an_action_and_a_field_are_offered_and_an_unknown_one_is_refused(auditor):
+    page = page_of(auditor)
+    assert page.xpath("//datalist[@id=//input[@name='action']/@list]/option[@value='組織改正']")
+    assert page.xpath("//datalist[@id=//input[@name='field']/@list]/option[@value='所管課']")
+    for name, words in (("action", "差し戻し"), ("action", "受理、正誤"), ("field", "期間、所管課")):
+        refused = auditor.get(LIST, {name: words})
+        assert (refused.status_code, f"「{words}」という" in refused.text) == (422, True)
+    assert auditor.get(LIST, {"action": "差戻し", "field": "期間"}).status_code == 200
+
+
+def test_a_merger_is_headed_by_its_sections_however_much_it_moves(auditor, monkeypatch):
+    monkeypatch.setattr(paging, "_MOST_ROWS", 4)
+    before = [made.section("収納課"), made.section("税務課")]
+    registered_activity(before[0], name="口座振替に関する業務")
+    administrator = person(Role.ADMIN)
+    after = [NewDepartment("税務収納課", before[0].parent)]
+    with in_request():
+        reorganize(before, after, on=SOON, actor=administrator, reason="統合のため")
+    for asked in ({}, {"q": "口座振替"}):
+        about, action, _ = cells(page_of(auditor, **asked))[0]
+        assert ("区民部 収納課、区民部 税務課 → 区民部 税務収納課" in about, action) == (True, "組織改正")
+
+
+def test_the_last_item_of_a_group_is_struck_out_in_its_place():
+    before = "【区が送信する項目】\n氏名、病歴\n【区が受信する項目】\n住所"
+    pieces = FieldChange("項目", before, before.replace("、病歴", ""), is_whole=False).pieces
+    assert [piece.text for piece in pieces] == ["【区が送信する項目】\n氏名、", "病歴", "\n【区が受信する項目】\n住所"]

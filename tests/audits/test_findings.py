@@ -16,6 +16,7 @@ from nerima_core.organization.models import Role
 from oversight.audits.independence import OwnDepartment
 from oversight.audits.models import AuditFinding, FindingStatus, Reply
 from oversight.audits.services.findings import (
+    OwnReport,
     ResultOpen,
     ResultStands,
     add_finding,
@@ -25,8 +26,11 @@ from oversight.audits.services.findings import (
     withdraw_finding,
 )
 from oversight.audits.services.results import reopen_audit, settle_audit
-from oversight.audits.views.printouts import result_fragment
+from oversight.audits.trail import indexing
+from oversight.audits.trail.unchecked import without_second_person
+from oversight.audits.views.printouts import improvement_fragment, result_fragment
 from tests.audits.factories import DUE_ON, HELD_ON, TODAY, AuditItemFactory, answered, found, picture, planned, reported
+from tests.ending import end_transaction
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, person
 from tests.wards import shared
@@ -184,3 +188,22 @@ def test_the_list_shows_what_is_open_what_is_late_and_all():
     assert listed("late") == [late.text]
     assert set(listed("all")) == {done.text, late.text, "これからのもの"}
     assert signed_in(Role.CLERK).get(reverse("finding_list")).context["rows"] == []
+
+
+def test_whoever_entered_a_report_confirms_it_only_if_nobody_else_can_and_is_then_listed(client):
+    auditor = person(Role.AUDITOR, name="見本 監査")
+    first, second = (reported(found(), actor=auditor) for _ in range(2))
+    confirm_improvement(first, actor=auditor, on=TODAY)
+    colleague = person(Role.OFFICE, name="見本 公開")
+    with pytest.raises(OwnReport):
+        confirm_improvement(second, actor=auditor, on=TODAY)
+    client.force_login(auditor)
+    assert reverse("confirm_improvement", args=[second.pk]) not in client.get(second.get_absolute_url()).text
+    done = confirm_improvement(second, actor=colleague, on=TODAY)
+    client.force_login(person(Role.HEAD, done.audit.department))
+    for text in (client.get(done.get_absolute_url()).text, improvement_fragment(done)):
+        assert all(words in text for words in ("報告の入力者", "見本 監査", "確認者", "見本 公開"))
+    end_transaction()
+    indexing.complete()
+    today = timezone.localdate()
+    assert [row.record for row in without_second_person(today, today)["自己承認"]] == [first.pk]

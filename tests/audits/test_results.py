@@ -18,6 +18,7 @@ from oversight.audits.independence import OwnDepartment
 from oversight.audits.models import Audit, AuditItem, AuditStatus, Register
 from oversight.audits.services.findings import add_finding
 from oversight.audits.services.results import NotSettled, settle_audit
+from oversight.audits.views.printouts import result_fragment
 from tests.audits.factories import HELD_ON, TODAY, AuditItemFactory, answered, eight_items, picture, planned, settled
 from tests.client import Client
 from tests.incidents.pages import boxes, signed_in
@@ -194,3 +195,33 @@ def test_the_audited_department_sees_only_the_plan_until_the_result_is_settled(c
     settle_audit(audit, actor=SYSTEM, on=TODAY)
     assert "施錠がない" in client.get(audit.get_absolute_url()).text
     assert [client.get(reverse(name, args=[row.pk])).status_code for name, row in closed] == [200] * 3
+
+
+@pytest.mark.parametrize("reply", ["met", "none"])
+def test_an_item_with_a_finding_is_settled_only_as_unmet(office, reply):
+    item, audit = AuditItemFactory(), planned()
+    add_finding(audit, item=item, text="施錠の記録がない", due_on=None, actor=SYSTEM, on=TODAY)
+    audit = answered(audit, ア=reply)
+    with pytest.raises(NotSettled, match="「行っていない」ではありません（ア）"):
+        settle_audit(audit, actor=SYSTEM, on=TODAY)
+    assert "指摘事項のある監査項目（ア）" in office.get(audit.get_absolute_url()).text
+    assert "（指摘事項あり）" in result_fragment(audit)
+    assert "（指摘事項あり）" not in result_fragment(settle_audit(answered(audit, ア="unmet"), actor=SYSTEM, on=TODAY))
+
+
+def test_a_plan_offers_the_sections_of_its_own_year(office):
+    year = fiscal_year.of(timezone.localdate()) + 1
+    april, october = date(year, 4, 1), date(year, 10, 1)
+    old = DepartmentFactory(name="旧課", valid_to=april)
+    new = DepartmentFactory(name="新課", valid_from=april, valid_to=october)
+    page = reverse("plan_audit", query={"year": year})
+    assert [
+        ("旧課" in text, "新課" in text) for text in (office.get(url).text for url in (reverse("plan_audit"), page))
+    ] == [
+        (True, False),
+        (False, True),
+    ]
+    for department, day, status in ((old, "", 422), (new, october, 422), (new, april, 303)):
+        given = without_ticks(office, page) | {"department": department.pk, "planned_on": day}
+        assert office.post(page, given).status_code == status
+    assert Audit.objects.get().fiscal_year == year

@@ -8,12 +8,14 @@ from functools import cached_property
 from django.urls import reverse
 
 from nerima_core.common.text import name_key
+from nerima_core.exchange.models import ImportRun
 from nerima_core.history import actions
+from nerima_core.organization.models import OrganizationChange
 from oversight.audits.change_search.copies import former_texts
 from oversight.audits.change_search.field_changes import STATE, FieldChange, indexed_fields, net_changes
 from oversight.audits.models import IndexedChange
 from oversight.audits.trail import display, registers
-from registry.activities.models import ActivityVersion
+from registry.activities.models import ActivityTransfer, ActivityVersion
 from registry.file_register.models import PersonalFileVersion
 from registry.records.models import OutsourcingVersion, Proposal
 from registry.records.sheets.kinds import KINDS
@@ -22,6 +24,8 @@ _PROPOSAL = Proposal._meta.label_lower
 _CONTRACT = OutsourcingVersion._meta.label_lower
 _SHEETS = {kind.model._meta.label_lower: kind.label for kind in KINDS.values()}
 _VERSIONS = {*_SHEETS, ActivityVersion._meta.label_lower, PersonalFileVersion._meta.label_lower}
+# One such row says what a step did that writes many others. It is often written last.
+SUMMARIES = [model._meta.label_lower for model in (OrganizationChange, ImportRun, ActivityTransfer)]
 _LEADING_STEPS = ("submit_dispatch", "approve_dispatch", "execute_disclosure", "settle_minutes")
 _SHOWN = 2
 _RETURN_REASON = "差戻しの理由"
@@ -74,6 +78,7 @@ class _Record:
         """The heaviest record names the operation."""
         return (
             not actions.is_accessory(self.main.action),
+            *(self.first.register == register for register in SUMMARIES),
             not _only_shifts(self.main),
             self.has_moved and self.first.register == _PROPOSAL,
             self.is_found,
@@ -94,8 +99,8 @@ class Operation:
         self, rows: Sequence[IndexedChange], size: int, rest: Sequence[IndexedChange], formers: Formers
     ) -> None:
         self.rows = rows
-        self.size = size + len(rest)
         self._is_whole = size == len(rows)
+        self.size = size + len(rest) if self._is_whole else size
         by_record = defaultdict(list)
         for row in sorted([*rows, *rest], key=lambda row: row.sequence):
             by_record[row.register, row.record].append(row)

@@ -1,15 +1,14 @@
 """The keyword is sought in subjects and values. Where it names a person, an action or a field, the page offers that."""
 
 from collections.abc import Iterable
-from functools import cache, partial
+from functools import partial
 from typing import NamedTuple
 
 from django.http import QueryDict
 
 from nerima_core.common.text import name_key
 from nerima_core.common.views import url_with
-from nerima_core.organization.permissions import RULES
-from nerima_core.organization.permissions.grants import READS
+from oversight.audits.trail.action_labels import action_labels
 from oversight.audits.trail.field_labels import is_in_a_label
 
 
@@ -24,7 +23,7 @@ def other_searches(query: QueryDict, keyword: str, accounts: Iterable[tuple[str,
     url = partial(url_with, query, q="", older="", newer="", page="")
     offers = {
         "who": ("操作者", any(key == name_key(username) or key in name_key(name) for username, name in accounts)),
-        "action": ("操作", any(key in label for label in _action_keys())),
+        "action": ("操作", any(key in name_key(label) for label in action_labels())),
         "field": ("変更項目", is_in_a_label(keyword)),
     }
     return [
@@ -32,8 +31,3 @@ def other_searches(query: QueryDict, keyword: str, accounts: Iterable[tuple[str,
         for name, (label, is_meant) in offers.items()
         if is_meant and not query.get(name)
     ]
-
-
-@cache
-def _action_keys() -> list[str]:
-    return [name_key(rule.label) for rule in RULES.values() if rule.only is not READS]

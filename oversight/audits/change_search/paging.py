@@ -14,7 +14,7 @@ from nerima_core.common.paging import ListPage
 from nerima_core.common.text import row_number
 from nerima_core.common.views import url_with
 from nerima_core.history import keyed_texts
-from oversight.audits.change_search.operations import Operation, formers_of, with_titles
+from oversight.audits.change_search.operations import SUMMARIES, Operation, formers_of, with_titles
 from oversight.audits.models import IndexedChange
 from oversight.audits.models.changes import BY_PERSON
 from oversight.audits.trail import grouping
@@ -64,7 +64,7 @@ def page_of(query: QueryDict, rows: QuerySet[IndexedChange], *, are_operations: 
         following = url(page=number + 1) if 0 < number < pages.num_pages else url(older=groups[-1].key)
     labels = pages.get_elided_page_range(number or 1, on_each_side=2, on_ends=1)
     numbers = [(str(label), url(page=label) if isinstance(label, int) else "", label == number) for label in labels]
-    operations = _operations(rows, groups, may_be_parts=are_operations and is_search)
+    operations = _operations(rows, groups, are_operations=are_operations, may_be_parts=is_search)
     return ListPage(operations, len(counted), "", previous, following, numbers)
 
 
@@ -73,13 +73,15 @@ def _groups(rows: QuerySet, order: str, most: int) -> list[_Group]:
     return [_Group(*group) for group in groups[:most]]
 
 
-def _operations(rows: QuerySet[IndexedChange], groups: Sequence[_Group], *, may_be_parts: bool) -> list[Operation]:
+def _operations(
+    rows: QuerySet[IndexedChange], groups: Sequence[_Group], *, are_operations: bool, may_be_parts: bool
+) -> list[Operation]:
     wanted = Q(group__in=[group.key for group in groups if group.size <= _MOST_ROWS])
     for group in groups:
         if group.size > _MOST_ROWS:
             wanted |= Q(sequence__range=(group.first, group.first + _MOST_ROWS), group=group.key)
     found = rows.filter(wanted).annotate(is_found=Value(True)).defer(*_UNSHOWN).order_by()
-    read = found.union(_first_rows(groups), all=True) if may_be_parts else found
+    read = found.union(_other_rows(groups, may_be_parts=may_be_parts), all=True) if are_operations else found
     loaded = sorted(read, key=lambda row: row.sequence)
     keyed_texts.prefetch(loaded, "reason")
     members: dict[int, list[IndexedChange]] = defaultdict(list)
@@ -95,14 +97,16 @@ def _operations(rows: QuerySet[IndexedChange], groups: Sequence[_Group], *, may_
     return with_titles(operations)
 
 
-def _first_rows(groups: Sequence[_Group]) -> QuerySet[IndexedChange]:
-    """Return the first rows of these operations, whether the search found them or not."""
-    keys = [group.key for group in groups]
-    rows = IndexedChange.objects.filter(BY_PERSON, operation__in=keys, sequence__lte=F("operation") + _MOST_ROWS)
+def _other_rows(groups: Sequence[_Group], *, may_be_parts: bool) -> QuerySet[IndexedChange]:
+    """Return the summaries of these operations, and for a search their first rows, whether it found them or not."""
+    wanted = Q(register__in=SUMMARIES)
+    if may_be_parts:
+        wanted |= Q(sequence__lte=F("operation") + _MOST_ROWS)
+    rows = IndexedChange.objects.filter(BY_PERSON, wanted, operation__in=[group.key for group in groups])
     return rows.annotate(group=F("operation"), is_found=Value(False)).defer(*_UNSHOWN).order_by()
 
 
 def _rest(first_rows: Sequence[IndexedChange], found: Sequence[IndexedChange]) -> list[IndexedChange]:
-    """Return none of a large operation, such as an import: its other rows are about other things."""
+    """Return only the summary of a large operation, such as an import: its other rows are about other things."""
     is_small = len(first_rows) < _MOST_ROWS // 2 and set(found) <= set(first_rows)
-    return [row for row in first_rows if row not in found] if is_small else []
+    return [row for row in first_rows if row not in found and (is_small or row.register in SUMMARIES)]

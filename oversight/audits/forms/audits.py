@@ -1,24 +1,24 @@
 """監査の入力らん: the plan, who audits, and what was found for each item."""
 
 from collections.abc import Collection, Sequence
+from datetime import timedelta
+from functools import partial
 from typing import Any
 
 from django import forms
-from django.utils import timezone
 
 from nerima_core.common import fiscal_year
 from nerima_core.common.municipality import localize_lazy
 from nerima_core.common.validators import long_text
+from nerima_core.common.wareki import format_date
 from nerima_core.files.forms import CheckedFileField
 from nerima_core.organization.models import Department, User
 from nerima_core.web.forms import CaseForm, LockedForm, day_box, text_box
-from oversight.audits.forms.boxes import sections_today
+from oversight.audits.forms.boxes import sections_during, sections_today
 from oversight.audits.keeping import EVIDENCE
 from oversight.audits.models import Audit, AuditItem, AuditKind, Reply
 from oversight.audits.precheck import Checked
 from oversight.audits.services.results import Said
-
-_YEARS_BACK = 3  # an audit that was held without a plan is entered afterwards
 
 
 class EditAuditForm(LockedForm):
@@ -33,19 +33,29 @@ class PlanAuditForm(EditAuditForm):
     """監査の計画."""
 
     lock = None  # type: ignore[assignment]
-    fiscal_year = forms.TypedChoiceField(label="年度", coerce=int)
+    fiscal_year = forms.IntegerField(widget=forms.HiddenInput)
     department = forms.ModelChoiceField(
         label="監査対象", queryset=Department.objects.none(), empty_label="選択してください"
     )
-    field_order = ("fiscal_year", "department")
+    field_order = ("department",)
 
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, year: int, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        this_year = fiscal_year.of(timezone.localdate())
-        years = range(this_year + 1, this_year - _YEARS_BACK - 1, -1)
-        self.fields["fiscal_year"].choices = [(year, fiscal_year.label(year)) for year in years]
-        self.fields["fiscal_year"].initial = this_year
-        self.fields["department"].queryset = sections_today()
+        self.fields["fiscal_year"].initial = year
+        self.fields["fiscal_year"].disabled = True
+        self.fields["department"].queryset = sections_during(fiscal_year.first_day(year), fiscal_year.last_day(year))
+        self.fields["department"].label_from_instance = partial(_name_in_year, year=year)
+
+
+def _name_in_year(department: Department, year: int) -> str:
+    """A 課 and its successor may bear one name."""
+    since = department.valid_from
+    until = department.valid_to
+    if until and until <= fiscal_year.last_day(year):
+        return f"{department}（{format_date(until - timedelta(days=1))}まで）"
+    if since and since > fiscal_year.first_day(year):
+        return f"{department}（{format_date(since)}から）"
+    return str(department)
 
 
 class NameAuditorForm(CaseForm):

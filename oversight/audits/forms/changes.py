@@ -11,7 +11,10 @@ from nerima_core.common.forms import WardForm
 from nerima_core.common.text import row_number
 from nerima_core.common.values.dates import Side
 from nerima_core.web.forms import day_box
+from oversight.audits.models import IndexedChange
 from oversight.audits.trail import actors, registers
+from oversight.audits.trail.action_labels import action_labels, is_in_an_action
+from oversight.audits.trail.field_labels import field_labels, is_in_a_label
 
 
 class PeriodForm(WardForm):
@@ -31,21 +34,25 @@ class PeriodForm(WardForm):
         return given
 
 
+def _listing(datalist: str) -> forms.TextInput:
+    return forms.TextInput(attrs={"list": datalist, "autocomplete": "off"})
+
+
 class ChangeSearchForm(PeriodForm):
     """だれが、いつ、何の、どの欄を、どう変えたか."""
 
     q = forms.CharField(label="キーワード（対象・変更内容）", required=False, max_length=200)
     register = forms.ChoiceField(label="台帳", required=False)
-    field = forms.CharField(label="変更項目", required=False, max_length=100, help_text="例：期間、所管課")
+    field = forms.CharField(label="変更項目", required=False, max_length=100, widget=_listing("field-labels"))
     who = forms.CharField(
         label="操作者",
         required=False,
         max_length=100,
         help_text="氏名または利用者名",
-        widget=forms.TextInput(attrs={"list": "accounts", "autocomplete": "off"}),
+        widget=_listing("accounts"),
     )
     department = forms.CharField(label="操作者の所属", required=False, max_length=100)
-    action = forms.CharField(label="操作", required=False, max_length=100, help_text="例：受理、正誤")
+    action = forms.CharField(label="操作", required=False, max_length=100, widget=_listing("action-labels"))
     reason = forms.CharField(label="理由・取込みのファイル", required=False, max_length=200)
     # From links, not typed: one person whatever the name was then, one record, the rows of one operation.
     actor = forms.IntegerField(required=False, min_value=1, max_value=2**62, widget=forms.HiddenInput)
@@ -72,6 +79,23 @@ class ChangeSearchForm(PeriodForm):
         if found is not None and not found.names:
             raise ValidationError(f"「{text}」に該当する利用者はいません。氏名か利用者名を、候補から選択してください。")
         return found
+
+    def clean_action(self) -> str:
+        words = self.cleaned_data["action"]
+        if words and not is_in_an_action(words):
+            raise ValidationError(f"「{words}」という操作はありません。候補から1つ選択してください。")
+        return words
+
+    def clean_field(self) -> str:
+        """The index also has the labels of earlier releases."""
+        words = self.cleaned_data["field"]
+        if words and not is_in_a_label(words) and not IndexedChange.objects.filter(fields__contains=words).exists():
+            raise ValidationError(f"「{words}」という項目はありません。候補から1つ選択してください。")
+        return words
+
+    @property
+    def datalists(self) -> dict[str, list[str]]:
+        return {"action-labels": action_labels(), "field-labels": sorted(field_labels())}
 
     def conditions(self) -> list[tuple[str, str]]:
         """What was asked, label and words, as a paper says it."""

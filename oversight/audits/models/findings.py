@@ -120,6 +120,16 @@ class AuditFinding(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
         codes = {"open": "waiting", "reported": "submitted", "done": "decided", "withdrawn": "withdrawn"}
         return ShownState(codes[self.status], self.get_status_display())
 
+    def entered_by(self) -> dict[str, str]:
+        """Return who entered the present report, and who confirmed it, by label."""
+        steps = {}
+        if self.status in (FindingStatus.REPORTED, FindingStatus.DONE):
+            steps["report_improvement"] = "報告の入力者"
+        if self.status == FindingStatus.DONE:
+            steps["confirm_improvement"] = "確認者"
+        writes = self.history.filter(action__in=steps).order_by("history_id")
+        return {steps[write.action]: f"{write.actor_department} {write.actor_name}".strip() for write in writes}
+
     def clean(self) -> None:
         """Nothing is due or put right before it was found (ValidationError)."""
         found_on = self.audit.held_on if self.audit_id else None

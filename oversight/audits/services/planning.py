@@ -3,8 +3,10 @@
 from datetime import date
 from uuid import uuid4
 
+from django.core.exceptions import ValidationError
 from django.db import transaction
 
+from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
@@ -39,9 +41,12 @@ def plan_audit(
 ) -> Audit:
     """監査の計画: one more department in the plan of a year.
 
-    Raises ValidationError (a day of another year).
+    Raises ValidationError (a day of another year, or one on which the department does not exist).
     """
     rules.require_action(actor, "plan_audit")
+    if planned_on and not department.exists_on(planned_on):
+        message = f"{format_date(planned_on)}には、「{department}」はありません。その日にある課を選択してください。"
+        raise ValidationError({"department": message})
     given = {"fiscal_year": fiscal_year, "department": department, "kind": kind, "planned_on": planned_on}
     audit = Audit(**given, with_security=with_security, name=department.full_name, token=uuid4())
     return audit.store_as(actor, action="plan_audit")

@@ -19,6 +19,8 @@ from oversight.audits.keeping import EVIDENCE
 from oversight.audits.models import Audit, AuditAnswer, AuditItem, AuditStatus, Reply
 from oversight.audits.services.rows import locked_for_auditor
 
+_WITHOUT_FAULT = (Reply.MET, Reply.NOT_APPLICABLE)
+
 
 class Said(NamedTuple):
     """監査項目の結果, as typed."""
@@ -34,6 +36,7 @@ class Gaps(NamedTuple):
     lacks_auditor: bool = False
     unanswered: Sequence[AuditItem] = ()
     without_finding: Sequence[AuditItem] = ()
+    contradicted: Sequence[AuditItem] = ()  # they have a finding, and another answer than 「行っていない」
 
     @property
     def messages(self) -> list[str]:
@@ -41,10 +44,12 @@ class Gaps(NamedTuple):
         if self.lacks_day:
             return ["監査実施日が未入力です。"]
         unanswered, bare = ("、".join(item.mark for item in items) for items in (self.unanswered, self.without_finding))
+        contradicted = "、".join(item.mark for item in self.contradicted)
         sentences = (
             ("監査員が指名されていません。", self.lacks_auditor),
             (f"結果が未入力の監査項目があります（{unanswered}）。", unanswered),
             (f"「行っていない」の監査項目に、指摘事項がありません（{bare}）。", bare),
+            (f"指摘事項のある監査項目の結果が、「行っていない」ではありません（{contradicted}）。", contradicted),
         )
         return [words for words, holds in sentences if holds]
 
@@ -153,6 +158,7 @@ def gaps_of(audit: Audit) -> Gaps:
         lacks_auditor=lacks_auditor,
         unanswered=[item for item in items if not answers.get(item.pk)],
         without_finding=[item for item in items if answers.get(item.pk) == Reply.UNMET and item.pk not in found],
+        contradicted=[item for item in items if item.pk in found and answers.get(item.pk) in _WITHOUT_FAULT],
     )
 
 

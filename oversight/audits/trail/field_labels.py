@@ -23,12 +23,13 @@ def changed_field(words: str) -> Q:
 
 def is_in_a_label(words: str) -> bool:
     """Whether `changed_field` can find anything."""
-    return any(words in label for label in _all_labels())
+    return any(words in label for label in field_labels())
 
 
 @cache
-def _all_labels() -> set[str]:
+def field_labels() -> set[str]:
     stored = {str(field.verbose_name) for history in tables().values() for field in history.tracked_fields}
+    stored |= {str(label) for history in tables().values() for label in history.instance_type.TRAIL_LABELS.values()}
     return stored | {label for label, *_ in _labels()} | set(_lists().values())
 
 

@@ -3,12 +3,15 @@
 from collections.abc import Mapping
 from contextlib import suppress
 from datetime import date, datetime, time, timedelta
+from functools import reduce
+from operator import or_
 from typing import Any
 
 from django.db.models import Count, Max, Min, Q, QuerySet, TextField, Value
 from django.db.models.functions import Coalesce, Replace
 from django.utils import timezone
 
+from nerima_core.common import business_number
 from nerima_core.common.exporting import Column
 from nerima_core.common.templatetags.ui import moment_text
 from nerima_core.common.text import name_key, search_key
@@ -18,6 +21,7 @@ from oversight.audits.models import IndexedChange
 from oversight.audits.models.changes import BY_PERSON
 from oversight.audits.trail import registers
 from oversight.audits.trail.field_labels import changed_field
+from registry.activities.models import Activity, ActivityVersion
 
 # More than these are counted as 「1,000件以上」: a list says how much there is, not to the last one.
 COUNTED = 1_000
@@ -53,11 +57,24 @@ def found(asked: Mapping[str, Any]) -> QuerySet[IndexedChange]:
     if asked.get("field"):
         rows = rows.filter(changed_field(asked["field"]))
     for word in (asked.get("q") or "").split():
-        rows = rows.alias(unspaced=Replace("key", Value(" "), output_field=TextField())).filter(_keyword(word))
+        rows = rows.alias(unspaced=Replace("key", Value(" "), output_field=TextField()))
+        rows = rows.filter(reduce(or_, map(_keyword, [word, *_names_of_number(word)])))
     rows = rows.filter(**conditions)
     for name, column in (("department", "actor_department"), ("action", "action_label"), ("reason", "reason")):
         rows = _with_words(rows, column, asked[name]) if asked.get(name) else rows
     return rows
+
+
+def _names_of_number(word: str) -> list[str]:
+    """Return the number as it is stored, and every name that its activity has had. Most rows have the name only."""
+    try:
+        number = business_number.parse(word).number
+    except business_number.BusinessNumberError:
+        return []
+    activities = Activity.objects.filter(number=number)
+    versions = ActivityVersion.history.filter(activity_id__in=activities.values("pk")).exclude(name="")
+    names = list(versions.order_by().values_list("name", flat=True).distinct())
+    return [number, *names] if names else []
 
 
 def _keyword(word: str) -> Q:

@@ -50,6 +50,7 @@ def without_second_person(since: date, until: date) -> dict[str, list[IndexedCha
         "紙の決裁": Q(reason__contains=SKIPPED) | _wrote(Dispatch, issued & Q(approval=Approval.RECORDED)),
         "自ら起案して提出": Q(action__in=OWN_FILINGS) | _head_filed(ActivityVersion) | _head_filed(PersonalFileVersion),
         "自己承認": asked_and_approved
+        | Q(action__in=["confirm_improvement", "confirm_remedy"], actor=_last_actor("report_(improvement|remedy)"))
         | _wrote(Copy, Q(action="approve_copy", is_self_approved=True))
         | _wrote(AccessChange, own_access),
         "決裁を経ない発出": _wrote(Dispatch, issued & ~Q(approval__in=[Approval.APPROVED, Approval.RECORDED])),

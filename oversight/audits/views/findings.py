@@ -5,6 +5,7 @@ from typing import Any
 from django.db.models import F, Q
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
+from django.utils import timezone
 from django.views.decorators.http import require_GET
 
 from nerima_core.organization import rules
@@ -83,6 +84,8 @@ def view_auditfinding(request: HttpRequest, pk: int) -> HttpResponse:
     returns = list(finding.history.filter(action="return_improvement").order_by("history_id"))
     earlier = returns[:-1] if finding.return_reason else returns  # the last one is still shown as the present report
     context = {"finding": finding, "may": may, "due_on": due_on, "earlier": earlier}
+    if "confirm_improvement" in may and services.awaits_colleague(finding, request.user, timezone.localdate()):
+        context["own_report"] = services.OwnReport.default_message
     return render(request, "audits/finding.html", context)
 
 

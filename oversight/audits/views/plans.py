@@ -11,6 +11,7 @@ from django.utils.safestring import SafeString
 from nerima_core.common import fiscal_year
 from nerima_core.common.paging import ListPage
 from nerima_core.common.tables.figures import FigureText
+from nerima_core.common.text import row_number
 from nerima_core.organization import rules
 from nerima_core.web.columns import DATE, Column, state_column
 from nerima_core.web.editing import ActionView, ServiceFormView
@@ -22,6 +23,8 @@ from oversight.audits.models import Audit, AuditPaper, AuditStatus
 from oversight.audits.models.audits import WRITING_UP
 from oversight.audits.services import planning as services
 from oversight.audits.views.base import LIST_PAGE, AuditFormView, audits_with_parts
+
+_YEARS_BACK = 3  # an audit that was held without a plan is entered afterwards
 
 
 def outcome_words(audit: Audit) -> str:
@@ -102,13 +105,31 @@ class PlanAuditView(ServiceFormView):
     form_class = PlanAuditForm
     service = services.plan_audit
     creates = True
-    heading = "監査の計画"
     submit_label = "登録"
     list_page = LIST_PAGE
+    template_name = "audits/plan_audit.html"
+    form_takes = {"year": "year"}
+
+    @property
+    def years(self) -> range:
+        this_year = fiscal_year.of(self.today)
+        return range(this_year + 1, this_year - _YEARS_BACK - 1, -1)
+
+    @property
+    def year(self) -> int:
+        """A form that is sent has the year of its page, also after April 1."""
+        asked = row_number(self.request.POST.get("fiscal_year") or self.request.GET.get("year", ""))
+        return asked if asked in self.years else fiscal_year.of(self.today)
+
+    @property
+    def title(self) -> str:
+        return f"監査の計画（{fiscal_year.label(self.year)}）"
 
     def get_initial(self) -> dict[str, Any]:
-        asked = {"department": self.request.GET.get("department"), "fiscal_year": self.request.GET.get("year")}
-        return {name: value for name, value in asked.items() if value}
+        return {"department": self.request.GET.get("department")}
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return {"years": [(year, fiscal_year.label(year)) for year in self.years if year != self.year]}
 
 
 class EditAuditView(AuditFormView):

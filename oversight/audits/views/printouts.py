@@ -11,7 +11,7 @@ from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
 from nerima_core.printing import output, pdf
 from nerima_core.printing.answering import answer_pdf
-from oversight.audits.models import Audit, AuditAnswer, AuditFinding, AuditStatus
+from oversight.audits.models import Audit, AuditAnswer, AuditFinding, AuditStatus, Reply
 from oversight.audits.services.results import unsupported_items
 from oversight.audits.views.base import audits_with_parts
 from oversight.audits.views.results import items_of
@@ -43,6 +43,10 @@ def result_fragment(audit: Audit) -> str:
     answers = {row.item_id: [row.get_reply_display(), _evidence(row)] for row in audit.answers.select_related("file")}
     for item in unsupported_items(audit):
         answers[item.pk][0] += "（指摘事項は取消し）"
+    for answer in audit.answers.exclude(reply__in=["", Reply.UNMET]).filter(
+        item__in=audit.findings.standing().values("item")
+    ):
+        answers[answer.item_id][0] += "（指摘事項あり）"  # a draft, or a result that an earlier release settled
     items = [[str(item), *answers.get(item.pk, ["", ""])] for item in items_of(audit)]
     findings = [
         [str(row.item or ""), row.text, _day(row.due_on), row.get_status_display()]
@@ -66,6 +70,7 @@ def improvement_fragment(row: AuditFinding) -> str:
         ("改善した日", _day(row.improved_on)),
         ("改善を示す資料", row.proof.name if row.proof else ""),
         ("状態", row.shown_state.label),
+        *row.entered_by().items(),
     ]
     tables = [_text("指摘事項", row.text), _text("改善の内容", row.improvement)]
     return _fragment(IMPROVEMENT, [*_facts(row.audit), *facts], tables)

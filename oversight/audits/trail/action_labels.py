@@ -1,0 +1,21 @@
+"""The names of the actions (操作) that the trail can hold."""
+
+from nerima_core.common.municipality import localize
+from nerima_core.common.text import name_key, search_key
+from nerima_core.organization.permissions import RULES
+from nerima_core.organization.permissions.grants import READS
+from oversight.audits.models import IndexedChange
+
+
+def action_labels() -> list[str]:
+    return sorted({localize(rule.label) for rule in RULES.values() if rule.only is not READS})
+
+
+def is_in_an_action(words: str) -> bool:
+    """Whether one name has all the words. The index also has the names that earlier releases wrote."""
+    wanted = search_key(words).split()
+    stored = IndexedChange.objects.order_by().values_list("action_label", flat=True).distinct()
+    for labels in (action_labels(), stored):
+        if any(all(word in name_key(label) for word in wanted) for label in labels):
+            return True
+    return False

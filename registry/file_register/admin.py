@@ -82,4 +82,4 @@ class FileCountAdmin(ListAdmin):
 
     def get_queryset(self, request: Any) -> QuerySet:
         files = rules.permitted(PersonalFile.objects.all(), request.user, "view_personalfile")
-        return super().get_queryset(request).filter(file__in=files)
+        return super().get_queryset(request).filter(file__in=files, pk__in=FileCount.objects.dated().values("pk"))

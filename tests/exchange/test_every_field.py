@@ -70,7 +70,7 @@ SAMPLES = {
     "period_to": "令和6年3月31日",
 }
 # Fields that exclude or hide others: the form is filled once without each group.
-EITHER = [{"continues_from", "withheld_parts"}, {"period_from", "period_to"}]
+EITHER = [{"continues_from", "withheld_parts", "published_items"}, {"period_from", "period_to"}]
 
 
 @dataclass(frozen=True)

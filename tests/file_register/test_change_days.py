@@ -18,6 +18,7 @@ from registry.file_register.services import count_personal_file, undo_file_regis
 from tests.file_register.factories import registered_file
 from tests.file_register.test_interview import change, send
 from tests.organization.factories import person
+from tests.records.test_import_records import bring, exported, outcomes
 from tests.registry.answers import request_plan_change
 from tests.registry.factories import registered_activity
 
@@ -98,6 +99,14 @@ def test_a_coming_count_outlasts_another_change(file, today, days):
     base = file.file.versions.as_of(today + days * DAY).get()
     registered(drafted(base, today + days * DAY, purpose="別の目的"))
     assert [standing(file, on)[0] for on in (day - DAY, day)] == ["600人", "2,400人"]
+
+
+@pytest.mark.parametrize("days", [0, 10])
+def test_an_export_with_the_count_of_a_change_comes_in_as_the_same(file, today, days):
+    registered(drafted(file, today + days * DAY, persons="2,400人", purpose="別の目的"))
+    header, *rows = exported("files")
+    assert ("2,400人" in str(rows)) == (days == 0)
+    assert outcomes(bring("files", header, *rows)) == ["same"] * len(rows) != []
 
 
 def test_a_count_alone_keeps_its_past_day(file, today):

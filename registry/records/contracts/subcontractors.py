@@ -6,11 +6,12 @@ from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from registry.records.models import OutsourcingVersion, Partner
 from registry.records.partners.names import partner_key
+from registry.records.register.holders import with_holders
 from registry.records.register.present_names import names_of, with_predecessors
 from registry.records.sheets.kinds import OUTSOURCING
 
 _COLUMNS = (
-    "outsourcing", "subject", "activity_name", "department_name", "partner_name", "valid_from", "valid_to",
+    "outsourcing", "subject", "activity_name", "partner_name", "valid_from", "valid_to",
 )  # fmt: skip
 
 
@@ -23,4 +24,5 @@ def subcontracted_sheets(partner: Partner, user: User, day: date) -> list[Outsou
         if any(partner_key(row["name"]) in keys for row in rows):
             latest[contract] = pk
     sheets = OutsourcingVersion.objects.filter(pk__in=list(latest.values())).only(*_COLUMNS)
+    sheets = with_holders(sheets, day)
     return list(rules.permitted(sheets, user, OUTSOURCING.view_page).order_by("-valid_from", "pk"))

@@ -40,10 +40,13 @@ def with_present_names(rows: QuerySet[Any], kind: RecordKind, day: date) -> Quer
             "successor_name": F("partner__successor__name"),
             "named_on": Value(day),
         }
+    same = [kind.identity] if kind is OUT_OF_PURPOSE else [kind.identity, "partner_turn"]
+    turn = kind.model.objects.filter(valid_from__isnull=False, **{name: OuterRef(name) for name in same})
     if kind is LINKAGE:  # its 結合年月日 stays that of the first partner
-        same = kind.model.objects.filter(linkage=OuterRef("linkage"), partner_turn=OuterRef("partner_turn"))
-        begun = same.filter(valid_from__isnull=False).order_by("valid_from").values("valid_from")[:1]
+        begun = turn.order_by("valid_from").values("valid_from")[:1]
         names["partner_since"] = Case(When(partner_turn__gt=0, then=Subquery(begun)))
+    else:
+        names["turn_ends"] = Subquery(turn.order_by("-valid_from", "-pk").values("valid_to")[:1])
     annotated: QuerySet[Any] = rows.annotate(**names)
     return annotated
 

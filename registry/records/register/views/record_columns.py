@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 from functools import partial
 from typing import Any, cast
 
@@ -43,6 +43,11 @@ def _council(record: Any) -> str:
 
 
 def _period(record: Any, began: PartialDate | None = None) -> str:
+    """An end or another partner cuts the printed period short."""
+    over = getattr(record, "turn_ends", None)
+    if over and over <= (record.period_to.end or date.max):
+        first = began or record.period_from or record.continues_from
+        return f"{wareki_dense(first)}〜{wareki_dense(over - timedelta(days=1))}"
     if record.continues_from:
         return f"{wareki_dense(began or record.continues_from)}から"
     goes_on = "（継続）" if getattr(record, "continuing_clause", "") else ""

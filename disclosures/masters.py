@@ -1,12 +1,18 @@
 """The masters of disclosure requests."""
 
+from datetime import timedelta
+
+from django.db.models import Exists, Q
+
 from disclosures.admin import excess_warning
 from disclosures.deadlines.forms.policies import TermPolicyForm
+from disclosures.kinds import RequestKind
 from disclosures.models import (
     ClosedDay,
     CopyPolicy,
     CountingPolicy,
     DayBand,
+    DisclosureRequest,
     ExecutionPolicy,
     FeeSchedule,
     Ground,
@@ -16,7 +22,22 @@ from disclosures.models import (
     TermPolicy,
 )
 from nerima_core.administration.master_data.registry import Group, Master, Occasion, register
+from nerima_core.common import fiscal_year
+from nerima_core.organization.edit_effects import in_period, on_cases
 from nerima_core.web.columns import Column
+
+_REQUESTS = DisclosureRequest.objects.all()
+
+
+def _of_its_years(row: CountingPolicy | DayBand) -> Q:
+    """A year's figures follow the rows of its first day."""
+    years = Q(pk__isnull=False)
+    if row.valid_from:
+        years &= Q(fiscal_year__gt=fiscal_year.of(row.valid_from - timedelta(days=1)))
+    if row.valid_to:
+        years &= Q(fiscal_year__lte=fiscal_year.of(row.valid_to - timedelta(days=1)))
+    return years
+
 
 register(
     Master(
@@ -27,6 +48,11 @@ register(
         ["kind", "regime", "days", "extension_days", "is_confirmed", Column("警告", excess_warning)],
         form=TermPolicyForm,
         filters=["regime"],
+        effects=on_cases(
+            _REQUESTS,
+            lambda policy: in_period("received_on", policy) & Q(kind=policy.kind),
+            apart_from=["is_confirmed", "reminder_days", "basis"],
+        ),
         series=["kind"],
         occasions=[Occasion("terms", "条例の決定期限が変わった", 50)],
     ),
@@ -36,6 +62,11 @@ register(
         Group.DISCLOSURES,
         "休日を定める条例が国の休日と異なる日です。開示等請求の期限にのみ使用します。",
         ["name", "month", "day", "is_open"],
+        effects=on_cases(
+            _REQUESTS.filter(Exists(TermPolicy.objects.filter(rolls=True))),
+            lambda day: in_period("received_on", day),
+            apart_from=["name"],
+        ),
     ),
     Master(
         "fee-schedules",
@@ -43,6 +74,7 @@ register(
         Group.DISCLOSURES,
         "条例などで定める開示請求の手数料、写しの費用、納付方法および減免です。",
         ["payment", "request_fee", "sheet_cost", "colour_cost", "disc_cost"],
+        effects=on_cases(_REQUESTS, lambda fees: in_period("received_on", fees) & Q(kind=RequestKind.DISCLOSURE)),
         series=(),
         occasions=[Occasion("fees", "手数料や写しの費用を改定した", 40)],
     ),
@@ -102,6 +134,7 @@ register(
         Group.DISCLOSURES,
         "請求の件数を集計する単位です。",
         ["counted_by"],
+        effects=on_cases(_REQUESTS, _of_its_years),
         series=(),
     ),
     Master(
@@ -110,5 +143,6 @@ register(
         Group.DISCLOSURES,
         "決定までの日数を集計する区分です。",
         ["label", "kind", "up_to"],
+        effects=on_cases(_REQUESTS, _of_its_years),
     ),
 )

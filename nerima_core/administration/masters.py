@@ -12,6 +12,8 @@ from nerima_core.administration.layouts.versions import is_on
 from nerima_core.administration.master_data.registry import Group, Master, Occasion, register
 from nerima_core.organization import accounts, services
 from nerima_core.organization.admin import AssignmentForm, UserForm, WardForm
+from nerima_core.organization.department_edits import department_effects, succession_effects
+from nerima_core.organization.edit_effects import on_nothing
 from nerima_core.organization.models import Assignment, Department, OrganHead, Succession, User, Ward
 from nerima_core.organization.modules import codes_off
 from nerima_core.printing.models import SheetLayout
@@ -75,6 +77,7 @@ register(
         search=("name", "parent__name"),
         optional_notes={"parent": "実施機関以外は必須"},
         filters=["kind"],
+        effects=department_effects,
         note="この画面は誤記の訂正に使用します。名称の変更、統合、分割、廃止は「組織改正」で行ってください。",
         can_end=False,
         links=lambda department: [("組織の詳細・改正", reverse("view_department", args=[department.pk]))],
@@ -91,6 +94,7 @@ register(
         save=lambda user, values, actor, reason: accounts.save_user(
             user, password=values["new_password"], actor=actor, reason=reason
         ),
+        effects=on_nothing,  # a person stays the same under another name
         after_create=lambda user: f"{reverse('create_master', args=['assignments'])}?user={user.pk}",
         listed=_compared_users,
         links=_assignments_of,
@@ -128,6 +132,7 @@ register(
         ["before", "after", "on"],
         action=_ADMINISTRATOR,
         search=("before__name", "after__name"),
+        effects=succession_effects,
     ),
     Master(
         "second-factor-rules",

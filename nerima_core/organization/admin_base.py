@@ -9,6 +9,7 @@ from django import forms
 from django.contrib import admin
 from django.contrib.admin.utils import unquote
 from django.contrib.admin.widgets import AdminTextInputWidget
+from django.core.exceptions import ValidationError
 from django.db.models import DateField, Model, Q, QuerySet
 from django.http import HttpRequest
 from django.utils.text import smart_split
@@ -23,6 +24,7 @@ from nerima_core.history import changes, overwrites
 from nerima_core.organization import modules, rules
 from nerima_core.organization.admin_filters import SectionFilter
 from nerima_core.organization.admin_links import RowLinksAdmin
+from nerima_core.organization.edit_effects import ConfirmingForm, Effects, Unconfirmed, effects_of, require_confirmed
 from nerima_core.organization.module_fields import hide_settings
 from nerima_core.organization.row_history import readable_entries
 
@@ -42,10 +44,11 @@ class _WithReason(forms.ModelForm):
     )
 
 
-class _WithLimits(LastDayForm, forms.ModelForm):
+class _WithLimits(LastDayForm, ConfirmingForm):
     """Texts have a limit, what is off is hidden and a stale save is refused, as on the application's own pages."""
 
     request: HttpRequest
+    table: "ReferenceAdmin"
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -59,6 +62,16 @@ class _WithLimits(LastDayForm, forms.ModelForm):
         super().full_clean()
         if self.is_bound and self.instance.pk is not None and not self.errors:
             self._refuse_lost_update()
+        if self.is_bound and not self.errors:
+            self._ask_about_effects()
+
+    def _ask_about_effects(self) -> None:
+        try:
+            require_confirmed(effects_of(self.instance, self.table.effects), self.cleaned_data["confirmed"])
+        except Unconfirmed as question:
+            self.ask(question)
+        except ValidationError as refusal:
+            self.add_error(None, refusal)
 
     def _refuse_lost_update(self) -> None:
         """Here, because the admin cannot show a refusal of `save_model`. Its transaction keeps the row locked."""
@@ -176,6 +189,7 @@ class ReferenceAdmin(ReadOnlyAdmin):
 
     # The line of the permission table that allows editing, and the trail's name for it.
     action = "edit_reference"
+    effects: Effects  # those of its master
     formfield_overrides = {DateField: {"form_class": WholeDateField, "widget": AdminTextInputWidget}}
 
     def get_cells(self) -> list[Any]:
@@ -196,7 +210,7 @@ class ReferenceAdmin(ReadOnlyAdmin):
         """With a box for the reason where a row that stands is changed: the ward's rules follow from these tables."""
         is_change = obj is not None and self.has_change_permission(request, obj)
         bases = (*([_WithReason] if is_change else []), _WithLimits, self.form)
-        kwargs["form"] = type(self.form.__name__, bases, {"request": request})
+        kwargs["form"] = type(self.form.__name__, bases, {"request": request, "table": self})
         return super().get_form(request, obj, **kwargs)
 
     def save_model(self, request: HttpRequest, obj: Any, form: Any, change: bool) -> None:

@@ -1,7 +1,8 @@
 """The masters of audits and trainings."""
 
 from nerima_core.administration.master_data.registry import Group, Master, register
-from oversight.audits.models import AuditItem, TrainingKind, WatchPolicy
+from nerima_core.organization.edit_effects import in_period, on_cases
+from oversight.audits.models import Audit, AuditItem, TrainingKind, WatchPolicy
 
 register(
     Master(
@@ -11,6 +12,7 @@ register(
         "監査で確認する項目です。",
         ["mark", "text", "register"],
         search=("text",),
+        effects=on_cases(Audit.objects.all(), lambda item: in_period("held_on", item), apart_from=["register"]),
         series=["mark"],
     ),
     Master(

@@ -12,6 +12,7 @@ from disclosures.models import FeeSchedule, TermPolicy
 from incidents.models import LeakPolicy
 from nerima_core.administration.master_data.registry import all_masters
 from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.edit_effects import Unconfirmed
 from nerima_core.organization.models import Role, User, Ward
 from nerima_core.organization.services import name_ward
 from nerima_privacy.home.first_run.open_settings import open_settings
@@ -125,7 +126,8 @@ def test_a_shorter_term_moves_only_the_deadlines_of_requests_from_its_day(office
     cases = [received(today - timedelta(days=days)) for days in (9, 2)]
     before = [case.due_on for case in cases]
     url = f"/masters/term-policies/change/?row={TermPolicy.objects.as_of(today).get(kind='disclosure').pk}"
-    assert change(office, url, days=14, effective_on=today - timedelta(days=5)) == {}
+    confirmed = Unconfirmed(["開示等請求1件"]).key
+    assert change(office, url, days=14, effective_on=today - timedelta(days=5), confirmed=confirmed) == {}
     for case in cases:
         case.refresh_from_db()
     assert cases[0].due_on == before[0]
@@ -160,7 +162,7 @@ class TestOnTheDemoWard:
             rows = master.model.objects.filter(valid_to=None)
             if not rows.exists():
                 organ = admin.user.assignments.first().department.lineage[-1]
-                typed = self.FIRST_ROWS.get(code, {}) | {"organ": organ.pk}
+                typed = self.FIRST_ROWS.get(code, {}) | {"organ": organ.pk, "valid_from": "2039-04-01"}
                 assert change(admin, master.create_url, **typed) == {}, code
             row = rows.last()
             before = model_to_dict(row, exclude=["id"])

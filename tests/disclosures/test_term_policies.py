@@ -14,6 +14,7 @@ from disclosures.kinds import RequestKind
 from disclosures.models import TermPolicy
 from disclosures.models.policies import NoTermPolicy
 from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.edit_effects import Unconfirmed
 from nerima_core.organization.models import Role
 from tests.disclosures.factories import received, terms
 from tests.disclosures.standing import again
@@ -132,7 +133,7 @@ def test_a_policy_that_is_put_right_moves_the_ends_of_its_requests_and_breaks_no
     shown = admin.get(address).context["adminform"].form.initial
     typed = {name: "" if value is None else value for name, value in shown.items()}
     assert admin.post(address, typed | {"days": 20}).status_code == 200  # without a reason
-    typed["change_reason"] = "日数の誤り"
+    typed |= {"change_reason": "日数の誤り", "confirmed": Unconfirmed(["開示等請求1件"]).key}
     assert admin.post(address, typed | {"days": 20}).status_code == 302
     assert row.history.latest().history_change_reason == "日数の誤り"
     assert again(case).due_on == date(2024, 7, 23)

@@ -39,4 +39,6 @@ def register_masters() -> None:
             options = {"form": one.form, "action": one.action, "list_filter": one.filters, "search_fields": one.search}
             admin.site.register(one.model, MasterAdmin, master=one, **options)
         if admin.site.is_registered(one.model):
-            cast(ReferenceAdmin, admin.site.get_model_admin(one.model)).master_code = one.code
+            table = cast(ReferenceAdmin, admin.site.get_model_admin(one.model))
+            table.master_code = one.code
+            table.effects = one.effects

@@ -10,9 +10,10 @@ from nerima_core.administration.master_data.registry import Occasion
 from nerima_core.administration.master_data.timelines import Timeline
 from nerima_core.common.explicit_answers import question, yes_or_no
 from nerima_core.common.formfields import WholeDateField
+from nerima_core.organization.edit_effects import CONFIRMED
 from nerima_core.web.forms import ECHO, Section
 
-_OF_THE_CHANGE = ("effective_on", "later_periods", REASON)
+_OF_THE_CHANGE = ("effective_on", "later_periods", REASON, CONFIRMED)
 _CARRIES_ON = {"change": True, "keep": False}
 
 
@@ -58,6 +59,7 @@ class ChangeForm(MasterForm):
             self.optional_notes = self.optional_notes | {"later_periods": "該当する期間があるときは必須"}
         self.fields.pop(REASON, None)
         self.fields[REASON] = forms.CharField(label="変更の理由", help_text="変更履歴に記録されます。")
+        self.fields[CONFIRMED] = self.fields.pop(CONFIRMED)
 
     @property
     def first_fields(self) -> list[forms.BoundField]:
@@ -85,6 +87,7 @@ class ChangeForm(MasterForm):
             "carries_on": _CARRIES_ON.get(self.cleaned_data.get("later_periods", "")),
             "lock": self.cleaned_data["lock"],
             "reason": self.cleaned_data[REASON],
+            "confirmed": self.cleaned_data[CONFIRMED],
         }
 
     def _changes(self) -> dict[str, object]:

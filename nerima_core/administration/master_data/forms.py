@@ -14,15 +14,16 @@ from nerima_core.administration.master_data.services import lock_of
 from nerima_core.common.formfields import WholeDateField
 from nerima_core.common.forms import WardFormMixin
 from nerima_core.common.last_days import LastDayForm
+from nerima_core.organization.edit_effects import CONFIRMED, ConfirmingForm
 from nerima_core.organization.module_fields import hide_settings
 from nerima_core.organization.modules import is_on
 from nerima_core.web.forms import ECHO, area
 
 REASON = "change_reason"  # as in the admin, whose forms ask for it under this name
-_LAST = ("position", "valid_from", "valid_to", "source_note", REASON)
+_LAST = ("position", "valid_from", "valid_to", "source_note", REASON, CONFIRMED)
 
 
-class MasterForm(WardFormMixin, LastDayForm, forms.ModelForm):
+class MasterForm(WardFormMixin, LastDayForm, ConfirmingForm):
     """A row with its lock, and with the reason where it is stored already."""
 
     SECTIONS = ()  # two columns, as a CaseForm
@@ -35,7 +36,7 @@ class MasterForm(WardFormMixin, LastDayForm, forms.ModelForm):
         super().__init__(*args, **kwargs)
         self.ask_last_day(type(self.instance))
         if self.shown:
-            self.fields = {name: self.fields[name] for name in (*self.shown, "lock")}
+            self.fields = {name: self.fields[name] for name in (*self.shown, "lock", CONFIRMED)}
             self.fields["valid_to"].required = True
             self.fields["valid_to"].help_text = "この日まで適用します。この日までの記録には影響しません。"
         if not self.is_bound:

@@ -14,6 +14,7 @@ from django.urls import reverse
 from django.utils.module_loading import autodiscover_modules
 
 from nerima_core.organization import modules
+from nerima_core.organization.edit_effects import Effects, on_referring_rows
 from nerima_core.organization.models import AccessChange, User
 from nerima_core.web.columns import Column
 
@@ -65,6 +66,7 @@ class Master:
     filters      fields with choices, each a drop-down
     initial      what the form of a new row opens with
     save         in place of `save_as`
+    effects      what an edit changes in stored rows, which is then asked about
     note         a caution above the form of a stored row
     is_single    at most one row, which `create_url` opens once it exists
     has_default  a single row's `initial` holds until it is saved, so the index leads straight to its form
@@ -99,6 +101,7 @@ class Master:
     filters: Sequence[str] = ()
     initial: Callable[[], dict[str, Any]] = dict
     save: Save | None = None
+    effects: Effects = on_referring_rows
     note: str = ""
     is_single: bool = False
     has_default: bool = False

@@ -14,6 +14,7 @@ from nerima_core.administration.master_data.timelines import DatedRow, Timeline,
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError, ReasonRequired, StaleEdit
 from nerima_core.organization import rules
+from nerima_core.organization.edit_effects import effects_of, require_confirmed
 from nerima_core.organization.locks import lock_organization
 from nerima_core.organization.models import AccessChange, Assignment, User
 
@@ -32,27 +33,36 @@ def lock_of(row: Any) -> int:
 
 @transaction.atomic
 def save_master(
-    row: Any, *, master: Master, values: Mapping[str, Any], lock: int, reason: str, actor: User
+    row: Any, *, master: Master, values: Mapping[str, Any], lock: int, reason: str, actor: User, confirmed: str = ""
 ) -> AccessChange | None:
     """Write `row`, which a valid form with the cleaned `values` has filled; returns a request that awaits approval.
 
-    Raises NotPermitted, ReasonRequired, StaleEdit, ValidationError and DomainError.
+    Raises NotPermitted, ReasonRequired, StaleEdit, Unconfirmed, ValidationError and DomainError.
     """
     rules.require_action(actor, master.action)
     if isinstance(row, User | Assignment):
         lock_organization()  # before the row, as a table of moves takes its locks
-    if row.pk is None:
-        _refuse_duplicate(row, master)
-    else:
+    if row.pk is not None:
         master.model.objects.select_for_update(of=("self",)).get(pk=row.pk)
         if lock != (current := lock_of(row)):
             raise StaleEdit(Revision(current))
         if not reason.strip():
             raise ReasonRequired(f"{master.title}の変更")
+    require_confirmed(_checked_effects(row, master), confirmed)
+    return _write(row, master, values, actor, reason)
+
+
+def _checked_effects(row: Any, master: Master) -> list[str]:
+    if row.pk is None:
+        _refuse_duplicate(row, master)
     # A form skips the constraints of the fields that it does not show.
     row.clean()
     row.validate_unique()
     row.validate_constraints()
+    return effects_of(row, master.effects)
+
+
+def _write(row: Any, master: Master, values: Mapping[str, Any], actor: User, reason: str) -> AccessChange | None:
     if master.save:
         return master.save(row, values, actor, reason)
     row.save_as(actor, action=master.action, reason=reason)
@@ -77,6 +87,7 @@ def change_setting(
     lock: int,
     reason: str,
     actor: User,
+    confirmed: str = "",
 ) -> DatedRow:
     """End the period in force before `on`, and continue it with `changes`. Return the row that begins on `on`.
 
@@ -98,11 +109,13 @@ def change_setting(
     current = timeline.row_on(on)
     if current and not _differs(current, changes):
         raise DomainError(f"{format_date(on)}には、既に同じ内容が適用されます。一覧で確認してください。")
+    effects = []
     if current and current.valid_from != on:
         _save_period(current, {"valid_to": on}, master, actor, reason)
         changed = as_new(changed)
     for row in (changed, *later_rows):
-        _save_period(row, changes, master, actor, reason)
+        effects += _save_period(row, changes, master, actor, reason)
+    require_confirmed(effects, confirmed)
     return changed
 
 
@@ -137,7 +150,10 @@ def _differs(row: DatedRow, values: Mapping[str, object]) -> bool:
     return any(getattr(row, name) != value for name, value in values.items())
 
 
-def _save_period(row: DatedRow, values: Mapping[str, object], master: Master, actor: User, reason: str) -> None:
+def _save_period(row: DatedRow, values: Mapping[str, object], master: Master, actor: User, reason: str) -> list[str]:
+    """Return the effects, which are confirmed together for all periods."""
     for name, value in values.items():
         setattr(row, name, value)
-    save_master(row, master=master, values=values, lock=lock_of(row), reason=reason, actor=actor)
+    effects = _checked_effects(row, master)
+    _write(row, master, values, actor, reason)
+    return effects

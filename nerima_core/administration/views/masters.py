@@ -1,5 +1,7 @@
 """マスタ管理: the index, and the pages of every registered master."""
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from copy import copy
 from typing import Any
 
@@ -23,6 +25,7 @@ from nerima_core.common.views import go_to
 from nerima_core.history import changes, conflicts
 from nerima_core.history.errors import StaleEdit
 from nerima_core.organization import rules
+from nerima_core.organization.edit_effects import CONFIRMED, Unconfirmed
 from nerima_core.organization.models import AccessChange
 from nerima_core.web.base import PageMixin
 from nerima_core.web.columns import Column
@@ -156,8 +159,19 @@ class EditMasterView(MasterMixin, ServiceFormView):
 
     def perform(self, form: Any) -> Any:
         self.row, values = form.instance, form.cleaned_data
-        reason = values.get(REASON, "")
-        return self.call_service(master=self.master, values=values, lock=values["lock"], reason=reason)
+        said = {"lock": values["lock"], "reason": values.get(REASON, ""), "confirmed": values[CONFIRMED]}
+        return self.call_service(master=self.master, values=values, **said)
+
+    @contextmanager
+    def refusals_in(self, form: Any) -> Iterator[None]:
+        with super().refusals_in(form):
+            try:
+                yield
+            except Unconfirmed as question:
+                form.ask(question)
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return {"links": self.master.links(self.object) if self.master.links and self.object else ()}
 
     def get_service_row(self) -> Any:
         return self.row

@@ -1,5 +1,6 @@
 """所管課: the tree 実施機関 → 局 → 部 → 課, with validity and successors."""
 
+import re
 from collections import Counter
 from collections.abc import Iterable
 from datetime import date
@@ -19,6 +20,7 @@ from nerima_core.organization.models.changes import Cancellable, StandingManager
 from nerima_core.organization.models.walking import reached
 from nerima_core.organization.scoping import DepartmentScoped
 
+HEAD_ORGAN = re.compile(".*(?:[区市町村]長|知事)(?:部局)?")  # the name of the head's 実施機関
 NAMESAKE = "「{parent}」には、同じ期間に「{name}」があります。別の名称にしてください。"
 
 
@@ -105,7 +107,11 @@ class Department(DepartmentScoped, Cancellable):
         rule can be put right.
         """
         super().clean()
-        if self._is_named_anew() and (other := self.namesake()):
+        if not self._is_named_anew():
+            return
+        if self.parent and self.pk in [unit.pk for unit in self.parent.lineage]:
+            raise ValidationError({"parent": "この組織自身や、その下の組織は選択できません。"})
+        if other := self.namesake():
             raise ValidationError({"name": NAMESAKE.format(parent=other.parent, name=other.name)})
 
     def namesake(self, apart_from: Iterable[int] = ()) -> "Department | None":

@@ -1,0 +1,49 @@
+"""What 編集, the admin and an import may change of a department that is in use, and what only 組織改正 does."""
+
+from datetime import date
+
+from django.core.exceptions import ValidationError
+from django.utils import timezone
+
+from nerima_core.organization.edit_effects import changed_fields, uses_of
+from nerima_core.organization.models import Department, Succession
+
+BY_REORGANISATION = "業務や担当のある組織の{}は、「組織改正」の画面で変更してください。"
+# Put right for all days: they say whose an entry is, and under which rules.
+CORRECTABLE = {"name", "parent", "valid_from", "valid_to", "is_assembly", "is_medical"}
+
+
+def refusals(stored: Department, row: Department) -> dict[str, str]:
+    """Return a message by field, for a department that is in use."""
+    changed = changed_fields(stored, row)
+    refused = []
+    if "kind" in changed:
+        refused.append("kind")
+    if "valid_from" in changed and (
+        (row.valid_from or date.min) > timezone.localdate() or stored.predecessions.exists()
+    ):
+        refused.append("valid_from")
+    # An end without a successor can be taken back, so that 組織改正 can then hand the work over.
+    if "valid_to" in changed and (row.valid_to or stored.successions.exists()):
+        refused.append("valid_to")
+    return {name: BY_REORGANISATION.format(Department._meta.get_field(name).verbose_name) for name in refused}
+
+
+def department_effects(stored: Department | None, row: Department) -> list[str]:
+    if stored is None or changed_fields(stored, row).isdisjoint({"kind", *CORRECTABLE}):
+        return []
+    uses = uses_of(stored)
+    if uses and (refused := refusals(stored, row)):
+        raise ValidationError(refused)
+    return uses
+
+
+def succession_effects(stored: Succession | None, row: Succession) -> list[str]:
+    """Whoever succeeds a department reads and continues all that it has left."""
+    if stored and not changed_fields(stored, row):
+        return []
+    if row.before.valid_to is None or row.before.valid_to > row.on:
+        message = f"「{row.before}」は、承継日に存続しています。事務の引継ぎは、「組織改正」の画面で行ってください。"
+        raise ValidationError({"before": message})
+    departments = dict.fromkeys(one.before for one in (stored, row) if one)
+    return [f"「{department}」の記録の引継先" for department in departments]

@@ -1,0 +1,98 @@
+"""What the edit of a master changes in rows that are already stored. Such an edit is saved only once it is confirmed.
+
+A master declares an `Effects`. マスタ管理 and the admin both ask it, through `effects_of`.
+"""
+
+import hashlib
+from collections.abc import Callable, Collection, Sequence
+from datetime import date
+from typing import Any, Protocol
+
+from django import forms
+from django.db.models import Model, Q, QuerySet
+
+from nerima_core.history.dependants import dependants
+from nerima_core.history.errors import DomainError
+
+# (the row as stored or None, the row as edited) → what changes with it, as 「事故3件」. ValidationError refuses it.
+Effects = Callable[[Any, Any], list[str]]
+CONFIRMED = "confirmed"
+_MEANINGLESS = {"id", "position", "source_note", "valid_from", "valid_to"}
+
+
+class Unconfirmed(DomainError):
+    """`key` confirms these effects, and no others."""
+
+    def __init__(self, effects: Sequence[str]) -> None:
+        words = "、".join(dict.fromkeys(effects))
+        self.key = hashlib.sha256(words.encode()).hexdigest()[:16]
+        super().__init__(f"この変更は、登録済みの{words}にも反映されます。よろしければ、チェックを入れてください。")
+
+
+def effects_of(row: Model, effects: Effects) -> list[str]:
+    """Ask before `row` is saved. Raises ValidationError."""
+    stored = type(row)._base_manager.filter(pk=row.pk).first() if row.pk else None
+    return effects(stored, row)
+
+
+def require_confirmed(effects: Sequence[str], key: str) -> None:
+    if effects and (question := Unconfirmed(effects)).key != key:
+        raise question
+
+
+class ConfirmingForm(forms.ModelForm):
+    """Its box stays hidden until there is something to confirm."""
+
+    confirmed = forms.CharField(label="登録済みの記録への反映", required=False, widget=forms.HiddenInput)
+
+    def ask(self, question: Unconfirmed) -> None:
+        choices = [(question.key, "反映されることを確認した")]
+        self.fields[CONFIRMED].widget = forms.CheckboxSelectMultiple(choices=choices)
+        self.add_error(CONFIRMED, str(question))
+
+
+def changed_fields(stored: Model, row: Model) -> set[str]:
+    fields = row._meta.concrete_fields
+    return {field.name for field in fields if field.value_from_object(stored) != field.value_from_object(row)}
+
+
+def uses_of(row: Model) -> list[str]:
+    """Count the rows that point to `row`. They are not named, since whoever edits a master may not read them."""
+    found = dependants({type(row): {row.pk}})
+    return [f"{model._meta.verbose_name}{len(keys):,}件" for model, keys in found.items()]
+
+
+def on_referring_rows(stored: Model | None, row: Model) -> list[str]:
+    """The default: the rows that chose an item say what it says now."""
+    if stored and changed_fields(stored, row) - _MEANINGLESS:
+        return uses_of(stored)
+    return []
+
+
+def on_nothing(stored: Model | None, row: Model) -> list[str]:
+    return []
+
+
+def on_cases(cases: QuerySet, governed_by: Callable[[Any], Q], *, apart_from: Collection[str] = ()) -> Effects:
+    """For a dated setting. `governed_by` selects the cases of one period; the fields `apart_from` change none."""
+
+    def effects(stored: Model | None, row: Model) -> list[str]:
+        if stored is None:
+            concerned = governed_by(row)
+        elif changed_fields(stored, row) - _MEANINGLESS - set(apart_from):
+            concerned = governed_by(stored) | governed_by(row)
+        else:
+            concerned = governed_by(stored) ^ governed_by(row)
+        count = cases.filter(concerned).count()
+        return [f"{cases.model._meta.verbose_name}{count:,}件"] if count else []
+
+    return effects
+
+
+class _Period(Protocol):
+    valid_from: date | None
+    valid_to: date | None
+
+
+def in_period(day_field: str, row: _Period) -> Q:
+    return Q((f"{day_field}__gte", row.valid_from or date.min), (f"{day_field}__lt", row.valid_to or date.max))

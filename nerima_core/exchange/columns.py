@@ -26,6 +26,7 @@ class Column(Field):
     ignored   exported for readers; an import does not look at it
     note      what a person must know to fill it in
     also      other headings that offices give it
+    fallbacks headings that mean it only in a file that has none of those
     exported  false for a column that only other offices' files have
     counterpart  the heading of the holding side's column, which takes the second of two columns that mean this one
     hint      patterns of a vague heading and of each value under it, which together mean this column
@@ -44,6 +45,7 @@ class Column(Field):
         ignored: bool = False,
         note: str = "",
         also: Sequence[str] = (),
+        fallbacks: Sequence[str] = (),
         exported: bool = True,
         counterpart: str = "",
     ) -> None:
@@ -53,6 +55,7 @@ class Column(Field):
         self.label = self.widget.label = label
         self.required, self.note, self.also, self.exported = required, note, also, exported
         self.counterpart = counterpart
+        self.fallbacks = fallbacks
         self.kind = _KINDS.get(attribute, self.widget.kind) if self.widget.kind is not Kind.COUNT else Kind.COUNT
 
     def save(self, instance: Draft, row: Mapping[str, Any], is_m2m: bool = False, **kwargs: Any) -> None:

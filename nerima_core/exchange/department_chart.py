@@ -1,7 +1,7 @@
 """An organisation chart (a column for each level) as rows of the departments' table (a row for each unit)."""
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 from itertools import chain
@@ -9,9 +9,11 @@ from itertools import chain
 from nerima_core.exchange.department_tree import ABOVE
 from nerima_core.exchange.departments import DepartmentBook, key_of
 from nerima_core.exchange.drafts import Remark
+from nerima_core.exchange.options import Options
 from nerima_core.exchange.questions import Question
 from nerima_core.exchange.rows import DITTO, Record
 from nerima_core.organization.models import Department, DepartmentKind
+from nerima_core.organization.models.departments import HEAD_ORGAN
 
 ORGAN, BUREAU, DIVISION, SECTION = LEVELS = ("実施機関", "局", "部", "課")
 KIND, PARENT, NAME = "段階", "上位の組織", "名称"
@@ -33,6 +35,13 @@ _OWN_OFFICE = re.compile(
     r"(?:委員会?|議会|監査|選挙管理)事務局|委員会$|^(?:教育|消防|[上下]*水道|病院)(?:事業)?本?[局部]$"
 )
 WHICH_ORGAN = "「{name}」は、どの実施機関の組織ですか。"
+NO_ORGAN = "長の実施機関（市長など）が登録されていません。先に「組織」で登録するか、「実施機関」の列を加えてください。"
+NO_UNIT = "「{name}」は、組織の名称ですか。表題や注記であれば、除外してください。"
+_CONTINUED = re.compile(r"\s*[（(](?:続き?|つづき)[)）]$|\s+(?:続き|つづき)$")
+_UNIT_ENDING = re.compile(
+    r"(?:[局部課室所館園校院場庁署寮長者員監官会]|知事|担当|参事|センター|グループ|チーム)(?:[（(][^（()）]*[)）])?$"
+)
+_OF_A_TITLE = re.compile(r"[：:。]|\d[年月頁/／]|組織図|機構図|一覧|現在|[（(\s]続き|[（(]続[)）]|つづき")
 
 
 def _each_section(record: Record) -> Iterator[Record]:
@@ -49,12 +58,12 @@ def _each_section(record: Record) -> Iterator[Record]:
 class Chart:
     """Gives each unit once, where the chart names it first. A unit above that is registered already gets no row."""
 
-    def __init__(self, book: DepartmentBook, today: date, answers: Mapping[str, str]) -> None:
-        """`answers`: a unit's name → its 実施機関."""
-        self.book, self.today = book, today
-        self.answers = {key_of(name): organ for name, organ in answers.items()}
+    def __init__(self, book: DepartmentBook, today: date, options: Options) -> None:
+        self.book, self.today, self.options = book, today, options
+        self.answers = {key_of(name): organ for name, organ in options.values.get(ORGAN, {}).items()}
         organs = [row for row in book.rows.values() if row.kind == DepartmentKind.ORGAN and row.exists_on(today)]
-        heads = [row for row in organs if row.name.endswith(("長", "知事")) and not row.is_assembly]
+        heads = [row for row in organs if HEAD_ORGAN.fullmatch(row.name)]
+        heads += [row for row in organs if row.name.endswith("長") and not row.is_assembly]
         self.head = heads[0].name if heads else ""
         self.organs = [row.name for row in organs]
         self.seen: set[tuple[str, ...]] = set()
@@ -63,6 +72,9 @@ class Chart:
     def rows(self, records: Sequence[Record]) -> Iterator[Record]:
         """The other cells of a row belong to its lowest unit."""
         for record in chain.from_iterable(map(_each_section, records)):
+            if doubted := self._doubted(record):
+                yield doubted
+                continue
             units = self._with_organ(record, self._units(record))
             parent, path, own = "", (), record.stands_for
             for level, name in units:
@@ -83,12 +95,31 @@ class Chart:
             if not units:
                 yield replace(record, cells={KIND: "", PARENT: "", NAME: ""})
 
+    def _doubted(self, record: Record) -> Record | None:
+        """Return a row that only asks, if a new name of `record` is not known to be one. Nothing stands under it."""
+        written = {level: name for level in LEVELS if level not in record.given and (name := self._name(record, level))}
+        for level, name in written.items():
+            is_line = len(written) == 1 and level != SECTION and not _UNIT_ENDING.search(name)
+            if key_of(name) in self.book.by_key or not (is_line or _OF_A_TITLE.search(name)):
+                continue
+            question = Question("", NO_UNIT.format(name=name[:60]), is_risky=True, may_leave=True)
+            if not self.options.accepts(question):
+                cells = {KIND: "", PARENT: "", NAME: ""}
+                return replace(record, cells=cells, questions=[*record.questions, question], stands_for={NAME: level})
+        return None
+
+    def _name(self, record: Record, level: str) -> str:
+        """「総務部（つづき）」 on the next page is 総務部."""
+        name = "".join(record.cells.get(level, "").splitlines()).strip()
+        continued = _CONTINUED.sub("", name)
+        return continued if continued and key_of(continued) == key_of(self.above.get(level, "")) else name
+
     def _units(self, record: Record) -> list[tuple[str, str]]:
         """An empty cell left of the first name means the unit above it; a dash means none."""
         units: list[tuple[str, str]] = []
         is_leading = True
         for level in (level for level in LEVELS if level in record.cells):
-            name = "".join(record.cells[level].splitlines()).strip()
+            name = self._name(record, level)
             is_leading = (
                 is_leading and (not name or level in record.given) and record.typed.get(level, "同上").strip() in DITTO
             )
@@ -110,8 +141,9 @@ class Chart:
             return units
         for at, (_, name) in reversed(list(enumerate(units))):
             if organ := self.answers.get(key_of(name)):
-                below = units if organ == self.head else units[at + (key_of(organ) == key_of(name)) :]
-                return [(ORGAN, organ), *below]
+                if organ == self.head:
+                    return units
+                return [(ORGAN, organ), *units[at + (key_of(organ) == key_of(name)) :]]
         return units
 
     def _question(self, units: Sequence[tuple[str, str]]) -> Question | None:
@@ -119,7 +151,8 @@ class Chart:
         *above, (_, name) = units
         word = next((word for word in _OTHER_ORGANS if word in name), "")
         is_settled = units[0][0] == ORGAN or any(word in upper for _, upper in above)
-        if not word or is_settled or (above and not _OWN_OFFICE.search(name)):
+        is_settled = is_settled or any(key_of(unit) in self.answers for _, unit in units)
+        if not word or not self.organs or is_settled or (above and not _OWN_OFFICE.search(name)):
             return None
         likely = [organ for organ in self.organs if word in organ] or [_OTHER_ORGANS[word]]
         choices = tuple(dict.fromkeys([*likely, *self.organs]))
@@ -142,6 +175,8 @@ class Chart:
         elif not parent and (parent := self._top(level)):
             words = f"実施機関の列がないため、「{name}」は「{parent}」の下に置きます。"
             row.remarks.append(Remark(PARENT, words))
+        elif not parent and level != ORGAN:
+            row.faults = {**row.faults, PARENT: NO_ORGAN}
         row.cells = row.cells | {
             KIND: str(DepartmentKind(standing.kind if standing else _KINDS[level]).label),
             PARENT: parent,

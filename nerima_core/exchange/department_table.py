@@ -14,24 +14,27 @@ from nerima_core.common.tables.characters import same_text
 from nerima_core.exchange import department_chart as chart
 from nerima_core.exchange import department_offices as offices
 from nerima_core.exchange import doubts
-from nerima_core.exchange.cells import Answer, Choice, Day, Name, Text, plain
+from nerima_core.exchange.cells import Answer, Choice, Day, Name, Text, day_of, plain
 from nerima_core.exchange.columns import Column, model_column
 from nerima_core.exchange.department_paths import path_column, spread_paths
+from nerima_core.exchange.department_places import Places
 from nerima_core.exchange.department_tree import ABOVE, Coming, DepartmentTree, Unit
 from nerima_core.exchange.departments import DepartmentBook, key_of
 from nerima_core.exchange.drafts import Draft
 from nerima_core.exchange.lives import ACTION, Faults
+from nerima_core.exchange.questions import Question
 from nerima_core.exchange.resources import OWN_NUMBERS, RegisterResource, Step, no_step
 from nerima_core.exchange.rows import Record
 from nerima_core.exchange.versioned import ID, id_text, is_number
 from nerima_core.history.bulk import create_all_as, save_all_as
 from nerima_core.history.writing import Actor
+from nerima_core.organization.department_edits import BY_REORGANISATION, CORRECTABLE, refusals
 from nerima_core.organization.models import Department, DepartmentKind
 from nerima_core.organization.models.departments import NAMESAKE
 
-BY_REORGANISATION = "業務や担当のある組織の{}は、「組織改正」の画面で変更してください。"
-# What a reorganisation changes on a day, with all that hangs on the department.
-REORGANISED = {"kind": "段階", "parent": "上位の組織", "name": "名称", "valid_to": "廃止日"}
+# A file cannot say that it only corrects a mistake, as 編集 does.
+REORGANISED = {"parent": "上位の組織", "name": "名称"}
+CORRECTED = "業務や担当のある組織です。この変更は、過去の記録にも反映されます。正しいか確認してください。"
 NAMING = {"名称", "上位の組織", "設置日", "廃止日"}  # the columns by which a department is told from another
 CIRCULAR = "上位の組織が、互いを指しています。"
 FIELDS = ("kind", "parent", "name", "head_title", "valid_from", "valid_to", "is_assembly", "is_medical", "source_note")
@@ -156,7 +159,7 @@ class DepartmentResource(RegisterResource):
             return records, labels
         records, labels = offices.in_chart(records, labels)
         own = (chart.KIND, chart.PARENT, chart.NAME)
-        rows = list(chart.Chart(self.book, self.today, self.options.values.get(chart.ORGAN, {})).rows(records))
+        rows = list(chart.Chart(self.book, self.today, self.options).rows(records))
         added = [chart.ASSEMBLY] * any(chart.ASSEMBLY in row.cells for row in rows)
         return rows, [
             *own,
@@ -174,6 +177,15 @@ class DepartmentResource(RegisterResource):
         if self.fields["parent"].label in (dataset.headers or []):
             for line, row in rows:
                 self._note_parent(line, row)
+        units = [self.units[line] for line, row in rows if line in self.units and self._is_present(row)]
+        self.places = Places(self.tree, units, self.options.values.get(chart.PARENT, {}))
+
+    def _is_present(self, row: Any) -> bool:
+        try:
+            first, end = (day_of(plain(row.get(label))) for label in ("設置日", "廃止日"))
+        except (ValueError, ValidationError):
+            return False  # told at its cell
+        return (first or date.min) <= self.today < (end or date.max)
 
     def _place(self, line: int, row: Any) -> None:
         name, standing = plain(row.get("名称")), self._standing_of(row)
@@ -226,7 +238,9 @@ class DepartmentResource(RegisterResource):
 
     def find(self, draft: Draft, row: Any) -> Faults:
         """What the row stands for; a wrong 管理番号, and two rows for one department."""
-        found = self._standing_of(row)
+        found = self._standing_of(row) or self.places.placed.get(draft.line)
+        if question := self.places.questions.get(draft.line):
+            draft.questions.append(question)
         if found is None and id_text(row):
             return {
                 "id": [f"この管理番号の組織はありません。新しい組織は、管理番号を空欄にしてください。{OWN_NUMBERS}"]
@@ -265,9 +279,20 @@ class DepartmentResource(RegisterResource):
         if not faults and (other := self._namesake(draft, unit)):
             faults["name"] = [NAMESAKE.format(parent=self.book.label(other.parent), name=other.name)]
         if draft.standing is not None and draft.standing.pk in self.in_use:
-            for name in {column.attribute for column in self.columns if column.label in self._changed(draft)}:
-                if name in REORGANISED:
-                    faults[name] = [BY_REORGANISATION.format(REORGANISED[name])]
+            faults |= self._faults_in_use(draft, unit)
+        return faults
+
+    def _faults_in_use(self, draft: Draft, unit: Department) -> Faults:
+        """What 編集 refuses is refused, and what it asks about is asked."""
+        faults = {name: [words] for name, words in refusals(draft.standing, unit).items()}
+        for column in self.columns:
+            name = column.attribute
+            if column.label not in self._changed(draft) or name in faults or draft.line in self.places.placed:
+                continue
+            if name in REORGANISED:
+                faults[name] = [BY_REORGANISATION.format(REORGANISED[name])]
+            elif name in CORRECTABLE:
+                draft.questions.append(Question(column.label, CORRECTED, is_risky=True))
         return faults
 
     def _namesake(self, draft: Draft, unit: Department) -> Department | None:
@@ -298,7 +323,7 @@ class DepartmentResource(RegisterResource):
 
     def write(self, drafts: Sequence[Draft], *, actor: Actor, reason: str, step: Step = no_step) -> None:
         """The new ones from above to below, then the standing ones, which may have moved under them."""
-        made: dict[int, Department] = {}
+        made = dict(self.places.placed)
         waiting = [draft for draft in drafts if draft.is_new]
         while waiting:
             ready = [draft for draft in waiting if self._parent_line(draft) in (None, *made)]

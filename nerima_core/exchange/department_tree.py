@@ -80,6 +80,14 @@ class DepartmentTree:
             above = self._above(above)
         return False
 
+    def organ_of(self, unit: Unit) -> Unit | None:
+        """Return its 実施機関, or None while the rows above it do not lead to one."""
+        seen: set[Unit] = set()
+        while unit not in seen and (above := self._above(unit)):
+            seen.add(unit)
+            unit = above
+        return unit if self._kind_of(unit) == DepartmentKind.ORGAN else None
+
     def _above(self, unit: Unit) -> Unit | None:
         if unit in self.parents or isinstance(unit, Coming):
             return self.parents.get(unit)

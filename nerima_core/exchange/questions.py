@@ -20,6 +20,7 @@ class Question:
                harmless one only its `wording`
     value      the text that is asked about, and `choices` what it may mean: the answer is a matching of values
     is_lasting whether the answer holds for all its like in the next file of the same shape
+    may_leave  whether its row may be no entry at all, and can be left out
     """
 
     column: str
@@ -29,6 +30,7 @@ class Question:
     value: str = ""
     choices: Sequence[str] = ()
     is_lasting: bool = False
+    may_leave: bool = False
 
     @property
     def key(self) -> str:

@@ -31,7 +31,8 @@ from nerima_core.files.services import content_of, require_acceptable, store
 from nerima_core.history.writing import Actor
 from nerima_core.notices import jobs
 from nerima_core.organization import modules, rules
-from nerima_core.organization.models import User
+from nerima_core.organization.models import DepartmentKind, User
+from nerima_core.organization.services import add_department, head_organ
 
 CHECK, APPLY = "check_import", "apply_import"
 PURPOSE = "import"  # of the stored file
@@ -145,6 +146,16 @@ def keep_columns(run: ImportRun, *, actor: User, kinds: Mapping[str, str], **sai
         return options
 
     return _change_options(run, actor, "独自項目の追加", with_fields)
+
+
+def add_section(run: ImportRun, *, actor: User, column: str, text: str, name: str) -> ImportRun:
+    """Register the 課 `name` below the head, and read `text` in `column` as that. Raises as `match`."""
+
+    def with_section(options: Options, earlier: list[Any]) -> Options:
+        add_department(kind=DepartmentKind.SECTION, name=name, parent=head_organ(actor=actor), actor=actor)
+        return options if text == name else options.plus(values={column: {text: name}})
+
+    return _change_options(run, actor, "課の追加", with_section)
 
 
 def _unplaced_cells(run: ImportRun, heading: str) -> Iterator[str]:

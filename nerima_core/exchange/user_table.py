@@ -15,10 +15,21 @@ from nerima_core.common.plausibility.kinds import Kind
 from nerima_core.exchange.cells import Answer, Choice, Day, Text, plain
 from nerima_core.exchange.columns import Column, model_column
 from nerima_core.exchange.departments import HEADINGS, DepartmentName
-from nerima_core.exchange.drafts import Change, Draft, Fault, Outcome
+from nerima_core.exchange.drafts import Change, Draft, Fault, Outcome, Remark
 from nerima_core.exchange.lives import ACTION, Faults
 from nerima_core.exchange.present_roles import ANSWERS, LABEL, PresentRoles
 from nerima_core.exchange.resources import RegisterResource, Step, no_step
+from nerima_core.exchange.rosters import (
+    NAMES,
+    NOUNS,
+    NUMBERS,
+    ROLES,
+    SIGN_IN_NAMES,
+    role_of,
+    with_division,
+    without_title,
+)
+from nerima_core.exchange.rows import Record
 from nerima_core.exchange.versioned import ID, id_text, is_number
 from nerima_core.history.bulk import create_all_as, save_all_as
 from nerima_core.history.writing import Actor
@@ -27,7 +38,6 @@ from nerima_core.organization.errors import LastAdministrator
 from nerima_core.organization.models import Assignment, Department, Role, User
 
 BY_HAND_OVER = "所属や役割の変更は、「異動・引継ぎ」の画面で行ってください。"
-ROLES = {role.value: role.label for role in Role if role != Role.SYSTEM}
 CHARGE = ("department", "role", "valid_from", "valid_to", "stands_in_for")
 PERSON = ("name", "email", "is_active")
 
@@ -77,13 +87,22 @@ class UserName(Text):
 
 
 class RoleName(Choice):
-    """役割: in the municipality's words, or as an export from before they were set gives it."""
+    """役割, or a job title that stands for one."""
 
-    def code_of(self, text: str) -> Any:
-        """The role."""
-        own = Choice({code: localize(label) for code, label in self.labels.items()})
-        own.codes = self.codes | own.codes
-        return own.code_of(text)
+    names: DepartmentName | None = None
+
+    def clean(self, value: Any, row: Any = None, *, draft: Draft | None = None, **kwargs: Any) -> Any:
+        """The role; empty for an empty cell."""
+        if not (text := plain(value)):
+            return ""
+        try:
+            department = self.names.clean(row.get("所属"), row) if self.names and row else None
+        except ValueError:
+            department = None  # told at its cell
+        role, is_title = role_of(self.known_word(text, self.knows, draft), department)
+        if is_title and draft is not None:
+            draft.remarks.append(Remark(self.label, f"「{text[:40]}」は「{self.render(role)}」と読みました。"))
+        return role
 
     def render(self, value: Any, obj: Any = None, **kwargs: Any) -> str:
         """Its name here."""
@@ -94,10 +113,8 @@ class UserResource(RegisterResource):
     """利用者の表: a row for each charge; a user without any has one row."""
 
     id = Column("id", ID, note="担当の、このシステムの番号。新しい担当は空欄")
-    username = model_column(
-        User, "username", SignInName(), required=True, also=("ユーザー名", "ユーザーID", "ログインID", "アカウント")
-    )
-    name = model_column(User, "name", Text().of(Kind.NAME), required=True, also=("氏名", "職員名", "表示名"))
+    username = model_column(User, "username", SignInName(), required=True, also=SIGN_IN_NAMES, fallbacks=NUMBERS)
+    name = model_column(User, "name", Text().of(Kind.NAME), required=True, also=NAMES)
     email = model_column(User, "email", also=("メール", "Eメール", "e-mail"))
     is_active = model_column(User, "is_active", Answer("有効", "無効"), note="有効、または無効。空欄は変更なし")
     department = model_column(
@@ -105,9 +122,18 @@ class UserResource(RegisterResource):
         "department",
         DepartmentName(),
         also=(*HEADINGS, "所管課", "所属課"),
+        fallbacks=NOUNS["所属"],
         note="担当がない場合は空欄",
     )
-    role = model_column(Assignment, "role", RoleName(ROLES), note=localize_lazy("、".join(ROLES.values())))
+    division = Column("division", "部", also=NOUNS["部"], note="同じ名称の課が複数ある場合の区別", exported=False)
+    role = model_column(
+        Assignment,
+        "role",
+        RoleName(ROLES),
+        also=NOUNS["役割"],
+        fallbacks=NOUNS["職名"],
+        note=localize_lazy("、".join(ROLES.values())),
+    )
     valid_from = model_column(Assignment, "valid_from", Day())
     valid_to = model_column(Assignment, "valid_to", Day(), note="担当である最終日の翌日")
     stands_in_for = model_column(Assignment, "stands_in_for", UserName(), note="代理の場合、代理する相手の利用者名")
@@ -122,6 +148,18 @@ class UserResource(RegisterResource):
     def __init__(self, **kwargs: Any) -> None:
         super().__init__(**kwargs)
         self.names: DepartmentName = self.fields["department"].widget
+        self.fields["role"].widget.names = self.names
+
+    def arrange(self, records: Sequence[Record], labels: Sequence[str]) -> tuple[Sequence[Record], Sequence[str]]:
+        """所属 may end with a title, and need the 部 of another column."""
+        for cells in (record.cells for record in records if record.cells.get("所属")):
+            cells["所属"], title = without_title(cells["所属"], self.names.book, self.today)
+            if title and not cells.get("役割"):
+                cells["役割"] = title
+                labels = list(dict.fromkeys([*labels, "役割"]))
+            if len(self.names.book.bearers(cells["所属"], self.today)) > 1:
+                cells["所属"] = with_division(cells.get("部", ""), cells["所属"])
+        return records, labels
 
     def get_queryset(self) -> QuerySet:
         """Every user."""
@@ -183,8 +221,8 @@ class UserResource(RegisterResource):
         return list(self.users)
 
     def changes_of(self, draft: Draft) -> list[Change]:
-        """The answer about present roles is nothing that the register holds."""
-        return [change for change in super().changes_of(draft) if change.column != LABEL]
+        """The answer about present roles and the 部 are nothing that the register holds."""
+        return [change for change in super().changes_of(draft) if change.column not in (LABEL, "部")]
 
     def _stand(self, draft: Draft, charge: Charge) -> None:
         draft.standing, draft.state = charge, self._state(charge)

@@ -10,6 +10,7 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from nerima_core.organization import modules, municipality, renaming, rules
 from nerima_core.organization.models import Assignment, Department, DepartmentKind, Role, Succession, User, Ward
+from nerima_core.organization.models.departments import HEAD_ORGAN
 
 
 @transaction.atomic
@@ -68,14 +69,17 @@ def head_organ(*, actor: Actor) -> Department:
     ours = municipality.read()
     organs = Department.objects.as_of(timezone.localdate()).filter(kind=DepartmentKind.ORGAN)
     found = organs.filter(name__in=[ours.head, f"{ours.head}部局", ours.qualified(ours.head)]).first()
+    found = found or next((organ for organ in organs if HEAD_ORGAN.fullmatch(organ.name)), None)
     return found or add_department(kind=DepartmentKind.ORGAN, name=ours.head, actor=actor)
 
 
 def section_named(name: str, *, actor: Actor) -> Department:
-    """The 課 of this name; added below the head where the chart has none. Raises DomainError for several."""
-    found = Department.objects.sections().as_of(timezone.localdate()).filter(name=name)
+    """The 課 of this name, the head's first; added below the head where there is none. DomainError for several."""
+    sections = Department.objects.sections().as_of(timezone.localdate()).select_related("parent")
+    found = [row for row in sections if name.split() in (row.name.split(), row.full_name.split())]
+    found = [row for row in found if HEAD_ORGAN.fullmatch(row.lineage[-1].name)] or found
     if len(found) > 1:
-        raise DomainError(f"「{name}」という課が複数あります。「組織」で確認してください。")
+        raise DomainError(f"「{name}」という課が複数あります。「{found[0].full_name}」のように入力してください。")
     values = {"kind": DepartmentKind.SECTION, "name": name, "head_title": f"{name}長"}
     return found[0] if found else add_department(parent=head_organ(actor=actor), actor=actor, **values)
 

@@ -9,7 +9,7 @@ from django.core.management import call_command
 from django.urls import reverse
 
 from nerima_core.exchange.cells import UnknownValueError
-from nerima_core.exchange.user_table import ROLES, RoleName
+from nerima_core.exchange.rosters import role_of
 from nerima_core.organization.models import Department, Role
 from tests.exchange.conftest import table
 from tests.organization.factories import DepartmentFactory, person
@@ -56,7 +56,7 @@ def test_a_new_city_is_offered_nothing_of_the_first_ward(client, monkeypatch):
     call_command("create_admin", "kanri", "管理者", "--municipality=見本市", "--department=収納課", stdout=StringIO())
     forms.append(str(client.get(url, follow=True).context["form"]))
     with pytest.raises(UnknownValueError) as refusal:
-        RoleName(ROLES).code_of("担当者")
+        role_of("理事", None)
     for offered in (*forms, str(refusal.value), str(list(refusal.value.choices))):
         assert "個人情報保護担当課" in offered
         assert not any(word in offered for word in ("練馬", "情報公開課", "情報政策課", "および個人情報", "9999-99"))

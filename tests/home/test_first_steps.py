@@ -12,6 +12,7 @@ from nerima_core.dispatches.models import ApprovalPolicy
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Assignment, Department, DepartmentKind, Role, Ward
 from nerima_core.printing.models import SheetLayout
+from nerima_privacy.home.starting import enter_choices
 from nerima_privacy.operations.backups import archives
 from nerima_privacy.public.models import PublicPolicy
 from tests.home.dashboards import listed
@@ -148,7 +149,7 @@ def test_a_refusal_or_a_preview_keeps_what_was_typed_and_saves_nothing(answer, c
 
 
 def test_a_municipality_that_was_set_up_without_the_questions_is_not_asked_and_has_no_new_task(client, answer):
-    person(Role.OFFICE)
+    enter_choices(person(Role.OFFICE))
     assert "form" not in client.get(reverse("first_steps")).context
     assert (answer().status_code, open_steps(client)) == (422, None)
 

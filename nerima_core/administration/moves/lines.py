@@ -12,8 +12,9 @@ from nerima_core.common.text import control_fault, name_key
 from nerima_core.common.wareki import format_date
 from nerima_core.exchange.cells import day_of
 from nerima_core.exchange.departments import DepartmentBook
-from nerima_core.exchange.user_table import ROLES, RoleName, sign_in_name
-from nerima_core.organization.models import Department, Role, User
+from nerima_core.exchange.rosters import role_of, without_title
+from nerima_core.exchange.user_table import sign_in_name
+from nerima_core.organization.models import Department, User
 from nerima_core.organization.moves.followers import followers
 from nerima_core.organization.moves.plans import Line
 
@@ -22,8 +23,6 @@ _RETIRES = re.compile("退職|辞職|退任|任期満了|^終了$")
 _GOES_OUT = re.compile("派遣|出向|転出|休職")  # leaves, unless the row names a department
 _BESIDES = re.compile("兼務|兼任|併任|兼")
 _MOVES = re.compile("異動|転任|転入|転出|配置換|昇任|昇格|降任|採用|再任用|復職|復帰|留任|継続")
-_CLERKS = re.compile("(担当|担当者|主事|主任|係長|主査|係員|技師|職員|課長補佐|課長代理|副課長)$")
-_HEADS = re.compile("(?<!担当)課長$")
 _NOBODY = {"未定", "ナシ", "無", "-"}  # as name_key has them
 
 
@@ -152,26 +151,13 @@ class LineReader:
             raise ValueError(
                 "区分は、「異動」「兼務」「退職」「終了」のいずれかにしてください。兼務を解く場合は、残る所属を「異動」で入力します。"
             )
-        if text.endswith(("課長", "係長")) and not self.book.bearers(text, self.on):
-            return self._department(text[:-1]), text[-2:]
-        return self._department(text), ""
-
-    def _department(self, text: str) -> Department:
-        return self.book.within(text, self.on) or self.book.find(text, self.on)
+        name, title = without_title(text, self.book, self.on)
+        return self.book.within(name, self.on) or self.book.find(name, self.on), title
 
     def _role(self, text: str, department: Department) -> tuple[str, bool]:
-        """The role, and whether it was read from a job title."""
-        key = name_key(text)
-        if not key:
-            return "", False
-        if key == name_key(department.head_title) or (_HEADS.search(key) and not _CLERKS.search(key)):
-            is_role = key == name_key(Role.HEAD.label)
-            return Role.HEAD, not is_role
         try:
-            return RoleName(ROLES).code_of(text), False
+            return role_of(text, department) if name_key(text) else ("", False)
         except ValueError as error:
-            if _CLERKS.search(key):
-                return Role.CLERK, True
             raise ValueError(f"役割{error}") from None
 
     def _check_day(self, text: str, *, leaves: bool) -> None:

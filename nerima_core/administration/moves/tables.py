@@ -12,6 +12,7 @@ from nerima_core.exchange.columns import Column
 from nerima_core.exchange.importing.books import Understood, understand
 from nerima_core.exchange.importing.headings import Headings
 from nerima_core.exchange.options import LeftOut, Options
+from nerima_core.exchange.rosters import NAMES, NOUNS, NUMBERS, SIGN_IN_NAMES, with_division
 
 Row = dict[str, str]
 COLUMNS = (
@@ -25,14 +26,7 @@ COLUMNS = (
 )
 _NEW = ("新", "異動後", "異動先", "発令", "転入先")
 _OLD = ("旧", "現", "前", "異動前", "異動元", "現在", "転出元")
-_NOUNS = {
-    "所属": ("所属", "所属名", "所属課", "所属課名", "所属部署", "課", "課名", "部署", "部署名", "部課名", "組織"),
-    "部": ("部", "部名", "所属部", "部局", "部局名"),
-    "職名": ("職名", "役職", "役職名", "職", "補職", "補職名", "職位", "職層", "職層名"),
-    "役割": ("役割", "役割・職名", "権限"),
-}
 _ALONE = {"新所属": ("異動先", "配属先", "転出先", "異動後", "新"), "旧所属": ("異動元", "異動前", "旧", "現")}
-_NUMBERS = ("利用者名", "職員コード", "職員No", "職員ID", "個人コード", "ユーザー名", "ユーザーID", "ログインID")
 NO_HEADINGS = (
     "見出しの行が見つかりません。「職員番号」または「氏名」と、「異動先」（「新所属」など）の見出しを付けてください。"
 )
@@ -45,15 +39,15 @@ def _sided(label: str, nouns: Sequence[str], sides: Sequence[str]) -> Column:
 
 
 _READ = [
-    Column("number", "職員番号", also=_NUMBERS),
-    Column("name", "氏名", also=("職員名", "職員氏名", "名前", "漢字氏名", "異動者", "対象者", "氏名・表示名")),
+    Column("number", "職員番号", also=(*NUMBERS, *SIGN_IN_NAMES)),
+    Column("name", "氏名", also=(*NAMES, "異動者", "対象者")),
     Column("kana", "フリガナ", also=("カナ", "氏名カナ", "カナ氏名", "氏名(カナ)", "氏名(フリガナ)")),
     Column("successor", "後任", also=("後任者", "後任者名", "後任者氏名", "後任氏名", "後任職員番号", "引継先")),
     Column("kind", "区分", also=("異動区分", "発令区分", "異動種別", "種別", "異動事由", "事由")),
     Column("on", "発令日", Day(), also=("異動日", "異動の日")),
     *(
         _sided(prefix + label, nouns, sides)
-        for label, nouns in _NOUNS.items()
+        for label, nouns in NOUNS.items()
         for prefix, sides in (("新", _NEW), ("旧", _OLD), ("", ()))
     ),
 ]
@@ -80,18 +74,18 @@ def read_file(name: str, content: bytes) -> tuple[list[Row], list[str]]:
     found = understand([book], _READ, Options())
     # Beside 新所属, a plain 所属 is the former one; so are the 部 and the 職名 that go with it.
     sides = ("新",) if "新所属" in found.labels and "所属" in found.labels else ("新", "")
-    label = {noun: next((side + noun for side in sides if side + noun in found.labels), "") for noun in _NOUNS}
+    label = {noun: next((side + noun for side in sides if side + noun in found.labels), "") for noun in NOUNS}
     label["役割"] = next((one for one in ("新役割", "役割") if one in found.labels), "")
     if not label["所属"] or {"職員番号", "氏名"}.isdisjoint(found.labels):
         raise TableError(NO_HEADINGS)
-    _require_unambiguous(found, _NOUNS.keys() & label.values())
+    _require_unambiguous(found, NOUNS.keys() & label.values())
     read = []
     for record in found.records:
         cells = {heading: " ".join(text.split()) for heading, text in record.cells.items()}
         division, section = cells.get(label["部"], ""), cells.get(label["所属"], "")
         read.append(
             {column.name: cells.get(column.label, "") for column in COLUMNS}
-            | {"department": f"{division} {section}".strip() if section and division not in section else section}
+            | {"department": with_division(division, section)}
             | {"role": cells.get(label["役割"]) or cells.get(label["職名"], "")}
         )
     return [row for row in read if any(row.values())], _notes(found)

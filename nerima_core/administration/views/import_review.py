@@ -13,7 +13,7 @@ from nerima_core.administration.views.imports import announce_custom_fields, go_
 from nerima_core.common.paging import ListPage
 from nerima_core.common.text import row_number
 from nerima_core.common.views import go_to, url_with
-from nerima_core.exchange import presenting, registers, services
+from nerima_core.exchange import missing_sections, presenting, registers, services
 from nerima_core.exchange.applying import report_of
 from nerima_core.exchange.cells import Choice, Day
 from nerima_core.exchange.columns import Column
@@ -27,6 +27,7 @@ from nerima_core.exchange.importing.forms import (
     FillForm,
     KeepColumnForm,
     OperationForm,
+    SectionForm,
     TargetsForm,
 )
 from nerima_core.exchange.importing.operations import Kind, Range
@@ -69,6 +70,20 @@ class ViewImportView(ListView):
     @property
     def custom_kinds(self) -> Mapping[str, str]:
         return registers.get(self.run.register).resource.custom_kinds
+
+    @cached_property
+    def addable_sections(self) -> dict[str, dict[str, str]]:
+        """The unknown 課 that can be added, by the key of their question."""
+        labels = [label for label, column in self.register_columns.items() if isinstance(column.widget, DepartmentName)]
+        questions = [question for question in self.report.get("questions", ()) if "value" in question]
+        asked = [question for question in questions if question["column"] in labels]
+        if not asked or not missing_sections.may_add(self.user):
+            return {}
+        return {
+            question["key"]: {"column": question["column"], "text": question["value"], "name": name}
+            for question in asked
+            if (name := missing_sections.name_in(question["value"]))
+        }
 
     def number(self, name: str) -> int | None:
         """Of the query string, as far as a column holds it."""
@@ -187,6 +202,9 @@ class ViewImportView(ListView):
             is_sent = self.request.POST.get("question") == question["key"]
             text = self.request.POST.get("choice") if is_sent else self.report.get("offered", {}).get(column.label)
             question = question | {"options": options, "text": text or ""}
+        if question["key"] in self.addable_sections:
+            answers = question["answers"] | {missing_sections.ANSWER: [missing_sections.LABEL, []]}
+            question = question | {"answers": answers}
         return question | {"places": places, "edit_url": edit_url}
 
     def _sheet_context(self, part: ImportSheetPart) -> dict[str, Any]:
@@ -302,9 +320,13 @@ class AnswerView(_ReviewStep):
         if self.request.POST.get("answer") == "keep":
             headings = {question["key"]: question["heading"] for question in questions if "heading" in question}
             return KeepColumnForm(self.request.POST, headings=headings, kinds=self.custom_kinds)
+        if self.request.POST.get("answer") == missing_sections.ANSWER:
+            return SectionForm(self.request.POST, sections=self.addable_sections)
         return AnswerForm(self.request.POST, questions=questions, columns=self.register_columns)
 
     def perform(self) -> ImportRun:
+        if isinstance(self.form, SectionForm):
+            return services.add_section(self.run, actor=self.user, **self.form.arguments())
         if not isinstance(self.form, KeepColumnForm):
             return super().perform()
         kinds = {self.form.heading: self.form.cleaned_data["custom_kind"]}

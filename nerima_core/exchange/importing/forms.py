@@ -154,6 +154,20 @@ class KeepColumnForm(WardForm):
         return self.headings[self.cleaned_data["question"]]
 
 
+class SectionForm(WardForm):
+    """The answer that an unknown 課 is added. `sections`: a question's key → the arguments of the service."""
+
+    question = forms.ChoiceField(label="確認事項", error_messages={"invalid_choice": ANSWERED})
+
+    def __init__(self, data: QueryDict, *, sections: Mapping[str, dict[str, str]]) -> None:
+        super().__init__(data)
+        self.sections = sections
+        self.fields["question"].choices = [(key, key) for key in sections]  # type: ignore[attr-defined]
+
+    def arguments(self) -> dict[str, str]:
+        return self.sections[self.cleaned_data["question"]]
+
+
 class FillForm(WardForm):
     """Values for empty cells, row by row. `cells`: a field's name → the place of its row, and its `column`."""
 

@@ -64,7 +64,8 @@ class Headings:
         self.columns = {column.label: column for column in columns}
         self.required = {column.label for column in columns if column.required}
         self.ignored = {column.label for column in columns if column.readonly}
-        self.known = {heading_key(word): (one.label, SYNONYM) for one in columns for word in one.also}
+        self.known = {heading_key(word): (one.label, ALIKE) for one in columns for word in one.fallbacks}
+        self.known |= {heading_key(word): (one.label, SYNONYM) for one in columns for word in one.also}
         self.known |= {heading_key(label): (label, EXACT) for label in self.columns}
         labels = defaultdict(set)
         for key, (label, _) in self.known.items():

@@ -119,7 +119,7 @@ class _Groups:
             whole = OpenCells(question, record.place, Range(*record.extent), (Kind.LEAVE,))
             if question.choices:
                 group |= {"value": question.value, "choices": list(question.choices)}
-            elif cells or (not question.column and any(record.extent) and question in of_the_row):
+            elif cells or question.may_leave or (not question.column and any(record.extent) and question in of_the_row):
                 _offer(group, cells or whole)
             elif question not in draft.questions or (question.is_risky and draft.unknown):
                 self._offer_value(group, draft, question.column)
@@ -128,7 +128,7 @@ class _Groups:
 
     def _offer_value(self, group: dict[str, Any], draft: Draft, label: str) -> None:
         """For a cell that is wrong: what an unknown value may mean; for an empty one, a value or the one above."""
-        unknown = next((one for one in draft.unknown if one.column == label and one.choices), None)
+        unknown = next((one for one in draft.unknown if one.column == label), None)
         if unknown and group["count"] == 1:
             near = report.nearest(unknown.value, unknown.choices)
             group |= {"value": unknown.value, "choices": [*dict.fromkeys([*near, *unknown.choices])][:MOST_CHOICES]}

@@ -1,6 +1,7 @@
 """The one write of the eight questions."""
 
 from django.db import transaction
+from django.db.models import Exists
 from django.utils import timezone
 
 from disclosures.kinds import RequestKind
@@ -11,7 +12,7 @@ from nerima_core.dispatches.models import ApprovalPolicy
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization import rules, services
-from nerima_core.organization.models import Assignment, Role, User, Ward
+from nerima_core.organization.models import Assignment, DepartmentKind, Role, User, Ward
 from nerima_core.printing.layouts import seed_layouts
 from nerima_core.printing.models import SheetLayout
 from nerima_privacy.home.first_run.answers import Answers
@@ -22,8 +23,9 @@ _REASON = "初期設定"
 
 
 def is_started() -> bool:
-    """Whether the questions were answered, or the municipality was set up without them."""
-    return Assignment.objects.filter(role=Role.OFFICE).exists() or Ward.objects.exclude(started_on=None).exists()
+    """Whether the questions were answered, or the municipality was set up without them. Imported users are not."""
+    set_up = Assignment.objects.filter(Exists(TermPolicy.objects.all()), role=Role.OFFICE)
+    return set_up.exists() or Ward.objects.exclude(started_on=None).exists()
 
 
 @transaction.atomic
@@ -33,8 +35,12 @@ def start_municipality(answers: Answers, *, actor: User) -> Ward:
     User.objects.select_for_update().earliest("pk")  # there may be no municipality to wait on for a second click
     if is_started():
         raise DomainError("初期設定は完了しています。変更は、「設定」の各画面で行ってください。")
+    # First, or saving the municipality would give this name to a 課 of the chart that bears the default one.
+    office = services.section_named(answers.office, actor=actor)
+    if not office.head_title:
+        office.store_as(actor, action="edit_organization", reason=_REASON, head_title=f"{office.name}長")
     ward = Ward.objects.first() or Ward(**({} if answers.name == municipality.MODEL_WARD else municipality.NEUTRAL))
-    ward.name, ward.kind, ward.office = answers.name, "", answers.office
+    ward.name, ward.kind, ward.office = answers.name, "", office.name
     ward.has_one_officer, ward.started_on = answers.has_one_officer, timezone.localdate()
     ward.head_approves_filings = True
     if ward.pk is None:
@@ -43,13 +49,14 @@ def start_municipality(answers: Answers, *, actor: User) -> Ward:
     if not SheetLayout.objects.exists():  # `migrate` alone leaves a new database empty
         seed_layouts(SYSTEM, ward.facts)
     services.choose_modules(used=answers.modules_used, actor=actor)
-    office = services.section_named(answers.office, actor=actor)
     if answers.roles:  # `create_admin` knew no 課, and has put the administrator beside the head
-        for charge in actor.assignments.filter(role=Role.ADMIN, department=office.parent):
+        for charge in actor.assignments.filter(role=Role.ADMIN, department__kind=DepartmentKind.ORGAN):
             charge.department = office
             charge.save_as(actor, action="edit_organization", reason=_REASON)
+    held = set(actor.assignments.as_of(ward.started_on).filter(department=office).values_list("role", flat=True))
     for role in answers.roles:
-        services.assign(actor, office, role, valid_from=ward.started_on, actor=actor, reason=_REASON)
+        if role not in held:
+            services.assign(actor, office, role, valid_from=ward.started_on, actor=actor, reason=_REASON)
     policy = ApprovalPolicy.objects.first() or ApprovalPolicy()
     policy.mode = answers.approval
     policy.save_as(actor, action=ACTION)

@@ -104,7 +104,8 @@ class OwnIncidents(Incidents):
         if not row.has_events and row.may_be_reportable:
             target = row.filed_on and row.filed_on + timedelta(days=1)  # the office needs it for the 速報
             url = reverse("edit_timeline", args=[row.pk])
-            return replace(task, step_url=url, target=target, priority=Priority.PROMPT)
+            detail = f"{task.detail}　国への報告が必要になると、その期限が短いため急ぎます"
+            return replace(task, detail=detail, step_url=url, target=target, priority=Priority.PROMPT)
         if awaited:
             url = reverse("send_new_facts", args=[row.pk])
             task = replace(task, verb="事故の調査の結果を報告する", button="報告", step_url=url)

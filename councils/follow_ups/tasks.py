@@ -33,15 +33,16 @@ class FollowUps(TaskSource):
     code = "follow_ups"
     title = "審議会の要対応事項"
     order = 53
-    verb = "審議会の要対応事項に回答する"
+    verb = "審議会で出た意見や質問に回答する"
     button = "回答"
     form = "answer_followup"
     actions = ("answer_followup",)
     roles = [*SECTION_STAFF, Role.SECRETARIAT]
     counted_in = "followup_list"
     name = "{row.task}"
+    detail = "{row.meeting}で提起"
     due = "due_on"
-    related = ["department__parent"]
+    related = ["department__parent", "meeting__body"]
     list_url = reverse_lazy("followup_list")
     calendar = Calendar("follow_ups", "要対応事項", 60, actions=("view_followup",))
     queryset = FollowUp.objects.filter(status=FollowUpStatus.OPEN)

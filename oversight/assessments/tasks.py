@@ -37,7 +37,7 @@ class Assessments(TaskSource):
     """What is under way, overdue, due soon or to be done now; the calendar has every day."""
 
     code, title, order = "assessments", "特定個人情報保護評価", 80
-    verb = "評価の手続を進める"
+    verb = "マイナンバーを扱う事務のリスク評価を進める"
     button = "手続を確認"
     actions, roles = ("view_assessedwork",), [Role.CLERK, Role.HEAD, Role.OFFICE]
     counted_in, list_url = "assessed_work_list", reverse_lazy("assessed_work_list", query={"state": "pressing"})
@@ -168,7 +168,7 @@ class WorksWithoutActivity(TaskSource):
 
     code, title, order = "unlinked_works", "業務登録のない評価対象の事務", 81
     priority = Priority.HOUSEKEEPING
-    verb, button, form = "業務を登録して事務に関連付ける", "関連付け", "edit_assessed_work"
+    verb, button, form = "マイナンバーを扱う事務に、その業務登録を指定する", "指定", "edit_assessed_work"
     actions, roles, counted_in = ("edit_assessed_work",), [Role.CLERK, Role.HEAD], "assessed_work_list"
     detail = "未登録の業務は、先にホームの「個人情報を扱う業務を始める」から、ファイルとともに登録します。"
 

@@ -84,7 +84,8 @@ class PlannedAudits(TaskSource):
         countdown = self.countdown(row.planned_on) if verb and row.planned_on and not row.held_on else None
         detail = "予定日を過ぎています" if is_late else ""
         if row.department_id in self.user.department_ids_today and not (is_late or row.held_on or verb):
-            detail = "台帳の不整合は、「事前点検」で確認できます。"  # it writes nothing, so it could end no task
+            # The precheck writes nothing, so it could end no task.
+            detail = "監査の予告です。登録の漏れや誤りは、「事前点検」で先に確かめられます。"
         target = None if row.held_on else row.planned_on
         return self.line(row, detail=detail, countdown=countdown, verb=verb, since=row.held_on, target=target)
 

@@ -22,7 +22,7 @@ from oversight.safeguards.models import CheckStatus, Course, Duty, LogReview, Sa
 
 _BOARD = "safeguard_board"
 _CALENDAR = Calendar("safeguards", "安全管理措置", 105)
-_VERBS = {"指定": "担当者を指定する", "登録": "研修の受講を登録する", "記録": "ログを点検する"}
+_VERBS = {"指定": "マイナンバーを扱う職員を名簿に登録する", "登録": "研修の受講を登録する", "記録": "ログを点検する"}
 
 
 @register

@@ -58,7 +58,7 @@ def test_from_the_draft_to_the_reported_paper(ward):
     expect(office.get_by_role("link", name="受理", exact=True)).to_have_count(0)
 
     open_waiting(schools, SCHOOL_TITLE)
-    take_step(schools, "確認")
+    take_step(schools, "利用に同意")
     open_waiting(office, SCHOOL_TITLE)
     take_step(office, "受理")
     expect(office.get_by_text("効力あり")).to_have_count(0)  # its 期間 ended with the fiscal year 2022

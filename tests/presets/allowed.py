@@ -18,7 +18,7 @@ EVENT_BUTTONS = {
     ("confirm_account", "この内容で確定"): "AccountVersion.confirmed_on",
     ("confirm_disposal", "廃棄してよいことを確認"): "DisposalItem.confirmed_on",
     ("confirm_improvement", "改善を確認"): "",
-    ("confirm_provision", "確認"): "",
+    ("confirm_provision", "利用に同意"): "",
     ("confirm_publication", "公開"): "Minutes.published_on",
     ("confirm_remedy", "改善を確認"): "",
     ("decide_publication", "「直ちに公表」に決定"): "",

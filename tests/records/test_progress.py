@@ -47,7 +47,7 @@ def test_each_role_has_the_primary_button_in_its_turn():
     steps.approve_proposal(proposal, actor=SYSTEM, on=timezone.localdate())
     assert buttons() == [None, None, None]
     assert "btn-p" not in people[2].get(reverse("accept_proposal", args=[proposal.pk])).text
-    assert next_step(signed_in(person(Role.CLERK, provider_of(proposal))), proposal) == "確認"
+    assert next_step(signed_in(person(Role.CLERK, provider_of(proposal))), proposal) == "利用に同意"
     steps.confirm_provision(the_record(proposal), actor=SYSTEM)
     assert buttons() == [None, None, "受理"]
     steps.return_proposal(proposal, reason=REASON, actor=person(Role.OFFICE))

@@ -138,13 +138,13 @@ class TestASurveyOfOneUse:
     def test_the_first_pages_name_what_waits(self, survey_of_one_use):
         sheet, _, clerk = survey_of_one_use
         home = page(signed_in(clerk), "home")
-        assert "状況調査に回答する" in home
+        assert "1年間の人数を回答する" in home
         assert reverse("view_surveysheet", args=[sheet.pk]) in home
         office = page(signed_in(person(Role.OFFICE)), "home")
         assert sheet.survey.get_absolute_url() in office
         assert "提出 0／1課" in office
         submitted_sheet(sheet)
-        assert "状況調査に回答する" not in page(signed_in(clerk), "home")
+        assert "1年間の人数を回答する" not in page(signed_in(clerk), "home")
 
     def test_the_office_moves_the_day_and_takes_a_closing_back_on_the_page(self, survey_of_one_use):
         sheet, _, _ = survey_of_one_use

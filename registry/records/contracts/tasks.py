@@ -140,13 +140,12 @@ class Inspections(TaskSource):
     code = "inspections"
     title = "実地検査が必要な外部委託"
     order = 120
-    verb = "委託先を検査する"
+    verb = "委託先を訪問して検査する"
     button = "検査を記録"
     actions = ("add_supervision",)
     counted_in = "inspection_list"
     list_url = reverse_lazy("inspection_list")
     name = "{row.title}"
-    detail = "{row.department}　{row.partner}"
     calendar_name = "実地検査：{name}（{row.partner}）"
     due = "due_on"
     calendar = Calendar("inspections", "委託先の実地検査", 130)
@@ -166,7 +165,10 @@ class Inspections(TaskSource):
 
     def task(self, row: Inspection) -> Task:
         state = ("waiting", "期限超過") if row.due_on < self.day else ("waiting", "期限間近")
-        return self.line(row, state=state, step_url=row.add_url, case=case_key(models.OutsourcingVersion, row.record))
+        why = f"前回の検査：{format_date(row.last_on)}" if row.last_on else "検査の記録がまだありません"
+        detail = f"{row.department}　{row.partner}　{why}"
+        case = case_key(models.OutsourcingVersion, row.record)
+        return self.line(row, state=state, detail=detail, step_url=row.add_url, case=case)
 
     def dates(self, row: Inspection) -> Iterator[Due]:
         return self.entry(row, departments=[row.department], identity=f"outsourcing {row.outsourcing}")

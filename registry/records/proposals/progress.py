@@ -236,7 +236,7 @@ class Progress:
         yield Step(
             "提供課の確認",
             note="".join(notes),
-            button=Button("確認", reverse("confirm_provision", args=[own.pk])) if own else None,
+            button=Button("利用に同意", reverse("confirm_provision", args=[own.pk])) if own else None,
         )
 
     def _is_renewal(self) -> bool:

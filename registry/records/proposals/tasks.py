@@ -64,8 +64,8 @@ class ProvisionsToConfirm(TaskSource):
     title = "提供課としての確認"
     order = 60
     priority = Priority.REVIEW
-    verb = "情報の提供を確認する"
-    button = "提供を確認"
+    verb = "自課の個人情報を他の課が使ってよいか回答する"
+    button = "回答"
     form = "confirm_provision"
     assumed_days = 7
     actions = ("confirm_provision",)
@@ -75,7 +75,7 @@ class ProvisionsToConfirm(TaskSource):
     name = "{row.proposal.title}"
     page = "view_proposal"
     case_field = "proposal"
-    detail = "{row.providing_department_name} → {row.department_name}　{row.activity_name}"
+    detail = "{row.department_name}が「{row.activity_name}」に使う予定で、回答を待っています"
     related = ["proposal__department__parent"]
     can_return = True
     queryset = models.OutOfPurposeUseVersion.objects.filter(confirmation=Confirmation.PENDING, ends_on__isnull=True)

@@ -25,7 +25,7 @@ class SheetsToAnswer(TaskSource):
     code = "surveys"
     title = "回答待ちの状況調査"
     order = 95
-    verb = "状況調査に回答する"
+    verb = "目的外利用と外部提供の1年間の人数を回答する"
     button = "入力"
     form = "answer_survey"
     actions = ("answer_survey",)
@@ -33,7 +33,7 @@ class SheetsToAnswer(TaskSource):
     list_url = reverse_lazy("survey_sheet_list")
     name = "{row.survey.year_label}の状況調査"
     calendar_name = "{name}の回答"
-    detail = "{row.department.full_name}　{row.asked}件中{row.answered}件入力済み"
+    detail = "{row.department.full_name}　記録票{row.asked}件中{row.answered}件入力済み"
     due = "survey__due_on"
     calendar = _SURVEYS
     related = ["survey", "department__parent"]

@@ -143,8 +143,12 @@ class ProviderStepView(StepView):
 class ConfirmProvisionView(ProviderStepView):
     service = steps.confirm_provision
     form_class = ConfirmForm
-    submit_label = "確認"
-    explanation = "提供する側の課として、この目的外利用に支障がないことを確認します。"
+    submit_label = "利用に同意"
+    explanation = (
+        "他の課が、あなたの課の個人情報を別の業務に使おうとしています。下の記録票の「目的外利用させる」側が、"
+        "あなたの課です。目的、期間、情報の種別を読み、使わせて支障がないかを、課として回答してください。"
+        "同意すると、情報公開課が根拠を審査して受理します。同意できないときは、「異議の申出」を押します。"
+    )
     success_message = "提供課の確認を登録しました。"
 
     def page_context(self, form: StepForm) -> dict[str, Any]:
@@ -155,5 +159,7 @@ class ObjectToProvisionView(ProviderStepView):
     service = steps.object_to_provision
     submit_label = "異議の申出"
     is_destructive = True
-    explanation = "提供する側の課として、異議とその理由を情報公開課に伝えます。"
+    explanation = (
+        "使わせることに同意できない理由を、課として情報公開課に伝えます。同意するまで、この案件は受理されません。"
+    )
     success_message = "異議を申し出ました。"

@@ -41,8 +41,6 @@ class Session(StreamRequestHandler):
             while line := self.rfile.readline():
                 command = line[:4].decode().upper()
                 self.server.commands.append(command)
-                if command == "EHLO":
-                    self.server.names.append(line[5:].decode().strip())
                 if command == "STAR":
                     self.start_tls()
                 elif self.reply(command) == USUAL["DATA"]:
@@ -70,7 +68,7 @@ class Session(StreamRequestHandler):
 def server(settings):
     with ThreadingTCPServer(("127.0.0.1", 0), Session) as smtp:
         smtp.replies, smtp.commands, smtp.messages, smtp.delay = {}, [], [], 0
-        smtp.tls, smtp.names = None, []
+        smtp.tls = None
         configure(settings, "EMAIL_", EMAIL_HOST="127.0.0.1", EMAIL_PORT=smtp.server_address[1])
         settings.WATCH_OPERATION, settings.DEFAULT_FROM_EMAIL = False, "見本 <privacy@city.example.jp>"
         Thread(target=smtp.serve_forever, args=[0.01]).start()

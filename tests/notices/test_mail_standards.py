@@ -4,6 +4,7 @@ from datetime import datetime, time, timedelta
 from email import message_from_bytes, policy
 
 import pytest
+from aiosmtpd.controller import Controller
 from django.core.mail.utils import DNS_NAME
 from django.utils import timezone
 
@@ -12,12 +13,40 @@ from nerima_core.history.writing import SYSTEM
 from nerima_core.notices import delivery
 from nerima_core.organization.models import Role
 from nerima_core.web.tasks import reminders
+from tests.configuring import configure
 from tests.disclosures.factories import received
-from tests.notices.test_delivery import server
 from tests.organization.factories import person
+from tests.setup.ports import free_port
 
-__all__ = ["server"]
 pytestmark = pytest.mark.django_db(transaction=True)
+
+
+class Mailbox:
+    """Keeps what aiosmtpd has received."""
+
+    def __init__(self):
+        self.names, self.messages = [], []
+
+    async def handle_EHLO(self, server, session, envelope, hostname, responses):
+        self.names.append(hostname)
+        session.host_name = hostname
+        return responses
+
+    async def handle_DATA(self, server, session, envelope):
+        self.messages.append(message_from_bytes(envelope.original_content))
+        return "250 OK"
+
+
+@pytest.fixture
+def server(settings):
+    """With `decode_data` it offers no 8BITMIME, and refuses a byte of 8 bits."""
+    options = {"server_hostname": "mihon", "decode_data": True, "enable_SMTPUTF8": False}
+    controller = Controller(Mailbox(), hostname="127.0.0.1", port=free_port(), **options)
+    configure(settings, "EMAIL_", EMAIL_HOST="127.0.0.1", EMAIL_PORT=controller.port)
+    settings.DEFAULT_FROM_EMAIL = "見本 <privacy@city.example.jp>"
+    controller.start()
+    yield controller.handler
+    controller.stop()
 
 
 def read(message):

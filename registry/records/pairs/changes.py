@@ -22,6 +22,7 @@ from registry.records.register.services.validity import require_room
 from registry.records.sheets.kinds import kind_of
 
 _ACTION = "revise_record"
+_REASON = "同じサービスの記録票と併せて変更するため"
 
 
 @transaction.atomic
@@ -40,7 +41,7 @@ def change_with(draft: RecordVersion, *, actor: Actor) -> PairSheet | None:
     if other is None or ((other.valid_to or date.max) <= day and not end_together(base, other)):
         return None
     day = max(day, other.valid_from or day)
-    reason = dict(change_reasons([change])).get("変更の理由", "")
+    reason = dict(change_reasons([change])).get("変更の理由") or change.proposal.filing_reason or _REASON
     with refusal_of_pair(other):
         other = locked_record(other, actor, _ACTION)
         require_latest(other)

@@ -74,7 +74,7 @@ def draft_change(line: RenewalLine, actor: User, action: str) -> None:
     proposal.written_by = batch.written_by
     proposal.source_note = f"{batch}から作成"
     line.proposal = proposal.store_as(actor, action=action, filing_reason=line.note)
-    sheets = [sheet.store_as(actor, action=action, reason=line.note) for _, sheet in next_versions([line], proposal)]
+    sheets = [sheet.store_as(actor, action=action) for _, sheet in next_versions([line], proposal)]
     line.draft = cast(OutsourcingVersion, sheets[0])
 
 

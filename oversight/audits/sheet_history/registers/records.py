@@ -63,13 +63,10 @@ class RecordEntry(Entry[RecordVersion]):
             yield TracedField("starts_on", "変更する日", "", _own_day, starts_blank=True)
 
     def _answers(self) -> Iterator[TracedField]:
-        for page in script.pages()[self.kind.code]:
-            for question in page.questions:
-                if question.choices:
-                    read = partial(_answer_text, question)
-                    yield TracedField(
-                        f"answer_{question.key}", question.label, question.cell, read, question.per_filing
-                    )
+        for question in script.questions_for(self.kind.code):
+            if question.choices:
+                read = partial(_answer_text, question)
+                yield TracedField(f"answer_{question.key}", question.label, question.cell, read, question.per_filing)
 
     def _procedure_fields(self) -> Iterator[TracedField]:
         cells = dict.fromkeys(["council_date", "consultation_number"], _DECISION_CELLS.get(self.kind.code, "grounds"))

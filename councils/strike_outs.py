@@ -31,7 +31,9 @@ TERM = StrikeOut(
     ways_out={models.Appointment: _APPOINTED},
 )
 # Being on a meeting's list is no use of the seat yet; an absence counts in the quorum of a meeting that is over.
-_NOT_COUNTED = Q(came=None) | Q(came=False) & ~Q(meeting__status=models.MeetingStatus.CLOSED)
+_IS_OVER = Q(meeting__status=models.MeetingStatus.CLOSED)
+_IS_UNRECORDED = Q(came=None, meeting__replies_due_on=None)  # nobody comes to a written meeting
+_NOT_COUNTED = Q(replied_on=None) & (_IS_UNRECORDED | (Q(came=None) | Q(came=False)) & ~_IS_OVER)
 APPOINTMENT = StrikeOut(
     "strike_out_appointment",
     models.Appointment,

@@ -10,6 +10,7 @@ from django.core.exceptions import ValidationError
 from django.db.models import Prefetch, QuerySet
 from tablib import Dataset
 
+from councils.members.closed_meetings import ClosedMeetings
 from councils.members.member_cells import (
     OFFICES,
     BodyName,
@@ -23,7 +24,14 @@ from councils.members.member_cells import (
 )
 from councils.members.naming import seats_named
 from councils.members.services.bodies import new_category
-from councils.members.services.members import CameOutside, SameSurname, lock_members, require_distinct, sit_together
+from councils.members.services.members import (
+    CameOutside,
+    SameSurname,
+    lock_members,
+    require_distinct,
+    require_seat_on,
+    sit_together,
+)
 from councils.members.services.rosters import RosterRow, write_roster
 from councils.models import Appointment, Attendance, Body, Member, MemberCategory, Office, OfficeHolding, Term
 from councils.models.categories import categories, category_names
@@ -42,6 +50,7 @@ from nerima_core.history.writing import Actor
 _MARKS = {"◎": Office.CHAIR, "○": Office.VICE_CHAIR, "〇": Office.VICE_CHAIR}
 # Fields of the models whose column has another attribute.
 _COLUMNS = {"surname": "name", "given_name": "name"}
+_IN_MEETINGS = ("name", "starts_on", "ends_on")
 
 
 class MemberResource(RegisterResource):
@@ -97,6 +106,7 @@ class MemberResource(RegisterResource):
         self.attended: dict[int, list[date]] = defaultdict(list)
         for pk, day in Attendance.objects.filter(came=True).values_list("appointment", "meeting__held_on"):
             self.attended[pk].append(day)
+        self.closed_meetings = ClosedMeetings()
         self.rows: dict[int, RosterRow] = {}  # by line
         self.taken: dict[int, int] = {}  # appointment → the line that is about it
 
@@ -218,10 +228,14 @@ class MemberResource(RegisterResource):
             return faults
         if faults := _day_faults(row):
             return faults
-        period = (row.seat.first_day, row.seat.last_day)
-        attended = [day for day in self.attended[row.seat.pk] if not overlap((day, day), period)]
-        if attended:
-            return {"": [str(CameOutside(row.seat, sorted(attended)))]}
+        try:
+            require_seat_on(row.seat, self.attended[row.seat.pk])
+        except CameOutside as refusal:
+            return {"": [str(refusal)]}
+        is_edited = draft.standing and any(draft.target(name) != draft.state[name] for name in _IN_MEETINGS)
+        if is_edited and (changes := self.closed_meetings.changes_by([row.seat, row.seat.member])):
+            words = f"この訂正は、{'、'.join(changes)}にも反映されます。"
+            draft.questions.append(Question("", words, is_risky=True))
         self.rows[draft.line] = row
         return {}
 

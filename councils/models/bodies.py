@@ -163,8 +163,11 @@ class Term(TrackedModel):
         return (self.starts_on is None or self.starts_on <= day) and (self.ends_on is None or day <= self.ends_on)
 
     def clean(self) -> None:
-        """No meeting of the term is left outside of its days (ValidationError)."""
-        meetings = self.meetings.standing() if self.pk else []
-        if outside := [meeting for meeting in meetings if not self.holds(meeting.held_on)]:
+        """No meeting of the term is left outside of its days, and no meeting or member in another body."""
+        if self.pk is None or self.body_id is None:
+            return
+        if self.meetings.exclude(body=self.body_id) or self.appointments.exclude(member__body=self.body_id):
+            raise ValidationError({"body": "会議または委員のある期は、別の審議体に変更できません。"})
+        if outside := [meeting for meeting in self.meetings.standing() if not self.holds(meeting.held_on)]:
             words = "、".join(f"{meeting}（{format_date(meeting.held_on)}）" for meeting in outside[:3])
             raise ValidationError(f"この期間外に、この期の会議があります：{words}")

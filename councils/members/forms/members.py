@@ -10,6 +10,7 @@ from councils.models.categories import categories
 from councils.models.members import FORMER_NAMES, NAME
 from nerima_core.common.forms import WardForm
 from nerima_core.common.rows import Column, RowsFormField, RowsWidget
+from nerima_core.organization.edit_effects import CONFIRMED, ConfirmingForm
 from nerima_core.web.forms import RowForm, day_box
 
 
@@ -46,6 +47,7 @@ class EditAppointmentForm(SeatForm, RowForm):
         help_text="前日までの会議には、元の氏名が残ります。誤記の訂正では、空欄にします。",
     )
     former_names = RowsFormField(label="以前の氏名", columns=FORMER_NAMES, blank_rows=0)
+    confirmed = ConfirmingForm.base_fields[CONFIRMED]
     field_order = (*NAME, "renamed_on", "former_names")
     optional_notes = {"surname": "空欄のときは変更なし"}
 

@@ -9,12 +9,14 @@ from django.db import transaction
 from django.db.models import Max
 
 from councils.meetings.services.attendance import extend_rolls
+from councils.members.closed_meetings import ClosedMeetings
 from councils.models import Appointment, Body, Member, OfficeHolding, Term
 from councils.models.members import NAME, overlap
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError, StaleEdit
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
+from nerima_core.organization.edit_effects import require_confirmed
 
 
 class SameSurname(DomainError):
@@ -124,12 +126,13 @@ def edit_appointment(
     surname: str = "",
     renamed_on: date | None = None,
     former_names: Sequence[Mapping[str, str]] | None = None,
+    confirmed: str = "",
 ) -> Appointment:
     """委嘱の編集: what became known of the member and the seat.
 
     Two locks, for the member's name is that of the seats in all terms. A new name holds from `renamed_on`; without
     that day it is a correction.
-    Raises StaleEdit, SameSurname, CameOutside, ValidationError.
+    Raises StaleEdit, SameSurname, CameOutside, Unconfirmed, ValidationError.
     """
     rules.require_action(actor, "edit_appointment")
     appointment = _locked(appointment)
@@ -146,16 +149,26 @@ def edit_appointment(
         raise ValidationError({"renamed_on": "氏名が変わっていません。新しい氏名を入力するか、空欄にしてください。"})
     if renamed_on:
         former.append(stored | {"changed_on": format_date(renamed_on, "short")})
-    if (name, former) != (stored, member.former_names):
+    is_renamed = (name, former) != (stored, member.former_names)
+    member.surname, member.given_name, member.distinction = name.values()
+    member.former_names = former
+    member.full_clean()
+    appointment.full_clean()
+    came = appointment.attendances.filter(came=True).values_list("meeting__held_on", flat=True)
+    require_seat_on(appointment, came)
+    require_confirmed(ClosedMeetings().changes_by([appointment, member]), confirmed)
+    if is_renamed:
         member.check_lock(member_lock)
-        member.store_as(actor, action="edit_appointment", former_names=former, **name)
+        member.store_as(actor, action="edit_appointment")
     appointment.store_as(actor, action="edit_appointment")
-    came = appointment.attendances.filter(came=True)
-    outside = came.exclude(pk__in=came.seated()).order_by("meeting__held_on")
-    if days := list(outside.values_list("meeting__held_on", flat=True)):
-        raise CameOutside(appointment, days)
     extend_rolls(appointment, actor)
     return appointment
+
+
+def require_seat_on(seat: Appointment, attended: Iterable[date]) -> None:
+    """Raise CameOutside unless the seat covers the days of the meetings to which its member came."""
+    if days := [day for day in attended if not overlap((day, day), (seat.first_day, seat.last_day))]:
+        raise CameOutside(seat, sorted(days))
 
 
 @transaction.atomic

@@ -200,7 +200,7 @@ def with_drafts(rows: Iterable[RenewalLine]) -> list[RenewalLine]:
     changes = {(line.proposal_id, line.record_id): line for line in lines if line.choice == RenewalChoice.CHANGE}
     drafts = OutsourcingVersion.objects.filter(is_held(), proposal__in=[key for key, _ in changes], status=Status.DRAFT)
     for draft in drafts.select_related("proposal"):
-        if line := changes.get((draft.proposal_id, draft.replaces_id)):
+        if line := changes.get((draft.proposal_id, draft.replaces_id or 0)):
             line.draft = draft
             line.starts_on = OUTSOURCING.period(draft)[0] or line.starts_on
             line.ends_on = draft.contract_to.end or line.ends_on
@@ -220,7 +220,7 @@ def approval_in_batch(proposal: Proposal) -> list[Line]:
     """Return the head's approval of a proposal that a 年度更新 has submitted."""
     batches = RenewalBatch.objects.filter(lines__proposal=proposal).select_related("approved_by")
     batch = batches.first()
-    if batch is None or batch.approved_by is None:
+    if batch is None or batch.approved_by is None or batch.approved_on is None:
         return []
     return [(SIGNATURES[-1], f"{batch.approved_by.name}（{format_date(batch.approved_on)}、{batch}で承認）")]
 

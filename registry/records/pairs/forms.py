@@ -6,11 +6,11 @@ from datetime import date
 from django import forms
 from django.utils import timezone
 
-from nerima_core.common.forms import WardForm
 from nerima_core.web.interview import CHIPS
 from registry.records.models import LinkageVersion, RecordVersion
 from registry.records.pairs.changes import end_together
 from registry.records.pairs.sheets import PairSheet, paired_among, sheet_beside
+from registry.records.sheets.forms.records import RecordForm
 from registry.records.sheets.kinds import kind_of
 
 FIELD = "with_pair"
@@ -39,7 +39,7 @@ class PairQuestion:
     """What a cell of a 変更 asks about the other sheet. `names` are the cell's fields."""
 
     def __init__(
-        self, form: WardForm, record: RecordVersion, names: Collection[str], records: Sequence[RecordVersion]
+        self, form: RecordForm, record: RecordVersion, names: Collection[str], records: Sequence[RecordVersion]
     ) -> None:
         self.form = form
         self.is_about_items = not set(_ITEMS).isdisjoint(names)
@@ -49,7 +49,8 @@ class PairQuestion:
         if not isinstance(base, PairSheet) or {*_PARTNER, *_LAST_DAYS, *_ITEMS}.isdisjoint(names):
             return
         if filed := paired_among(record, records):
-            if self.is_about_items and filed.replaces and _items_of(filed) == _items_of(filed.replaces):
+            former = filed.replaces
+            if self.is_about_items and isinstance(former, PairSheet) and _items_of(filed) == _items_of(former):
                 self._ask_items(filed)
         elif other := _running_beside(base):
             if self.is_about_items:

@@ -19,7 +19,7 @@ def linkages_of(last_days: Mapping[OutsourcingVersion, date]) -> dict[int, Linka
         ~Exists(answers.filter(answer=EndingAnswer.ENDS)),
         Q(linkage__contract__in=contracts, valid_from__isnull=False, is_superseded=False),
     )
-    found = {}
+    found: dict[int, LinkageVersion] = {}
     for linkage in rows.select_related("proposal__department", "transferred_to").annotate(of=F("linkage__contract")):
         contract = contracts[linkage.of]
         if linkage.in_force(last_days[contract]) and go_together(contract, linkage, last_days[contract]):

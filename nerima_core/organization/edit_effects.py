@@ -46,7 +46,8 @@ class ConfirmingForm(forms.ModelForm):
     confirmed = forms.CharField(label="登録済みの記録への反映", required=False, widget=forms.HiddenInput)
 
     def ask(self, question: Unconfirmed) -> None:
-        choices = [(question.key, "反映されることを確認した")]
+        choices = [(question.key, "確認した")]
+        self.fields[CONFIRMED].required = True
         self.fields[CONFIRMED].widget = forms.CheckboxSelectMultiple(choices=choices)
         self.add_error(CONFIRMED, str(question))
 

@@ -26,7 +26,8 @@ def refusals(stored: Department, row: Department) -> dict[str, str]:
     # An end without a successor can be taken back, so that 組織改正 can then hand the work over.
     if "valid_to" in changed and (row.valid_to or stored.successions.exists()):
         refused.append("valid_to")
-    return {name: BY_REORGANISATION.format(Department._meta.get_field(name).verbose_name) for name in refused}
+    fields = [field for field in Department._meta.fields if field.name in refused]
+    return {field.name: BY_REORGANISATION.format(field.verbose_name) for field in fields}
 
 
 def department_effects(stored: Department | None, row: Department) -> list[str]:

@@ -113,7 +113,7 @@ class Block:
 
     @property
     def is_answered(self) -> bool:
-        return any(map(is_filled, self.fields[:1])) and not any(row.errors for row in self.fields)
+        return all(is_filled(row) and not row.errors for row in self.fields)
 
     @property
     def all_fields(self) -> list[BoundField]:
@@ -186,6 +186,11 @@ def paused(request: HttpRequest) -> str:
         return ""
     messages.success(request, "下書きを保存しました。要対応の一覧から再開できます。")
     return "home"
+
+
+def note_draft(request: HttpRequest, url: str) -> None:
+    """Let Back lead to the page of the draft that was just created, and not to the empty one that created it."""
+    request.session["created_draft"] = url
 
 
 def copy_source(request: HttpRequest, sheets: QuerySet[Row]) -> Row | None:

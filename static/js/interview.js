@@ -2,9 +2,15 @@
 //
 //   data-opens        FIELD=PATTERN, for each answer that calls for the element. A field that the page lacks is skipped
 //   #registered       what the chosen 業務 has registered; it is fetched again for another
+//   data-created      on a page that creates a draft: the page of the last one that this session has created
 //   data-fills        a button that puts its value into that field; with data-adds, after what stands there
 
 const form = document.getElementById("questions");
+
+// After Back the browser has forgotten the texts. The draft that this page has created holds them.
+const { created } = form.dataset;
+if (created && history.state?.wasSent && history.state.created !== created) location.replace(created);
+form.addEventListener("submit", () => history.replaceState({ wasSent: true, created }, ""));
 
 const openCalled = () => {
   const given = new FormData(form);

@@ -59,7 +59,7 @@ def pages():
     report = {"kind": "leak-report-prompt", "law": "act", "is_voluntary": ["on"]}
     clerk, office = person(Role.CLERK, department), person(Role.OFFICE)
     return [
-        (clerk, url("create_activity"), Activity, *changed("name")),
+        (clerk, url("create_activity"), Activity, *changed("name", persons="100人", keeping="none")),
         (clerk, url("create_personal_file"), PersonalFile, *changed("name", persons="100人")),
         (clerk, url("create_proposal"), Proposal, *changed("title")),
         (clerk, url("copy_proposal", own), Proposal, *changed("title")),
@@ -108,6 +108,10 @@ def clerk():
     return Visitor(person(Role.CLERK, the_section()))
 
 
+ACTIVITY = {"name": "見本", "persons": "100人", "keeping": "none"}
+LINKAGE_ANSWERS = {"makes_file": "no", "linked_on": "R29.4.1", "volume": "100人", "cloud": "no"}
+
+
 def interview():
     return reverse("find_procedures", query={"kind": "linkage"})
 
@@ -116,7 +120,7 @@ def interview():
 def test_the_interview_asks_about_other_answers_and_then_stores_them(clerk):
     activity = registered_activity(the_section())
     served = form_at(clerk, interview())
-    first = {"activity": str(activity.pk), "purpose": "一件目の目的", "makes_file": "no"}
+    first = {"activity": str(activity.pk), "purpose": "一件目の目的"} | LINKAGE_ANSWERS
     _, first = served.fill_and_send(first)
     asked = served.send(first | {"purpose": "二件目の目的"})
     assert ASKED in asked.text
@@ -136,9 +140,9 @@ def test_a_page_that_came_back_with_errors_still_knows_its_row(clerk):
 @pytest.mark.django_db
 def test_a_first_page_that_back_has_loaded_anew_says_that_the_draft_is_there(clerk):
     activity = registered_activity(the_section())
-    answers = {"activity": str(activity.pk), "purpose": "見本の目的", "makes_file": "no", "title": "見本"}
+    answers = {"activity": str(activity.pk), "purpose": "見本の目的", "title": "見本"} | LINKAGE_ANSWERS
     for url, model, typed in [
-        (reverse("create_activity"), Activity, {"name": "見本"}),
+        (reverse("create_activity"), Activity, ACTIVITY),
         (reverse("create_personal_file"), PersonalFile, {"name": "見本", "persons": "100人"}),
         (reverse("create_proposal"), Proposal, {"title": "見本"}),
         (reverse("copy_proposal", args=[decided(department=activity.department).pk]), Proposal, {"title": "見本"}),
@@ -158,7 +162,7 @@ def test_a_first_page_that_back_has_loaded_anew_says_that_the_draft_is_there(cle
 @pytest.mark.django_db
 def test_the_draft_of_another_department_is_not_asked_about(clerk):
     for visitor in (clerk, Visitor(person(Role.CLERK, section("税務課")))):
-        assert is_taken(form_at(visitor, reverse("create_activity")).fill_and_send({"name": "見本"})[0])
+        assert is_taken(form_at(visitor, reverse("create_activity")).fill_and_send(ACTIVITY)[0])
 
 
 @pytest.mark.django_db(transaction=True)

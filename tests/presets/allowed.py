@@ -135,7 +135,8 @@ PRESETS = {
     ),
     "it shows what somebody has entered before": {
         "answer_activity": "item_kinds",
-        "answer_personal_file": "has_sensitive",
+        "answer_personal_file": "has_sensitive keeping",
+        "answer_questions": "activity",
         "answer_referral": "document-#-has_withheld document-#-part-#-ground document-#-purpose",
         "answer_self_check": "reply_#",
         "arrange_agenda": "place-#",
@@ -184,6 +185,10 @@ PRESETS = {
         "run_meeting": "items",
         "stand_in": "charge",
         "target_import_columns": "target_#",
+    },
+    "the municipality's ordinance defines no such information": {
+        **dict.fromkeys(("answer_activity", "create_activity"), "file-has_ordinance_sensitive"),
+        **dict.fromkeys(("answer_personal_file", "create_personal_file"), "has_ordinance_sensitive"),
     },
     "it says what the user is about to make or do, not what has happened": {
         "add_agenda_block": "kind",

@@ -19,7 +19,7 @@ from tests.organization.factories import person
 from tests.records import factories as made
 from tests.records.complete_answers import CASES, outcome, walk
 from tests.registry.factories import registered_activity
-from tests.writes import nothing_written
+from tests.writes import nothing_written, rolled_back
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
 RECORDED = json.loads(Path(__file__).with_name("complete_answers.json").read_text(encoding="utf-8"))
@@ -138,6 +138,16 @@ def test_a_sheet_without_choices_is_copied_with_its_own_words_but_not_its_contra
     assert ("第7号" in page.text, "見本運送" in page.text) == (False, False)
     client.force_login(person(Role.CLERK, activities[1].department))
     assert [client.get(start_url(copy=key)).status_code for key in (source.pk, "x", "9" * 30)] == [404] * 3
+
+
+def test_a_copy_that_gets_another_partner_has_nothing_of_the_former_ones_address(client, activities):
+    values = {"partner_name": "見本印刷株式会社", "partner_address": "見本町1-1"}
+    source = made.the_record(made.decided(OUTSOURCING, department=activities[0].department, **values))
+    for name, address in [("見本印刷株式会社", "見本町1-1"), ("別の会社", "")]:
+        with rolled_back(name):
+            send(client, start_url(copy=source.pk), partner_name=name, makes_file="no", then="pause")
+            record = made.the_record(Proposal.objects.latest("pk"))
+            assert (record.valid_from, record.partner_name, record.partner_address) == (None, name, address)
 
 
 def test_the_page_of_an_activity_is_filled_from_an_earlier_one(client, activities):

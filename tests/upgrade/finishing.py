@@ -383,6 +383,7 @@ STORED_OTHERWISE = {
 # What is typed, by a pattern of the field's label; an integer is a day, counted from today.
 TYPED = {
     "文書番号": "見本第104号", "メール": "mihon@example.com", "保存期間|保存年限|日数": "5", "費用": "110",
+    "件数・人数": "約100人",
     "時.*(から|開始)|開始.*時": "9", "時.*(まで|終了)|終了.*時": "17",
     "日.*(から|初|開始)|初.*日": 7, "日.*(まで|最|終了)|最.*日": 30, "日": 0, "期限": 30,
 }  # fmt: skip

@@ -20,7 +20,17 @@ from nerima_core.organization.models import Department, Role
 from nerima_core.web import menu_counts
 from nerima_core.web.base import PageMixin
 from nerima_core.web.editing import ServiceFormView
-from nerima_core.web.interview import Block, Group, Question, choose_source, columns, copy_source, goes_on, paused
+from nerima_core.web.interview import (
+    Block,
+    Group,
+    Question,
+    choose_source,
+    columns,
+    copy_source,
+    goes_on,
+    note_draft,
+    paused,
+)
 from registry.activities.forms import CreateActivityForm
 from registry.activities.procedure import filings
 from registry.activities.services import create_activity
@@ -142,7 +152,8 @@ class PageView(QuestionsView):
         return awaited_url(draft for draft in drafts if draft not in answered) or check_url(version)
 
     def page_context(self, form: BaseForm) -> dict[str, Any]:
-        return {"columns": columns(self.groups, [*self.blocks, *self.file_blocks]), "second_form": self.file_form}
+        laid_out = columns(self.groups, [*self.blocks, *self.file_blocks])
+        return {"columns": laid_out, "second_form": self.file_form, "creates": self.creates}
 
 
 class CreateActivityView(PageView):
@@ -184,6 +195,7 @@ class CreateActivityView(PageView):
         return version
 
     def get_next_url(self, result: Version) -> str:
+        note_draft(self.request, url_for("answer", result))
         return self.following_url(result)
 
 

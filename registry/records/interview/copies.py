@@ -12,6 +12,7 @@ from nerima_core.organization.models import Department, User
 from registry.records.interview import stored
 from registry.records.interview.script import Question, questions_of
 from registry.records.models import RecordVersion
+from registry.records.partners.names import partner_named
 from registry.records.sheets.data_categories import FIELDS as CATEGORIES
 from registry.records.sheets.kinds import RecordKind
 from registry.records.sheets.kinds.base import is_empty
@@ -49,13 +50,16 @@ def with_copy(
             names.append(question.key)
         copied += names
     for name in {question.target(record) for question in questions} - {""}:
-        if isinstance(record._meta.get_field(name), TextField):
-            lines = [*getattr(record, name).splitlines(), *_own_lines(source, name)]
-            setattr(record, name, "\n".join(dict.fromkeys(lines)))
+        if isinstance(record._meta.get_field(name), TextField) and (own := _own_lines(source, name)):
+            setattr(record, name, "\n".join(dict.fromkeys([*getattr(record, name).splitlines(), *own])))
+            copied.append(name)
     return record, copied
 
 
 def _is_copied(source: RecordVersion, name: str) -> bool:
+    """A registered partner brings its present address. A copied one would stay if another name were typed."""
+    if name == "partner_address" and (partner := partner_named(getattr(source, "partner_name", ""))):
+        return not partner.address
     is_day = isinstance(source._meta.get_field(name), PartialDateField)
     return not (is_day or name in _ASKED_ANEW or is_empty(getattr(source, name)))
 

@@ -68,7 +68,9 @@ class SheetPage(PageForm):
         if "sensitive_data" in self.names:
             self.ask_categories()
             self.form.initial.update({name: getattr(record, name) or None for name in CATEGORIES})
-        self.form.needed |= {*CATEGORIES, "period_from", "period_to"}
+        self.form.needed |= {*CATEGORIES, "period_from", "period_to", "measures"}
+        if "partner_address" in self.names:
+            self.form["partner_address"].help_text = "台帳にある相手方は、空欄にすると台帳の住所を記載します。"
         self.blocks = [self._finished(block) for block in self.blocks]
 
     def _questions(self, record: RecordVersion) -> list[Question]:
@@ -216,10 +218,6 @@ class SheetPage(PageForm):
     def _text_names(self, names: Sequence[str]) -> list[str]:
         """A choice replaces the whole of a one-line field, which then needs no box."""
         return [name for name in names if isinstance(self.record._meta.get_field(name), TextField)]
-
-    @property
-    def has_own_text(self) -> bool:
-        return bool(self.copy_note) and any(map(self._own_lines, self.texts))
 
     @property
     def columns(self) -> list[list[Section]]:

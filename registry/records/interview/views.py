@@ -18,7 +18,7 @@ from nerima_core.history.errors import StaleEdit
 from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
 from nerima_core.web import menu_counts
-from nerima_core.web.interview import choose_source, copy_source, goes_on, paused
+from nerima_core.web.interview import choose_source, copy_source, goes_on, note_draft, paused
 from nerima_core.web.new_sections import NewSections, adds_sections
 from nerima_core.web.refusals import refusals_in
 from nerima_core.web.second_presses import create_once
@@ -68,9 +68,10 @@ def _start(request: SignedInRequest, kinds: Sequence[RecordKind], sections: NewS
         with refusals_in(asked.form):
             proposal = create_once(request, start, draft_name="title")
             records = proposal.records()
+            note_draft(request, page_url(records[0]))
             warn_of_duplicates(request, [], records)
             return go_to(request, _next_url(request, records[0], records, source))
-    return _render(request, asked, {})
+    return _render(request, asked, {"creates": True})
 
 
 def _with_sections(sections: NewSections, make: Callable[[], Page]) -> Page:

@@ -22,7 +22,7 @@ from registry.records.models import Partner, Proposal
 from registry.records.models.parts import ChangeKind, WithPeriod
 from registry.records.models.record_versions import OWNER
 from registry.records.partners.names import is_same_name
-from registry.records.partners.periods import Sheet, first_day_of
+from registry.records.partners.periods import Sheet, first_day_of, sheets_of
 from registry.records.register.services.amending import copy_for_change
 from registry.records.register.services.revisions import set_start
 from registry.records.register.services.timelines import Sheets
@@ -67,7 +67,7 @@ class SheetSource(Source):
         lasting = Q(~Q(valid_to__lte=today), valid_from__isnull=False, is_superseded=False)
         subject = NullIf("subject", Value("")) if self.kind is OUTSOURCING else Value(None)
         name = Coalesce(subject, F("activity_name"), output_field=CharField())
-        rows: QuerySet = self.kind.model.objects.filter(lasting, partner__in=self.events)
+        rows: QuerySet = sheets_of(self.kind).filter(lasting, partner__in=self.events)
         return rows.annotate(name=name, department_id=OWNER)
 
     def outdated(self, held: Row, day: date) -> Iterator[Outdated]:
@@ -86,7 +86,7 @@ class SheetSource(Source):
 
     @classmethod
     def update(cls, pk: int, values: Mapping[str, object], log: UndoLog) -> None:
-        version = cls.kind.model.objects.get(pk=pk)
+        version = sheets_of(cls.kind).get(pk=pk)
         if version.valid_to and version.valid_to <= log.on:
             return
         followers = list(version.replaced_by.exclude(status__in=[Status.WITHDRAWN, Status.REJECTED]))

@@ -8,7 +8,7 @@ from registry.records.models import Partner, RecordVersion
 from registry.records.models.parts import WithPartner
 from registry.records.partners.changes import PartnerChange, changes_partner, is_known_name, new_turn
 from registry.records.partners.names import is_same_name, names_one_body, partner_named
-from registry.records.partners.periods import PARTNER_KINDS, Sheet
+from registry.records.partners.periods import PARTNER_KINDS, Sheet, sheets_of
 
 
 def with_partners(records: list[RecordVersion]) -> list[Sheet]:
@@ -76,6 +76,6 @@ def _correct_row(partner: Partner, sheet: Sheet, stored: Sheet, write: Write) ->
         values["address"] = sheet.partner_address
     if not values or partner.detail_changes:
         return
-    records = (kind.model.objects.filter(partner=partner).order_by().values(kind.identity) for kind in PARTNER_KINDS)
+    records = (sheets_of(kind).filter(partner=partner).order_by().values(kind.identity) for kind in PARTNER_KINDS)
     if sum(rows.distinct().count() for rows in records) == 1:
         partner.store_as(write.actor, action=write.action, reason=write.reason, lock=partner.lock + 1, **values)

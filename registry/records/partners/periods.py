@@ -7,7 +7,7 @@ from datetime import date
 from itertools import groupby, pairwise
 from typing import cast
 
-from django.db.models import Count, Exists, OuterRef
+from django.db.models import Count, Exists, OuterRef, QuerySet
 from django.utils import timezone
 
 from nerima_core.common.wareki import format_date
@@ -58,6 +58,12 @@ class CompanyPeriod:
         return begun[-1] if begun else self.versions[0]
 
 
+def sheets_of(kind: RecordKind) -> QuerySet:
+    """Return all versions of one of `PARTNER_KINDS`."""
+    rows: QuerySet = kind.model.objects.all()
+    return rows
+
+
 def is_same_partner(one: Sheet, other: Sheet) -> bool:
     """Return whether two versions of one record have one partner."""
     return one.partner_turn == other.partner_turn or is_same_name(one.partner_name, other.partner_name)
@@ -98,7 +104,7 @@ def company_periods(
     renamed = counted.filter(names__gt=1, accepted__gt=0)
     if contracts is not None:
         renamed = renamed.filter(**{f"{kind.identity}__in": {key for key in contracts if key}})
-    rows = kind.model.objects.filter(**{f"{kind.identity}__in": renamed.values(kind.identity)})
+    rows = sheets_of(kind).filter(**{f"{kind.identity}__in": renamed.values(kind.identity)})
     if kind is OUTSOURCING:
         rows = rows.only(*_COLUMNS)
     by_record = defaultdict(list)

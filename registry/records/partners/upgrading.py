@@ -20,7 +20,7 @@ from registry.records.partners.names import (
     names_one_body,
     partner_key,
 )
-from registry.records.partners.periods import PARTNER_KINDS, Sheet, first_day_of
+from registry.records.partners.periods import PARTNER_KINDS, Sheet, first_day_of, sheets_of
 from registry.records.sheets.kinds import RecordKind
 from registry.records.states import SETTLED, WAITING
 
@@ -31,7 +31,7 @@ _REASON = "システムの更新に伴う、相手方の台帳への関連付け
 @transaction.atomic
 def link_stored_partners() -> None:
     """Set `partner_turn` and `partner`, and nothing that a sheet prints. A sheet that has its turn is done."""
-    kinds = [kind for kind in PARTNER_KINDS if kind.model.objects.filter(partner_turn=None).exists()]
+    kinds = [kind for kind in PARTNER_KINDS if sheets_of(kind).filter(partner_turn=None).exists()]
     if not kinds:
         return
     stored = PartnerBook()
@@ -45,15 +45,15 @@ def link_stored_partners() -> None:
             # A company with several names comes first, so that other sheets find it by each of them.
             companies.sort(key=lambda company: -len({sheet.partner_name for sheet in company}))
             rows = [_link(company, book) for company in companies]
-            unsaved = {row.token: row for row in rows if row and row.pk is None}
+            unsaved = {row.token: row for row in filter(None, rows) if row.pk is None}
             create_all_as(list(unsaved.values()), SYSTEM, action=_ACTION, reason=_REASON)
             save_all_as(versions, SYSTEM, action=_ACTION, reason=_REASON)
 
 
 def _waiting_records(kind: RecordKind) -> Iterator[list[Sheet]]:
-    waiting = kind.model.objects.filter(partner_turn=None).order_by(kind.identity + "_id")
+    waiting = sheets_of(kind).filter(partner_turn=None).order_by(kind.identity + "_id")
     for keys in batched(list(waiting.values_list(kind.identity, flat=True).distinct()), BATCH):
-        yield list(kind.model.objects.filter(**{f"{kind.identity}__in": keys}).order_by("valid_from", "pk"))
+        yield list(sheets_of(kind).filter(**{f"{kind.identity}__in": keys}).order_by("valid_from", "pk"))
 
 
 def _set_turns(versions: Sequence[Sheet], book: PartnerBook) -> list[list[Sheet]]:

@@ -43,7 +43,7 @@ def with_present_names(rows: QuerySet[Any], kind: RecordKind, day: date) -> Quer
     same = [kind.identity] if kind is OUT_OF_PURPOSE else [kind.identity, "partner_turn"]
     turn = kind.model.objects.filter(valid_from__isnull=False, **{name: OuterRef(name) for name in same})
     if kind is LINKAGE:  # its 結合年月日 stays that of the first partner
-        begun = turn.order_by("valid_from").values("valid_from")[:1]
+        first_day = turn.order_by("valid_from").values("valid_from")[:1]
         names["partner_since"] = Case(When(partner_turn__gt=0, then=Subquery(first_day)))
     else:
         names["turn_ends"] = Subquery(turn.order_by("-valid_from", "-pk").values("valid_to")[:1])

@@ -18,6 +18,7 @@ from django.shortcuts import get_object_or_404, render
 
 from nerima_core.common.forms import WardFormMixin
 from nerima_core.common.municipality import localize
+from nerima_core.common.text import name_key
 
 CHIPS = {"class": "chips"}
 
@@ -203,4 +204,6 @@ def copy_source(request: HttpRequest, sheets: QuerySet[Row]) -> Row | None:
 
 def choose_source(request: HttpRequest, rows: Iterable[tuple[int, str, str]]) -> HttpResponse:
     """Respond with the earlier sheets to copy from, each given as its key, its name and a note."""
-    return render(request, "web/interview_sources.html", {"rows": rows})
+    words = name_key(request.GET["earlier"])
+    found = [(key, name, note) for key, name, note in rows if words in name_key(name + note)]
+    return render(request, "web/interview_sources.html", {"rows": found})

@@ -66,7 +66,8 @@ class ActivityPage(EntryPage):
     def _read_sheet(self, day: date) -> None:
         """Fill the boxes 有／無 as of the day, or of its last day once it has ended."""
         shown = self.shown
-        boxes = links.boxes_of(self.links) if shown.valid_from or shown.replaces_id else {}
+        is_new = not (shown.valid_from or shown.replaces_id)
+        boxes = sheets.boxes_as_filed([shown]).get(shown.pk, {}) if is_new else links.boxes_of(self.links)
         if shown.last_day and shown.last_day < day:
             boxes = links.boxes([shown.activity_id], shown.last_day)[shown.activity_id]
         for version in filter(None, (shown, self.baseline)):

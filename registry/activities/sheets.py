@@ -21,7 +21,7 @@ from nerima_core.printing.cells import Filler, Values
 from nerima_core.printing.sheets import Sheet, register
 from registry.activities import links
 from registry.activities.custom_fields import sheets as custom_sheets
-from registry.activities.models import ActivityVersion, CustomField, with_forms
+from registry.activities.models import UNDECIDED, ActivityVersion, CustomField, with_forms
 
 CODE = "activity"
 TEMPLATE = "registry/_sheet_activity.html"
@@ -107,17 +107,28 @@ def printable() -> QuerySet:
 def complete(versions: Sequence[ActivityVersion], today: date) -> None:
     """つながりの有無 on each sheet's day; one statement for each of these days, which is today for all in force.
 
-    A business that was never registered has none to tell: its boxes stay empty.
+    A business that was never registered has none to tell, but for the files that are filed with it.
     """
     custom_sheets.complete(versions, today)
     by_day: dict[date, list[ActivityVersion]] = {}
     for version in versions:
         if version.valid_from is not None or version.replaces_id is not None:
             by_day.setdefault(sheet_day(version, today), []).append(version)
+    new = [version for version in versions if version.valid_from is None and version.replaces_id is None]
+    filed = boxes_as_filed(new)
+    for version in new:
+        version.link_boxes = filed.get(version.pk, {})
     for day, group in by_day.items():
         found = links.boxes([version.activity_id for version in group], day)
         for version in group:
             version.link_boxes = found[version.activity_id]
+
+
+def boxes_as_filed(versions: Sequence[ActivityVersion]) -> dict[int, dict[str, bool]]:
+    """Return the boxes of those first versions that go with a file, as their review showed them."""
+    keys = [version.pk for version in versions]
+    with_files = ActivityVersion.objects.filter(pk__in=keys, companions__status__in=UNDECIDED)
+    return {pk: {"files": True} for pk in with_files.values_list("pk", flat=True)}
 
 
 def sheet_day(version: ActivityVersion, today: date) -> date:

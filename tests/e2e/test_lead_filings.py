@@ -61,6 +61,8 @@ def test_an_activity_with_its_file_is_published_in_eleven_screens_and_changed_in
     page.get_by_label("本人から").check()
     page.get_by_label("システムやExcelで探せる").check()
     fill(page, {"人数": "12,000人", "開示請求等を受理する組織の名称および所在地": OFFICE})
+    fill(page, {"記録情報の経常的提供先": "なし"})
+    page.evaluate("scrollTo(0, 0)")  # axe takes a link that is scrolled under the top bar for too small
     assert axe_findings(page) == []
     clerk.next("登録票を確認")
     expect(page.get_by_role("main")).to_contain_text("個人情報ファイル簿に掲載")
@@ -131,6 +133,7 @@ def test_the_only_officer_of_a_town_publishes_a_file_in_five_pages(town):
     page.get_by_label("システムやExcelで探せる").check()
     fill(page, {"利用目的": "助成のため", "記録範囲": "申請者", "記録項目": ITEMS})
     fill(page, {"記録情報の収集方法": "本人からの申請", "開示請求等を受理する組織の名称および所在地": OFFICE})
+    fill(page, {"記録情報の経常的提供先": "なし"})
     page.get_by_label("含む", exact=True).first.check()
     group(page, "条例要配慮個人情報").get_by_label("含まない").check()
     walk.next("単票を確認")

@@ -99,7 +99,7 @@ def test_a_contract_and_its_linkage_take_two_pages_and_what_is_typed_is_kept(war
     walk.start("事業者に委託する")
     assert page.evaluate("document.documentElement.scrollHeight") < 768 * 1.5
     field(page, "業務").select_option(index=1)
-    expect(page.get_by_text("業務登録の内容から選ぶ")).to_be_visible()
+    expect(page.get_by_text("業務登録の内容から選択する")).to_be_visible()
     fill(page, {"件名": "納税通知書の印刷・封入委託", "委託理由": "大量の通知書を、期限までに発送するため。"})
     expect(page.locator(".saved-form")).to_contain_text("に一時保存")
     page.on("dialog", lambda dialog: dialog.accept())

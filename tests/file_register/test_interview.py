@@ -12,6 +12,7 @@ from incidents.models import LeakPolicy
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.services import choose_modules, name_ward
+from registry.activities import sheets
 from registry.activities.coming import Plan
 from registry.activities.forms import FilingRegistrationForm
 from registry.activities.models import ActivityVersion
@@ -35,7 +36,7 @@ pytestmark = pytest.mark.usefixtures("layouts")
 PURPOSE = {"name": "補聴器の助成に関する業務", "purpose": "助成のため", "responsible": "福祉課長"}
 ITEMS = {"subjects": "申請者", "items": "氏名、聴力", "has_sensitive": "True", "collected_from": ["person"]}
 KEEPING = {"keeping": "both", "persons": "12,000人"}
-ENTRY = {"request_office": "総務課", "has_ordinance_sensitive": "False"}
+ENTRY = {"request_office": "総務課", "has_ordinance_sensitive": "False", "recipients": "なし"}
 FILE_ENTRY = {f"file-{name}": value for name, value in ENTRY.items()}
 WHOLE = PURPOSE | ITEMS | KEEPING | FILE_ENTRY
 CATEGORIES = {"has_sensitive": "False", "has_my_number": "False"}
@@ -59,6 +60,8 @@ def followed(client, response):
 def send(client, page, **typed):
     """As a browser does: with all that the page's form holds, and on to the next page."""
     form = html.fromstring(page.text).xpath("//main//form[@method='post']")[0]
+    for recipients in form.xpath(".//textarea[@name='file-recipients'][not(normalize-space())]"):
+        recipients.text = "なし"
     for unanswered in form.xpath(".//input[@type='radio'][@value='']"):  # lxml would send "on"
         unanswered.drop_tree()
     data = {}
@@ -179,6 +182,26 @@ def test_a_page_that_somebody_else_has_saved_shows_both_answers(clerk):
     assert [(one.before, one.after) for one in refused.context["differences"]] == [("申請者", "受給者")]
 
 
+def test_a_file_is_not_filed_without_a_word_on_its_recipients(clerk):
+    page = send(clerk, clerk.get(reverse("create_activity")), **WHOLE | {"file-recipients": ""})
+    assert list(page.context["second_form"].errors) == ["recipients"]
+    answer(clerk)
+    assert PersonalFileVersion.objects.get().recipients == ""
+
+
+def test_a_submitted_activity_shows_its_file_as_the_sheet_that_was_checked_did(clerk):
+    def box(page):
+        return "".join(html.fromstring(page.text).xpath("string(//*[@id='cell-files'])").split())
+
+    checked = answer(clerk)
+    assert "☑有" in box(checked)
+    send(clerk, checked)
+    activity = sheets.printable().get()
+    sheets.complete([activity], timezone.localdate())
+    assert "☑有" in box(clerk.get(reverse("view_activity", args=[activity.activity_id])))
+    assert activity.link_boxes == {"files": True}
+
+
 def test_a_file_alone_takes_what_its_activity_says(clerk, department):
     activity = registered_activity(department)
     page = clerk.get(reverse("create_personal_file"))
@@ -202,9 +225,9 @@ def test_a_change_is_carried_between_an_activity_and_its_files_but_to_no_sibling
     page = send(
         clerk, change(clerk, registered[at], "items"), items="氏名、電話番号", reason="項目の追加", **CATEGORIES
     )
-    parts, sheets = page.context["parts"], page.context["filing"].sheets
+    parts, drawn = page.context["parts"], page.context["filing"].sheets
     assert [part.replaces for part in parts] == list(registered[:count])
-    assert [[line.text for line in sheet.changed_lines] for sheet in sheets] == [["氏名、電話番号"]] * count
+    assert [[line.text for line in sheet.changed_lines] for sheet in drawn] == [["氏名、電話番号"]] * count
     assert "電話番号" not in open_page(clerk, "count_personal_file", registered[1].file).text
     send(clerk, page)
     filings.register(parts[0], on=timezone.localdate(), actor=SYSTEM)
@@ -351,7 +374,7 @@ def test_the_start_of_a_drafted_file_moves_with_that_of_its_coming_activity(cler
 def test_a_new_file_is_asked_about_the_ordinance_unless_that_defines_nothing(clerk, is_defined):
     if is_defined is not None:
         LeakPolicy(names_ordinance_care=is_defined, basis="見本の条例").save_as(SYSTEM, action="load_demo")
-    typed = PURPOSE | ITEMS | KEEPING | {"file-request_office": "総務課"}
+    typed = PURPOSE | ITEMS | KEEPING | {"file-request_office": "総務課", "file-recipients": "なし"}
     page = send(clerk, clerk.get(reverse("create_activity")), **typed)
     if is_defined is not False:
         assert list(page.context["second_form"].errors) == ["has_ordinance_sensitive"]

@@ -125,7 +125,8 @@ def outcome(code, page):
 def _sheet(record):
     names = [name for name in kind_of(record).editable if not record._meta.get_field(name).is_relation]
     texts = {name: text for name in names if (text := text_of(record, name))}
-    return texts | {"answers": record.answers, "route": str(suggested_route(record, timezone.localdate()))}
+    answers = {key: answer for key, answer in record.answers.items() if key != "makes_file"}  # was on the proposal
+    return texts | {"answers": answers, "route": str(suggested_route(record, timezone.localdate()))}
 
 
 def _columns(row):

@@ -191,11 +191,11 @@ def test_one_can_stop_half_way_and_resume_but_not_go_on(client):
     with nothing_written():
         for given, words in [
             ({"partner_name": "見本社", "then": ""}, "結合年月日を入力してください。"),
-            ({"linked_on": "R9.2.30"}, "という日はありません"),
+            ({"linked_on": "R9.2.30", "then": ""}, "という日はありません"),
             ({"then": ""}, "「未確認」を選択します。"),
-            ({"line": "other"}, "「その他」の内容を入力してください。"),
-            ({"terms": ["oath", "unconfirmed"]}, "同時には選択できません"),
-            ({"terms": ["clauses", "no_contract"]}, "同時には選択できません"),
+            ({"line": "other", "then": ""}, "「その他」の内容を入力してください。"),
+            ({"terms": ["oath", "unconfirmed"], "then": ""}, "同時には選択できません"),
+            ({"terms": ["clauses", "no_contract"], "then": ""}, "同時には選択できません"),
             ({"lock": 0}, "保存"),
         ]:
             refused = send(client, record, **given)
@@ -336,7 +336,7 @@ def test_every_question_shows_its_fields(client, monkeypatch, code):
 
 
 @pytest.mark.parametrize(("started_on", "start"), [("令和29年4月1日", "令和29年4月1日"), ("平成12年4月1日", "")])
-def test_a_sheet_opens_with_the_persons_of_its_activity_and_with_a_start_that_is_to_come(client, started_on, start):
+def test_a_sheet_offers_the_persons_of_its_activity_and_opens_with_a_start_that_is_to_come(client, started_on, start):
     department = section("収納課")
     clerk_of(client, department)
     activity = registered_activity(
@@ -345,5 +345,5 @@ def test_a_sheet_opens_with_the_persons_of_its_activity_and_with_a_start_that_is
     sheet = the_record(draft(department=department, activity_number=activity.activity.number, linked_on=""))
     assert client.get(page_url(sheet)).context["form"]["linked_on"].value() == start
     page = client.get(page_url(sheet)).text
-    assert 'value="約1,200人"' in page
-    assert "業務登録から引き継ぎました" in page
+    assert html.fromstring(page).xpath("//*[@value='約1,200人']/@data-fills") == ["volume"]
+    assert ("業務登録から引き継ぎました" in page) == bool(start)

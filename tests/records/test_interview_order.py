@@ -111,8 +111,8 @@ def test_a_sheet_that_is_added_by_hand_is_offered_the_partner_and_the_first_day(
 )
 def test_a_choice_that_another_answer_on_the_page_rules_out_is_refused(client, kind, cause, contrary):
     record = start(client, kind).context["asked"].record
-    assert [*send(client, record, **cause, **contrary).context["form"].errors] == [*contrary]
-    assert send(client, record, **contrary).status_code == 303
+    assert send(client, record, **cause, **contrary, then="").context["form"].errors.keys() >= contrary.keys()
+    assert send(client, record, **contrary, then="").context["form"].errors.keys().isdisjoint(contrary)
 
 
 def test_a_duplicate_is_named_once_as_soon_as_the_partner_is_known(client):

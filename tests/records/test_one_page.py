@@ -12,6 +12,7 @@ from registry.activities.models import ActivityVersion
 from registry.records.interview.script import page_url
 from registry.records.models import Proposal
 from registry.records.proposals.presenting import sheet_fragment
+from registry.records.register.entry_sheet import entry_sheet
 from registry.records.review.checks.running import check_file
 from registry.records.sheets.kinds import KINDS, OUTSOURCING
 from tests.interviews import served
@@ -101,13 +102,45 @@ def test_a_page_that_is_left_half_done_opens_again_with_its_answers(client, acti
     assert client.get(reverse("resume_proposal", args=[record.proposal_id]))["Location"] == page_url(record)
     page = client.get(page_url(record))
     assert {name: served(page)[name] for name in typed} == {name: [value] for name, value in typed.items()}
-    assert record.answers == {}
+    assert record.answers == {"makes_file": ["no"]}
+
+
+@pytest.mark.parametrize("code", KINDS)
+def test_a_half_done_page_is_saved_whatever_is_open_or_wrong(client, activities, code):
+    day = "linked_on" if code == "linkage" else "period_to"
+    assert send(client, start_url(code), purpose="案内のため。", then="pause", **{day: "来春"}).status_code == 303
+    record = made.the_record(Proposal.objects.get())
+    values = served(client.get(page_url(record)))
+    assert (values["purpose"], values[day], "makes_file" in values) == (["案内のため。"], ["来春"], False)
+    for answer, procedures in [("yes", ["file"]), ("no", [])]:
+        send(client, page_url(record), activity=activities[0].activity_id, makes_file=answer, then="pause")
+        proposal = Proposal.objects.get()
+        assert [code for code in proposal.further_procedures if code == "file"] == procedures
+    assert proposal.title == f"収納に関する業務に係る{KINDS[code].short}"
+
+
+def test_a_period_that_ends_before_it_begins_is_refused_at_its_field_and_can_be_paused(client, activities):
+    typed = LEAST | {"activity": activities[0].pk, "period_to": "R28.3.31"}
+    assert [*send(client, start_url(), **typed).context["form"].errors] == ["period_to"]
+    assert send(client, start_url(), **typed, then="pause").status_code == 303
+    assert served(client.get(page_url(made.the_record(Proposal.objects.get()))))["period_to"] == ["R28.3.31"]
+
+
+def test_a_chosen_unconfirmed_prints_nothing_and_is_shown_as_chosen(client, activities):
+    unknown = {"handover": "unconfirmed", "subcontracting": "unconfirmed", "site": "partner"}
+    record = made.the_record(walk(client, "outsourcing", LEAST | unknown, *activities)[0].context["proposal"])
+    assert "未確認" not in sheet_fragment(record)
+    assert {"再委託", "受渡しの方法"} <= {answer.label for answer in check_file(record.proposal).reading.unconfirmed}
+    assert served(client.get(page_url(record)))["handover"] == ["unconfirmed"]
+    answers = entry_sheet(record, [], marks_change=False, confirm_url="").answers
+    assert {"再委託", "受渡しの方法", "消去の時期"} <= {line.label for line in answers if line.text == "未確認"}
 
 
 def test_a_copy_fills_both_pages_names_its_source_and_asks_the_rest_anew(client, activities):
     walk(client, *CASES["outsourcing with its linkage"], *activities)
     earlier = Proposal.objects.get().records()
-    (link,) = html.fromstring(client.get(start_url(earlier=1)).text).xpath(f"//a[.='{CONTRACT['subject']}']/@href")
+    (link,) = html.fromstring(client.get(start_url(earlier="")).text).xpath(f"//a[.='{CONTRACT['subject']}']/@href")
+    assert CONTRACT["subject"] not in client.get(start_url(earlier="別の会社")).text
     url = reverse("find_procedures") + link
     page = client.get(url)
     filled = {name for name, values in served(page).items() if any(values)}
@@ -152,7 +185,7 @@ def test_a_copy_that_gets_another_partner_has_nothing_of_the_former_ones_address
 
 def test_the_page_of_an_activity_is_filled_from_an_earlier_one(client, activities):
     url = reverse("create_activity")
-    (link,) = html.fromstring(client.get(url, {"earlier": 1}).text).xpath("//ul[@class='panel lines']//a/@href")
+    (link,) = html.fromstring(client.get(url, {"earlier": ""}).text).xpath("//ul[@class='panel lines']//a/@href")
     values = served(client.get(url + link))
     own = ActivityVersion.objects.get(pk=activities[0].pk)
     assert (values["items"], values["purpose"]) == ([own.items], [own.purpose])

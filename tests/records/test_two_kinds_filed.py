@@ -122,7 +122,7 @@ def test_a_missing_title_of_the_head_is_proposed_with_the_reason(client):
 def test_a_provision_may_demand_no_measure(client):
     record = made.the_record(made.draft(PROVISION, demanded_measures=""))
     clerk_of(client, record.proposal.department)
-    assert "同時には選択できません" in send(client, record, measures=["none", "staff"]).text
+    assert "同時には選択できません" in send(client, record, measures=["none", "staff"], then="").text
     send(client, record, measures="none")
     assert record.demanded_measures == "措置は求めない。"
 

@@ -383,7 +383,7 @@ STORED_OTHERWISE = {
 # What is typed, by a pattern of the field's label; an integer is a day, counted from today.
 TYPED = {
     "文書番号": "見本第104号", "メール": "mihon@example.com", "保存期間|保存年限|日数": "5", "費用": "110",
-    "件数・人数": "約100人",
+    "件数・人数": "約100人", "^末日": 400,
     "時.*(から|開始)|開始.*時": "9", "時.*(まで|終了)|終了.*時": "17",
     "日.*(から|初|開始)|初.*日": 7, "日.*(まで|最|終了)|最.*日": 30, "日": 0, "期限": 30,
 }  # fmt: skip
@@ -436,6 +436,8 @@ def values_of(form, button):
         is_required = is_question or re.search("必須$|業務またはファイル", label_of(field))
         if field.tag == "textarea" and field.xpath("ancestor::*[@data-asked]"):
             is_required = False  # the page hides it unless a choice asks for it, and then a refusal marks it
+        if field.name == "continues_from":
+            is_required = False  # the other line of the period is written
         refusal = field.xpath("string(//*[@id=$id])", id=f"{field.get('id')}_error")
         if "使わない欄です" in refusal:
             values[field.name] = [""]

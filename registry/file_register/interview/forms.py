@@ -11,6 +11,7 @@ from nerima_core.common.forms import WardForm, WardModelForm
 from nerima_core.common.wareki import format_date
 from nerima_core.organization import modules, rules
 from nerima_core.organization.models import Department, User
+from nerima_core.web.forms import area
 from nerima_core.web.interview import CHIPS, Block, Question
 from nerima_core.web.routes import link_to
 from registry.activities import reading
@@ -37,6 +38,14 @@ class PersonsField(forms.CharField):
             return persons.parse(text).text if text else ""
         except persons.PersonsTextError as error:
             raise forms.ValidationError(str(error)) from error
+
+
+class RecipientsField(forms.CharField):
+    """The 単票 prints an empty value as none, so the clerk has to say なし."""
+
+    def clean(self, value: object) -> str:
+        text: str = super().clean(value)
+        return "" if text in ("なし", "無し", "ない", "無") else text
 
 
 def inclusion_field(label: str) -> forms.TypedChoiceField:
@@ -113,6 +122,9 @@ def ask(
     if "persons" in added:
         field = PersonsField if kind_of(version) is FILE else forms.CharField
         form.fields["persons"] = field(label="人数", max_length=60, required=False)
+    if "recipients" in keys and in_rows and is_new(version):
+        form.fields["recipients"] = RecipientsField(label="経常的提供先", widget=area(2), required=is_strict)
+        added.append("recipients")
     form.initial.update(answers_of(version, added) if version.pk else {})
     form.needed = frozenset([*needed_of(version), *(added if is_new(version) else [])]).difference(known)
     for name in form.needed & form.fields.keys():

@@ -173,7 +173,7 @@ class HandOnView(FilingView):
         charges = self.user.assignments_for(f"approve_{self.kind.code}")
         if filings.goes_to_head(self.user) and not charges:
             return "承認依頼", "課長が承認すると、情報公開課に提出されます。"
-        return "提出", "情報公開課へ提出します。登録または差戻しまで、内容は変更できません。"
+        return "提出", "承認の手続を経ずに、情報公開課へ提出します。登録または差戻しまで、内容は変更できません。"
 
     def page_context(self, form: BaseForm) -> dict[str, Any]:
         lead = self.parts[0]

@@ -74,6 +74,7 @@ class PageView(QuestionsView):
 
     template_name = "file_register/interview_page.html"
     groups: list[Group[Question]]
+    copy_note = ""
     file_form: WardModelForm | None = None
     file_blocks: Sequence[Block] = ()
 
@@ -98,6 +99,7 @@ class PageView(QuestionsView):
         self.blocks = forms.ask(form, version, asked, is_strict=goes_on(self.request), in_rows=True, known=known)
         forms.narrow(form, self.blocks, "department", "lock")
         if source := copy_source(self.request, self.sources()):
+            self.copy_note = f"{label_of(source)}から写しました。"
             self.blocks = [self._copied(form, block, source) for block in self.blocks]
         if self.kind is ACTIVITY and "keeping" in form.fields:
             self._ask_about_file(companion_of(version))
@@ -106,7 +108,7 @@ class PageView(QuestionsView):
         said = answers_of(source, [field.name for field in block.all_fields if field.name not in _ASKED_ANEW])
         values = {name: value for name, value in said.items() if value not in (None, "", [])}
         form.initial.update(values)
-        return replace(block, source=f"{label_of(source)}から写しました。") if values else block
+        return replace(block, source=self.copy_note) if values else block
 
     def _ask_about_file(self, file: PersonalFileVersion | None) -> None:
         file = copy(file) if file else PersonalFileVersion(request_office=request_office(self.today))
@@ -152,8 +154,12 @@ class PageView(QuestionsView):
         return awaited_url(draft for draft in drafts if draft not in answered) or check_url(version)
 
     def page_context(self, form: BaseForm) -> dict[str, Any]:
-        laid_out = columns(self.groups, [*self.blocks, *self.file_blocks])
-        return {"columns": laid_out, "second_form": self.file_form, "creates": self.creates}
+        return {
+            "columns": columns(self.groups, [*self.blocks, *self.file_blocks]),
+            "second_form": self.file_form,
+            "creates": self.creates,
+            "copy_note": self.copy_note,
+        }
 
 
 class CreateActivityView(PageView):

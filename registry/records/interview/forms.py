@@ -219,6 +219,7 @@ class PageForm:
 
     def _offer(self, question: Question) -> None:
         answer = [code for code in question.answer(self.record) if code != stored.LEFT_OPEN]
+        answer = [stored.UNCONFIRMED] if answer == [stored.UNPRINTED] else answer
         labels = {code: one.label for code, one in question.choices.items()} | stored.ADDED
         own, ticked = question.own_words(answer), [one if one in labels else stored.OTHER for one in answer]
         self.form.fields[question.key] = (forms.MultipleChoiceField if question.multiple else forms.ChoiceField)(
@@ -330,9 +331,12 @@ class PageForm:
         elif alone and len(ticked) > 1:
             self.form.add_error(question.key, f"「{alone}」は、他の選択肢と同時には選択できません。")
         elif is_strict and not ticked and question.required:
-            self.form.add_error(question.key, stored.CHOOSE)
+            self.form.add_error(question.key, "選択してください。" if question.key == "makes_file" else stored.CHOOSE)
         elif not ticked and (is_strict or question.answer(self.record) == [stored.LEFT_OPEN]):
             return [stored.LEFT_OPEN]
+        elif ticked == [stored.UNCONFIRMED] and question.cell:
+            is_accepted_so = self.record.valid_from and question.answer(self.record) == ticked
+            return ticked if is_accepted_so else [stored.UNPRINTED]
         return [stored.OWN + own if one == stored.OTHER else one for one in ticked]
 
     @property

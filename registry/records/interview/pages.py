@@ -7,12 +7,13 @@ from functools import cached_property
 from typing import cast
 
 from django import forms
+from django.core.exceptions import NON_FIELD_ERRORS
 from django.db.models import TextField
 from django.http import QueryDict
 from django.utils import timezone
 
 from nerima_core.organization import modules
-from nerima_core.web.interview import Block, Section, columns
+from nerima_core.web.interview import Block, Group, Section, columns
 from registry.activities.models import ActivityVersion
 from registry.records.interview import script, stored
 from registry.records.interview.copies import with_copy
@@ -57,7 +58,9 @@ class SheetPage(PageForm):
         source: RecordVersion | None = None,
     ) -> None:
         self.records = records
-        self.groups = script.groups()[kind_of(record).code]
+        of_file = Group("名簿やデータベースを、新たに作成しますか", [script.questions()["makes_file"]], column=2)
+        self.groups = sorted([*script.groups()[kind_of(record).code], of_file], key=lambda group: group.is_folded)
+        self.unread: dict[str, object] = {}  # what 保存して中断 cannot write into the sheet, by field
         self.origins: dict[str, str] = {}  # by field
         self.copy_note = f"「{source.shown_title}」から写しました。" if source else ""
         questions = self._questions(record)
@@ -69,6 +72,9 @@ class SheetPage(PageForm):
             self.ask_categories()
             self.form.initial.update({name: getattr(record, name) or None for name in CATEGORIES})
         self.form.needed |= {*CATEGORIES, "period_from", "period_to", "measures"}
+        if "makes_file" in self.form.fields:
+            field = cast(forms.ChoiceField, self.form.fields["makes_file"])
+            field.choices = [(code, choice.label) for code, choice in script.questions()["makes_file"].choices.items()]
         if "partner_address" in self.names:
             self.form["partner_address"].help_text = "台帳にある相手方は、空欄にすると台帳の住所を記載します。"
         self.blocks = [self._finished(block) for block in self.blocks]
@@ -83,6 +89,8 @@ class SheetPage(PageForm):
     def _fill_from(self, activity: ActivityVersion | None) -> None:
         if not self.copy_note:  # which asks for the period and the count anew
             super()._fill_from(activity)
+        if "volume" in self.origins:  # a sheet seldom covers its whole 業務, so that count is only offered
+            del self.origins["volume"], self.form.initial["volume"]
 
     def _name_source(self, name: str, source: str) -> None:
         self.origins[name] = f"{source}から引き継ぎました。異なる場合は、修正してください。"
@@ -156,12 +164,31 @@ class SheetPage(PageForm):
         super().is_valid(is_strict=is_strict)
         self.blocks = [replace(block, is_shut=self._stays_shut(block)) for block in self.blocks]
         self._refuse_contrary_choices()
+        self._refuse_backward_period()
         if is_strict:
             self._require_categories()
             self._require_provider()
             self._require_sentence()
             self._refuse_closed_grounds()
+        self._check_start(is_strict)
+        if not is_strict:
+            self._set_errors_aside()
         return not self.form.errors
+
+    def _check_start(self, is_strict: bool) -> None:
+        """Check the fields that only the page before the draft has."""
+
+    def _set_errors_aside(self) -> None:
+        """A half-done page is saved as it stands. What the sheet cannot hold waits in `unread` for its field."""
+        form = self.form
+        if not form.errors.keys().isdisjoint([NON_FIELD_ERRORS, "lock", "department", "partner_change"]):
+            return
+        for name in list(form.errors):
+            key = name.removesuffix("_other")
+            self.unread |= {field: form[field].data for field in {name, key} if field in form.fields}
+            self.values.pop(name, None)
+            self.answers.pop(script.questions().get(key), None)  # type: ignore[arg-type]
+            del form.errors[name]
 
     def _stays_shut(self, block: Block) -> bool:
         return block.is_shut and not self.answers.get(cast(Question, block.question)) and not self._has_error(block)
@@ -176,6 +203,15 @@ class SheetPage(PageForm):
                 self.form.add_error(key, "電算結合を伴う場合は、「システムを使わない」を選択できません。")
         if given.get("cloud") == "yes" and given.get("erasure") == NOTHING_KEPT and modules.is_on(OUTSOURCING.code):
             self.form.add_error("erasure", "クラウドに保存する場合は、「相手方には保存しない」を選択できません。")
+
+    def _refuse_backward_period(self) -> None:
+        """The table's own refusal names no field."""
+        for first, last in [("period_from", "period_to"), ("linked_on", "linked_until")]:
+            if last in self.values:
+                start, end = getattr(self.typed, first).start, getattr(self.typed, last).end
+                if start and end and end < start:
+                    self.form.errors.pop(NON_FIELD_ERRORS, None)
+                    self.form.add_error(last, "末日は、初日より前にはできません。")
 
     def _require_categories(self) -> None:
         for name in CATEGORIES:

@@ -135,7 +135,9 @@ def settled(records: Sequence[RecordVersion]) -> set[str]:
 def in_cell(record: RecordVersion, cell: str) -> str:
     """The answers that this cell of its sheet prints; that of a 終了 prints those of the record which ends."""
     asked = (one for one in questions_for(kind_of(record).code) if one.cell == cell)
-    return "、".join(one.words(record) for one in asked if one.answer(record) not in ([], [stored.LEFT_OPEN]))
+    return "、".join(
+        one.words(record) for one in asked if one.answer(record) not in ([], [stored.LEFT_OPEN], [stored.UNPRINTED])
+    )
 
 
 def measures_of(records: Iterable[RecordVersion]) -> list[str]:

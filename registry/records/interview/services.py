@@ -20,6 +20,7 @@ from registry.records.planning.procedures import Plan
 from registry.records.planning.services.planning import start_proposal
 from registry.records.proposals.services import drafting
 from registry.records.proposals.services.locks import lock_proposal
+from registry.records.proposals.services.titles import offered_title
 from registry.records.review.checks.procedures import called_for, chosen_for, is_missing
 from registry.records.sheets import sharing
 from registry.records.sheets.carrying import carried_values, said_on
@@ -29,6 +30,7 @@ from registry.records.sheets.handled_items import with_received, without_receive
 from registry.records.sheets.kinds import RecordKind, kind_of
 
 Answers = Mapping[Question, list[str]]
+UNTITLED = "（件名未入力）"
 
 
 @transaction.atomic
@@ -53,7 +55,18 @@ def answer_page(record: RecordVersion, *, page: PageArguments, actor: Actor) -> 
         remaining += answer_questions(
             record, questions=list(called), values={}, answers=called, lock=None, actor=actor, alone=page["alone"]
         )
+    _follow_on_proposal(lock_proposal(record.proposal), page["answers"], actor)
     return remaining
+
+
+def _follow_on_proposal(proposal: Proposal, answers: Answers, actor: Actor) -> None:
+    """It notes a new file, and gets its title once a sheet has its 業務."""
+    if proposal.title == UNTITLED and (title := offered_title(proposal.records())):
+        proposal.store_as(actor, action="edit_proposal", title=title, lock=proposal.lock + 1)
+    answer = answers.get(script.questions()["makes_file"])
+    if answer and (answer == ["yes"]) != ("file" in proposal.further_procedures):
+        procedures = sorted(set(proposal.further_procedures) ^ {"file"})
+        proposal.store_as(actor, action="edit_proposal", further_procedures=procedures)
 
 
 @transaction.atomic

@@ -10,9 +10,9 @@ from django.http import QueryDict
 from django.utils import timezone
 
 from nerima_core.organization.models import Department, User
-from nerima_core.web.interview import CHIPS, Block, Group
+from nerima_core.web.interview import Block
 from registry.activities.models import ActivityVersion
-from registry.records.interview import script
+from registry.records.interview import script, stored
 from registry.records.interview.forms import PageArguments
 from registry.records.interview.pages import PROVIDER, SheetPage
 from registry.records.interview.script import Question
@@ -30,12 +30,6 @@ _BUSINESS = Question(
     more_label="責任者、併せて行う手続など",
     labels={"activity": "業務"},
 )
-_MAKES_FILE = Question(
-    "makes_file",
-    "氏名や番号で特定の人を探せるものです。紙の台帳も含みます",
-    label="名簿の作成",
-)
-_FILE_GROUP = Group("名簿やデータベースを、新たに作成しますか", [_MAKES_FILE], column=2)
 
 
 class StartPage(SheetPage):
@@ -77,8 +71,7 @@ class StartPage(SheetPage):
     def _ask_business(self, planned: QuestionsForm) -> None:
         form = self.form
         names = [name for name in ("activity", "activity_name", "department") if name in planned.fields]
-        form.fields |= {name: planned.fields[name] for name in [*names, "makes_file"]}
-        form.fields["makes_file"].widget.attrs |= CHIPS
+        form.fields |= {name: planned.fields[name] for name in names}
         form.fields["responsible"] = deepcopy(FORMS[self.kinds[0].code].base_fields["responsible"])
         form.fields["title"] = forms.CharField(
             label="案件の件名", max_length=200, required=False, help_text="空欄の場合は、回答から付けます。"
@@ -98,21 +91,14 @@ class StartPage(SheetPage):
             form.initial["responsible"] = f"{self.departments[0].name}長"
             form["responsible"].help_text = "責任者が未入力のため、候補を表示しています。職名を確認してください。"
         _BUSINESS.word_rows(*(form[name] for name in names))
-        _MAKES_FILE.word_rows(form["makes_file"])
         more = [form[name] for name in ("title", "responsible", "further_kinds")]
         self.blocks = [Block(_BUSINESS, "", [form[name] for name in names], more), *self.blocks]
-        self.blocks.append(Block(_MAKES_FILE, "", [form["makes_file"]], []))
-        first, *others = self.groups
-        first = replace(first, questions=[_BUSINESS, *first.questions])
-        self.groups = sorted([first, *others, _FILE_GROUP], key=lambda group: group.is_folded)
+        self.groups[0] = replace(self.groups[0], questions=[_BUSINESS, *self.groups[0].questions])
 
     def _adds_linkage(self) -> bool:
         return self.is_with_linkage or super()._adds_linkage()
 
-    def is_valid(self, *, is_strict: bool) -> bool:
-        if not self.form.is_bound:
-            return False
-        super().is_valid(is_strict=is_strict)
+    def _check_start(self, is_strict: bool) -> None:
         given = self.form.cleaned_data
         if "activity" in given and given["activity"] is None:
             for name in ("activity_name", "department"):
@@ -122,7 +108,6 @@ class StartPage(SheetPage):
             self.form.add_error(PROVIDER, SAME_ACTIVITY)
         if is_strict and given.get("responsible") == "" and not self._department().head_title:
             self.form.add_error("responsible", self.form.fields["responsible"].error_messages["required"])
-        return not self.form.errors
 
     def _department(self) -> Department:
         given = self.form.cleaned_data
@@ -136,18 +121,18 @@ class StartPage(SheetPage):
 
     def plan(self) -> Plan:
         given = self.form.cleaned_data
-        further = [KINDS[code] for code, _ in intentions() if code in given["further_kinds"]]
-        return Plan(
-            department=self._department(),
-            kinds=[self.kinds[0], *further],
-            activity=given["activity"],
-            activity_name=given["activity"].name if given["activity"] else given["activity_name"],
-            makes_file=given["makes_file"],
-        )
+        further = [KINDS[code] for code, _ in intentions() if code in given.get("further_kinds", [])]
+        activity = given.get("activity")
+        name = activity.name if activity else given.get("activity_name", "")
+        return Plan(self._department(), [self.kinds[0], *further], activity, name)
 
     def arguments(self) -> PageArguments:
         """A blank leaves what the new sheet has from its 業務 and its department."""
         arguments = super().arguments()
         arguments["values"] = {name: value for name, value in self.values.items() if not is_empty(value)}
+        if "subject" in self.names and not self.plan().activity_name:  # else it would be named as the proposal
+            arguments["values"] = {"subject": ""} | dict(arguments["values"])
+        makes_file = script.questions()["makes_file"]
+        arguments["answers"] = {**self.answers, makes_file: self.answers.get(makes_file) or [stored.LEFT_OPEN]}
         arguments["questions"] = [script.questions()["business"], *arguments["questions"]]
         return arguments

@@ -8,7 +8,7 @@ from django.urls import reverse
 from nerima_core.organization.models import User
 from registry.records.interview import stored
 from registry.records.interview.linked_contracts import may_end_a_linkage
-from registry.records.interview.script import Question, page_url, questions_of
+from registry.records.interview.script import Question, page_url, questions, questions_of
 from registry.records.models import Proposal, RecordVersion
 from registry.records.planning.recipient_lists import may_be_repeated
 from registry.records.proposals.progress import hand_on_url
@@ -108,7 +108,9 @@ def followers(
 def questions_left(record: RecordVersion, records: Sequence[RecordVersion]) -> list[Question]:
     """Return those that no earlier sheet answers, also the ones that an answer on its page may still call for."""
     earlier = [other for other in records if other.position < record.position]
-    return [
+    makes_file = questions()["makes_file"]
+    of_proposal = [makes_file] if not earlier and (record.pk is None or makes_file.answer(record)) else []
+    return of_proposal + [
         question
         for question in questions_of(record)
         if (question.opens or applies(question, record, records))
@@ -119,6 +121,8 @@ def questions_left(record: RecordVersion, records: Sequence[RecordVersion]) -> l
 
 def _is_awaited(record: RecordVersion, records: Sequence[RecordVersion]) -> bool:
     missing = set(missing_fields(record))
+    if record.position == 1 and record.answers.get("makes_file") == [stored.LEFT_OPEN]:
+        return True
     return any(
         missing.intersection(question.names(record)) or (question.choices and not question.answer(record))
         for question in questions_left(record, records)

@@ -11,7 +11,8 @@ Stored = Mapping[str, Sequence[str]]
 OTHER, UNCONFIRMED = "other", "unconfirmed"
 OWN = f"{OTHER}:"  # leads the clerk's own words
 LEFT_OPEN = "left_open"  # counts as 未確認, but nobody chose that, so no cell prints it
-UNKNOWN = frozenset({UNCONFIRMED, LEFT_OPEN})
+UNPRINTED = "unprinted"  # 未確認 of a choice with its own cell, where earlier releases printed UNCONFIRMED
+UNKNOWN = frozenset({UNCONFIRMED, LEFT_OPEN, UNPRINTED})
 CHOOSE = "選択してください。分からない場合は「未確認」を選択します。"
 ADDED = {OTHER: "その他", UNCONFIRMED: "未確認"}  # to the choices of every question
 
@@ -34,7 +35,7 @@ def read(stored: Stored) -> dict[str, list[str]]:
 def words(key: str, answer: Sequence[str]) -> str:
     """An answer as a person reads it."""
     labels = ADDED | {code: one["label"] for code, one in fixture("interview")["questions"][key]["choices"].items()}
-    labels[LEFT_OPEN] = labels[UNCONFIRMED]
+    labels |= dict.fromkeys(UNKNOWN, labels[UNCONFIRMED])
     return "、".join(labels.get(code) or code.removeprefix(OWN) for code in answer)
 
 

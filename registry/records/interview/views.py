@@ -5,9 +5,11 @@ from copy import copy
 from functools import partial
 from typing import TypeVar
 
+from django.contrib import messages
 from django.forms import BaseForm
 from django.http import HttpResponse
 from django.urls import reverse
+from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
 from nerima_core.common.boxes import typed_in
@@ -17,6 +19,7 @@ from nerima_core.history import conflicts
 from nerima_core.history.errors import StaleEdit
 from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
+from nerima_core.signin import row_buffers
 from nerima_core.web import menu_counts
 from nerima_core.web.interview import choose_source, copy_source, goes_on, note_draft, paused
 from nerima_core.web.new_sections import NewSections, adds_sections
@@ -63,15 +66,26 @@ def _start(request: SignedInRequest, kinds: Sequence[RecordKind], sections: NewS
     asked = _with_sections(sections, lambda: StartPage(data, kinds, request.user, preset=preset, source=source))
     if asked.is_valid(is_strict=goes_on(request)):
         plan = asked.plan()
-        title = asked.form.cleaned_data["title"] or plan.title
+        title = asked.form.cleaned_data.get("title") or (plan.title if plan.activity_name else services.UNTITLED)
         start = partial(services.start_interview, plan, title=title, page=asked.arguments(), actor=request.user)
         with refusals_in(asked.form):
             proposal = create_once(request, start, draft_name="title")
             records = proposal.records()
             note_draft(request, page_url(records[0]))
+            _keep_unread(request, asked, records[0])
             warn_of_duplicates(request, [], records)
             return go_to(request, _next_url(request, records[0], records, source))
     return _render(request, asked, {"creates": True})
+
+
+def _keep_unread(request: SignedInRequest, asked: SheetPage, record: RecordVersion) -> None:
+    unread = {name: value for name, value in asked.unread.items() if value and name != "activity"}
+    if unread:
+        row_buffers.keep(row_buffers.Kind.REVIEW, request.user.pk, page_url(record), unread, at=timezone.now())
+        labels = "、".join(str(asked.form[name].label) for name in unread)
+        messages.warning(request, f"「{labels}」は、修正が必要なため、一時保存にとどめました。再開すると表示します。")
+    else:
+        row_buffers.forget(row_buffers.Kind.REVIEW, [request.user.pk], page_url(record))
 
 
 def _with_sections(sections: NewSections, make: Callable[[], Page]) -> Page:
@@ -119,6 +133,7 @@ def _render(request: SignedInRequest, asked: SheetPage, context: Mapping[str, ob
     shown = {
         "heading": INTENTIONS[kind.code],
         "kind": kind,
+        "copy_note": asked.copy_note,
         "asked": asked,
         "form": asked.form,
         "second_form": None,
@@ -156,6 +171,9 @@ def answer_questions(request: SignedInRequest, kind: RecordKind, pk: int, sectio
         record = copy(records[records.index(record)])  # it was read with its related rows
     source = copy_source(request, copies.sources(request.user, kind)) if "copy" in request.GET else None
     asked = _with_sections(sections, lambda: SheetPage(data, record, records, source))
+    if data is None:
+        for buffer in row_buffers.find(row_buffers.Kind.REVIEW, [request.user.pk], [page_url(record)]):
+            asked.form.initial.update(buffer.fields)
     if not asked.columns:
         return go_to(request, "resume_proposal", pk=record.proposal_id)
     differences = []
@@ -168,6 +186,7 @@ def answer_questions(request: SignedInRequest, kind: RecordKind, pk: int, sectio
                 differences = conflicts.conflicts(asked.form, refusal.current, asked.values, in_words_of(record))
                 raise
             menu_counts.keep(request)
+            _keep_unread(request, asked, record)
             saved = record.proposal.records()
             warn_of_sentences(request, remaining)
             warn_of_duplicates(request, records, saved)

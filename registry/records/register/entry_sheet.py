@@ -6,6 +6,7 @@ from nerima_core.common.rows import RowsField
 from nerima_core.history.stories import Chapter
 from registry.activities.cells.entries import EntrySheet
 from registry.activities.cells.lines import SheetLine
+from registry.records.interview import stored
 from registry.records.interview.cells import all_questions, question_of
 from registry.records.models import RecordVersion
 from registry.records.proposals.presenting import row_tables
@@ -48,8 +49,9 @@ def _fields(record: RecordVersion, printed: dict[str, str], confirm_url: str) ->
 
 
 def _choices(record: RecordVersion, printed: Collection[str]) -> Iterator[SheetLine]:
-    """A choice that writes a sentence is read in that sentence's field."""
+    """A choice that writes a sentence is read in that sentence's field. One that is 未確認 writes none."""
     for question in all_questions(record):
-        is_written = question.cell in printed or question.target(record)
+        is_known = stored.UNKNOWN.isdisjoint(question.answer(record))
+        is_written = is_known and (question.cell in printed or question.target(record))
         if question.choices and not (is_written or question.per_filing) and (words := question.words(record)):
             yield SheetLine(question.key, question.label, words)

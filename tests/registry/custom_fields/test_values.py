@@ -90,7 +90,7 @@ def test_the_interview_asks_a_new_filing_for_a_required_field(kind, office):
     assert "区長の決定を選択してください" in refused.text
     assert "区の規程による" in refused.text
     rest = {"keeping": "none" if kind.register == "activity" else "computer", "persons": "9人"}
-    rest["has_ordinance_sensitive"] = "False"
+    rest |= {"has_ordinance_sensitive": "False", "recipients": "なし"}
     assert send(office, page, **rest, **{field.name: "c1"})["Location"] == url("submit", kind, draft)
     assert stored(filings.submit(draft, actor=SYSTEM)) == {field.name: "c1"}
     change = kind.revise(older, reason="変更", actor=person(Role.OFFICE))

@@ -21,8 +21,8 @@ def follow_sheets(
     proposal: Proposal, before: Sequence[RecordVersion], after: Sequence[RecordVersion], actor: Actor
 ) -> None:
     """Retitle a locked draft whose sheets have changed from `before` to `after`."""
-    title = _offered_title(after)
-    if title and title != proposal.title and proposal.title == _offered_title(before):
+    title = offered_title(after)
+    if title and title != proposal.title and proposal.title == offered_title(before):
         proposal.store_as(actor, action="edit_proposal", title=title, lock=proposal.lock + 1)
 
 
@@ -31,7 +31,7 @@ def was_typed_at_start(proposal: Proposal) -> bool:
     return not is_suggested(proposal.title) and not proposal.history.exclude(title=proposal.title).exists()
 
 
-def _offered_title(records: Sequence[RecordVersion]) -> str:
+def offered_title(records: Sequence[RecordVersion]) -> str:
     activities = list(dict.fromkeys(record.activity_name for record in records if record.activity_name))
     if not activities:
         return ""

@@ -31,6 +31,12 @@ DAMAGE_SENTENCES: dict[str, str] = {
 }
 
 
+def damage_sentence(damage: str, *, is_harmless: bool) -> str:
+    if is_harmless and damage == SecondaryDamage.NONE:
+        return "漏えいはなく、二次被害もありません。"
+    return DAMAGE_SENTENCES.get(damage, "")
+
+
 @dataclass(frozen=True)
 class Account:
     """The parts as the office typed them, and the facts that outsiders read, as they were at the confirmation.
@@ -88,8 +94,7 @@ class Account:
 
     @property
     def damage_words(self) -> str:
-        is_ruled_out = self.is_harmless and self.damage == SecondaryDamage.NONE
-        sentence = "漏えいはなく、二次被害もありません。" if is_ruled_out else DAMAGE_SENTENCES.get(self.damage)
+        sentence = damage_sentence(self.damage, is_harmless=self.is_harmless)
         return "\n".join(filter(None, [sentence, self.damage_note]))
 
     @property

@@ -16,6 +16,7 @@ from django.utils.safestring import SafeString
 from incidents.account.versions import Account
 from incidents.ditto import DITTO, contract
 from incidents.models import Publication, YearlyTable
+from incidents.models.incidents import NO_LEAK
 from incidents.publication import yearly
 from nerima_core.common import fiscal_year
 from nerima_core.common.wareki import format_date
@@ -99,7 +100,7 @@ def _cells(account: Account, table: YearlyTable) -> dict[str, Any]:
         "kind": account.kind,
         "month": account.table_month + (account.month_qualifier if marks_doubts else ""),
         "actor": "" if account.is_ward and not account.actor_note else account.actor,
-        "summary": account.content,
+        "summary": account.content + (NO_LEAK if account.is_harmless else ""),
         **figures,
         "cause": account.cause if marks_doubts else account.cause.removesuffix("（推定）"),
         "departments": list(account.departments),

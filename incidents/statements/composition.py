@@ -8,7 +8,7 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from incidents.account.facts import cause_words
-from incidents.account.versions import DAMAGE_SENTENCES
+from incidents.account.versions import damage_sentence
 from incidents.models import (
     Counted,
     IncidentStatus,
@@ -134,8 +134,9 @@ def _persons(facts: Facts, spec: Spec, wording: Wording) -> str:
 
 def _damage(facts: Facts, spec: Spec, wording: Wording) -> str:
     incident = facts.incident
-    is_sentence = wording.get("letterhead") and incident.secondary_damage
-    said = DAMAGE_SENTENCES[incident.secondary_damage] if is_sentence else incident.get_secondary_damage_display()
+    said = incident.get_secondary_damage_display()
+    if wording.get("letterhead"):
+        said = damage_sentence(incident.secondary_damage, is_harmless=incident.is_all_clear)
     return "\n".join(filter(None, [said, incident.secondary_damage_note]))
 
 

@@ -7,10 +7,12 @@ from django.urls import reverse
 
 from incidents import occurrence
 from incidents.duties.standing import duties_of
-from incidents.models import Incident, Measure, Statement, StatementKind
+from incidents.models import Incident, Measure, Statement, StatementKind, YearlyTable
 from incidents.publication.services.publishing import decide_publication
+from incidents.publication.sheets import as_it_stands
 from incidents.statements.cautions import cautions_of
 from incidents.statements.checks import PartsMissing, finished_page
+from nerima_core.common import fiscal_year
 from nerima_core.common.wareki import format_date
 from nerima_core.common.working_days import rolled
 from nerima_core.history.writing import SYSTEM
@@ -238,6 +240,14 @@ def test_an_all_clear_letter_and_release_do_not_read_as_those_of_a_leak(officer)
             0,
         ]
         assert ("関係する個人情報（漏えいなし）" in text, "二次被害もありません" in text) == (True, True)
+
+
+def test_the_final_report_and_the_yearly_table_say_as_the_letter_does_that_nothing_leaked(officer):
+    incident = leak(leakage="no", loss="no", secondary_damage="none")
+    confirmed(incident)
+    assert "漏えいはなく、二次被害もありません。" in report_text(incident)
+    (row,) = as_it_stands(YearlyTable(fiscal_year=fiscal_year.of(TODAY)))["rows"]
+    assert row["summary"].endswith("（漏えいなし）")
 
 
 def test_the_desk_leads_to_the_good_news_and_then_shows_it_beside_the_count(officer):

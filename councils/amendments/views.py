@@ -10,11 +10,11 @@ from django.views.decorators.http import require_GET
 from councils.amendments import services
 from councils.amendments.forms import AmendmentForm, CorrectEnactmentForm, CreateAmendmentForm, EnactForm, FileForm
 from councils.amendments.sheets import CODE
+from councils.meetings.undone import typed_before
 from councils.meetings.views.steps import (
     StepView,
 )
 from councils.models import Amendment
-from councils.undone import typed_before
 from nerima_core.organization import rules
 from nerima_core.web.columns import Column
 from nerima_core.web.filters import SearchFilter

@@ -14,12 +14,12 @@ from councils.follow_ups import services
 from councils.follow_ups.forms import AnswerForm, CreateFollowUpForm, DropForm, EditFollowUpForm, ReportForm
 from councils.letters.drafting import departments_of
 from councils.letters.queries import with_conditions
+from councils.meetings.undone import typed_before
 from councils.meetings.views.steps import (
     MeetingFormView,
 )
 from councils.minutes import confidentiality
 from councils.models import CouncilLetter, FollowUp, FollowUpKind, FollowUpStatus, Utterance
-from councils.undone import typed_before
 from nerima_core.common.text import row_number
 from nerima_core.organization import rules
 from nerima_core.organization.department_names import full_name_of

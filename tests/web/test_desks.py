@@ -14,7 +14,6 @@ OWN_RESPONSES = {
     **dict.fromkeys(("EditLetterView", "CompleteStatementView", "IssueStatementView"), "decorated likewise"),
     **dict.fromkeys(("PublishIncidentView", "DraftStatementView"), "leads first to the account, as the steps do"),
     "DraftEditor": "the desk answers a preview itself",
-    "ReportEditor": "the desk chooses a paper's form itself",
     **dict.fromkeys(("SettleIncidentView", "ConfirmAccountView"), NO_STEP),
     **dict.fromkeys(
         ("RepeatRequestView", "IdentifyPersonView", "LookAtRequesterView", "FindRequestsView", "RecordApprovalView"),

@@ -15,8 +15,8 @@ from councils.agenda.numbering import next_meetings, term_on
 from councils.meetings import stretches
 from councils.meetings.services.attendance import Entry, Row, office_holders, saved_row, stretches_of
 from councils.meetings.services.meetings import EDITABLE
+from councils.meetings.undone import typed_before
 from councils.models import AgendaItem, Answer, Attendance, Body, Meeting, Office, Restart, Term
-from councils.undone import typed_before
 from nerima_core.common import wareki
 from nerima_core.common.formfields import ClockField
 from nerima_core.common.forms import WardForm

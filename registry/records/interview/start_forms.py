@@ -54,8 +54,10 @@ class StartPage(SheetPage):
         if source and not data:
             activity = next((version for version in offered if version.activity_id == source.activity_id), None)
         department = activity.department if activity else next(iter(self.departments), Department())
-        record = kinds[0].model(proposal=Proposal(department=department), activity=activity and activity.activity)
-        record.activity_name = activity.name if activity else ""
+        record = kinds[0].model(proposal=Proposal(department=department))
+        if activity:
+            record.activity = activity.activity
+            record.activity_name = activity.name
         super().__init__(data, record, (), source)
         self.form.fields["lock"].required = False
         self._ask_business(planned)

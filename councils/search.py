@@ -58,7 +58,7 @@ def register_documents() -> None:
 def build(identities: Collection[int]) -> Iterable[Document]:
     """An item's title, outcome, conditions, dissent, papers, and what was said where the 要録 is settled.
 
-    What was said in closed session is a second document, which only its readers find.
+    What was said and decided in closed session is a second document, which only its readers find.
     """
     items = AgendaItem.objects.filter(pk__in=identities, is_removed=False)
     items = items.select_related("meeting__body", "consultation", "outcome")
@@ -67,20 +67,21 @@ def build(identities: Collection[int]) -> Iterable[Document]:
         outcome = getattr(item, "outcome", None)
         lines = [Line("会議", f"{item.meeting}　{item.consultation or ''}"), Line("説明担当課", item.presenter)]
         lines.append(Line("論点", item.point))
-        opinions = []
+        results = []
         if outcome is not None and not outcome.is_undone:
-            lines += [
+            results = [
                 Line("結果", f"{outcome.label}　{outcome.phrase}"),
                 Line("付された条件", outcome.conditions),
+                Line("付帯意見", outcome.opinion),
+                Line("反対の意見", outcome.dissent),
             ]
-            opinions = [Line("付帯意見", outcome.opinion), Line("反対の意見", outcome.dissent)]
         if item.is_closed:
             lines += papers[item.pk]
-            if closed := _filled(opinions + said[item.pk]):
+            if closed := _filled(results + said[item.pk]):
                 # Without a title, so that a search for the title finds the item once.
                 yield Document(Audience.DRAFT, item.pk, "", lines=closed, version=item.pk)
         else:
-            lines += opinions + papers[item.pk] + said[item.pk]
+            lines += results + papers[item.pk] + said[item.pk]
         yield Document(Audience.STAFF, item.pk, item.title, lines=_filled(lines))
 
 
@@ -92,16 +93,19 @@ def present(user: User, identities: Collection[int], versions: Collection[int], 
     """How hits are shown: the item with its meeting and what came of it."""
     rows = AgendaItem.objects.filter(pk__in=[*identities, *versions], is_removed=False)
     found = {}
-    for item in rows.select_related("meeting__body", "consultation", "outcome"):
+    items = list(rows.select_related("meeting__body", "consultation", "outcome"))
+    hidden = confidentiality.hidden_among(items, user)
+    for item in items:
         outcome = getattr(item, "outcome", None)
         settled = outcome is not None and not outcome.is_undone
+        result = outcome.label if outcome is not None and settled else "未審議"
         found[item.pk] = Shown(
             title=item.title,
             url=f"{item.meeting.get_absolute_url()}#item-{item.pk}",
             number=str(item.consultation or ""),
             department=f"{item.meeting}　{item.presenter}",
             state="in_force" if settled else "scheduled",
-            state_words=outcome.label if outcome is not None and settled else "未審議",
+            state_words="非公開" if item.pk in hidden else result,
         )
     closed = {pk: replace(found[pk], title=f"{found[pk].title}（非公開の審議）") for pk in versions if pk in found}
     return (found, closed) if rules.may(user, "view_agenda") else ({}, {})

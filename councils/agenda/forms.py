@@ -51,6 +51,12 @@ class ItemForm(WardForm):
     is_oral = forms.BooleanField(label="口頭で報告する（資料なし）", required=False)
     is_closed = forms.BooleanField(label="この議題を非公開にする", required=False)
     closed_ground = text_box("非公開の理由", required=False)
+    public_title = forms.CharField(
+        label="公表用の議題名",
+        required=False,
+        max_length=300,
+        help_text="非公開の議題は、議題名と説明担当課を公表しません。空欄のときは「非公開の議題」と掲載します。",
+    )
     optional_notes = {"closed_ground": "非公開のときは必須"}
 
     def clean(self) -> dict[str, Any]:

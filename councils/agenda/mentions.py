@@ -29,12 +29,12 @@ class ItemMention:
     item: AgendaItem
     letters: list[CouncilLetter]
     follow_ups: list[FollowUp]
-    is_hidden: bool  # whether what was said on it is closed to the reader
+    is_hidden: bool  # whether its result is closed to the reader
 
     @property
     def outcome(self) -> Outcome | None:
         outcome = getattr(self.item, "outcome", None)
-        return None if outcome is None or outcome.is_undone else outcome
+        return None if self.is_hidden or outcome is None or outcome.is_undone else outcome
 
     @property
     def place(self) -> str:
@@ -97,6 +97,7 @@ def _notes(template: str, condition: Q, proposal_key: int, user: User) -> SafeSt
     items = AgendaItem.objects.filter(condition, ~Q(point="") | has_opinion)
     # Most proposals have none, and the query for their rows is long.
     found = _mentions(items, user) if items.exists() else []
+    found = [mention for mention in found if mention.item.point or not mention.is_hidden]
     if not found:
         return mark_safe("")
     return render_to_string(template, {"mentions": found, "proposal_key": proposal_key})

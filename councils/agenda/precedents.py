@@ -24,7 +24,6 @@ class Similar:
     outcome: Outcome
     reasons: list[str]
     questions: list[Utterance] = field(default_factory=list)
-    dissent: str = ""
 
 
 def similar_to(proposal: Proposal, user: User) -> list[Similar]:
@@ -33,9 +32,11 @@ def similar_to(proposal: Proposal, user: User) -> list[Similar]:
     Alike by what their records say: one business, one 相手方, one kind. Statements do not grow with the 諮問.
     """
     reasons = _reasons(proposal)
-    items = AgendaItem.objects.filter(
-        proposal__in=reasons, is_removed=False, block__kind=BlockKind.CONSULTATION, outcome__is_undone=False
-    ).select_related("meeting__body", "consultation", "outcome__vote", "proposal")
+    items = (
+        confidentiality.readable_items(user)
+        .filter(proposal__in=reasons, is_removed=False, block__kind=BlockKind.CONSULTATION, outcome__is_undone=False)
+        .select_related("meeting__body", "consultation", "outcome__vote", "proposal")
+    )
     found = [
         Similar(item, item.outcome, sorted(reasons[item.proposal_id], key=lambda reason: -_WEIGHT[reason]))
         for item in items
@@ -49,10 +50,6 @@ def similar_to(proposal: Proposal, user: User) -> list[Similar]:
     for said in asked.filter(item__in=confidentiality.readable_items(user)).order_by("position", "pk"):
         for pk in together[said.item_id]:
             by_item[pk].questions.append(said)
-    hidden = confidentiality.hidden_among([similar.item for similar in found], user)
-    for similar in found:
-        if similar.item.pk not in hidden:
-            similar.dissent = similar.outcome.dissent
     return found
 
 

@@ -17,10 +17,11 @@ from nerima_core.printing.sheets import Sheet, register
 
 CODE = "agenda"
 TEMPLATE = "councils/_sheet_agenda.html"
+UNNAMED = "非公開の議題"
 _FULL = str.maketrans("0123456789-", "０１２３４５６７８９－")
 
 
-def values(meeting: Meeting) -> Mapping[str, Any]:
+def values(meeting: Meeting, *, for_residents: bool = False) -> Mapping[str, Any]:
     """meeting (第７期第７回…), when, where, and parts [{numeral, heading, items [{number, mark, title, presenter,
     papers, is_closed}]}]: texts as printed."""
     return {
@@ -32,7 +33,7 @@ def values(meeting: Meeting) -> Mapping[str, Any]:
             {
                 "numeral": part.numeral,
                 "heading": part.block.heading,
-                "items": [_item(line) for line in part.lines],
+                "items": [_public_item(line) if for_residents else _item(line) for line in part.lines],
             }
             for part in agenda.read(meeting)
         ],
@@ -86,6 +87,14 @@ def _item(line: Line) -> dict[str, Any]:
         ],
         "is_closed": not line.item.is_public,
     }
+
+
+def _public_item(line: Line) -> dict[str, Any]:
+    if line.item.is_public:
+        return _item(line)
+    title = line.item.public_title
+    # The neutral title needs no 「（非公開）」 after it.
+    return _item(line) | {"title": title or UNNAMED, "presenter": "", "papers": [], "is_closed": bool(title)}
 
 
 def _line(item: Mapping[str, Any], phrases: Mapping[str, str]) -> str:

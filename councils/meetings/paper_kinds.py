@@ -13,7 +13,7 @@ from councils.agenda.changes import agenda_changes
 from councils.agenda.services.agenda import refresh_agenda
 from councils.meetings.services import convening
 from councils.meetings.sheets import CODE as NOTICE_SHEET
-from councils.meetings.sheets import notice_values
+from councils.meetings.sheets import notice_values, undated
 from councils.minutes import editions
 from councils.minutes import sheets as minutes_sheet
 from councils.minutes.cautions import cautions_of
@@ -31,7 +31,6 @@ from nerima_core.organization import rules
 from nerima_core.organization.municipality import organ_name, signature
 from nerima_core.printing import sheets
 
-_UNDATED = "（発出日）"
 _AHEAD = (MeetingStatus.PREPARING, MeetingStatus.CONVENED)
 _TOLD = {
     "told_day": "held_on",
@@ -70,8 +69,7 @@ class Convocations(PaperKind):
         today, notice = timezone.localdate(), Convocation(**_fields(options))
         notice.document_number = notice.document_number or "（発出時に付番）"
         values = notice_values(notice, row, today, convening.replacement(row))
-        undated = {**values, "convened": _UNDATED, "head": {**values["head"], "day": _UNDATED}}
-        return convening.render_notice(undated, today)
+        return convening.render_notice(undated(values), today)
 
     def layout_use(self, row: Meeting, options: Options) -> LayoutUse | None:
         today = timezone.localdate()
@@ -154,12 +152,11 @@ class PublishedMinutes(PaperKind):
     def page(self, row: Any, options: Options) -> str:
         """As everybody will read it: without what was said in closed session."""
         sheet = sheets.get(minutes_sheet.CODE)
-        said = minutes_sheet.public_said(row.utterances.filter(is_removed=False).select_related("item"))
         earlier = editions.published_corrections(row)
         notes = [{"day": format_date(one.corrected_on), "note": one.note} for one in earlier if one.corrected_on]
         if note := "\n".join(options.get("note", "").strip().splitlines()):
             notes.append({"day": "（公開日）", "note": note})
-        values = {**sheet.values(row), "said": said, "corrections": notes}
+        values = {**minutes_sheet.next_public_values(row), "corrections": notes}
         return sheets.render_fragment(sheet, values, sheets.layout_for(sheet, row, today=timezone.localdate()))
 
     def layout_use(self, row: Minutes, options: Options) -> LayoutUse:

@@ -21,18 +21,24 @@ from nerima_core.printing.letterhead import NO_SEAL, SEAL, letterhead
 from nerima_core.printing.sheets import Sheet, register
 
 CODE = "convocation"
+_UNDATED = "（発出日）"
 
 
 def values(meeting: Meeting) -> Mapping[str, Any]:
     """meeting, body, office, convened (its day), day, starts, place, reply_by, text, and parts as the 次第 has them."""
     notice = Convocation.objects.filter(meeting=meeting).first() or Convocation(meeting=meeting)
-    return notice_values(notice, meeting, meeting.convened_on, getattr(meeting, "replacement", ""))
+    found = notice_values(notice, meeting, meeting.convened_on, getattr(meeting, "replacement", ""))
+    return found if meeting.convened_on else undated(found) | {"is_draft": True}
+
+
+def undated(values: Mapping[str, Any]) -> dict[str, Any]:
+    return {**values, "convened": _UNDATED, "head": {**values["head"], "day": _UNDATED}}
 
 
 def notice_values(
     notice: Convocation, meeting: Meeting, sent_on: date | None, replacement: str = ""
 ) -> Mapping[str, Any]:
-    """The same for a notice that need not be saved. One that was not sent yet is dated today.
+    """The same for a notice that need not be saved.
 
     `replacement` names the notice that it replaces; `convene_meeting` leaves it on the meeting that it prints.
     """
@@ -88,7 +94,7 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
         "to": phrases["to"].format(**given),
         "office": given["office"],
         "subject": phrases["subject"].format(**given),
-        "mark": phrases["mark"],
+        "mark": phrases["mark"] + ("（案）" if values.get("is_draft") else ""),
         "lead": phrases["lead"],
         "rows": rows,
         "reply": reply,

@@ -1,4 +1,4 @@
-"""Who reads what was said in closed session: the speech, the members' opinions, and whatever quotes them."""
+"""Who reads a closed session: why it was closed, the speech, the result, and whatever quotes them."""
 
 from collections.abc import Iterable
 

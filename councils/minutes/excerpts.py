@@ -18,7 +18,9 @@ def excerpt_for(minutes: Minutes, user: User) -> SafeString | None:
     if confidentiality.reads_all(user):
         return None
     meeting = minutes.meeting
-    hidden = confidentiality.hidden_among(meeting.items.all(), user)
+    items = list(meeting.items.all())
+    keys = confidentiality.hidden_among(items, user)
+    hidden = {item.pk: item.title for item in items if item.pk in keys}
     if meeting.is_public and not hidden:
         return None
     rows = arranged(minutes)

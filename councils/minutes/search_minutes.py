@@ -7,6 +7,7 @@ from typing import Any
 
 from django.db.models import QuerySet
 
+from councils.agenda.sheets import UNNAMED
 from councils.minutes import confidentiality, editions
 from councils.minutes.sheets import public_said
 from councils.models import AgendaItem, Meeting, Minutes, MinutesStatus, Utterance
@@ -81,11 +82,13 @@ def public_texts(rows: Collection[Minutes]) -> Mapping[int, list[tuple[str, str]
     """By 要録 its public texts with their labels: items, and what was said outside of closed ones."""
     found: dict[int, list[tuple[str, str]]] = defaultdict(list)
     by_meeting = {minutes.meeting_id: minutes.pk for minutes in rows}
+    naming = {minutes.pk for minutes in rows if minutes.names_closed_items}
     items = AgendaItem.objects.filter(meeting__in=by_meeting, is_removed=False)
-    for meeting, title in items.values_list("meeting", "title"):
-        found[by_meeting[meeting]].append(("議題", title))
+    for meeting, title, is_public, public_title in items.values_list("meeting", "title", "is_public", "public_title"):
+        is_named = is_public or by_meeting[meeting] in naming
+        found[by_meeting[meeting]].append(("議題", title if is_named else public_title or UNNAMED))
     for minutes, utterances in editions.published_utterances(rows).items():
-        for one in public_said(utterances):
+        for one in public_said(utterances, names_closed_items=minutes in naming):
             # The first line of a heading is the item's title, which is among them already.
             paragraphs = one["paragraphs"][1:] if one.get("kind") == LineKind.HEADING else one["paragraphs"]
             label = f"（{one['speaker']}）" if one["speaker"] else LineKind(one["kind"]).label

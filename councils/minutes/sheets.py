@@ -1,7 +1,7 @@
 """会議要録 as a sheet (print_sheet code `minutes`): the layout of the 要録 of 2013-01-17 (domain §6.8)."""
 
 import re
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Iterable, Mapping
 from copy import copy
 from typing import Any
 
@@ -21,6 +21,7 @@ from nerima_core.printing.sheets import Sheet, register
 
 CODE = "minutes"
 DRAFT_MARK = "（案）"
+_INTERNAL_MARK = "（内部用）"
 _ATTENDEE = re.compile(r"[^、]{1,30}、?|、")  # a longer text is no name, and has to fit the line
 
 
@@ -29,7 +30,11 @@ def values(minutes: Minutes) -> Mapping[str, Any]:
 
     A line of the record also has its `kind`. The title of unsettled minutes ends with （案）.
     """
-    return {**head_values(minutes), "said": [_printed(row) for row in arranged(minutes)]}
+    rows = arranged(minutes)
+    head = head_values(minutes)
+    # An item that was taken off the agenda keeps its speech.
+    head["is_internal"] |= any(row.item and not row.item.is_public for row in rows)
+    return {**head, "said": [_printed(row) for row in rows]}
 
 
 def head_values(minutes: Minutes) -> dict[str, Any]:
@@ -37,6 +42,8 @@ def head_values(minutes: Minutes) -> dict[str, Any]:
     shown = copy(minutes)
     vars(shown).update(following_headings(minutes))
     head = _head(shown)
+    has_closed_item = any(item["is_closed"] for part in head["parts"] for item in part["items"])
+    head["is_internal"] = has_closed_item or not minutes.meeting.is_public
     if not minutes.settled_on:
         head["title"] = head["title"].removesuffix(DRAFT_MARK) + DRAFT_MARK
     return head
@@ -46,12 +53,12 @@ def _printed(row: Utterance) -> dict[str, Any]:
     return {"speaker": row.speaker, "paragraphs": row.text.splitlines()} | ({"kind": row.kind} if row.kind else {})
 
 
-def _head(minutes: Minutes) -> dict[str, Any]:
+def _head(minutes: Minutes, *, for_residents: bool = False) -> dict[str, Any]:
     return {
         **{name: getattr(minutes, name) for name in HEADINGS},
         "place": minutes.printed_place,
         "observers": minutes.printed_observers,
-        "parts": agenda.values(minutes.meeting)["parts"],
+        "parts": agenda.values(minutes.meeting, for_residents=for_residents)["parts"],
     }
 
 
@@ -59,22 +66,35 @@ def public_values(minutes: Minutes) -> Mapping[str, Any]:
     """The published edition, with its corrections [{day, note}]; of a closed item, only that it was closed."""
     (shown,) = editions.as_published([minutes])
     corrections = editions.published_corrections(minutes)
+    utterances = editions.published_utterances([minutes])[minutes.pk]
     return {
-        **_head(shown),
-        "said": public_said(editions.published_utterances([minutes])[minutes.pk]),
+        **_head(shown, for_residents=not minutes.names_closed_items),
+        "said": public_said(utterances, names_closed_items=minutes.names_closed_items),
         "corrections": [{"day": format_date(one.corrected_on), "note": one.note} for one in corrections],
     }
 
 
-def public_said(utterances: Iterable[Utterance]) -> list[dict[str, Any]]:
+def next_public_values(minutes: Minutes) -> dict[str, Any]:
+    """Return what a publication would show now, without its corrections."""
+    return {
+        **head_values(minutes),
+        "is_internal": False,
+        "parts": agenda.values(minutes.meeting, for_residents=True)["parts"],
+        "said": public_said(minutes.utterances.filter(is_removed=False).select_related("item")),
+    }
+
+
+def public_said(utterances: Iterable[Utterance], *, names_closed_items: bool = False) -> list[dict[str, Any]]:
     """Return what residents read of one 要録, whose rows were read with `item`."""
     rows = list(utterances)
-    return said_without(rows, {row.item.pk for row in rows if row.item and not row.item.is_public})
+    closed = {row.item for row in rows if row.item and not row.item.is_public}
+    return said_without(rows, {item.pk: item.title if names_closed_items else item.public_title for item in closed})
 
 
-def said_without(utterances: Iterable[Utterance], hidden: Collection[int]) -> list[dict[str, Any]]:
+def said_without(utterances: Iterable[Utterance], hidden: Mapping[int, str]) -> list[dict[str, Any]]:
     """[{speaker, paragraphs, begins}] in their order; of a `hidden` item, only that it was closed.
 
+    `hidden` has the title that the reader may know, if any.
     `begins` is the key of the item whose first utterance it is.
     """
     found: list[dict[str, Any]] = []
@@ -85,7 +105,8 @@ def said_without(utterances: Iterable[Utterance], hidden: Collection[int]) -> li
         if one.item_id not in hidden:
             found.append(_printed(one) | {"begins": begins})
         elif begins:
-            words = f"「{one.item}」は、非公開で審議しました。"
+            subject = f"「{hidden[begins]}」は" if hidden[begins] else "議題１件を"
+            words = f"{subject}、非公開で審議しました。"
             found.append({"speaker": "非公開", "paragraphs": [words], "begins": begins})
     return found
 
@@ -105,8 +126,11 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
     labels, phrases = wording["labels"], wording["phrases"]
     ward_side = values.get("ward_side", "")
     present = [values.get("members", ""), phrases["ward_side"].format(titles=ward_side) if ward_side else ""]
+    is_internal = values.get("is_internal", False)
+    title = values.get("title", "") or layout["title"]
     return {
-        "sheet": {"code": layout["code"], "title": values.get("title", "") or layout["title"]},
+        "sheet": {"code": layout["code"], "title": title + _INTERNAL_MARK if is_internal else title},
+        "is_internal": is_internal,
         "head": [
             (labels["when"], [values.get("when", "")]),
             (labels["place"], [values.get("place", "")]),

@@ -132,6 +132,7 @@ class AgendaItem(CountedSaves, OfMeeting, TrackedModel):
     begun_at = models.TimeField("審議開始の時刻", null=True, blank=True)
     is_public = models.BooleanField("公開", default=True)
     closed_ground = models.TextField("非公開の理由", blank=True, validators=[reason_text])
+    public_title = models.CharField("公表用の議題名", max_length=300, blank=True, default="")
     is_removed = models.BooleanField("取りやめ", default=False)
     lock = models.PositiveIntegerField("保存回数", default=0)
     # Null in new rows. It stays because the signed history holds it.

@@ -60,6 +60,8 @@ class Minutes(CountedSaves, TrackedModel, HasPage):
     )
     # Imported minutes, and those begun before release 0.8.0, are only what stands in their rows.
     follows_record = models.BooleanField("会議の記録の記載", default=False, editable=False)
+    # What was published before release 1.1.0 keeps the titles and presenters of its closed items.
+    names_closed_items = models.BooleanField("非公開の議題名の掲載", default=False, editable=False)
     lock = models.PositiveIntegerField("保存回数", default=0)
     source_note = models.CharField("備考", max_length=300, blank=True)
 

@@ -7,7 +7,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from django.utils import timezone
 
-from councils.agenda.services.agenda import add_block, add_item
+from councils.agenda.services.agenda import add_block, add_item, remove_agenda_item
 from councils.meetings.services.convening import convene_meeting
 from councils.meetings.services.outcomes import record_outcome
 from councils.models import Distribution, LetterKind, Result, Subject
@@ -258,3 +258,12 @@ def test_an_older_tab_does_not_blank_the_number_of_an_approved_notice(meeting):
     read_and_approve(Dispatch.objects.get(), on=timezone.localdate(), actor=desk.head)
     press(visitor, older, "決裁依頼")
     assert Dispatch.objects.values_list("approval", "number").get() == ("approved", "見本第4号")
+
+
+def test_renumbering_closes_the_gaps_of_removed_items(meeting, secretary):
+    *dropped, kept = (add_paper(told(meeting), title=title, text="本文", actor=SYSTEM) for title in "甲乙丙")
+    for paper in dropped:
+        remove_agenda_item(paper.item, reason="見送るため", actor=SYSTEM)
+    visitor = Visitor(secretary)
+    press(visitor, visitor.open(meeting.get_absolute_url()), "資料番号を次第の順に変更")
+    assert meeting.papers.get(pk=kept.pk).label == "資料1"

@@ -100,7 +100,10 @@ MEETING = Fields(
 )
 ITEM = Fields(
     shown="title presenter is_public",
-    left_out={SECRETARIAT: "begun_at closed_ground carried_from matter_keys explainer is_oral"},
+    left_out={
+        SECRETARIAT: "begun_at closed_ground carried_from matter_keys explainer is_oral",
+        "members read the real title": "public_title",
+    },
     steers={"the title was drafted from it": "subject proposal amendment incident matter_kind matter_row point"},
 )
 AGENDA = {
@@ -142,6 +145,7 @@ MINUTES = Fields(
         "the headings were drafted from it": "meeting",
         "only published minutes are public": "status",
         "it says whether the record's lines are drafted": "follows_record",
+        "it keeps what an earlier release published": "names_closed_items",
     },
 )
 UTTERANCE = Fields(

@@ -72,7 +72,7 @@ def test_what_was_said_behind_closed_doors_is_not_published(client, meeting):
     publish_minutes(settle_minutes(send_minutes(minutes, actor=SYSTEM), actor=SYSTEM), actor=SYSTEM)
     words = client.get(address(minutes)).content.decode()
     assert "住所の話です。" not in words
-    assert "「事故について」は、非公開で審議しました。" in words
+    assert "議題１件を、非公開で審議しました。" in words
     printed = text_of(client.get(address(minutes, "public_minutes_pdf")).content)
     assert ("住所の話です。" in printed, "これで終了いたします。" in printed) == (False, True)
 

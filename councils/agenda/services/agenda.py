@@ -144,6 +144,7 @@ def add_item(
     amendment: Amendment | None = None,
     is_public: bool = True,
     closed_ground: str = "",
+    public_title: str = "",
     incident: Incident | None = None,
     point: str = "",
     is_oral: bool = False,
@@ -167,6 +168,7 @@ def add_item(
         is_oral=is_oral,
         is_public=is_public,
         closed_ground=closed_ground,
+        public_title=public_title,
     )
 
 
@@ -217,6 +219,7 @@ def edit_agenda_item(
     actor: Actor,
     is_public: bool,
     closed_ground: str = "",
+    public_title: str = "",
     is_oral: bool = False,
 ) -> AgendaItem:
     """議題の編集: its words, who presents, whether the public may stay.
@@ -233,6 +236,7 @@ def edit_agenda_item(
     item.is_oral = is_oral
     item.is_public = is_public
     item.closed_ground = "" if is_public else closed_ground
+    item.public_title = public_title
     return item.store_as(actor, action="edit_agenda_item")
 
 

@@ -121,7 +121,8 @@ class AddAgendaItemView(AgendaFormView):
     def perform(self, form: Any) -> Any:
         given = form.arguments()
         if matter := given.pop("matter", None):
-            typed = {name: given[name] for name in ("title", "presenter", "closed_ground") if given[name]}
+            texts = ("title", "presenter", "closed_ground", "public_title")
+            typed = {name: given[name] for name in texts if given[name]}
             if not given["is_public"]:  # an unticked box must not open a matter that is closed by itself
                 typed["is_public"] = False
             block = None if isinstance(given["block"], str) else given["block"]

@@ -37,6 +37,8 @@ _MEETING_URL = link_to("view_meeting", "meeting_id")
 
 def outcome_words(item: AgendaItem) -> str:
     """What came of it, with the words; empty before."""
+    if not item.is_readable:
+        return "非公開"
     outcome = getattr(item, "outcome", None)
     return "" if outcome is None or outcome.is_undone else outcome.result_words
 
@@ -80,7 +82,8 @@ class PrecedentListView(ListView):
         rows = AgendaItem.objects.filter(
             is_removed=False, meeting__status__in=[MeetingStatus.OPEN, MeetingStatus.CLOSED]
         )
-        return rows.select_related("meeting__body", "consultation", "outcome")
+        readable = confidentiality.readable_items(self.user).values("pk")
+        return rows.annotate(is_readable=Q(pk__in=readable)).select_related("meeting__body", "consultation", "outcome")
 
     def paginate(self, rows: Any) -> ListPage:
         """Each item with the `passages` in which the words were found."""
@@ -88,9 +91,7 @@ class PrecedentListView(ListView):
         documents = []
         if query:
             documents += documents_of(KIND, [item.pk for item in page.rows]).values()
-            closed = {item.pk for item in page.rows if item.is_closed} - confidentiality.hidden_among(
-                page.rows, self.user
-            )
+            closed = {item.pk for item in page.rows if item.is_closed and item.is_readable}
             documents += documents_of(KIND, closed, Audience.DRAFT).values()
         for item in page.rows:
             own = [document for document in documents if document.identity == item.pk]
@@ -139,7 +140,7 @@ class PrecedentListView(ListView):
         return rows.filter(found)
 
     def filter_result(self, rows: Any, result: str) -> Any:
-        return rows.filter(outcome__result=result, outcome__is_undone=False)
+        return rows.filter(outcome__result=result, outcome__is_undone=False, is_readable=True)
 
 
 @require_GET

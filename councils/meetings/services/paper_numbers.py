@@ -14,10 +14,13 @@ from nerima_core.history.writing import Actor
 _ACTION = "number_file_papers"
 
 
-def new_numbers(parts: Sequence[Part]) -> dict[int, int]:
-    """Map each number that is out of order to its new one. The same numbers stay in use, and branches go along."""
+def new_numbers(meeting: Meeting, parts: Sequence[Part]) -> dict[int, int]:
+    """Map each number that is out of order to its new one. Those of removed papers are used again."""
     in_order = list(dict.fromkeys(paper.number for part in parts for line in part.lines for paper in line.papers))
-    return {old: new for old, new in zip(in_order, sorted(in_order), strict=True) if old != new}
+    numbers = set(in_order)
+    if max(numbers, default=0) > len(numbers):
+        numbers.update(meeting.papers.filter(is_removed=True).values_list("number", flat=True))
+    return {old: new for old, new in zip(in_order, sorted(numbers), strict=False) if old != new}
 
 
 def are_numbers_cited(meeting: Meeting) -> bool:
@@ -31,7 +34,7 @@ def renumber_papers(meeting: Meeting, *, actor: Actor) -> Meeting:
     meeting = locked_meeting(meeting, actor, _ACTION)
     if are_numbers_cited(meeting):
         raise DomainError("資料の送付後や開会後は、振り直せません。必要な場合は、資料の編集で番号を変更してください。")
-    pending = new_numbers(agenda.read(meeting))
+    pending = new_numbers(meeting, agenda.read(meeting))
     while pending:
         old = next((old for old, new in pending.items() if new not in pending), None)
         if old is not None:

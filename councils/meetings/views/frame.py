@@ -12,6 +12,7 @@ from councils.meetings.discrepancies import discrepancies
 from councils.meetings.forms.papers import DistributionDayForm
 from councils.meetings.sections import meeting_frame
 from councils.meetings.services.meetings import can_open_on
+from councils.minutes import confidentiality
 from councils.minutes.forms.ward_side import WardSpeakersForm
 from councils.models import FollowUp, FollowUpStatus, Meeting
 from nerima_core.organization import rules
@@ -45,6 +46,8 @@ class MeetingPage:
         return {
             **meeting_frame(self.meeting, self.user, self.view),
             "may": self.may,
+            "hidden_items": confidentiality.hidden_among([line.item for line in self.lines], self.user),
+            "reads_closed": confidentiality.reads_all(self.user),
             "all_present_label": self.steps.all_present_label,
             "can_open": can_open_on(self.meeting, self.today),
             "is_imported": minutes is not None and minutes.imported_from_id is not None,

@@ -140,7 +140,8 @@ def _packet_remark(page: MeetingPage, letters: Iterable[LetterCell]) -> str:
 
 
 def _may_renumber(page: MeetingPage) -> bool:
-    return "number_file_papers" in page.may and bool(new_numbers(page.parts)) and not are_numbers_cited(page.meeting)
+    is_out_of_order = "number_file_papers" in page.may and bool(new_numbers(page.meeting, page.parts))
+    return is_out_of_order and not are_numbers_cited(page.meeting)
 
 
 def _attendance(meeting: Meeting) -> dict[str, object]:

@@ -10,7 +10,6 @@ from councils.meetings.sections import RESULTS
 from councils.meetings.views.frame import MeetingPage, Roster
 from councils.meetings.views.running import Row
 from councils.meetings.views.steps import find_meeting
-from councils.minutes import confidentiality
 from councils.models import LetterKind, Meeting
 from nerima_core.common.repeated_reads import shares_reads
 from nerima_core.organization.http import SignedInRequest
@@ -50,7 +49,6 @@ def results_page(request: SignedInRequest, meeting: Meeting, *, roster: Roster |
         "parts": [
             (part, [(Row(line, line.outcome), letters.get(line.item.pk)) for line in part.lines]) for part in page.parts
         ],
-        "hidden_items": confidentiality.hidden_among([line.item for line in page.lines], request.user),
         "has_opinions": bool(letters),
         "open_opinions": _open_opinions(page),
         "results": results,

@@ -193,7 +193,7 @@ def _publish(minutes: Minutes, note: str, action: str, actor: Actor, today: date
         correction.store_as(actor, action=action)
     words = "の会議要録が公開されました。" if not is_carried_out() else f"の会議要録の公開が登録されました。{PENDING}"
     notifications.tell_departments(minutes.meeting, words, actor, page="meeting_minutes")
-    return minutes.store_as(actor, action=action, status=MinutesStatus.PUBLISHED)
+    return minutes.store_as(actor, action=action, status=MinutesStatus.PUBLISHED, names_closed_items=False)
 
 
 @transaction.atomic
@@ -273,7 +273,9 @@ def marks_left(minutes: Minutes) -> list[str]:
 def beside_closed(minutes: Minutes) -> int:
     """How many utterances without an item stand behind one of a closed item, before the next of an open one."""
     count, closed = 0, False
-    for one in minutes.utterances.filter(is_removed=False).select_related("item"):
+    rows = list(minutes.utterances.filter(is_removed=False).select_related("item"))
+    # The last one stands under 閉会 in the editor. More than one there may be the rest of the discussion.
+    for one in rows[:-1] if minutes.follows_record else rows:
         if one.item is not None:
             closed = not one.item.is_public
         elif closed:

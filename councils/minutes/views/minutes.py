@@ -57,22 +57,23 @@ class BeginMinutesView(MeetingActionView):
 def print_minutes(request: SignedInRequest, pk: int) -> HttpResponse:
     """会議要録の印刷."""
     minutes = rules.find(MINUTES, request.user, "print_minutes", pk=pk)
+    name = f"minutes-{pk}-内部用" if minutes.is_internal else f"minutes-{pk}"
     excerpt = excerpt_for(minutes, request.user)
     if excerpt is None:
-        return _refusal(request, minutes) or sheet_pdf(request, CODE, minutes, f"minutes-{pk}")
+        return _refusal(request, minutes) or sheet_pdf(request, CODE, minutes, name)
 
     def printed(allow_missing: bool) -> bytes:
         with imprint.using(day=minutes.settled_on):
             return pdf.render(output.checked([excerpt], allow_missing=allow_missing), title=str(minutes))
 
-    return answer_pdf(request, printed, name=f"minutes-{pk}", record=minutes, back=minutes.get_absolute_url())
+    return answer_pdf(request, printed, name=name, record=minutes, back=minutes.get_absolute_url())
 
 
 @require_GET
 def export_minutes(request: SignedInRequest, pk: int) -> HttpResponse:
     """会議要録の出力（Word）."""
     minutes = rules.find(MINUTES, request.user, "export_minutes", pk=pk)
-    name = str(minutes)[:80]
+    name = str(minutes)[:80] + ("（内部用）" if minutes.is_internal else "")
     excerpt = excerpt_for(minutes, request.user)
     if excerpt is None:
         return _refusal(request, minutes) or sheet_word(CODE, minutes, name)

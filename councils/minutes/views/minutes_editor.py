@@ -12,7 +12,7 @@ from django.views.decorators.http import require_GET, require_POST
 from councils.meetings.discrepancies import of_minutes
 from councils.meetings.notifications import reviewers
 from councils.meetings.sections import meeting_frame
-from councils.minutes import editions
+from councils.minutes import confidentiality, editions
 from councils.minutes.absentees import absentees
 from councils.minutes.arrangement import arranged
 from councils.minutes.cautions import cautions_of
@@ -38,7 +38,8 @@ from nerima_core.web.sheets import sheet_html
 
 SECTION = "meeting_minutes"
 MINUTES = Minutes.objects.select_related("meeting__body", "meeting__term", "imported_from").annotate(
-    has_corrections=Exists(MinutesCorrection.objects.filter(minutes=OuterRef("pk")))  # spares most pages two queries
+    has_corrections=Exists(MinutesCorrection.objects.filter(minutes=OuterRef("pk"))),  # spares most pages two queries
+    is_internal=Exists(confidentiality.with_closed_speech().filter(pk=OuterRef("pk"))),
 )
 _ACTIONS = [
     "save_minutes", "send_minutes", "settle_minutes", "publish_minutes", "return_minutes", "correct_minutes",

@@ -27,7 +27,7 @@ class Column:
     """One column: its name in the row, its words, whether a row needs it, a date, a few characters, or of `choices`.
 
     A column that `is_follow_up` is shown once an earlier cell holds one of its column's `asking` choices. One with a
-    `rare_case` is folded behind those words.
+    `rare_case` is folded behind those words. One that `is_hidden` holds a key for the program.
     """
 
     name: str
@@ -39,6 +39,7 @@ class Column:
     asking: Collection[str] = ()
     is_follow_up: bool = False
     rare_case: str = ""
+    is_hidden: bool = False
 
     def shown(self, row: Mapping[str, str]) -> str:
         """The cell as a person reads it."""
@@ -103,6 +104,7 @@ class RowsField(models.JSONField):
 
     def __init__(self, verbose_name: str | None = None, columns: Iterable[Column] = (), **kwargs: Any) -> None:
         self.columns = tuple(columns)
+        self.shown_columns = [column for column in self.columns if not column.is_hidden]
         given: dict[str, Any] = {"default": list, "blank": True, "encoder": _Readable} | kwargs
         super().__init__(verbose_name, **given)
 
@@ -130,7 +132,7 @@ class RowsField(models.JSONField):
 
     def lines(self, value: Iterable[Mapping[str, str]]) -> list[str]:
         """Each row as one line, cells apart by 「　」."""
-        return ["　".join(filter(None, (column.shown(row) for column in self.columns))) for row in value]
+        return ["　".join(filter(None, (column.shown(row) for column in self.shown_columns))) for row in value]
 
 
 @dataclass(frozen=True)

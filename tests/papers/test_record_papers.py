@@ -52,7 +52,10 @@ OF_A_CHANGE = {"only a change has it, and test_one_change.py prints those": "per
 def with_partner(fields):
     return fields.but(
         shown="partner_name partner_address onward_partners continuing_clause",
-        left_out={TYPED_NAME: "partner", NO_BOX: "flow_steps volume partner_turn may_name_partner"},
+        left_out={
+            TYPED_NAME: "partner",
+            NO_BOX: "flow_steps volume partner_turn may_name_partner prints_partner_start",
+        },
     )
 
 

@@ -22,7 +22,9 @@ from registry.records.models import OutsourcingVersion, Partner
 from registry.records.partners.periods import PARTNER_KINDS, company_periods
 from registry.records.partners.upgrading import link_stored_partners
 from registry.records.proposals.services import settling, steps
-from registry.records.register.services.amending import correct_record
+from registry.records.proposals.services.drafting import edit_record
+from registry.records.register.impact import partner_slug
+from registry.records.register.services.amending import correct_record, revise_record
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION, kind_of
 from registry.records.states import Route
 from registry.records.surveys.surveys import due_records
@@ -100,6 +102,101 @@ def test_another_partner_has_its_own_days_and_nothing_of_the_former(kind):
         assert f"この相手方との結合：R{SOON.year - 2018}.{SOON.month}.{SOON.day}から" in listed
 
 
+def hand_over(record, day=SOON):
+    return accept(change(record, "partner", day, partner_name=NEW_NAME, partner_change="another")[0].proposal)[0]
+
+
+def renew(record, day):
+    last_day = {"linked_until" if kind_of(record) is LINKAGE else "period_to": PartialDate.of(day + timedelta(days=90))}
+    proposal = revise_record(record, title="更新", reason="継続のため", starts_on=day, actor=SYSTEM)
+    draft = made.the_record(proposal)
+    edit_record(draft, values=last_day, lock=draft.lock, actor=SYSTEM)
+    return accept(proposal)[0]
+
+
+def until(kind, last_day):
+    if kind is LINKAGE:
+        return running(kind, **OLD, linked_on="令和5年6月1日", linked_until=PartialDate.of(last_day))
+    return running(kind, **OLD, continues_from="", period_from="令和5年6月1日", period_to=PartialDate.of(last_day))
+
+
+def tells_own_start(sheet, day=SOON):
+    """A 第5号様式 keeps its 結合年月日. On the other sheets the former partner's first day stands nowhere."""
+    if kind_of(sheet) is LINKAGE:
+        return f"（この相手方との結合は、{format_date(day)}から）" in printed(sheet)
+    return format_date(day) in printed(sheet) and "令和5年6月1日" not in printed(sheet)
+
+
+@each_kind
+def test_every_later_version_of_another_partner_prints_that_partners_first_day(kind):
+    days = [SOON + timedelta(days=number) for number in (5, 10, 20, 30)]
+    first = hand_over(until(kind, days[2] - timedelta(days=1)))
+    if kind is LINKAGE:
+        assert f"結合変更年月日 {format_date(SOON)}" in printed(first)
+    else:
+        assert (f"（変更 {format_date(SOON)}）" in printed(first), "当初" in printed(first)) == (True, False)
+    (changed,) = accept(change(first, "responsible", days[0], responsible="別の課長")[0].proposal)
+    draft, _ = change(changed, "partner", days[1], partner_name="見本データ株式会社", partner_change="same")
+    assert tells_own_start(draft)
+    (renamed,) = accept(draft.proposal)
+    renewed = renew(renamed, days[2])
+    assert [tells_own_start(sheet) for sheet in (changed, renamed, renewed)] == [True] * 3
+    related = reverse("view_impact", args=[partner_slug(kind), changed.pk], query={"as_of": days[0].isoformat()})
+    assert f"{format_date(SOON)}から" in main_of(person(Role.OFFICE), related)
+    typed = {"partner_name": OLD["partner_name"], "partner_change": "another"}
+    (returned,) = accept(change(renewed, "partner", days[3], **typed)[0].proposal)
+    assert format_date(SOON) not in printed(returned)
+
+
+@each_kind
+@pytest.mark.parametrize("is_renewal", [True, False])
+def test_so_does_a_version_that_was_planned_before_the_partner_changed(kind, is_renewal):
+    day = SOON + timedelta(days=20)
+    record = until(kind, day + timedelta(days=-1 if is_renewal else 30))
+    if is_renewal:
+        renew(record, day)
+    else:
+        accept(change(record, "responsible", day, responsible="別の課長")[0].proposal)
+    values = {"partner_name": NEW_NAME}
+    draft = made.the_record(revise_record(record, title="切替え", reason="切替えのため", starts_on=SOON, actor=SYSTEM))
+    edit_record(draft, values=values, lock=draft.lock, actor=SYSTEM, partner_change="another")
+    accept(draft.proposal)
+    planned = sheet_on(record, day)
+    assert (planned.partner_name, tells_own_start(planned)) == (NEW_NAME, True), printed(planned)
+
+
+@each_kind
+def test_a_sheet_of_an_earlier_release_keeps_its_words_and_the_next_one_has_the_partners_day(kind):
+    day = SOON + timedelta(days=20)
+    stored = renew(hand_over(until(kind, day - timedelta(days=1))), day)
+    with writing(Write(SYSTEM, "load_demo", "1.0.0")):
+        models.QuerySet(kind.model).update(prints_partner_start=False)
+    stored.refresh_from_db()
+    assert (format_date(SOON) in printed(stored), "令和5年6月1日" in printed(stored)) == (False, True)
+    assert tells_own_start(renew(stored, day + timedelta(days=91)))
+
+
+@pytest.mark.parametrize(("answer", "method"), [("another", ""), ("same", "競争入札")])
+def test_how_a_contractor_was_chosen_holds_for_that_one_alone(answer, method):
+    record = running(**OLD, contract_method="競争入札")
+    draft, _ = change(record, "partner", partner_name=NEW_NAME, partner_change=answer)
+    assert (draft.contract_method, "競争入札" in printed(draft)) == (method, bool(method))
+
+
+@each_kind
+@pytest.mark.parametrize("answer", ["another", "same"])
+def test_a_new_name_alone_asks_for_no_review_of_the_past(kind, answer):
+    _, page = change(running(kind, **OLD), "partner", partner_name=NEW_NAME, partner_change=answer)
+    assert ("前回承認分の検証結果" in page.response.text) == (answer == "another")
+
+
+def test_only_the_choice_of_another_partner_says_that_nothing_is_passed_on():
+    record = running(**OLD)
+    page = clerk_of(record.proposal).open(question_url(record, cell="partner"))
+    (label,) = page.root.xpath("//label[.//input[@value='another']]")
+    assert ("引き継" in words_of(label), words_of(page.root.xpath("//main")[0]).count("引き継")) == (True, 1)
+
+
 def test_the_survey_asks_once_and_names_each_recipient_with_its_days():
     day = date(2024, 2, 15)
     record = running(PROVISION, **OLD)
@@ -166,6 +263,35 @@ def test_a_new_name_reaches_the_other_department_in_one_step_from_its_day(kind, 
 
     undo_entry_update(EntryUpdate.objects.get(), reason="誤り", actor=person(Role.OFFICE))
     assert sheet_on(other, SOON) == other
+
+
+def test_a_step_that_was_ordered_in_time_is_no_late_filing_however_late_it_runs(monkeypatch):
+    other = running(department=made.section("税務課"), **OLD)
+    rename(running(**OLD))
+    user = person(Role.OFFICE)
+    office = Visitor(user)
+    ordered_on = timezone.localdate()
+    press(office, office.open(reverse("update_entries")), "一括反映")
+    assert EntryUpdate.objects.get().reason == "相手方「見本ネット株式会社」の名称の変更"
+    monkeypatch.setattr(timezone, "now", clock(SOON + timedelta(days=18)))
+    jobs.finish_without_job(timezone.now())
+    proposal = sheet_on(other, SOON).proposal
+    page = main_of(person(Role.CLERK, other.owner), proposal.get_absolute_url())
+    assert (proposal.form_date, proposal.late_reason, "事後届出" in page) == (ordered_on, "", False)
+    assert f"{format_date(ordered_on)}に{user}が登録" in page
+
+
+def test_the_register_shows_a_coming_name_with_its_day_and_no_key_of_a_sheet(monkeypatch):
+    sheet = rename(running(**OLD))
+
+    def listed():
+        page = Visitor(person(Role.OFFICE)).open(reverse("partner_list", query={"q": "見本ネット"}))
+        return words_of(page.root.xpath("//main//tbody/tr")[0])
+
+    assert listed().startswith(f"見本ネット株式会社 {format_date(SOON)}から{NEW_NAME}見本市旧町1")
+    assert f"記録票{sheet.pk}" not in main_of(person(Role.OFFICE), sheet.partner.get_absolute_url())
+    monkeypatch.setattr(timezone, "now", clock(SOON))
+    assert listed().startswith(f"{NEW_NAME}見本市新町1")
 
 
 def test_that_step_keeps_what_is_planned_and_under_way():
@@ -239,7 +365,8 @@ def test_the_upgrade_keeps_each_period_and_gives_one_company_one_row():
     others = [running(LINKAGE, **OLD), running(PROVISION, partner_name="各医療機関")]
     with writing(Write(SYSTEM, "load_demo", "1.0.0")):
         for kind in PARTNER_KINDS:
-            models.QuerySet(kind.model).update(partner=None, partner_turn=None, may_name_partner=False)
+            unset = {"may_name_partner": False, "prints_partner_start": False}
+            models.QuerySet(kind.model).update(partner=None, partner_turn=None, **unset)
         models.QuerySet(OutsourcingVersion).filter(pk=sheets[1].pk).update(answers={"company": ["same"]})
         models.QuerySet(Partner)._raw_delete("default")
 

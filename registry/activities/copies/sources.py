@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
-from dataclasses import dataclass, field
+from dataclasses import KW_ONLY, dataclass, field
 from datetime import date
 from hashlib import sha256
 from types import SimpleNamespace as Row
@@ -87,6 +87,15 @@ class Entry:
         return self.source.url(self.identity)
 
 
+@dataclass
+class UpdateLog(UndoLog):
+    """The writes to one entry. The system may make them long after the office has ordered them."""
+
+    _: KW_ONLY
+    ordered_on: date
+    ordered_by: str
+
+
 class Source:
     """A fact, and the `fields` of one register that copy it. An instance has read all that the fact was and will be.
 
@@ -116,7 +125,7 @@ class Source:
         raise NotImplementedError
 
     @staticmethod
-    def update(pk: int, values: Mapping[str, object], log: UndoLog) -> None:
+    def update(pk: int, values: Mapping[str, object], log: UpdateLog) -> None:
         """Give the version `pk` these values from the log's day."""
         raise NotImplementedError
 

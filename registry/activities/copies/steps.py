@@ -17,7 +17,7 @@ from nerima_core.history.writing import Write
 from nerima_core.notices.progress import Progress
 from nerima_core.organization.models import Department
 from registry.activities.copies import logs, queries
-from registry.activities.copies.sources import Entry, Source
+from registry.activities.copies.sources import Entry, Source, UpdateLog
 from registry.activities.models import EntryUpdate, EntryUpdateStep
 from registry.activities.procedure.effects import BuiltUpon, named
 from registry.activities.procedure.registers import notify_departments
@@ -68,7 +68,14 @@ def _write_entry(update: EntryUpdate, source: Source, planned: Entry, write: Wri
     entry = next((entry for entry in found if entry.key == planned.key), None)
     if entry is None or update.steps.filter(register=register, identity=entry.identity).exists():
         return
-    log = undo_log.UndoLog(Department(pk=entry.department), update.on, write)
+    order = update.history.earliest("history_id")
+    log = UpdateLog(
+        Department(pk=entry.department),
+        update.on,
+        write,
+        ordered_on=timezone.localdate(order.history_date),
+        ordered_by=order.actor_name,
+    )
     ended = source.ended_versions(entry, update.cause, update.on, timezone.localdate())
     with source.publishing(entry.identity, write):
         for pk, values in (ended | entry.versions).items():

@@ -7,6 +7,7 @@ from django.db import models
 from nerima_core.common.pages import HasPage
 from nerima_core.common.rows import Column, RowsField, date_in
 from nerima_core.common.validators import long_text
+from nerima_core.common.wareki import format_date
 from nerima_core.history.locking import CountedSaves
 from nerima_core.history.models import TrackedModel
 
@@ -17,7 +18,7 @@ DETAIL_CHANGES = (
     Column("new_name", "変更後の名称"),
     Column("old_address", "変更前の住所"),
     Column("new_address", "変更後の住所"),
-    Column("sheet", "届け出た記録票"),
+    Column("sheet", "届け出た記録票", is_hidden=True),
 )
 CERTIFICATIONS = (
     Column("name", "認証（プライバシーマークなど）", needed=True),
@@ -63,6 +64,17 @@ class Partner(CountedSaves, TrackedModel, HasPage):
 
     def name_on(self, day: date) -> str:
         return name_on(self.name, self.former_names, day)
+
+    def coming_name(self, day: date) -> str:
+        """Return the words for a renaming that is still to come on `day`, if there is one."""
+        if self.name_on(day) == self.name:
+            return ""
+        since = max(date_in(row, "until").start or day for row in self.former_names)
+        return f"{format_date(since)}から{self.name}"
+
+    def label_on(self, day: date) -> str:
+        coming = self.coming_name(day)
+        return f"{self.name_on(day)}（{coming}）" if coming else self.name
 
     def address_on(self, day: date) -> str:
         return address_on(self.address, self.detail_changes, day)

@@ -84,6 +84,8 @@ class WithPartner(models.Model):
         "相手方の交代の番号", null=True, blank=True, default=0, editable=False
     )
     may_name_partner = models.BooleanField("未定の相手方を所管課が登録", default=False, editable=False)
+    # A 変更 of a release up to 1.0.0 counts from the record's first partner, and has to print as it did.
+    prints_partner_start = models.BooleanField("相手方の初日を印刷", default=False, editable=False)
     partner_name = models.CharField("相手方の名称", max_length=200, blank=True)
     partner_address = models.CharField("相手方の住所", max_length=300, blank=True)
     onward_partners = RowsField("経由・最終提供先", ONWARD_PARTNERS)

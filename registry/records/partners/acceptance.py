@@ -4,6 +4,7 @@ from collections import defaultdict
 from typing import cast
 
 from django import forms
+from django.utils import timezone
 
 from nerima_core.web.forms import StepForm
 from registry.records.models import Partner, RecordVersion
@@ -57,7 +58,9 @@ def _partner_field(sheet: Sheet) -> forms.ChoiceField:
     choices: list[tuple[object, object]] = [(_NONE, "登録しない（総称、個人、複数の団体）")]
     if partner_named(sheet.partner_name) is None:
         choices.insert(0, (_NEW, "新しい相手方として登録する"))
-    choices.append(("台帳にある相手方", list(Partner.objects.values_list("pk", "name"))))
+    today = timezone.localdate()
+    known = [(partner.pk, partner.label_on(today)) for partner in Partner.objects.only("name", "former_names")]
+    choices.append(("台帳にある相手方", known))
     return forms.ChoiceField(
         label=f"相手方の台帳（{sheet.partner_name}）",
         choices=choices,

@@ -26,7 +26,7 @@ _TERM = ("contract_from", "contract_to")
 
 
 class PartnerChange(models.TextChoices):
-    ANOTHER = "another", "別の相手方に替わる"
+    ANOTHER = "another", "別の相手方に替わる（住所などは引き継がない）"
     SAME = "same", "名称や住所が変わる"
     RESPELT = "respelt", "入力済みの名称の誤りを直す"
 

@@ -13,11 +13,10 @@ from django.utils import timezone
 
 from nerima_core.common.rows import date_in
 from nerima_core.common.text import name_key
-from nerima_core.common.wareki import BLANK
+from nerima_core.common.wareki import BLANK, format_date
 from nerima_core.organization.models.departments import successors_on
-from registry.activities.copies.sources import Cause, Outdated, Source, register
+from registry.activities.copies.sources import Cause, Outdated, Source, UpdateLog, register
 from registry.activities.procedure.steps import store
-from registry.activities.transfers.undo_log import UndoLog
 from registry.records.models import Partner, Proposal
 from registry.records.models.parts import ChangeKind, WithPeriod
 from registry.records.models.record_versions import OWNER
@@ -30,7 +29,7 @@ from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION, Recor
 from registry.records.states import Route, Status
 
 Events = dict[int, list[tuple[date, dict[str, str]]]]  # by partner, each with its day
-_NOTE = "相手方の名称・住所の変更の一括反映のため、承認を経ずに届出済となりました。"
+_NOTE = "{day}に{user}が登録した、相手方の名称・住所の変更の一括反映です。承認を経ずに届出済となりました。"
 
 
 def _read_events() -> Events:
@@ -85,7 +84,7 @@ class SheetSource(Source):
                     yield self.text(cause, held, f"partner_{part}", change[f"new_{part}"])
 
     @classmethod
-    def update(cls, pk: int, values: Mapping[str, object], log: UndoLog) -> None:
+    def update(cls, pk: int, values: Mapping[str, object], log: UpdateLog) -> None:
         version = sheets_of(cls.kind).get(pk=pk)
         if version.valid_to and version.valid_to <= log.on:
             return
@@ -106,7 +105,7 @@ def _is_same_address(address: str, other: str) -> bool:
     return name_key(address) == name_key(other)
 
 
-def _split(version: Sheet, values: Mapping[str, object], log: UndoLog) -> Sheet:
+def _split(version: Sheet, values: Mapping[str, object], log: UpdateLog) -> Sheet:
     """End `version` on the log's day, and return the 変更 that goes on from there within the same period."""
     change = cast(Sheet, copy_for_change(version, _proposal_for(version, log), position=1))
     set_start(change, log.on)
@@ -124,16 +123,15 @@ def _split(version: Sheet, values: Mapping[str, object], log: UndoLog) -> Sheet:
     return change
 
 
-def _proposal_for(version: Sheet, log: UndoLog) -> Proposal:
-    today = timezone.localdate()
-    heirs = successors_on(version.owner, today)
+def _proposal_for(version: Sheet, log: UpdateLog) -> Proposal:
+    heirs = successors_on(version.owner, timezone.localdate())
     proposal = Proposal(
         title=f"{version.shown_title[:170]}（相手方の名称・住所の変更）",
         department=heirs[0] if len(heirs) == 1 else version.owner,
         status=Status.NOTIFIED,
-        form_date=today,
-        late_reason=log.write.reason if log.on < today else "",
-        source_note=_NOTE,
+        form_date=log.ordered_on,
+        late_reason=log.write.reason if log.on < log.ordered_on else "",
+        source_note=_NOTE.format(day=format_date(log.ordered_on), user=log.ordered_by[:100]),
         token=uuid4(),
     )
     log.created(store(proposal, log.write), status=Status.WITHDRAWN)

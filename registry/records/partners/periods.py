@@ -69,6 +69,21 @@ def is_same_partner(one: Sheet, other: Sheet) -> bool:
     return one.partner_turn == other.partner_turn or is_same_name(one.partner_name, other.partner_name)
 
 
+def handover_of(sheet: Sheet) -> Sheet | None:
+    """Return the version with which its partner took the record over, or None for the record's first partner."""
+    if not sheet.partner_turn:
+        return None
+    kind = kind_of(sheet)
+    day = sheet.valid_from or sheet.ends_on or kind.period(sheet)[0] or date.max
+    versions = sheets_of(kind).filter(**{kind.identity: sheet.serializable_value(kind.identity)})
+    first = cast(Sheet, sheet.replaces) if sheet.is_end else sheet
+    for earlier in versions.filter(valid_from__lt=day, is_superseded=False).order_by("-valid_from"):
+        if not is_same_partner(earlier, first):
+            return first
+        first = earlier
+    return None
+
+
 def last_of_company(record: OutsourcingVersion) -> OutsourcingVersion:
     """Return the version with which the company of `record` leaves the contract, or still has it."""
     if record.valid_to is None:

@@ -12,7 +12,6 @@ from registry.records.partners.names import is_same_name
 from registry.records.partners.periods import Sheet
 
 FIELD = "partner_change"
-_NOT_PASSED_ON = "別の相手方の期間は、変更する日から始まります。前の相手方の住所などは、引き継ぎません。"
 
 
 class PartnerChangeField(forms.ChoiceField):
@@ -46,7 +45,7 @@ def ask_in_sheet(form: WardModelForm, sheet: Sheet) -> bool:
         label="変更の内容",
         choices=[(choice.value, choice.label) for choice in choices],
         required=False,
-        help_text=f"現在：{former.partner_name}　{former.partner_address}".strip() + f"。{_NOT_PASSED_ON}",
+        help_text=f"現在：{former.partner_name}　{former.partner_address}".strip(),
     )
     field.has_former_name = is_same_name(_typed_name(form), former.partner_name)
     field.is_needed = not field.has_former_name and _has_new_name(form, sheet)

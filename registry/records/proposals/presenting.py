@@ -24,7 +24,7 @@ from registry.records.review.services.completeness import missing_labels
 from registry.records.review.services.remarks import remarks
 from registry.records.sheets.kinds import RecordKind, kind_of
 from registry.records.sheets.sharing import number_of
-from registry.records.sheets.values import written
+from registry.records.sheets.values import partner_start, written
 from registry.records.states import Status
 
 
@@ -106,6 +106,7 @@ def facts(record: RecordVersion) -> list[tuple[str, str]]:
         lines = [("結合年月日", f"{written(record.linked_on)}{bracket}")]
         if record.is_change or (record.is_migrated and record.changed_on):
             lines.append(("結合変更年月日", f"{written(record.changed_on)}{change}"))
+        lines += [("この相手方との結合の初日", day) for day in partner_start(record).values()]
         lines += [("結合の末日", written(record.linked_until)), ("継続の定め", record.continuing_clause)]
     else:
         own_day = written(record.period_from or record.continues_from) if record.period_began else ""
@@ -137,8 +138,8 @@ def row_tables(record: Model) -> list[RowTable]:
     return [
         RowTable(
             label=str(field.verbose_name),
-            columns=[column.label for column in field.columns],
-            rows=[[column.shown(row) for column in field.columns] for row in getattr(record, field.name)],
+            columns=[column.label for column in field.shown_columns],
+            rows=[[column.shown(row) for column in field.shown_columns] for row in getattr(record, field.name)],
         )
         for field in fields
         if getattr(record, field.name)

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 from datetime import date, timedelta
 from functools import partial
-from typing import Any
+from typing import Any, cast
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.urls import reverse
@@ -26,6 +26,7 @@ from registry.activities.impact import (
 )
 from registry.records.models import LinkageVersion, OutOfPurposeUseVersion, RecordVersion
 from registry.records.partners.names import partner_key
+from registry.records.partners.periods import Sheet, handover_of
 from registry.records.register.holders import with_holders
 from registry.records.register.present_names import related_name_keys
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind, kind_of
@@ -117,16 +118,19 @@ def _partner(kind: RecordKind, user: User, pk: int, day: date) -> Subject:
 
 def _in_force(kind: RecordKind, day: date) -> QuerySet:
     """Each with `goes_on`: whether a change within its period follows it."""
-    is_within = Q(linked_on=OuterRef("linked_on")) if kind is LINKAGE else ~Q(period_began__start="")
+    is_same_linkage = Q(linked_on=OuterRef("linked_on"), partner_turn=OuterRef("partner_turn"))
+    is_within = is_same_linkage if kind is LINKAGE else ~Q(period_began__start="")
     following = Q(replaces=OuterRef("pk"), valid_from=OuterRef("valid_to"))
     rows = with_holders(kind.model.objects.as_of(day), day)
     return rows.annotate(goes_on=Exists(kind.model.objects.filter(following, is_within)))
 
 
 def _period(record: RecordVersion) -> str:
-    """A change neither ends the period nor begins another."""
+    """A change neither ends the period nor begins another, unless it brings another partner."""
     began = record.linked_on if isinstance(record, LinkageVersion) else record.serializable_value("period_began")
     first = (record.is_change and began.start) or record.valid_from
+    if isinstance(record, LinkageVersion) and (handover := handover_of(cast(Sheet, record))):
+        first = handover.valid_from
     end = kind_of(record).period(record)[1] if vars(record)["goes_on"] else record.valid_to
     last = f"{format_date(end - timedelta(days=1))}まで" if end else ""
     changed = f"（{format_date(record.valid_from)}変更）" if first != record.valid_from else ""

@@ -1,7 +1,10 @@
 """電算結合記録票（第5号様式）: its boxes, in the order of the paper (domain.md §1.7)."""
 
 from collections.abc import Mapping
+from dataclasses import replace
 from typing import Any
+
+from django.utils.html import escape
 
 from nerima_core.printing.cells import Filler, Values
 from registry.records.sheets.brackets import shows_bracket
@@ -26,6 +29,13 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
     # The wording of a sheet that was submitted earlier has no phrase for how long the linkage lasts.
     term = {phrase: name for phrase, name in _TERM.items() if phrase in form.wording["phrases"]}
     term_lines = [phrase for phrase, name in term.items() if values.get(name)]
+    changed = form.phrase_row(
+        "changed_on",
+        lines("changed_on", "change_council"),
+        ["changed_on", "change_council_date", "change_consultation_number"],
+    )
+    if day := values.get("partner_start"):
+        changed = replace(changed, content=[*changed.content, escape(f"（この相手方との結合は、{day}から）")])
     rows = [
         form.number_row("activity_number"),
         form.text_row("department"),
@@ -36,11 +46,7 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
             [*lines("linked_on", "council"), *term_lines],
             ["linked_on", "council_date", "consultation_number", *term.values()],
         ),
-        form.phrase_row(
-            "changed_on",
-            lines("changed_on", "change_council"),
-            ["changed_on", "change_council_date", "change_consultation_number"],
-        ),
+        changed,
         form.text_row("partner"),
         form.block_row("items", ["provided_items", "received_items"]),
         form.text_row("responsible"),

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, cast
 
 from nerima_core.common.rows import date_in
 from nerima_core.common.wareki import PartialDate, format_date
@@ -17,6 +17,7 @@ from registry.records.models import (
     RecordVersion,
 )
 from registry.records.models.parts import SUBCONTRACTS, WithPartner, WithPeriod
+from registry.records.partners.periods import Sheet, handover_of
 from registry.records.sheets.brackets import bracket_values
 from registry.records.sheets.grounds import ground_texts
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, PROVISION, is_judged_by_act, kind_of
@@ -56,6 +57,7 @@ def linkage_values(record: LinkageVersion) -> Mapping[str, Any]:
         "partner": "\n".join(line for line in (record.partner_name, record.partner_address) if line),
         "provided_items": record.provided_items,
         "received_items": record.received_items,
+        **partner_start(record),
         **_shared(record),
     }
 
@@ -187,6 +189,17 @@ def _end(record: RecordVersion) -> dict[str, str]:
     return {"end": f"（終了　{format_date(record.ends_on)}まで）"} if record.is_end else {}
 
 
+def _printed_handover(record: RecordVersion) -> Any:
+    is_printed = isinstance(record, WithPartner) and record.prints_partner_start
+    return handover_of(cast(Sheet, record)) if is_printed else None
+
+
+def partner_start(record: LinkageVersion) -> dict[str, str]:
+    """Return the day on which its partner took the linkage over, once that is no longer its 結合変更年月日."""
+    handover = _printed_handover(record)
+    return {"partner_start": written(handover.changed_on)} if handover and handover != record else {}
+
+
 def _first_start(record: RecordVersion) -> dict[str, str]:
     """Return what the line above a change says. One that begins its own period costs a query from the second on."""
     if not isinstance(record, WithPeriod):
@@ -197,11 +210,14 @@ def _first_start(record: RecordVersion) -> dict[str, str]:
     if not record.is_change or record.is_end:
         return {}
     kind = kind_of(record)
-    first: Any = record.replaces
-    if first.is_change or first.is_superseded:
+    handover = _printed_handover(record)
+    first: Any = handover or record.replaces
+    if handover is None and (first.is_change or first.is_superseded):
         versions = kind.model.objects.filter(**{kind.identity: getattr(record, f"{kind.identity}_id")})
         first = versions.filter(valid_from__isnull=False, is_superseded=False).order_by("valid_from").first() or first
     name = "renewed_start" if record.is_renewal else "first_start"
+    if handover == record:
+        name = "change_day"
     return {name: (written(first.period_from) or written(first.continues_from)).removesuffix(OPEN_END)}
 
 
@@ -228,7 +244,7 @@ def line_above(form: Filler) -> str:
     """Return what marks an end or a change."""
     if form.values.get("end"):
         return str(form.values["end"])
-    if form.values.get("change_day"):
+    if form.values.get("change_day") and has_change_line(form.wording):
         return f"（変更　{form.values['change_day']}）"
     if form.values.get("renewed_start") and has_change_line(form.wording):
         return f"（更新　当初の開始　{form.values['renewed_start']}）"

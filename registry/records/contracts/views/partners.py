@@ -9,6 +9,7 @@ from django.db.models import OuterRef, Q
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.utils import timezone
+from django.utils.html import format_html
 
 from nerima_core.common.expressions import CountOf
 from nerima_core.history import changes
@@ -32,13 +33,24 @@ def _count(kind: RecordKind, day: date) -> CountOf:
     return CountOf(kind.model.objects.as_of(day).filter(named))
 
 
+def _coming_name(partner: Partner) -> str:
+    coming = partner.coming_name(timezone.localdate())
+    return format_html(' <span class="two">{}</span>', coming) if coming else ""
+
+
 class PartnerListView(ListView):
     title = "相手方の台帳"
     caption = "相手方の一覧。名称の順。"
     queryset = Partner.objects.select_related("successor")
     columns = [
-        Column("名称", str, link=True, expression="name"),
-        Column("住所", "address"),
+        Column(
+            "名称",
+            lambda partner: partner.name_on(timezone.localdate()),
+            link=True,
+            below=_coming_name,
+            expression="name",
+        ),
+        Column("住所", lambda partner: partner.address_on(timezone.localdate()), expression="address"),
         words_column("認証", lambda partner: [row["name"] for row in partner.certifications], kind=Kind.TEXT),
         Column("承継先", lambda partner: partner.successor and partner.successor.name, expression="successor__name"),
     ]

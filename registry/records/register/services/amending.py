@@ -109,6 +109,7 @@ def copy_for_change(record: RecordVersion, proposal: Proposal, *, position: int)
     if isinstance(record, WithPartner):
         for name in ("partner_id", "partner_turn", "may_name_partner"):
             setattr(draft, name, getattr(record, name))
+        draft.prints_partner_start = True
     if kind.change_bracket is not None:
         # 結合年月日 keeps its own bracket; the change's is filled by the coming decision.
         draft.council_date, draft.consultation_number = record.council_date, record.consultation_number

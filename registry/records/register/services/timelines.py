@@ -198,6 +198,9 @@ class Sheets(Timeline):
             source = [earlier for earlier in self.line(version) if earlier.valid_from < version.valid_from][-1]
             merged.partner_id = source.partner_id
             merged.partner_turn = source.partner_turn
+            merged.prints_partner_start = True
+            if getattr(version, "period_began", None) and source.partner_turn != version.partner_turn:
+                merged.period_began = source.first_day
         self.kind.derive(merged)
         followers = list(version.replaced_by.exclude(status__in=[Status.WITHDRAWN, Status.REJECTED]))
         store(version, write, valid_to=version.valid_from, is_superseded=True)

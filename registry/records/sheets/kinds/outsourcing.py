@@ -71,7 +71,7 @@ _FIELDS = (
     SheetField("contract_from", Owner.COMPANY, cell="contract", question="contract"),
     SheetField("contract_to", Owner.COMPANY, cell="contract", question="contract"),
     SheetField("contract_renewal", Owner.COUNTERPART, cell="contract", question="contract"),
-    SheetField("contract_method", Owner.COUNTERPART, cell="contract", question="contract", is_folded=True),
+    SheetField("contract_method", Owner.COMPANY, cell="contract", question="contract", is_folded=True),
     SheetField("clauses_signed_on", Owner.COMPANY, cell="contract", question="contract", is_folded=True),
     SheetField("return_certificate_on", Owner.COMPANY, cell="contract", question="contract", is_folded=True),
     SheetField("protection", Owner.PLAN, cell="protection", question="protection_text"),

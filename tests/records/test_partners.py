@@ -103,6 +103,6 @@ def test_a_partner_is_registered_on_its_page(client):
     assert client.post(reverse("create_partner"), typed).status_code == 422
 
 
-def test_an_empty_register_of_partners_says_that_sheets_do_not_fill_it(client):
+def test_an_empty_register_of_partners_says_that_accepted_sheets_fill_it(client):
     client.force_login(person(Role.OFFICE))
-    assert "自動では登録されません" in client.get(reverse("partner_list")).text
+    assert "記録票が受理されると" in client.get(reverse("partner_list")).text

@@ -415,7 +415,7 @@ def test_many_entries_are_a_job_and_a_page_that_is_outdated_is_refused(ward, mon
     move_counter()
     office = Visitor(ward.office)
     page = office.open(reverse("update_entries"))
-    assert office.press(page, page.primary()[0], {"reason": ""}).status == 422
+    assert office.press(page, page.primary()[0]).status == 422
     file_of(ward, "後からの簿")
     page = office.press(page, page.primary()[0], {"reason": REASON})
     assert (page.status, REASON in page.response.text) == (409, True)

@@ -30,6 +30,7 @@ class Cause:
     since: date | None
     title: str = field(compare=False)
     subject: int | None = None  # the source's row, where each is a cause of its own
+    reason: str = field(default="", compare=False)  # offered as that of the update
 
     @property
     def key(self) -> str:

@@ -95,7 +95,7 @@ class UpdateEntriesView(StepView):
         since = self.found[0].since if self.found[0] else None
         ticked = [] if self.request.GET.get("ticked") == "0" else [one.key for one in self.entries]
         on = since if since and since > self.today - RECENT else self.today
-        reason = self.found[0].title if self.found[0] else ""
+        reason = self.found[0].reason if self.found[0] else ""
         return {"on": on, "reason": reason, "chosen": ticked, **self.get_own_versions()}
 
     def perform(self, form: UpdateEntriesForm) -> EntryUpdate | Job:

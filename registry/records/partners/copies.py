@@ -76,7 +76,7 @@ class SheetSource(Source):
             title = (
                 f"相手方「{change['old_name'] or held.partner_name}」の{'名称' if change['old_name'] else '住所'}の変更"
             )
-            cause = Cause("partner", since, title, held.partner_id)
+            cause = Cause("partner", since, title, held.partner_id, reason=title)
             for part, is_same in (("name", is_same_name), ("address", _is_same_address)):
                 old = change[f"old_{part}"]
                 has_returned = any(is_same(other[f"new_{part}"], old) for other in later)

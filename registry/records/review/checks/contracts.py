@@ -42,7 +42,7 @@ def _scope(reading: Reading) -> Finding | None:
     baselines = "\n".join(one.paper.baseline_name for one in reading.papers)
     # What came in by 届出 or 移行 has no 諮問番号 that could be cited.
     earlier = [record.replaces for record in reading.records if record.is_change]
-    was_consulted = reading.is_change and (not earlier or any(one.consultation_number for one in earlier))
+    was_consulted = reading.is_change and (not earlier or any(sheet.consultation_number for sheet in earlier))
     scope = "今回の手続の範囲と承認済みの範囲（審議会の日付・諮問番号）を分け、"
     return of_parts(
         {

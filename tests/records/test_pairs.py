@@ -8,24 +8,30 @@ from django.urls import reverse
 
 from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.history.writing import SYSTEM
-from nerima_core.organization.models import Role
+from nerima_core.organization import reassignment
+from nerima_core.organization.models import Assignment, Role
+from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from registry.activities.coming import Plan
-from registry.activities.models import PlanChange
+from registry.activities.models import ActivityVersion, PlanChange
 from registry.activities.plans import services as plans
 from registry.activities.plans.menu import plan_url
 from registry.activities.transfers.services import transfer_activity
-from registry.records.contracts.services import renewals
+from registry.records.contracts.services import contracts, renewals
 from registry.records.filings.links import question_url
-from registry.records.models import Linkage, LinkageVersion, OutsourcingVersion, RenewalBatch
+from registry.records.models import Linkage, LinkageVersion, OutsourcingVersion, RenewalBatch, RenewalLine
 from registry.records.pairs.services import pair_past_filings
 from registry.records.pairs.sheets import paired_sheet
-from registry.records.proposals.services import settling
-from registry.records.register.services.endings import answer_of
+from registry.records.proposals.services import drafting, settling
+from registry.records.register.services import record_ends, reversals
+from registry.records.register.services.endings import answer_ending, answer_of
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, kind_of
+from registry.records.states import Route
+from tests.councils.factories import internal_meeting
 from tests.home.dashboards import groups
 from tests.organization.factories import person
 from tests.records import factories as made
 from tests.records.contracts import LAST, NEXT, TODAY, approve_as_shown, marked, requested
+from tests.records.contracts import contract as imported_contract
 from tests.records.test_filings import CATEGORIES, press
 from tests.records.test_one_change import accept, marked_cells
 from tests.registry.factories import registered_activity
@@ -297,3 +303,121 @@ def test_a_version_is_compared_with_the_one_before_it_in_its_list():
     contract, _ = accept(following(renewed).proposal)
     page = ward.visitor.open(f"{contract.get_absolute_url()}?changes=1")
     assert {"partner", "period_from"} <= marked_cells(page)
+
+
+def imported(count=1, until=LAST):
+    own = made.section("収納課")
+    sheets = [imported_contract(own, f"見本の委託{number}", partner_name=OLD) for number in range(count)]
+    end = {"end": PartialDate.of(until)} if until else {}
+    linkage = made.the_record(made.migrated(LINKAGE, department=own, partner_name=OLD, **end))
+    clerk = person(Role.CLERK, own)
+    return SimpleNamespace(contract=sheets[0], linkage=linkage, visitor=Visitor(clerk), head=person(Role.HEAD, own))
+
+
+def test_the_renewal_pairs_an_imported_contract_with_its_link():
+    ward = imported()
+    press(ward.visitor, ward.visitor.open(TABLE), "保存")
+    assert paired_sheet(ward.contract, TODAY) is None
+    press(ward.visitor, ward.visitor.open(TABLE), "承認依頼", renews_rest=True)
+    approve_as_shown(RenewalBatch.objects.get(), actor=ward.head)
+    renewed = LinkageVersion.objects.as_of(NEXT).get()
+    assert (renewed.last_day, paired_sheet(following(ward.contract), NEXT)) == (YEAR_END, renewed)
+
+
+def test_an_unpaired_link_without_the_contracts_last_day_is_offered_unticked():
+    ward = imported(until=None)
+    ticks = ward.visitor.open(TABLE).root.xpath("//input[starts-with(@name, 'linkage_')]")
+    assert [tick.checked for tick in ticks] == [False]
+    open_change(ward)
+    made.edited(following(ward.contract), partner_name=NEW)
+    press(ward.visitor, ward.visitor.open(TABLE), "保存", **{"linkage_*": True})
+    assert (following(ward.linkage).partner_name, following(ward.linkage).changed_on.start) == (NEW, NEXT)
+
+
+def test_a_link_that_may_serve_two_contracts_is_named_and_not_taken():
+    ward = imported(count=2)
+    page = ward.visitor.open(TABLE)
+    assert len(page.root.xpath("//tr//a[@href=$url]", url=ward.linkage.get_absolute_url())) == 2
+    press(ward.visitor, page, "承認依頼", renews_rest=True)
+    approve_as_shown(RenewalBatch.objects.get(), actor=ward.head)
+    assert (following(ward.linkage), Linkage.objects.get().contract) == (None, None)
+
+
+def test_a_new_link_takes_the_place_of_one_that_has_ended():
+    ward = filed(until=None)
+    accept(record_ends.end_record(ward.linkage, title="終了", ends_on=TODAY, reason="切替え", actor=ward.clerk))
+    change_cell(ward, ward.contract, "purpose", purpose="別の理由")
+    proposal = following(ward.contract).proposal
+    same = {name: getattr(ward.linkage, name) for name in ("activity_name", "activity_number", "partner_name")}
+    made.add_sheet(proposal, LINKAGE, **same, **made.CONFIRMED, linked_on=PartialDate.of(SOON))
+    contract, linkage = accept(proposal)
+    assert paired_sheet(contract, SOON) == linkage
+    with nothing_written():
+        pair_past_filings(actor=SYSTEM)
+
+
+def test_a_link_that_went_to_one_half_of_a_split_section_is_out_of_the_other_halfs_reach():
+    ward = filed()
+    keys = [f"{reassignment.key_of(ActivityVersion, 'department')}:{ward.activity.activity_id}"]
+    keys += [f"{reassignment.key_of(Assignment, 'department')}:{one.pk}" for one in Assignment.objects.all()]
+    halves = [NewDepartment(name, ward.own.parent, f"{name}長") for name in ("課税課", "納税課")]
+    _, other = reorganize([ward.own], halves, on=TODAY, choices=dict.fromkeys(keys, 0), actor=SYSTEM, reason="分割")
+    OutsourcingVersion.objects.get().store_as(SYSTEM, action="load_demo", transferred_to=None)
+    LinkageVersion.objects.get().store_as(SYSTEM, action="load_demo", transferred_to=other)
+    assert paired_sheet(OutsourcingVersion.objects.get(), TODAY) is None
+
+
+def test_undoing_the_answer_that_ended_both_asks_about_both_again():
+    ward = filed()
+    answer_ending(ward.contract, note="", day=TODAY, actor=ward.clerk, with_pair=True)
+    reversals.undo_ending_answer(ward.contract, reason="誤り", actor=ward.clerk)
+    assert [answer_of(ward.contract), answer_of(ward.linkage)] == [None, None]
+
+
+def test_undoing_the_naming_of_a_partner_empties_every_sheet_that_it_named():
+    proposal = made.draft(OUTSOURCING, continues_from="令和5年6月1日", partner_name="未定", partner_address="")
+    activity = made.OUTSOURCING_VALUES["activity_name"]
+    made.add_sheet(proposal, LINKAGE, partner_name="未定", partner_address="", activity_name=activity)
+    contract, _ = accept(proposal)
+    clerk = person(Role.CLERK, proposal.department)
+    named = {"partner_name": OLD, "partner_address": "見本町1"}
+    contracts.record_contract(contract, values=named, lock=contract.lock, actor=clerk)
+    reversals.undo_contract(contract, names=list(named), reason="誤り", actor=person(Role.OFFICE))
+    left = [(sheet.partner_name, sheet.partner_address, sheet.partner) for sheet in proposal.records()]
+    assert left == [("未定", "", None)] * 2
+
+
+@pytest.mark.parametrize("removed", ["contract", "linkage"])
+def test_the_table_restores_a_sheet_that_was_removed_from_its_draft(removed):
+    ward = filed()
+    open_change(ward)
+    drafting.remove_record(following(getattr(ward, removed)), actor=ward.clerk)
+    press(ward.visitor, ward.visitor.open(TABLE), "保存")
+    assert [sheet.replaces for sheet in RenewalLine.objects.get().proposal.records()] == [ward.contract, ward.linkage]
+    assert ward.linkage.replaced_by.filter(status="draft").count() == 1
+
+
+def test_a_changed_line_that_goes_to_the_council_is_in_force_only_after_its_decision():
+    internal_meeting()
+    ward = filed()
+    approve_as_shown(requested(ward.own, ward.clerk, {ward.contract: "change"}), actor=ward.head)
+    proposal = following(ward.contract).proposal
+    routes = dict.fromkeys(proposal.records(), Route.CONSULTATION)
+    settling.accept_proposal(proposal, actor=ward.office, routes=routes)
+    assert [sheet.valid_from for sheet in proposal.records()] == [None, None]
+    assert "renewals" not in task_codes(ward.clerk)
+    settling.decide_proposal(proposal, council_date=TODAY, consultation_number="7", actor=ward.office)
+    assert [(sheet.valid_from, sheet.last_day) for sheet in proposal.records()] == [(NEXT, YEAR_END)] * 2
+    assert task_codes(ward.clerk) == set()
+
+
+def test_a_changed_line_that_release_1_0_0_left_with_the_head_is_finished_with_its_link():
+    ward = filed()
+    batch = requested(ward.own, ward.clerk)
+    batch.lines.get().store_as(SYSTEM, action="load_demo", choice="change", linkage=None)
+    head = Visitor(ward.head)
+    press(head, head.open(batch.get_absolute_url()), "承認")
+    assert "drafts" in task_codes(ward.clerk)
+    to_another_partner(ward, question_url(following(ward.contract), cell="partner"), "保存")
+    sheets = accept(following(ward.contract).proposal)
+    assert [(sheet.partner_name, sheet.valid_from, sheet.last_day) for sheet in sheets] == [(NEW, NEXT, YEAR_END)] * 2

@@ -254,7 +254,7 @@ def note_exclusions(lines: Collection[RenewalLine], department: Department, day:
 
     A link that has had a procedure of its own meanwhile is left to that.
     """
-    linkages = linkages_of({line.record: line.last_day for line in lines if line.linkage_id})
+    linkages = linkages_of({line.record: line.last_day for line in lines if line.linkage_id}).offered
     last_days = {one.record.pk: one.last_day for one in contracts_of(department, day)}
     own = with_predecessors([department.pk], day=day)
     for line in lines:

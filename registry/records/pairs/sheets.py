@@ -9,7 +9,6 @@ from django.utils import timezone
 
 from nerima_core.history.errors import DomainError
 from nerima_core.organization import modules
-from nerima_core.organization.models import Department
 from nerima_core.organization.models.departments import successors_on
 from registry.activities.coming import version_on
 from registry.records.models import Linkage, LinkageVersion, OutsourcingVersion, RecordVersion
@@ -19,10 +18,13 @@ from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, RecordKind, kind
 PairSheet = OutsourcingVersion | LinkageVersion
 
 
-def is_same_section(one: Department, other: Department, day: date) -> bool:
-    """Return whether they are one 課, also across a reorganization."""
+def _have_one_owner(one: PairSheet, other: PairSheet, day: date) -> bool:
+    """Whoever may act on one may act on the other. After a split that takes more than a successor in common."""
+    if one.owner == other.owner:
+        return True
     day = max(day, timezone.localdate())
-    return one == other or not {*successors_on(one, day)}.isdisjoint(successors_on(other, day))
+    successors = successors_on(one.owner, day)
+    return bool(successors) and successors == successors_on(other.owner, day)
 
 
 def have_one_partner(one: PairSheet, other: PairSheet) -> bool:
@@ -31,10 +33,18 @@ def have_one_partner(one: PairSheet, other: PairSheet) -> bool:
     return partner_key(one.partner_name) == partner_key(other.partner_name)
 
 
+def are_of_one_service(contract: OutsourcingVersion, linkage: LinkageVersion) -> bool:
+    if contract.activity_id and linkage.activity_id:
+        has_one_activity = contract.activity_id == linkage.activity_id
+    else:
+        has_one_activity = contract.activity_name == linkage.activity_name
+    return has_one_activity and have_one_partner(contract, linkage)
+
+
 def go_together(one: PairSheet, other: PairSheet, day: date) -> bool:
     """Return whether two versions of a pair still describe one service. A 未定 partner is the other's."""
     has_one_partner = one.partner_is_open or other.partner_is_open or have_one_partner(one, other)
-    return has_one_partner and is_same_section(one.owner, other.owner, day) and modules.is_on(kind_of(other).code)
+    return has_one_partner and _have_one_owner(one, other, day) and modules.is_on(kind_of(other).code)
 
 
 def last_day_of(sheet: RecordVersion) -> date | None:

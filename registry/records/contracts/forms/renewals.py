@@ -17,7 +17,7 @@ from nerima_core.web.forms import text_box
 from registry.records.contracts.services.renewals import TYPED, Mark, field_key
 from registry.records.contracts.yearly_contracts import Contract, coming_changes, digest, entered_changes, with_drafts
 from registry.records.importing.services.completing import missing_fields
-from registry.records.models import OutsourcingVersion, RenewalBatch, RenewalLine
+from registry.records.models import LinkageVersion, OutsourcingVersion, RenewalBatch, RenewalLine
 from registry.records.models.renewals import RenewalChoice
 from registry.records.pairs.renewals import linkages_of
 
@@ -32,6 +32,7 @@ class RenewalRow(NamedTuple):
     changes: list[ChangedFact]
     fields: list[BoundField]
     with_linkage: BoundField | None
+    separate_linkages: list[LinkageVersion]
 
 
 class _DayNear(WholeDateField):
@@ -60,7 +61,9 @@ class RenewalForm(WardForm):
         self.fields["lock"].initial = batch.lock if batch else 0
         lines = with_drafts(batch.lines.select_related("record")) if batch else []
         saved = {line.record_id: line for line in lines}
-        self.linkages = linkages_of({contract.record: contract.last_day for contract in contracts})
+        found = linkages_of({contract.record: contract.last_day for contract in contracts})
+        self.linkages = found.offered
+        self.separate = found.separate
         self.starts: dict[OutsourcingVersion, date] = {}
         for number, contract in enumerate(contracts, start=1):
             self._add_row(number, contract, saved.get(contract.record.pk))
@@ -97,9 +100,11 @@ class RenewalForm(WardForm):
             field.initial = format_date(value, "short") if isinstance(value, date) else value
             field.required = False
             self.fields[field_key(name, contract.record.pk)] = field
-        if contract.record.pk in self.linkages:
+        if linkage := self.linkages.get(contract.record.pk):
+            belongs = linkage.linkage.contract_id is not None or linkage.last_day == contract.last_day
+            is_ticked = line.linkage_id is not None or (belongs and not line.choice)
             self.fields[field_key(_LINKAGE, contract.record.pk)] = forms.BooleanField(
-                label="電算結合記録票も同じ扱い", required=False, initial=bool(line.linkage_id or not line.choice)
+                label="電算結合記録票も同じ扱い", required=False, initial=is_ticked
             )
 
     def _compare_rows(self) -> None:
@@ -112,7 +117,7 @@ class RenewalForm(WardForm):
             data[key] = self.fields[key].initial or ""
         for pk in self.linkages:
             if field_key("choice", pk) not in sent:
-                data[field_key(_LINKAGE, pk)] = "on"
+                data[field_key(_LINKAGE, pk)] = "on" if self.fields[field_key(_LINKAGE, pk)].initial else ""
         present = self.fields["facts"].initial
         self.has_other_facts = data.get("facts") != present
         data["facts"] = present
@@ -135,7 +140,8 @@ class RenewalForm(WardForm):
             pk = contract.record.pk
             tick = self[field_key(_LINKAGE, pk)] if pk in self.linkages else None
             fields = [self[key] for key in _keys([pk])]
-            yield RenewalRow(contract, missing_fields(contract.record), self.changes.get(pk, []), fields, tick)
+            missing = missing_fields(contract.record)
+            yield RenewalRow(contract, missing, self.changes.get(pk, []), fields, tick, self.separate.get(pk, []))
 
     @property
     def opened(self) -> int | None:

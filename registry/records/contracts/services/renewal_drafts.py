@@ -11,7 +11,7 @@ from django.utils import timezone
 from nerima_core.common.wareki import BLANK, PartialDate, format_date
 from nerima_core.organization.models import User
 from registry.records.models import LinkageVersion, OutsourcingVersion, Proposal, RecordVersion, RenewalLine
-from registry.records.models.renewals import RenewalChoice
+from registry.records.models.renewals import RenewalChoice, holding_lines
 from registry.records.pairs.changes import change_with, follow_days
 from registry.records.proposals.services.drafting import edit_record, remove_record
 from registry.records.proposals.services.locks import lock_proposal
@@ -95,7 +95,8 @@ def follow_line(line: RenewalLine, saved: RenewalLine, actor: User) -> None:
         _write_term(moved, line)
         edit_record(line.draft, values={name: getattr(moved, name) for name in _TERM}, lock=moved.lock, actor=actor)
         follow_days(line.draft, actor=actor)
-    if line.takes_linkage and saved.linkage_id is None:
+    is_newly_ticked = line.linkage is not None and saved.linkage_id is None
+    if line.takes_linkage or (is_newly_ticked and line.draft.partner_name != line.record.partner_name):
         change_with(line.draft, actor=actor)
     elif saved.linkage_id and line.linkage_id is None:
         for sheet in proposal.records():
@@ -105,8 +106,8 @@ def follow_line(line: RenewalLine, saved: RenewalLine, actor: User) -> None:
 
 def discard_draft(line: RenewalLine, actor: User, action: str, reason: str = "") -> None:
     """Withdraw the draft that the line holds. One that has gone its own way stays. The caller saves the line."""
-    if line.draft is not None:
-        move(lock_proposal(line.draft.proposal), Status.WITHDRAWN, actor=actor, action=action, reason=reason)
+    if line.proposal is not None and holding_lines().filter(pk=line.pk).exists():
+        move(lock_proposal(line.proposal), Status.WITHDRAWN, actor=actor, action=action, reason=reason)
     line.proposal = None
     line.draft = None
 

@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from nerima_core.history.errors import DomainError
 from nerima_core.organization.models import Department, User
-from registry.records.contracts.services.renewal_drafts import draft_change, next_versions
+from registry.records.contracts.services.renewal_drafts import discard_draft, draft_change, next_versions
 from registry.records.models import EndingAnswer, OutsourcingVersion, Proposal, RecordVersion, RenewalBatch, RenewalLine
 from registry.records.models.parts import ChangeKind
 from registry.records.models.renewals import RenewalChoice
@@ -82,6 +82,7 @@ class Effects:
 
     def _submit_change(self, line: RenewalLine) -> None:
         if line.draft is None:  # nothing was entered: 1.0.0 asked for the cells after the approval
+            discard_draft(line, self.actor, self.action)
             draft_change(line, self.actor, self.action)
             return
         proposal = lock_proposal(line.draft.proposal)

@@ -28,6 +28,7 @@ from registry.records.contracts.yearly_contracts import Contract
 from registry.records.models import LinkageVersion, OutsourcingVersion, Proposal, RenewalBatch, RenewalLine
 from registry.records.models.renewals import BatchStatus, RenewalChoice
 from registry.records.pairs.renewals import linkages_of
+from registry.records.pairs.services import pair
 from registry.records.proposals.services.notifications import notify
 from registry.records.review.services.completeness import require_complete
 from registry.records.review.services.contradictions import contradictions
@@ -90,7 +91,7 @@ def _write_lines(
     """Only the lines that change get a history row. One that has left the table loses its choice."""
     rows = batch.lines.select_related("record", "linkage")
     stored = {line.record_id: line for line in yearly_contracts.with_drafts(rows)}
-    linkages = linkages_of({contracts[pk].record: contracts[pk].last_day for pk in marks if marks[pk].with_linkage})
+    linkages = linkages_of({contracts[pk].record: contracts[pk].last_day for pk in marks}).offered
     written = []
     for pk in stored | dict(marks):
         line = stored.get(pk) or RenewalLine(batch=batch, record=contracts[pk].record)
@@ -98,7 +99,9 @@ def _write_lines(
         line.choice = RenewalChoice.NONE
         if pk in marks:
             vars(line).update({name: getattr(marks[pk], name) for name in TYPED}, last_day=contracts[pk].last_day)
-            line.linkage = linkages.get(pk)
+            line.linkage = linkages.get(pk) if marks[pk].with_linkage else None
+        if line.choice and line.linkage and line.linkage.linkage.contract_id is None:
+            pair(line.record, line.linkage, actor=actor, action="renew_contracts")
         line.clean_fields(exclude={"batch", "record", "linkage", "proposal"})
         renewal_drafts.follow_line(line, saved, actor)
         if any(
@@ -185,7 +188,7 @@ def withdraw_renewal(batch: RenewalBatch, *, reason: str, actor: User) -> Renewa
     """取下げ before the approval; the contracts are a task again."""
     batch = locked(batch, actor, "withdraw_renewal")
     for line in yearly_contracts.marked_lines(batch):
-        if line.draft:
+        if line.proposal_id:
             renewal_drafts.discard_draft(line, actor, "withdraw_renewal", reason)
             line.save_as(actor, action="withdraw_renewal", reason=reason)
     batch.status = BatchStatus.WITHDRAWN

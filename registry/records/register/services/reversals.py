@@ -8,13 +8,18 @@ from typing import Any
 from django.db import transaction
 
 from nerima_core.common.municipality import localize
+from nerima_core.history import side_effects
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
+from registry.activities.coming import timeline_of
 from registry.records.contracts.services.supervision import entries_of
 from registry.records.importing.services.completing import COUNCIL_FIELDS, carry_into_renewals
 from registry.records.importing.services.migrating import require_essentials
 from registry.records.models import Confirmation, EndingAnswer, OutOfPurposeUseVersion, PeriodEnd
-from registry.records.proposals.services.locks import locked_record
+from registry.records.pairs.sheets import paired_sheet
+from registry.records.partners.naming import FIELDS as NAMING
+from registry.records.partners.periods import first_day_of
+from registry.records.proposals.services.locks import lock_record, locked_record
 from registry.records.proposals.services.titles import follow_sheets
 from registry.records.register.services.amending import require_latest
 from registry.records.register.services.endings import answer_of
@@ -73,6 +78,10 @@ def undo_ending_answer(record: Any, *, reason: str, actor: Actor) -> PeriodEnd:
     end = answer_of(locked_record(record, actor, "undo_ending_answer"))
     if end is None:
         raise NothingToReverse("回答")
+    other = paired_sheet(record, record.last_day)
+    if other and other.valid_to == record.valid_to and (with_it := answer_of(other)):
+        with_it.store_as(actor, action="undo_ending_answer", reason=reason, answer=EndingAnswer.NONE, note="")
+        side_effects.report(f"{kind_of(other).label}の「終了する」の回答")
     return end.store_as(actor, action="undo_ending_answer", reason=reason, answer=EndingAnswer.NONE, note="")
 
 
@@ -93,17 +102,33 @@ def filled_in(record: Any, undo: str) -> dict[str, Any]:
 @transaction.atomic
 def undo_contract(record: Any, *, names: Collection[str], reason: str, actor: Actor) -> Any:
     """契約内容の登録の取消し: empty the fields `names` that it filled in. Raises NothingToReverse."""
-    return _empty(record, "undo_contract", names, reason, actor)
+    record = locked_record(record, actor, "undo_contract")
+    others = _named_with(record) if "partner_name" in names else []
+    emptied = _empty(record, "undo_contract", names, reason, actor)
+    for other in map(lock_record, others):
+        blanks = filled_in(other, "undo_contract")
+        if "partner_name" in blanks:
+            _empty(other, "undo_contract", [name for name in NAMING if name in names and name in blanks], reason, actor)
+            side_effects.report(f"{kind_of(other).label}の相手方")
+    return emptied
+
+
+def _named_with(record: Any) -> list[Any]:
+    """Return the other versions, of it and of its pair, that one naming of a 未定 partner may have filled in."""
+    found: list[Any] = []
+    for sheet in filter(None, (record, paired_sheet(record, first_day_of(record)))):
+        versions = timeline_of(sheet).versions(sheet).filter(partner_turn=sheet.partner_turn, is_superseded=False)
+        found += versions.filter(partner_name=record.partner_name).order_by("valid_from")
+    return [version for version in found if version != record]
 
 
 @transaction.atomic
 def undo_completion(record: Any, *, names: Collection[str], reason: str, actor: Actor) -> Any:
     """追加入力の取消し: as `undo_contract`. Also raises NotReversible, ValidationError."""
-    return _empty(record, "undo_completion", names, reason, actor)
+    return _empty(locked_record(record, actor, "undo_completion"), "undo_completion", names, reason, actor)
 
 
 def _empty(record: Any, undo: str, names: Collection[str], reason: str, actor: Actor) -> Any:
-    record = locked_record(record, actor, undo)
     kind, before, blanks = kind_of(record), columns_of(record), filled_in(record, undo)
     chosen = list(names)
     period = kind.period(record)

@@ -14,6 +14,7 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor, Write
 from nerima_core.organization.locks import lock_rows
 from nerima_core.organization.models import Department
+from nerima_core.organization.models.departments import successors_on
 from registry.activities.coming import Content, Merge, Plan, Timeline, Version, lasting, timeline_of
 from registry.activities.duplicates import is_nearly_same
 from registry.activities.explanations import drop_unticked
@@ -21,7 +22,7 @@ from registry.activities.procedure.steps import store
 from registry.records.interview import stored
 from registry.records.models import Proposal, RecordVersion
 from registry.records.models.record_versions import end_in_effect, under_way
-from registry.records.pairs.sheets import go_together, is_same_section, other_versions
+from registry.records.pairs.sheets import go_together, other_versions
 from registry.records.partners.changes import merges_by_partner
 from registry.records.partners.names import bare_name
 from registry.records.proposals.late_filings import start_of
@@ -40,6 +41,12 @@ from registry.records.surveys.services.corrections import follow_period
 _DAY = timedelta(days=1)
 _REPEATED_STARTS = ("linked_on", "period_began", "contract_from")
 _LAST_DAYS = ("period_to", "linked_until", "contract_to")
+
+
+def _is_same_section(one: Department, other: Department, day: date) -> bool:
+    """Also across a reorganization."""
+    day = max(day, timezone.localdate())
+    return one == other or not {*successors_on(one, day)}.isdisjoint(successors_on(other, day))
 
 
 def _with_answers(values: dict[str, Any], version: Version, old: Version, new: stored.Stored) -> dict[str, Any]:
@@ -405,7 +412,7 @@ class Sheets(Timeline):
         filed_on = timeline_of(request).filed_on(request) if lines else None
         found = [lasting(line, filed_on) for line in lines.values() if (line[-1].valid_to or date.max) > on]
         ending = [line[0] for line in found if line[0].valid_from < on and not line[-1].consent_ends_on]
-        return [one for one in ending if is_same_section(one.owner, request.department, on)]
+        return [one for one in ending if _is_same_section(one.owner, request.department, on)]
 
     def routes_of_ends(self, rows: Sequence[Version]) -> dict[str, str]:
         today = timezone.localdate()

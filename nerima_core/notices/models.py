@@ -86,6 +86,7 @@ class Notice(PersonScoped, models.Model):
     """
 
     PERSON = "user"
+    QUOTE = "＞ "  # begins a line of typed words
 
     user = models.ForeignKey("organization.User", models.PROTECT, related_name="notices", verbose_name="宛先")
     text = models.TextField("内容")
@@ -107,6 +108,11 @@ class Notice(PersonScoped, models.Model):
 
     def __str__(self) -> str:
         return self.text
+
+    @property
+    def mail_text(self) -> str:
+        """Return the text without its quotes, which may tell of a person and stay in the application."""
+        return "\n".join(line for line in self.text.splitlines() if not line.startswith(self.QUOTE))
 
     @staticmethod
     def task_key(code: str, row: models.Model) -> str:

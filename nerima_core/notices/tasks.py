@@ -63,10 +63,10 @@ def send_notice(context: TaskContext, notice_pk: int) -> str:
     notice = Notice.objects.select_related("user").get(pk=notice_pk)
     if not mail_filters.allow(notice.url):
         return ""
-    lines = [notice.text]
+    lines = [notice.mail_text]
     if address := _address(notice.url):
         lines += ["", address]
-    return _send(context, notice.user, subject_of(notice.text), lines, f"notice {notice.pk}")
+    return _send(context, notice.user, subject_of(notice.mail_text), lines, f"notice {notice.pk}")
 
 
 @task(takes_context=True, queue_name=queues.MAIL)
@@ -78,7 +78,7 @@ def send_digest(context: TaskContext, person: int, notices: list[int]) -> str:
         return ""
     lines = [f"未確認のお知らせが{len(unread):,}件あります。", ""]
     for notice in unread:
-        lines += [f"・{notice.text}", *filter(None, [_address(notice.url)]), ""]
+        lines += [f"・{notice.mail_text}", *filter(None, [_address(notice.url)]), ""]
     lines.append(
         "このメールは、1日1回まとめてお送りしています。受信方法は、「お知らせ」の「メールの受信設定」で変更できます。"
     )

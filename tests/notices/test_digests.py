@@ -52,6 +52,14 @@ def test_what_is_unread_comes_in_one_mail_with_whole_addresses_and_never_again(n
     assert "もう読みました" not in letter.body
 
 
+@pytest.mark.parametrize("timing", [MailTiming.AT_ONCE, MailTiming.DAILY])
+def test_no_mail_has_the_words_that_a_notice_quotes(night, timing):
+    services.tell(reader(timing), f"コメントがあります。\n{Notice.QUOTE}見本さんの件です。")
+    night()
+    (letter,) = mail.outbox
+    assert ("コメントがあります。" in letter.body, "見本さん" in letter.subject + letter.body) == (True, False)
+
+
 @pytest.mark.both_engines
 def test_a_night_that_is_killed_in_the_middle_is_made_up_for_without_a_second_mail(night, monkeypatch):
     first, second = reader(address="a@example.jp"), reader(address="b@example.jp")

@@ -36,7 +36,7 @@ WITHOUT_PAGE = {
     "record_outcome": "the page 進行 (run_meeting) takes it",
     **dict.fromkeys(["edit_activity", "edit_personal_file"], "the interview and the cells of the sheet do it"),
     **dict.fromkeys(["return_activity", "return_personal_file"], "the page of the review does it"),
-    "read_cell_comments": "a part of activity_history and personal_file_history",
+    "read_cell_comments": "a part of a filing's page, and of an entry's history",
     "read_speech": "a part of every page that quotes what was said on an item",
     "add_carried_items": "put_on_agenda does it",
     **dict.fromkeys(["edit_minutes", "edit_utterance", "move_utterance", "remove_utterance"], "save_minutes does it"),

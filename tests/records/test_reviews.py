@@ -4,6 +4,7 @@ import pytest
 from django.urls import reverse
 
 from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from nerima_core.signin.models import FormBuffer
 from registry.records.sheets.kinds import LINKAGE
@@ -63,6 +64,23 @@ def test_a_comment_is_told_by_the_return_mended_in_its_cell_and_seen_in_the_next
     ] == []
     press(office, again, entry.accept_label)
     assert entry.state() in ("notified", "registered")
+
+
+@pytest.mark.parametrize("step", ["approve", "accept"])
+def test_a_comment_on_a_filing_that_goes_on_is_in_the_department_s_notice_and_on_the_page(entry, office, step):
+    entry.hand_in(to_head=step == "approve")
+    reviewer = office if step == "accept" else Visitor(person(Role.HEAD, entry.department))
+    clerk = person(Role.CLERK, entry.department)
+    page = commented(reviewer, entry.url(step), text=f"{COMMENT}\n{REASON}")
+    press(reviewer, page, entry.accept_label if step == "accept" else "承認")
+
+    notice = Notice.objects.get(user=clerk, text__contains="コメント")
+    assert notice.text.splitlines()[0].endswith(("受理されました。", "提出しました。", "日"))
+    for url in (reverse("notice_list"), notice.url):
+        shown = entry.clerk.open(url).response.text
+        assert (COMMENT in shown, REASON in shown) == (True, True)
+    assert COMMENT not in Visitor(person(Role.CLERK)).client.get(notice.url).text
+    assert [words in notice.mail_text for words in ("コメントがあります", COMMENT, REASON)] == [True, False, False]
 
 
 def test_what_is_typed_stays_while_the_reviewer_goes_from_cell_to_cell(entry, office):

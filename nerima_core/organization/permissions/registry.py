@@ -53,7 +53,7 @@ REGISTRY = {
     "view_activityversion": Rule("業務登録票の閲覧", _SEE_ACTIVITY),
     "activity_history": Rule("業務登録の履歴の閲覧", _SEE_ACTIVITY, only=READS),
     "read_cell_comments": Rule(
-        "変更履歴での欄へのコメントの閲覧",
+        "欄へのコメントの閲覧",
         {Role.CLERK: own(), Role.HEAD: own(), Role.OFFICE: ward(), Role.AUDITOR: ward()},
         only=READS,
     ),

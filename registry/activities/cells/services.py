@@ -1,12 +1,15 @@
 """A comment's way from the reviewer to the reply. The register's own service has locked the filing."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from django.utils import timezone
 
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor, Write
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Department
 from registry.activities.cells.states import Comment, CommentState
+from registry.activities.procedure.registers import notify_departments
 
 
 def write_comment(comment: Comment, *, text: str, actor: Actor, action: str, **about: str) -> None:
@@ -15,12 +18,21 @@ def write_comment(comment: Comment, *, text: str, actor: Actor, action: str, **a
         comment.store_as(actor, action=action, text=text, written_on=timezone.localdate(), **about)
 
 
-def end_review(comments: Iterable[Comment], write: Write, *, is_returned: bool) -> None:
-    """Tell the comments of this review. Only those of a returned filing await an answer."""
+def end_review(comments: Iterable[Comment], write: Write, *, is_returned: bool) -> list[Comment]:
+    """Tell the comments of this review, and return them. Only those of a returned filing await an answer."""
     state = CommentState.OPEN if is_returned else CommentState.KEPT
-    for comment in comments:
-        if comment.state == CommentState.UNDER_REVIEW and comment.text:
-            comment.store_as(write.actor, action=write.action, reason=write.reason, state=state)
+    fresh = [comment for comment in comments if comment.state == CommentState.UNDER_REVIEW and comment.text]
+    for comment in fresh:
+        comment.store_as(write.actor, action=write.action, reason=write.reason, state=state)
+    return fresh
+
+
+def notify_of_comments(comments: Sequence[Comment], department: Department, name: str, url: str, actor: Actor) -> None:
+    """Quote the comments on a filing that has gone on, since no task leads the department to them."""
+    if comments:
+        lines = [line for comment in comments for line in f"{comment.place}：{comment.text}".splitlines()]
+        text = "\n".join([f"{name}に、コメントがあります。", *(Notice.QUOTE + line for line in lines)])
+        notify_departments([department], text, url, actor)
 
 
 def store_reply(comment: Comment | None, *, reply: str, actor: Actor, action: str) -> None:

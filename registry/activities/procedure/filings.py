@@ -16,7 +16,7 @@ from nerima_core.organization import rules
 from nerima_core.organization.locks import lock_parents
 from nerima_core.organization.models import User
 from nerima_core.organization.paper_approvals import PaperApproval, note_of, works_alone
-from registry.activities.cells.services import end_review
+from registry.activities.cells.services import end_review, notify_of_comments
 from registry.activities.coming import TIMELINES
 from registry.activities.custom_fields import values as custom_values
 from registry.activities.models import UNDECIDED, FiledVersion
@@ -111,8 +111,13 @@ def approve(version: Version, *, actor: Actor, on_paper: PaperApproval | None = 
     for part in _open_to(actor, "approve", parts, version):
         write = Write(actor, action(part, "approve"), note)
         store(part, write, status=Status.SUBMITTED)
-        end_review(part.comments.all(), write, is_returned=False)
+        _keep_comments(part, write)
     return version
+
+
+def _keep_comments(part: Any, write: Write) -> None:
+    kept = end_review(part.comments.all(), write, is_returned=False)
+    notify_of_comments(kept, part.department, f"{register_of(part).noun}「{part.name}」", page_of(part), write.actor)
 
 
 @transaction.atomic
@@ -151,7 +156,7 @@ def register(version: Version, *, on: date, actor: Actor, publish: bool = False,
     register_of(parts[0]).enact(parts[0], on=on, actor=actor, **options)
     for part in parts:
         if part.status == Status.SUBMITTED:
-            end_review(part.comments.all(), Write(actor, action(part, "register"), ""), is_returned=False)
+            _keep_comments(part, Write(actor, action(part, "register"), ""))
         if publish and part.status == Status.SUBMITTED and on <= timezone.localdate():
             register_of(part).publish(part, actor)
     version.refresh_from_db()

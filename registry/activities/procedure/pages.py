@@ -2,9 +2,9 @@
 
 from collections.abc import Callable, Collection, Mapping, Sequence
 from datetime import date
-from typing import ClassVar, NamedTuple
+from typing import Any, ClassVar, NamedTuple
 
-from django.db.models import Exists, F, QuerySet
+from django.db.models import Exists, F, OuterRef, QuerySet
 from django.http import HttpRequest, QueryDict
 from django.urls import reverse
 
@@ -15,6 +15,7 @@ from nerima_core.history.stories import Story
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from registry.activities.cells.entries import EntrySheet
+from registry.activities.cells.states import Comment, CommentState
 from registry.activities.coming import Version
 from registry.activities.models import UNDECIDED, ActivityStatus
 from registry.activities.procedure import menu
@@ -44,11 +45,22 @@ def buttons_to(pk: int, steps: Mapping[str, Button], allowed: Collection[str]) -
 def in_sight(versions: QuerySet, user: User) -> QuerySet:
     """Those of one entry's `versions` that `user` may see, newest first, those under way before all.
 
-    Each knows whether one is `under_way`, seen or not.
+    Each knows whether one is `under_way`, seen or not, and whether it `has_comments` that were kept.
     """
     rows = versions.annotate(under_way=Exists(versions.filter(status__in=UNDECIDED)))
+    rows = rows.annotate(has_comments=Exists(versions.filter(pk=OuterRef("pk"), comments__state=CommentState.KEPT)))
     rows = rules.permitted(rows, user, f"view_{versions.model._meta.model_name}")
     return rows.order_by(F("valid_from").desc(nulls_first=True), "-pk").select_related("department__parent")
+
+
+def _kept_comments(user: User, versions: Sequence[Any], shown: Version) -> list[Comment]:
+    """Return those on the version that is shown and on later filings, such as a change whose day is still to come."""
+    return [
+        comment
+        for version in versions
+        if version.pk >= shown.pk and version.has_comments and rules.may_on(user, "read_cell_comments", version)
+        for comment in version.comments.filter(state=CommentState.KEPT).select_related("written_by")
+    ]
 
 
 class EntryPage:
@@ -77,6 +89,7 @@ class EntryPage:
         self.marks = query.get("changes", "1" if asked else "") == "1"
         self.baseline = next((former for former in registered if self.marks and former.pk == shown.replaces_id), None)
         self.entry = EntrySheet(shown, Story(registered).numbered)
+        self.comments = _kept_comments(user, versions, shown)
         self.state = shown.state_on(day)
         self.is_withdrawn = shown.status == ActivityStatus.WITHDRAWN
         self.was_registered = self.is_withdrawn and shown.history.filter(status=ActivityStatus.REGISTERED).exists()
@@ -101,6 +114,7 @@ class EntryPage:
             "page": self,
             "entry": self.entry,
             "marks": self.marks,
+            "comments": self.comments,
             "as_of": asked,
             "has_day": bool(request.GET.get("as_of")) and not asked.error,
             "is_in_force": self.shown.in_force(asked.day),

@@ -10,6 +10,7 @@ from nerima_core.organization import paper_approvals
 from nerima_core.organization.locks import locked
 from nerima_core.organization.models import Role
 from nerima_core.organization.paper_approvals import PaperApproval
+from registry.activities.cells.services import notify_of_comments
 from registry.records.models import Confirmation, OutOfPurposeUseVersion, Party, Proposal, RecordVersion
 from registry.records.proposals.services.authorship import is_own_work
 from registry.records.proposals.services.errors import AlreadySettled, NotRevisable, WrittenByAnother
@@ -38,7 +39,7 @@ def move(
     `records`: those of the file, where the caller has read them already.
     """
     records = proposal.records() if records is None else records
-    end_review(proposal, status, actor=actor, action=action, reason=reason)
+    comments = end_review(proposal, status, actor=actor, action=action, reason=reason)
     # Saved first, so that a later constraint on the records sees the file already there.
     proposal.status = status
     if form_date is not None:
@@ -46,6 +47,8 @@ def move(
     proposal.store_as(actor, action=action, reason=reason)
     for record in records:
         record.store_as(actor, action=action, reason=reason, status=status)
+    if status != Status.DRAFT:
+        notify_of_comments(comments, proposal.owner, f"案件「{proposal.title}」", proposal.get_absolute_url(), actor)
     return proposal
 
 

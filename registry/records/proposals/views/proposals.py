@@ -3,6 +3,7 @@
 from dataclasses import replace
 from typing import Any
 
+from django.db.models import Exists, OuterRef
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
@@ -11,13 +12,14 @@ from django.utils import timezone
 from nerima_core.history import changes
 from nerima_core.organization import rules
 from nerima_core.web.editing import ServiceFormView
+from registry.activities.cells.states import CommentState
 from registry.activities.misfits.queries import marks
 from registry.records.contracts.supervising import earlier_parts
 from registry.records.filings.links import sheet_url
 from registry.records.interview.script import page_url
 from registry.records.interview.services import add_missing_sheet
 from registry.records.interview.steps import first_awaited
-from registry.records.models import Proposal
+from registry.records.models import Proposal, ReviewComment
 from registry.records.papers import clauses
 from registry.records.planning import procedures
 from registry.records.planning.registration_steps import registration_steps
@@ -49,8 +51,10 @@ def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
     """案件: its state, its sheets, and what may be done next."""
     today = timezone.localdate()
     rows = PROPOSALS.with_kinds().annotate(self_approver=self_approver(), submission=submission())
-    rows = rows.annotate(clauses_id=clauses.attached("pk"))
+    kept = ReviewComment.objects.filter(state=CommentState.KEPT)
+    rows = rows.annotate(clauses_id=clauses.attached("pk"), has_comments=Exists(kept.filter(proposal=OuterRef("pk"))))
     proposal = rules.find(rows, request.user, "view_proposal", pk=pk)
+    shows_comments = proposal.has_comments and rules.may_on(request.user, "read_cell_comments", proposal)
     records = proposal.records()
     rights = open_actions(request.user, proposal, records)
     papers = list(proposal.papers.in_use())
@@ -63,6 +67,7 @@ def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
         "proposal": proposal,
         "misfits": marks(request.user, proposal, today, records),
         "cards": sheets,
+        "comments": kept.filter(proposal=proposal).with_subjects() if shows_comments else [],
         "papers": papers,
         "late": late_filing(proposal, records),
         "may_explain": "explain_late_filing" in rights,

@@ -10,7 +10,7 @@ from nerima_core.history.writing import Actor, Write
 from nerima_core.organization.locks import locked
 from nerima_core.organization.models import User
 from registry.activities.cells import services as cells
-from registry.activities.cells.states import CommentState
+from registry.activities.cells.states import Comment, CommentState
 from registry.records.models import Paper, Proposal, RecordVersion, ReviewComment
 from registry.records.models.about import column_of
 from registry.records.states import UNDER_REVIEW, Status
@@ -46,14 +46,15 @@ def comment_on_proposal(
         cells.write_comment(comment, text=texts[place.name], actor=actor, action="comment_on_proposal", **about_place)
 
 
-def end_review(proposal: Proposal, status: Status, *, actor: Actor, action: str, reason: str) -> None:
-    """確認の終わり: before a file under review becomes `status`, its comments are told.
+def end_review(proposal: Proposal, status: Status, *, actor: Actor, action: str, reason: str) -> list[Comment]:
+    """確認の終わり: before a file under review becomes `status`, its comments are told and returned.
 
     Of a file that comes back they are to be seen to; of one that goes on they are kept.
     """
-    if proposal.status in UNDER_REVIEW:
-        fresh = proposal.comments.filter(state=CommentState.UNDER_REVIEW)
-        cells.end_review(fresh, Write(actor, action, reason), is_returned=status == Status.DRAFT)
+    if proposal.status not in UNDER_REVIEW:
+        return []
+    fresh = proposal.comments.filter(state=CommentState.UNDER_REVIEW)
+    return cells.end_review(fresh, Write(actor, action, reason), is_returned=status == Status.DRAFT)
 
 
 @contextmanager

@@ -29,7 +29,7 @@ def drop_unticked(row: Model, saved: Model, explanations: Iterable[Explanation])
     """Empty each text of `row` whose last box was ticked in `saved` and is no longer."""
     for explanation in explanations:
         if explanation.ticked(saved) and not explanation.ticked(row):
-            setattr(row, explanation.text, row._meta.get_field(explanation.text).get_default())
+            setattr(row, explanation.text, getattr(type(row), explanation.text).field.get_default())
 
 
 def clean_explanations(form: forms.ModelForm, explanations: Iterable[Explanation]) -> None:

@@ -34,7 +34,7 @@ def with_duty_days(versions: QuerySet, day: date) -> QuerySet:
 
 def _counted_since(size: Q, day: date) -> Subquery:
     """Return the day since which all counts of the file have been of that size."""
-    counts = FileCount.objects.as_of(day).filter(file=OuterRef("file"))
+    counts: QuerySet = FileCount.objects.as_of(day).filter(file=OuterRef("file"))
     later_others = counts.filter(day__gt=OuterRef("day")).exclude(size)
     return Subquery(counts.filter(size, ~Exists(later_others)).order_by("day").values("day")[:1])
 

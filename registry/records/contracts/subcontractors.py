@@ -23,6 +23,5 @@ def subcontracted_sheets(partner: Partner, user: User, day: date) -> list[Outsou
     for pk, contract, rows in begun.order_by("valid_from").values_list("pk", "outsourcing", "subcontracts"):
         if any(partner_key(row["name"]) in keys for row in rows):
             latest[contract] = pk
-    sheets = OutsourcingVersion.objects.filter(pk__in=list(latest.values())).only(*_COLUMNS)
-    sheets = with_holders(sheets, day)
+    sheets = with_holders(OutsourcingVersion.objects.filter(pk__in=list(latest.values())).only(*_COLUMNS), day)
     return list(rules.permitted(sheets, user, OUTSOURCING.view_page).order_by("-valid_from", "pk"))

@@ -80,7 +80,7 @@ def _newest_count(snapshot: Snapshot) -> str:
     """An undecided change shows the count that it holds."""
     counts = snapshot.rows_of(FileCount)
     own = [count for count in counts if count.version_id == snapshot.version.pk]
-    starts = {version.pk: version.valid_from for version in snapshot.rows_of(PersonalFileVersion)}
+    starts: dict[int | None, date | None] = {row.pk: row.valid_from for row in snapshot.rows_of(PersonalFileVersion)}
     days = {count: count.counted_on or starts.get(count.version_id) for count in counts}
     dated = sorted(((day, count.pk, count.text) for count, day in days.items() if day), reverse=True)
     if own and not days[own[0]]:

@@ -15,8 +15,9 @@ from nerima_core.printing.models import SheetLayout
 from nerima_privacy.home.starting import enter_choices
 from nerima_privacy.operations.backups import archives
 from nerima_privacy.public.models import PublicPolicy
+from tests.audits.factories import planned
 from tests.home.dashboards import listed
-from tests.incidents.factories import IncidentKindFactory
+from tests.incidents.factories import IncidentKindFactory, reported
 from tests.organization.factories import OrganFactory, person
 from tests.records.factories import section
 from tests.registry.factories import activity_draft, registered_activity
@@ -152,6 +153,17 @@ def test_a_municipality_that_was_set_up_without_the_questions_is_not_asked_and_h
     enter_choices(person(Role.OFFICE))
     assert "form" not in client.get(reverse("first_steps")).context
     assert (answer().status_code, open_steps(client)) == (422, None)
+
+
+@pytest.mark.parametrize("work", [registered_activity, planned, lambda department: reported(department=department)])
+def test_a_municipality_whose_officer_has_work_is_not_asked_though_it_has_no_terms(client, answer, work):
+    office = section("総務課")
+    person(Role.OFFICE, office)
+    assert "form" in client.get(reverse("first_steps")).context
+    work(office)
+    assert not TermPolicy.objects.exists()
+    assert "form" not in client.get(reverse("first_steps")).context
+    assert "初期設定は完了しています" in answer().text
 
 
 @pytest.mark.both_engines

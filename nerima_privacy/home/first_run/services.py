@@ -1,12 +1,14 @@
 """The one write of the eight questions."""
 
 from django.db import transaction
-from django.db.models import Exists
+from django.db.models import Exists, Q
 from django.utils import timezone
 
+from councils.models import Meeting
 from disclosures.kinds import RequestKind
 from disclosures.models import TermPolicy
 from disclosures.models.policies import STATUTORY_DAYS
+from incidents.models import Incident
 from nerima_core.common import municipality, publication
 from nerima_core.dispatches.models import ApprovalPolicy
 from nerima_core.history.errors import DomainError
@@ -17,15 +19,26 @@ from nerima_core.printing.layouts import seed_layouts
 from nerima_core.printing.models import SheetLayout
 from nerima_privacy.home.first_run.answers import Answers
 from nerima_privacy.home.starting import enter_choices
+from oversight.assessments.models import Assessment
+from oversight.audits.models import Audit
+from oversight.safeguards.models import SafeguardPlan
+from registry.activities.models import ActivityVersion
+from registry.file_register.models import PersonalFileVersion
+from registry.records.models import Proposal
 
 ACTION = "answer_first_questions"
 _REASON = "初期設定"
+_WORK = (ActivityVersion, PersonalFileVersion, Proposal, Meeting, Incident, Audit, SafeguardPlan, Assessment)
+_IMPORTS = ("import_register", "migrate_record")
 
 
 def is_started() -> bool:
-    """Whether the questions were answered, or the municipality was set up without them. Imported users are not."""
-    set_up = Assignment.objects.filter(Exists(TermPolicy.objects.all()), role=Role.OFFICE)
-    return set_up.exists() or Ward.objects.exclude(started_on=None).exists()
+    """Whether the questions were answered, or an officer works without them. Imports may come before them."""
+    in_use = Q(Exists(TermPolicy.objects.all()))
+    for model in _WORK:
+        in_use |= Exists(model.history.filter(history_type="+").exclude(action__in=_IMPORTS))
+    officers = Assignment.objects.filter(in_use, role=Role.OFFICE)
+    return officers.exists() or Ward.objects.exclude(started_on=None).exists()
 
 
 @transaction.atomic

@@ -1,7 +1,9 @@
 """監査員の独立: nobody audits the own department, under whatever name it or the auditor's was known."""
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from datetime import date
+
+from django.db.models import Model, OuterRef, QuerySet, Subquery
 
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
@@ -17,6 +19,12 @@ class OwnDepartment(DomainError):
             f"「{name}」は監査対象（{auditee.full_name}）の職員のため、この監査を行えません。"
             "組織改正の前後の課を除く他の課の職員または外部の専門家が監査してください。"
         )
+
+
+class OwnReport(DomainError):
+    """Nobody checks what they entered themselves."""
+
+    default_message = "改善の報告を入力した本人は、確認できません。他の担当者が確認します。"
 
 
 def same_work(auditee: Department, day: date) -> set[int]:
@@ -40,6 +48,21 @@ def require_other_actor(actor: Actor, auditee: Department, day: date) -> None:
 def is_own_audit(user: User, auditee: Department, day: date) -> bool:
     """Whether the user belongs to the audited department."""
     return not same_work(auditee, day).isdisjoint(user.department_ids_today)
+
+
+def with_reporter(rows: QuerySet, report: str) -> QuerySet:
+    """Add `reporter`, the key of the user who last took the action `report`."""
+    reports = rows.model.history.filter(id=OuterRef("pk"), action=report).order_by("-history_id")
+    annotated: QuerySet = rows.annotate(reporter=Subquery(reports.values("history_user_id")[:1]))
+    return annotated
+
+
+def awaits_colleague(row: Model, actor: Actor, report: str, confirmers: Callable[[], Iterable[User]]) -> bool:
+    """Whether the actor entered the report of an improvement, and somebody else can confirm it."""
+    known = row if hasattr(row, "reporter") else with_reporter(type(row)._base_manager.all(), report).get(pk=row.pk)
+    if actor.pk is None or vars(known)["reporter"] != actor.pk:
+        return False
+    return any(user.pk != actor.pk for user in confirmers())
 
 
 def departments_of(user: User, day: date) -> list[int]:

@@ -11,6 +11,7 @@ from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.organization.charge_holders import SECTION_STAFF, staffed
 from nerima_core.organization.models import Role
 from nerima_core.web.tasks import Calendar, Due, Priority, Task, TaskSource, department_names, register
+from oversight.audits.independence import with_reporter
 from oversight.audits.models import (
     Audit,
     AuditFinding,
@@ -22,6 +23,7 @@ from oversight.audits.models import (
     FindingStatus,
     TrailCheck,
 )
+from oversight.audits.services.findings import is_own_report
 
 
 @register
@@ -40,12 +42,17 @@ class Findings(TaskSource):
     related, can_return = ["audit__department__parent"], True
     queryset = AuditFinding.objects.followed_up()
 
+    def read(self, rows: QuerySet) -> QuerySet:
+        findings: QuerySet = super().read(with_reporter(rows, "report_improvement"))
+        return findings
+
     def task(self, row: AuditFinding) -> Task:
         if row.status == FindingStatus.OPEN:
             form = reverse("report_improvement", args=[row.pk])
             task = self.line(row, verb="指摘事項の改善を報告する", button="報告", step_url=form)
             return self.owed_by(row.audit.department_id, task, "指摘事項の改善を督促する")
-        return self.line(row, detail=row.audit.name, countdown=None, priority=Priority.REVIEW)
+        is_own = row.audit.department_id in self.user.department_ids_today or is_own_report(row, self.user, self.day)
+        return self.line(row, countdown=None, priority=Priority.REVIEW, is_awaited=is_own)
 
     def dates(self, row: AuditFinding) -> Iterator[Due]:
         if row.status == FindingStatus.OPEN:

@@ -13,12 +13,14 @@ from nerima_core.organization.charge_holders import SECTION_STAFF
 from nerima_core.organization.models import Role
 from nerima_core.web.figures import DONE, OPEN, OVERDUE
 from nerima_core.web.tasks import Calendar, Due, Priority, Task, TaskSource, register
+from oversight.audits.independence import with_reporter
 from oversight.audits.models import FindingStatus
 from oversight.safeguards.board import evidence
 from oversight.safeguards.board.deadlines import handlers_deadline, last_deadline
 from oversight.safeguards.board.scopes import Scope
 from oversight.safeguards.board.steps import review_url
 from oversight.safeguards.models import CheckStatus, Course, Duty, LogReview, SafeguardPlan, SelfCheck, SelfCheckAnswer
+from oversight.safeguards.services.self_checks import is_own_report
 
 _BOARD = "safeguard_board"
 _CALENDAR = Calendar("safeguards", "安全管理措置", 105)
@@ -59,12 +61,17 @@ class Remedies(TaskSource):
     related, can_return = ["sheet__department__parent"], True
     queryset = SelfCheckAnswer.objects.unmet().exclude(status=FindingStatus.DONE)
 
+    def read(self, rows: QuerySet) -> QuerySet:
+        answers: QuerySet = super().read(with_reporter(rows, "report_remedy"))
+        return answers
+
     def task(self, row: SelfCheckAnswer) -> Task:
         if row.status == FindingStatus.OPEN:
             form = reverse("report_remedy", args=[row.pk])
             task = self.line(row, verb="自己点検の改善を報告する", button="報告", step_url=form)
             return self.owed_by(row.department.pk, task, "自己点検の改善を督促する")
-        return self.line(row, detail=row.department.name, countdown=None, priority=Priority.REVIEW)
+        is_own = is_own_report(row, self.user, self.day)
+        return self.line(row, countdown=None, priority=Priority.REVIEW, is_awaited=is_own)
 
     def dates(self, row: SelfCheckAnswer) -> Iterator[Due]:
         if row.status == FindingStatus.OPEN:

@@ -13,10 +13,9 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
-from oversight.audits.independence import OwnDepartment
+from oversight.audits.independence import OwnDepartment, OwnReport
 from oversight.audits.models import AuditFinding, FindingStatus, Reply
 from oversight.audits.services.findings import (
-    OwnReport,
     ResultOpen,
     ResultStands,
     add_finding,
@@ -25,12 +24,14 @@ from oversight.audits.services.findings import (
     move_finding_due,
     withdraw_finding,
 )
+from oversight.audits.services.planning import edit_audit
 from oversight.audits.services.results import reopen_audit, settle_audit
 from oversight.audits.trail import indexing
 from oversight.audits.trail.unchecked import without_second_person
 from oversight.audits.views.printouts import improvement_fragment, result_fragment
 from tests.audits.factories import DUE_ON, HELD_ON, TODAY, AuditItemFactory, answered, found, picture, planned, reported
 from tests.ending import end_transaction
+from tests.home.dashboards import tasks
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, person
 from tests.wards import shared
@@ -199,6 +200,8 @@ def test_whoever_entered_a_report_confirms_it_only_if_nobody_else_can_and_is_the
         confirm_improvement(second, actor=auditor, on=TODAY)
     client.force_login(auditor)
     assert reverse("confirm_improvement", args=[second.pk]) not in client.get(second.get_absolute_url()).text
+    waiting = [[task.is_awaited for task in tasks(user, "audit_findings")] for user in (auditor, colleague)]
+    assert waiting == [[True], [False]]
     done = confirm_improvement(second, actor=colleague, on=TODAY)
     client.force_login(person(Role.HEAD, done.audit.department))
     for text in (client.get(done.get_absolute_url()).text, improvement_fragment(done)):
@@ -207,3 +210,15 @@ def test_whoever_entered_a_report_confirms_it_only_if_nobody_else_can_and_is_the
     indexing.complete()
     today = timezone.localdate()
     assert [row.record for row in without_second_person(today, today)["自己承認"]] == [first.pk]
+
+
+def test_an_officer_only_waits_for_the_confirmation_of_the_own_department():
+    officer = person(Role.OFFICE, reported(found()).audit.department)
+    assert [task.is_awaited for task in tasks(officer, "audit_findings")] == [True]
+
+
+def test_a_plan_is_not_moved_to_a_day_on_which_its_department_has_ended():
+    audit = planned(DepartmentFactory(valid_to=HELD_ON + timedelta(days=1)))
+    given = {"kind": audit.kind, "with_security": False, "lock": audit.lock, "actor": SYSTEM}
+    with pytest.raises(ValidationError, match="はありません"):
+        edit_audit(audit, planned_on=HELD_ON + timedelta(days=1), **given)

@@ -84,6 +84,25 @@ def test_a_no_is_followed_up_and_each_step_goes_back(ward):
         self_checks.report_remedy(row, lock=1, **report)
 
 
+def test_whoever_entered_a_remedy_confirms_it_only_if_nobody_else_can(ward):
+    row = ward.sheet.answers.unmet().get()
+    self_checks.report_remedy(row, improvement="作成した。", improved_on=TODAY, lock=0, actor=ward.office, on=TODAY)
+
+    def offers(user):
+        (task,) = tasks(user, "self_check_remedies")
+        page = signed_in(user).get(row.get_absolute_url()).text
+        return not task.is_awaited, reverse("confirm_remedy", args=[row.pk]) in page
+
+    assert offers(ward.office) == (True, True)
+    with rolled_back("alone"):
+        assert self_checks.confirm_remedy(row, actor=ward.office).status == "done"
+    colleague = person(Role.OFFICE)
+    assert (offers(ward.office), offers(colleague)) == ((False, False), (True, True))
+    with refused(DomainError, "入力した本人"):
+        self_checks.confirm_remedy(row, actor=ward.office)
+    assert self_checks.confirm_remedy(row, actor=colleague).status == "done"
+
+
 def periods(ward, today=TODAY):
     scope = Scope(YEAR, today, {ward.late.pk})
     return [(one.label, one.state) for one in evidence.periods(scope, evidence.systems(scope))]

@@ -14,8 +14,8 @@ from nerima_core.history.writing import Actor
 from nerima_core.notices.services import tell
 from nerima_core.organization import rules
 from nerima_core.organization.charge_holders import holders
-from nerima_core.organization.models import Role
-from oversight.audits.independence import is_own_audit, require_other_actor
+from nerima_core.organization.models import Role, User
+from oversight.audits.independence import OwnReport, awaits_colleague, is_own_audit, require_other_actor
 from oversight.audits.keeping import PROOF
 from oversight.audits.models import Audit, AuditAnswer, AuditFinding, AuditItem, AuditStatus, FindingStatus, Reply
 from oversight.audits.services.results import Said
@@ -33,12 +33,6 @@ class ResultOpen(DomainError):
     """確定前の指摘事項: it was not told to the department yet."""
 
     default_message = "監査の結果が確定してから、改善を報告してください。"
-
-
-class OwnReport(DomainError):
-    """Nobody checks what they entered themselves."""
-
-    default_message = "改善の報告を入力した本人は、確認できません。他の担当者が確認します。"
 
 
 @transaction.atomic
@@ -169,18 +163,19 @@ def report_improvement(
 def confirm_improvement(finding: AuditFinding, *, actor: Actor, on: date) -> AuditFinding:
     """改善の確認: the finding is done. Raises OwnDepartment, OwnReport."""
     row = _for_auditor(finding, actor, "confirm_improvement", on)
-    if awaits_colleague(row, actor, on):
+    if is_own_report(row, actor, on):
         raise OwnReport
     return row.store_as(actor, action="confirm_improvement", status=FindingStatus.DONE)
 
 
-def awaits_colleague(finding: AuditFinding, actor: Actor, on: date) -> bool:
-    """Whether the actor entered the report, and somebody else can confirm it."""
-    reports = finding.history.filter(action="report_improvement").order_by("history_id")
-    if actor.pk is None or reports.values_list("history_user_id", flat=True).last() != actor.pk:
-        return False
-    others = (user for user in holders([Role.OFFICE, Role.AUDITOR], on) if user.pk != actor.pk)
-    return any(not is_own_audit(user, finding.audit.department, on) for user in others)
+def is_own_report(finding: AuditFinding, actor: Actor, on: date) -> bool:
+    """Whether the actor has to leave its confirmation to a colleague."""
+
+    def confirmers() -> list[User]:
+        users = holders([Role.OFFICE, Role.AUDITOR], on)
+        return [user for user in users if not is_own_audit(user, finding.audit.department, on)]
+
+    return awaits_colleague(finding, actor, "report_improvement", confirmers)
 
 
 @transaction.atomic

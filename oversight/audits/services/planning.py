@@ -44,9 +44,7 @@ def plan_audit(
     Raises ValidationError (a day of another year, or one on which the department does not exist).
     """
     rules.require_action(actor, "plan_audit")
-    if planned_on and not department.exists_on(planned_on):
-        message = f"{format_date(planned_on)}には、「{department}」はありません。その日にある課を選択してください。"
-        raise ValidationError({"department": message})
+    _require_existing(department, planned_on)
     given = {"fiscal_year": fiscal_year, "department": department, "kind": kind, "planned_on": planned_on}
     audit = Audit(**given, with_security=with_security, name=department.full_name, token=uuid4())
     return audit.store_as(actor, action="plan_audit")
@@ -59,7 +57,15 @@ def edit_audit(
     """監査の計画の編集; the audited department stays. Raises StaleEdit, ValidationError."""
     audit = locked(audit, actor, "edit_audit")
     audit.check_lock(lock)
+    if planned_on != audit.planned_on:
+        _require_existing(audit.department, planned_on)
     return audit.store_as(actor, action="edit_audit", kind=kind, with_security=with_security, planned_on=planned_on)
+
+
+def _require_existing(department: Department, day: date | None) -> None:
+    if day and not department.exists_on(day):
+        message = f"{format_date(day)}には、「{department}」はありません。その日にある課の監査を計画してください。"
+        raise ValidationError({"planned_on": message})
 
 
 @transaction.atomic

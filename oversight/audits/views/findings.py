@@ -23,6 +23,7 @@ from oversight.audits.forms.findings import (
     MoveFindingDueForm,
     WithdrawFindingForm,
 )
+from oversight.audits.independence import OwnReport
 from oversight.audits.models import AuditFinding, AuditStatus
 from oversight.audits.services import findings as services
 from oversight.audits.views.base import LIST_PAGE, AuditFormView
@@ -84,8 +85,8 @@ def view_auditfinding(request: HttpRequest, pk: int) -> HttpResponse:
     returns = list(finding.history.filter(action="return_improvement").order_by("history_id"))
     earlier = returns[:-1] if finding.return_reason else returns  # the last one is still shown as the present report
     context = {"finding": finding, "may": may, "due_on": due_on, "earlier": earlier}
-    if "confirm_improvement" in may and services.awaits_colleague(finding, request.user, timezone.localdate()):
-        context["own_report"] = services.OwnReport.default_message
+    if "confirm_improvement" in may and services.is_own_report(finding, request.user, timezone.localdate()):
+        context["own_report"] = OwnReport.default_message
     return render(request, "audits/finding.html", context)
 
 

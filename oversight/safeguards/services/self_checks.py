@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.utils import timezone
 
 from nerima_core.common.wareki import format_date
 from nerima_core.files import services as files
@@ -18,6 +19,7 @@ from nerima_core.organization import paper_approvals
 from nerima_core.organization.charge_holders import holders
 from nerima_core.organization.models import Role
 from nerima_core.organization.paper_approvals import PaperApproval
+from oversight.audits.independence import OwnReport, awaits_colleague
 from oversight.audits.models import FindingStatus
 from oversight.safeguards.models import CheckReply, CheckStatus, Duty, SelfCheck, SelfCheckAnswer, SelfCheckItem
 from oversight.safeguards.services.rows import locked, require_open, require_past, write
@@ -139,8 +141,16 @@ def report_remedy(
 
 @transaction.atomic
 def confirm_remedy(row: SelfCheckAnswer, *, actor: Actor) -> SelfCheckAnswer:
-    """改善の確認."""
-    return write(_unmet(row, actor, "confirm_remedy"), {"status": FindingStatus.DONE}, actor, "confirm_remedy")
+    """改善の確認. Raises OwnReport."""
+    row = _unmet(row, actor, "confirm_remedy")
+    if is_own_report(row, actor, timezone.localdate()):
+        raise OwnReport
+    return write(row, {"status": FindingStatus.DONE}, actor, "confirm_remedy")
+
+
+def is_own_report(row: SelfCheckAnswer, actor: Actor, on: date) -> bool:
+    """Whether the actor has to leave its confirmation to a colleague."""
+    return awaits_colleague(row, actor, "report_remedy", lambda: holders([Role.OFFICE], on))
 
 
 @transaction.atomic

@@ -19,6 +19,7 @@ from nerima_core.web.filters import ChipFilter
 from nerima_core.web.forms import ReasonForm
 from nerima_core.web.paper_approvals import PaperApprovalMixin
 from oversight.audits.forms.findings import MoveFindingDueForm
+from oversight.audits.independence import OwnReport
 from oversight.audits.models import FindingStatus
 from oversight.safeguards.board import evidence
 from oversight.safeguards.board.steps import known_facts
@@ -165,6 +166,8 @@ def view_selfcheckanswer(request: HttpRequest, pk: int) -> HttpResponse:
     answer = rules.find(_UNMET, user, "view_selfcheckanswer", pk=pk)
     may = rules.allowed(user, ["report_remedy", "confirm_remedy", "return_remedy", "move_remedy_due"], answer)
     context = {"answer": answer, "may": may, "entries": changes.entries([answer])}
+    if "confirm_remedy" in may and services.is_own_report(answer, user, timezone.localdate()):
+        context["own_report"] = OwnReport.default_message
     return render(request, "safeguards/remedy.html", context)
 
 

@@ -15,6 +15,8 @@ from nerima_core.organization.models import Department, Role, User
 from nerima_core.organization.models.users import in_service
 
 _TASK_LENGTH = 60
+# In place of a closed item's words: a notice leaves by mail.
+ON_THE_PAGE = "閉会後に会議のページで確認してください。"
 
 
 def reviewers(actor: Actor) -> list[User]:
@@ -75,22 +77,31 @@ def tell_departments(
 
 def tell_result(outcome: Outcome, actor: Actor) -> None:
     """Notify whoever presented an item that is no proposal."""
+    if outcome.item.is_closed:
+        _tell_presenters(outcome.item, f"の結果が記録されました。結果と付帯意見は、{ON_THE_PAGE}", actor)
+        return
     words = f"の結果は、「{outcome.phrase}」です。"
     if outcome.conditions:
         words += f"付された条件：{outcome.conditions}　"
     if outcome.opinion:
         words += f"付帯意見：{outcome.opinion}"
-    tell_presenters(outcome.item, words.strip(), actor)
+    _tell_presenters(outcome.item, words.strip(), actor)
 
 
-def tell_presenters(item: AgendaItem, words: str, actor: Actor) -> None:
+def tell_undo(item: AgendaItem, reason: str, actor: Actor) -> None:
+    why = "" if item.is_closed else f"理由：{reason}"
+    _tell_presenters(item, f"の結果が取り消されました。{why}", actor)
+
+
+def _tell_presenters(item: AgendaItem, words: str, actor: Actor) -> None:
     """Notify the 説明担当課. Two may bear one name, so a closed item is told only to one that may read it."""
     departments = list(Department.objects.filter(name__in=item.presenter_names))
     if item.is_closed:
         itself = AgendaItem.objects.filter(pk=item.pk)
         departments = [named for named in departments if itself.filter(AgendaItem.owned_by([named.pk])).exists()]
+    title = "（非公開）" if item.is_closed else f"「{item}」"
     for user in _others(_staff_of(departments), actor):
-        tell(user, f"{item.meeting}の議題「{item}」{words}", item.meeting.get_absolute_url())
+        tell(user, f"{item.meeting}の議題{title}{words}", item.meeting.get_absolute_url())
 
 
 def _staff_of(departments: Iterable[Department]) -> set[User]:

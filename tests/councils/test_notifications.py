@@ -11,9 +11,9 @@ from councils.models import BlockKind, FollowUp, Result
 from nerima_core.history.writing import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
-from tests.councils.sittings import sitting, told
+from tests.councils.sittings import adjourned, consulted, sitting, told
 from tests.organization.factories import person
-from tests.records.factories import section
+from tests.records.factories import accepted, section
 
 pytestmark = pytest.mark.django_db
 
@@ -54,7 +54,7 @@ def test_a_follow_up_goes_to_its_department_once_and_to_the_one_that_takes_it_ov
     assert notified() == [(clerks[1].pk, row.get_absolute_url())]
 
 
-def test_whoever_presented_an_item_hears_its_result_its_opinion_and_an_undo():
+def test_whoever_presented_an_item_hears_its_result_and_an_undo_but_reads_a_closed_ones_on_the_page(client):
     clerks = [person(Role.CLERK, section(name)) for name in ("収納課", "税務課", "保育課")]
     meeting, secretary = sitting(), person(Role.SECRETARIAT)
     block = add_block(meeting, kind=BlockKind.CONSULTATION, actor=SYSTEM)
@@ -66,7 +66,11 @@ def test_whoever_presented_an_item_hears_its_result_its_opinion_and_an_undo():
     notified()
     given = {"method": "none", "actor": secretary}
     settle_items(meeting, [asked], result=Result.APPROVED, opinion="周知に努めること。", **given)
-    (outcome,) = settle_items(meeting, [report], result=Result.REPORTED, **given)
+    (outcome,) = settle_items(meeting, [report], result=Result.REPORTED, opinion="処分を見直すこと。", **given)
+    url = Notice.objects.latest("pk").url
+    adjourned(meeting)
+    client.force_login(clerks[0])
+    assert "処分を見直すこと。" in client.get(url, follow=True).text
     undo_outcome(outcome, reason="誤りのため", actor=secretary)
     heard = [
         [notice.text.partition("の議題")[2] for notice in Notice.objects.filter(user=one).order_by("pk")]
@@ -74,7 +78,18 @@ def test_whoever_presented_an_item_hears_its_result_its_opinion_and_an_undo():
     ]
     approval = "「防犯カメラについて」の結果は、「原案どおり承認」です。付帯意見：周知に努めること。"
     reported = [
-        "「監査について」の結果は、「報告（了承）」です。",
-        "「監査について」の結果が取り消されました。理由：誤りのため",
+        "（非公開）の結果が記録されました。結果と付帯意見は、閉会後に会議のページで確認してください。",
+        "（非公開）の結果が取り消されました。",
     ]
     assert heard == [[approval, *reported], [approval], []]
+
+
+def test_the_opinion_on_a_proposal_that_was_heard_in_closed_session_is_in_no_notice():
+    meeting, proposal = sitting(), accepted()
+    clerk = person(Role.CLERK, proposal.department)
+    item = consulted(meeting, proposal)
+    item.store_as(SYSTEM, action="edit_agenda_item", is_public=False, closed_ground="人事")
+    given = {"result": Result.APPROVED, "method": "none", "actor": person(Role.SECRETARIAT)}
+    settle_items(meeting, [item], opinion="処分を見直すこと。", **given)
+    heard = "".join(Notice.objects.filter(user=clerk).values_list("text", flat=True))
+    assert ("意見が付されました" in heard, "処分" in heard) == (True, False)

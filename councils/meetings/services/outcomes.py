@@ -9,7 +9,7 @@ from django.utils import timezone
 from councils.agenda.services import point_results
 from councils.agenda.services.agenda import remove_agenda_item
 from councils.letters.queries import DECISIONS, RECENT, has_letters
-from councils.meetings.notifications import tell_presenters, tell_result, tell_secretariat
+from councils.meetings.notifications import ON_THE_PAGE, tell_result, tell_secretariat, tell_undo
 from councils.meetings.quorum import clock_of, counts_since, has_quorum, members_present, quorum_needed
 from councils.meetings.services.proposal_sync import align, revoke, route_of, write_outcome, written_by
 from councils.models import AgendaItem, BlockKind, Extent, Meeting, MeetingStatus, Method, Outcome, Result, Vote
@@ -345,7 +345,7 @@ def take_back(outcome: Outcome, *, actor: Actor, action: str, reason: str) -> No
         _call_back(outcome, actor, reason)
     revoke(outcome, actor=actor, action=action, reason=reason)
     if proposal is None:
-        tell_presenters(outcome.item, f"の結果が取り消されました。理由：{reason}", actor)
+        tell_undo(outcome.item, reason, actor)
         return
     if has_settled and _has(proposal, route, RESULTS):
         undo_decision(proposal, route=route, reason=reason, actor=actor)
@@ -460,7 +460,8 @@ def _settle(draft: Outcome, actor: Actor, action: str, *, settled_before: bool =
     if item.proposal is not None:
         align(item.proposal, actor=actor, action=action, reason=outcome.phrase)
         if outcome.opinion:
-            tell_department(item.proposal, f"に、{item.meeting}で意見が付されました：{outcome.opinion}", actor=actor)
+            said = f"。{ON_THE_PAGE}" if item.is_closed else f"：{outcome.opinion}"
+            tell_department(item.proposal, f"に、{item.meeting}で意見が付されました{said}", actor=actor)
     elif not settled_before:
         tell_result(outcome, actor)
     return outcome

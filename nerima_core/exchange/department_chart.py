@@ -1,11 +1,13 @@
 """An organisation chart (a column for each level) as rows of the departments' table (a row for each unit)."""
 
 import re
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date
-from itertools import chain
+from itertools import chain, pairwise
 
+from nerima_core.common import municipality
 from nerima_core.exchange.department_tree import ABOVE
 from nerima_core.exchange.departments import DepartmentBook, key_of
 from nerima_core.exchange.drafts import Remark
@@ -55,6 +57,42 @@ def _each_section(record: Record) -> Iterator[Record]:
         yield replace(record, cells=record.cells | {SECTION: name}, remarks=[*record.remarks, remark])
 
 
+def _lone_section(record: Record) -> str:
+    """Return the text of its 課 cell, if the file says nothing else in that row."""
+    filled = {label for label in record.cells if record.file_text(label).strip()}
+    if filled != {SECTION} or record.merged or any(record.unplaced.values()):
+        return ""
+    return "".join(record.cells[SECTION].splitlines()).strip()
+
+
+def _has_gap(above: Record, below: Record) -> bool:
+    """Whether an empty line, repeated headings or the end of a sheet lie between them."""
+    top, _, bottom, _ = above.extent
+    return below.place.number != above.place.number + (1 if above.place.part else bottom - top + 1)
+
+
+def _stray_lines(records: Sequence[Record]) -> set[str]:
+    """Return the lone texts of the 課 column that stand as a page's title does."""
+    names = [_lone_section(record) for record in records]
+    counts = Counter(filter(None, names))
+    uppers = [record.file_text(DIVISION) for record in records]
+    fills_each_row = len(counts) == 1 and any(upper and upper == below for upper, below in pairwise(uppers))
+    gaps = [_has_gap(above, below) for above, below in pairwise(records)]
+    is_spaced = len(gaps) > 1 and all(gaps)
+    breaks = [False, *(gap and not is_spaced for gap in gaps), True]
+    ours = municipality.current().name
+    strays = set()
+    for name, (is_after_break, is_before_break) in zip(names, pairwise(breaks), strict=False):
+        is_ours = bool(ours) and name.startswith(ours)
+        # 見本市役所 ends as a unit does, but has no name of its own before that ending.
+        is_unusual = not _UNIT_ENDING.search(name, pos=len(ours) + 2 if is_ours else 0)
+        is_apart = (is_after_break and is_before_break) or fills_each_row
+        has_sign = is_ours or counts[name] > 1 or is_after_break or is_before_break
+        if name and not name.endswith(SECTION) and (is_apart or (is_unusual and has_sign)):
+            strays.add(name)
+    return strays
+
+
 class Chart:
     """Gives each unit once, where the chart names it first. A unit above that is registered already gets no row."""
 
@@ -71,8 +109,9 @@ class Chart:
 
     def rows(self, records: Sequence[Record]) -> Iterator[Record]:
         """The other cells of a row belong to its lowest unit."""
+        strays = _stray_lines(records)
         for record in chain.from_iterable(map(_each_section, records)):
-            if doubted := self._doubted(record):
+            if doubted := self._doubted(record, strays):
                 yield doubted
                 continue
             units = self._with_organ(record, self._units(record))
@@ -95,11 +134,11 @@ class Chart:
             if not units:
                 yield replace(record, cells={KIND: "", PARENT: "", NAME: ""})
 
-    def _doubted(self, record: Record) -> Record | None:
+    def _doubted(self, record: Record, strays: set[str]) -> Record | None:
         """Return a row that only asks, if a new name of `record` is not known to be one. Nothing stands under it."""
         written = {level: name for level in LEVELS if level not in record.given and (name := self._name(record, level))}
         for level, name in written.items():
-            is_line = len(written) == 1 and level != SECTION and not _UNIT_ENDING.search(name)
+            is_line = len(written) == 1 and (name in strays if level == SECTION else not _UNIT_ENDING.search(name))
             if key_of(name) in self.book.by_key or not (is_line or _OF_A_TITLE.search(name)):
                 continue
             question = Question("", NO_UNIT.format(name=name[:60]), is_risky=True, may_leave=True)

@@ -14,6 +14,7 @@ from nerima_core.organization.models import Department, DepartmentKind, Ward
 from nerima_core.organization.models.departments import HEAD_ORGAN
 
 WHICH = "登録済みの「{path}」は、ファイルのどの課ですか。ファイルにない課であれば、「{path}」を選択してください。"
+_UPPER = (DepartmentKind.BUREAU, DepartmentKind.DIVISION)
 _OTHER_HEAD = re.compile("[市町村]長|知事")
 
 
@@ -25,6 +26,8 @@ class Places:
         self.answers = {key_of(path): key_of(answer) for path, answer in answers.items()}
         self.placed: dict[int, Department] = {}
         self.questions: dict[int, Question] = {}
+        # Beside registered 部, a 課 may stand right below the head on purpose.
+        self.has_chart = any(row.kind in _UPPER for row in tree.book.rows.values())
         self.coming = [unit for unit in units if isinstance(unit, Coming)]
         for row in tree.book.rows.values():
             if row in units or not row.exists_on(tree.today):
@@ -48,7 +51,7 @@ class Places:
         path = self.tree.book.path(section)
         if answer := self.answers.get(key_of(path)):
             self.placed |= {unit.line: section for unit in organs if key_of(unit.words) == answer}
-        elif len(of_the_head) == 1:
+        elif len(of_the_head) == 1 and not self.has_chart:
             self.placed[of_the_head[0].line] = section
         elif organs:
             choices = (*(unit.words for unit in organs), path)

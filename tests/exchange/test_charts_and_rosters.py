@@ -8,7 +8,8 @@ import pytest
 from django.core.management import call_command
 
 from nerima_core.exchange.models import RunState
-from nerima_core.organization.models import Assignment, Department, Role
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Assignment, Department, Role, Ward
 from tests.exchange.test_import_register import upload
 from tests.exchange.test_review import QUESTIONS, Page
 from tests.organization.factories import DepartmentFactory, OrganFactory, person
@@ -71,6 +72,39 @@ def test_a_line_that_is_no_known_name_is_asked_about_once_and_can_be_left_out(cl
     assert "組織の名称ですか" in question
     page.press("除外", QUESTIONS)
     assert (page.run.status, page.run.new) == (RunState.READY, 4)
+
+
+@pytest.mark.parametrize(
+    "rows",
+    [
+        ",人事課\n,見本市役所\n,財政課",
+        ",人事課\n,わたしたちの組織\n部,課\n,財政課",
+        ",わたしたちの組織\n,人事課\n,わたしたちの組織\n,財政課",
+        "総務部,人事課\n,わたしたちの組織\n総務部,財政課",
+        ",人事課\n,財政課\n,\n,わたしたちの組織",
+    ],
+)
+def test_a_lone_line_among_the_sections_is_asked_about_where_it_stands_apart(client, mayor, rows):
+    Ward(name="見本市").save_as(SYSTEM, action="edit_organization")
+    client.force_login(person(Role.ADMIN, mayor))
+    page = review(client, "departments", f"部,課\n総務部,総務課\n{rows}\n")
+    (question,) = page.texts(f"{QUESTIONS}//ol/li")
+    assert "組織の名称ですか" in question
+    page.press("除外", QUESTIONS)
+    assert (page.run.status, page.run.new) == (RunState.READY, 4)
+
+
+def test_a_unit_beside_a_break_or_with_the_municipalitys_name_is_not_asked_about(run, mayor):
+    Ward(name="見本市").save_as(SYSTEM, action="edit_organization")
+    chart = "部,課\n健康部,健康課\n,保健所\n,\n市民部,市民課\n,支所\n部,課\n,会計室\n,見本市立図書館\n"
+    assert (run("departments", chart)["questions"], len(paths())) == ([], 6)
+
+
+def test_a_section_below_the_head_is_not_moved_without_a_question_once_there_is_a_chart(run, mayor):
+    assert run("departments", "部,課\n総務部,総務課\n－,会計課\n")["errors"] == []
+    person(Role.CLERK, Department.objects.get(name="会計課"))
+    assert run("departments", "部,課\n総務部,会計課\n")["wrong"] == 1
+    assert paths() == {"市長/総務部/総務課", "市長/会計課"}
 
 
 def test_an_unusual_name_is_taken_once_it_is_confirmed_and_usual_ones_are_not_asked_about(run, mayor):

@@ -212,7 +212,7 @@ def route_of(url):
         name = resolve(parts.path).view_name
     except Resolver404:
         return None
-    if SKIPPED.search(name + parts.path) or parts.query not in ("", "export=csv", f"q={PREFIX}"):
+    if SKIPPED.search(name + parts.path) or parts.query not in ("", "export=csv-utf8", f"q={PREFIX}"):
         return None
     return name, parts.query
 

@@ -3,9 +3,10 @@
 from dataclasses import dataclass
 from typing import Any
 
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 from django.template.loader import render_to_string
 from django.urls import reverse
+from django.utils import timezone
 
 from incidents.cases.contractors import contract_of, without_other_companies
 from incidents.models import Incident
@@ -16,6 +17,7 @@ from registry.activities.impact import Subject
 from registry.activities.models import Activity, ActivityVersion
 from registry.file_register.models import PersonalFileVersion
 from registry.records.models import OutsourcingVersion, Partner, ProvisionVersion
+from registry.records.register.holders import with_holders
 
 MOST = 50  # versions looked at for one name
 
@@ -33,9 +35,14 @@ class Register:
     beside: str
     page: str
 
+    def rows(self) -> QuerySet:
+        """Return the versions with what `words` reads. A contract's sheet may print a 課 that no longer has it."""
+        rows = self.model._default_manager.all()
+        return with_holders(rows, timezone.localdate()) if self.model is OutsourcingVersion else rows
+
     def newest(self, **asked: Any) -> list[Any]:
         """One version of each that is asked for, the last in force; drafts stay with those who write them."""
-        rows = self.model._default_manager.filter(valid_from__isnull=False, **asked)
+        rows = self.rows().filter(valid_from__isnull=False, **asked)
         newest: dict[int, Any] = {}
         for row in rows.order_by("-valid_from", "-pk")[:MOST]:
             newest.setdefault(self.key_of(row), row)
@@ -54,7 +61,7 @@ class Register:
 REGISTERS = {
     "activity": Register(ActivityVersion, "activity", "name", "department", "view_activity"),
     "personal_file": Register(PersonalFileVersion, "file", "name", "department", "view_personalfile"),
-    "outsourcing": Register(OutsourcingVersion, "outsourcing", "subject", "department_name", "view_outsourcingversion"),
+    "outsourcing": Register(OutsourcingVersion, "outsourcing", "subject", "holder_name", "view_outsourcingversion"),
     "provision": Register(ProvisionVersion, "provision", "activity_name", "partner_name", "view_provisionversion"),
 }
 
@@ -75,7 +82,8 @@ def linked(incident: Incident) -> list[Linked]:
         if (key := getattr(incident, f"{name}_id")) is not None:
             label = str(Incident._meta.get_field(name).verbose_name)
             if name == "outsourcing" and (sheet := contract_of(incident)):
-                found.append(Linked(label, f"{register.words(sheet)}　{sheet.partner_name}", sheet.get_absolute_url()))
+                words = register.words(register.rows().get(pk=sheet.pk))
+                found.append(Linked(label, f"{words}　{sheet.partner_name}", sheet.get_absolute_url()))
                 continue
             for version in register.newest(**{register.identity: key}):
                 found.append(Linked(label, register.words(version), reverse(register.page, args=[version.pk])))

@@ -116,7 +116,7 @@ def test_a_contract_is_offered_fills_in_contractor_and_activity_and_shows_the_in
     contract.partner, contract.activity = partner, activity
     contract.save_as(SYSTEM, action="load_demo")
     clerk, stranger = signed_in(Role.CLERK, contract.owner), signed_in(Role.CLERK)
-    offered = f"封入封かんの委託（{contract.department_name}）［{contract.outsourcing_id}］"
+    offered = f"封入封かんの委託（{contract.owner.sheet_name}）［{contract.outsourcing_id}］"
     assert [offered in one.get(reverse("report_incident")).text for one in (clerk, stranger)] == [True, False]
     url = reverse("report_incident")
     assert (

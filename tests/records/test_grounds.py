@@ -16,7 +16,7 @@ from registry.records.review.checks.words import is_public_body
 from registry.records.review.services.completeness import missing_fields
 from registry.records.review.services.contradictions import contradictions
 from registry.records.review.services.remarks import remarks
-from registry.records.sheets.kinds import OUT_OF_PURPOSE, PROVISION
+from registry.records.sheets.kinds import OUT_OF_PURPOSE, PROVISION, kind_of
 from tests.organization.factories import DepartmentFactory, OrganFactory, person
 from tests.records.cells import send_cell
 from tests.records.factories import UNDER_THE_ACT, accepted_under_the_act, draft, migrated, the_record
@@ -45,6 +45,8 @@ def check(record, cases):
         for values, words in cases:
             period = {"period_from": start, "period_to": start.replace(month=12)}
             vars(record).update(stored | values | {name: field.to_python(str(day)) for name, day in period.items()})
+            unused = [one.text for one in kind_of(record).explanations if not one.ticked(record)]
+            vars(record).update(dict.fromkeys({"ground_law", "ground_reason"}.intersection(unused), ""))
             found = contradictions(record)
             assert [words in one for one in found] == [True] if words else found == [], (start, values, found)
 
@@ -154,7 +156,7 @@ def test_a_migrated_record_comes_in_as_it_is_and_says_what_the_law_bars():
 
 def test_a_use_of_another_organs_data_is_told_that_it_is_a_provision_and_may_say_so():
     board = DepartmentFactory(name="学務課", parent=OrganFactory(name="教育委員会"))
-    internal = {"grounds": ["act_internal"], "ground_reason": "事務のため"}
+    internal = {"grounds": ["act_internal"], "ground_law": "", "ground_reason": "事務のため"}
     assert remarks(record_of(OUT_OF_PURPOSE, **internal)) == []
     record = record_of(OUT_OF_PURPOSE, department=board, **internal)
     request_approval(record.proposal, actor=SYSTEM)

@@ -13,7 +13,9 @@ from nerima_core.web.sheet_margins import read_sheet
 from registry.activities.services import number_activity
 from registry.records.filings.links import question_url
 from registry.records.proposals.late_filings import MARK, late_filing
-from registry.records.proposals.services import steps
+from registry.records.proposals.services import settling, steps
+from registry.records.proposals.services.errors import RecordContradictory
+from registry.records.review.services.contradictions import contradictions
 from registry.records.sheets.kinds import KINDS, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, kind_of
 from registry.records.states import Status
 from tests.organization.factories import person
@@ -107,6 +109,47 @@ def test_the_chosen_activity_gives_its_name_and_its_number(kind):
     number_activity(unnumbered, number="9003-02", actor=SYSTEM)
     record.refresh_from_db()
     assert record.activity_number == "9003-02"
+
+
+@pytest.mark.parametrize("cell", ["providing_number", "providing_department", "providing_activity_name"])
+def test_the_providing_activity_is_chosen_in_its_cells_too(cell):
+    record, clerk = drafted(OUT_OF_PURPOSE)
+    for number in ("9003-01", ""):
+        chosen = registered_activity(made.section("税務課"), name=f"提供する業務{number}", number_as_printed=number)
+        assert send_cell(clerk, record, cell, providing_activity=chosen.pk).status_code == 303
+        record.refresh_from_db()
+        assert (record.providing_activity, record.providing_department) == (chosen.activity, chosen.department)
+        assert (record.providing_number, record.providing_activity_name) == (number, chosen.name)
+
+
+def test_a_change_chooses_another_providing_activity():
+    record, clerk = drafted(OUT_OF_PURPOSE, period_to="", period_from="", continues_from="R5.4.3")
+    record = made.the_record(made.accepted_under_the_act(record.proposal))
+    chosen = registered_activity(name="提供する業務")
+    typed = {"providing_activity": chosen.pk, "starts_on": "R6.4.1", "reason": "提供元の変更"}
+    assert send_cell(clerk, record, "providing_activity_name", **typed).status_code == 303
+    change = record.replaced_by.get()
+    assert (change.providing_activity, change.providing_department) == (chosen.activity, chosen.department)
+
+
+def test_a_waiting_sheet_that_an_earlier_release_left_a_text_without_its_box_is_not_accepted():
+    record, clerk = drafted(PROVISION)
+    proposal = steps.request_approval(record.proposal, actor=SYSTEM)
+    steps.approve_proposal(proposal, actor=SYSTEM, on=timezone.localdate())
+    made.the_record(proposal).store_as(SYSTEM, action="load_demo", grounds=["act_consent"])
+    with pytest.raises(RecordContradictory, match="「根拠法令等」は、選択した根拠には使わない欄です"):
+        settling.accept_proposal(proposal, actor=SYSTEM)
+    steps.return_proposal(proposal, reason="根拠を確認してください。", actor=person(Role.OFFICE))
+    assert send_cell(clerk, made.the_record(proposal), "grounds", ground_law="").status_code == 303
+    assert "老人福祉法" not in printed(made.the_record(made.accepted_under_the_act(record.proposal)))
+
+
+def test_a_change_may_keep_the_text_that_an_accepted_sheet_has_without_its_box():
+    record, _ = drafted(PROVISION, period_to="", period_from="", continues_from="R5.4.3")
+    record = made.the_record(made.accepted_under_the_act(record.proposal))
+    record.store_as(SYSTEM, action="load_demo", grounds=["act_consent"])
+    change = made.the_record(made.change_of(record, continues_from="R6.4.1", purpose="別の目的"))
+    assert (change.ground_law, contradictions(change), contradictions(record)) == ("老人福祉法", [], [])
 
 
 def test_no_page_says_that_a_missing_number_holds_a_sheet_back():

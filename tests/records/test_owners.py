@@ -11,6 +11,9 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
+from incidents.cases.forms.registered import registered_fields
+from incidents.cases.links import linked
+from incidents.models import Incident
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization import rules
@@ -28,6 +31,7 @@ from registry.records.importing.businesses import Business
 from registry.records.models import Proposal
 from registry.records.models.record_versions import OWNER
 from registry.records.proposals.services import steps, undoing
+from registry.records.register import hits
 from registry.records.register.services import amending, record_ends
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from registry.records.states import Route
@@ -325,3 +329,18 @@ def test_a_list_names_the_successor_and_leaves_another_departments_record_alone(
     for route, column in ((OUTSOURCING.list_page, "所管課名"), ("personal_file_list", "所管課")):
         names = [named_on(ward, route, column, TODAY + days * DAY) for days in range(3)]
         assert names == [["国保課"], ["保険課"], ["年金課"]]
+
+
+@pytest.mark.both_engines
+def test_a_search_hit_and_an_incident_s_contract_name_the_department_that_has_it(ward, monkeypatch):
+    record = the_record(made.migrated(OUTSOURCING, department=ward.old, business=ward.business))
+    incident = Incident(outsourcing=record.outsourcing)
+    move(ward, on=TODAY + DAY)
+    reorganize([ward.new], [NewDepartment("納税課", ward.new.parent)], on=TODAY + 2 * DAY, **WHY)
+    for days, name in enumerate(["収納課", "税務課", "納税課"]):
+        day = TODAY + days * DAY
+        hit = hits.alone(OUTSOURCING.code)(fresh(ward.office), [record.outsourcing_id], [], day)[0]
+        monkeypatch.setattr(timezone, "now", clock(day))
+        suggested = registered_fields()["outsourcing"].prepare_value(record.outsourcing)
+        labels = [hit[record.outsourcing_id].department, suggested, linked(incident)[0].words]
+        assert [name in label for label in labels] == [True] * 3, labels

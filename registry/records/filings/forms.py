@@ -15,7 +15,7 @@ from registry.activities.coming import Plan
 from registry.activities.plans.menu import plan_url
 from registry.records.filings.topics import ITEM_FIELDS, Topic, day_field
 from registry.records.interview.cells import question_of
-from registry.records.interview.forms import PageArguments, PageForm
+from registry.records.interview.forms import PROVIDER, PageArguments, PageForm
 from registry.records.interview.script import Question
 from registry.records.models import LinkageVersion, RecordVersion
 from registry.records.models.parts import WithPeriod
@@ -95,6 +95,8 @@ class CellForm:
             return False
         if self.has_items:
             self._require_categories()
+        if PROVIDER in self.page.values:  # a refused save compares these with the stored row
+            self.form.cleaned_data.update(self.page.values)
         self.pair.read(self.changed_values)
         return not self.form.errors
 

@@ -7,6 +7,7 @@ from typing import TypedDict, cast
 
 from django import forms
 from django.http import QueryDict
+from django.utils import timezone
 
 from nerima_core.web.interview import CHIPS, Block
 from registry.activities.kind_proposals import proposal_note
@@ -22,6 +23,8 @@ from registry.records.models.grounds import NumberData, SensitiveData
 from registry.records.partners import questions as partner_questions
 from registry.records.partners.names import partner_named
 from registry.records.partners.periods import Sheet
+from registry.records.planning.forms import ActivityField
+from registry.records.planning.services.planning import provider_values
 from registry.records.review.services.completeness import missing_fields
 from registry.records.sheets import activity_values, data_categories
 from registry.records.sheets.carrying import carried_values, earlier_of_another_kind
@@ -36,17 +39,18 @@ from registry.records.sheets.legal_grounds import BETWEEN_ORGANS, open_families
 
 NOTHING_KEPT = "nothing_kept"
 NO_SYSTEM = "no_system"
+PROVIDER = "providing_activity"
 _CATEGORY_CHOICES = {"sensitive_data": SensitiveData.choices, "number_data": NumberData.choices}
 
 
 def _shown_fields(question: Question, record: RecordVersion, cell: str, only: str) -> list[SheetField]:
-    """A cell that prints only folded fields, such as 責任者, opens just those."""
+    """A cell that prints only folded fields, such as 責任者, opens just those. The providing 業務 is chosen whole."""
     fields = question.sheet_fields(record)
     if only:
         return [replace(field, is_folded=False) for field in fields if field.name == only]
     printed = [field for field in fields if cell and field.cell == cell]
     stands_alone = question.separable or all(field.is_folded for field in printed)
-    if printed and stands_alone and not question.choices:
+    if printed and stands_alone and not question.choices and question.key != "provider":
         return [replace(field, is_folded=False) for field in printed]
     return fields
 
@@ -119,6 +123,7 @@ class PageForm:
         self.alone = _kept_alone(data, questions)
         following = followers(record, questions, records, fills_earlier=fills_earlier)
         self._ask_company(following)
+        self.provider: ActivityVersion | None = None
         self.blocks = [
             replace(
                 self._block(question),
@@ -262,7 +267,24 @@ class PageForm:
             fields.insert(0, form[partner_questions.FIELD])
         more = [form[field.name] for field in shown if field.is_folded]
         other = form[f"{question.key}_other"] if question.choices else None
-        return Block(question, self._word(question, fields), fields, more, other)
+        block = Block(question, self._word(question, fields), fields, more, other)
+        return self._with_provider(block) if question.key == "provider" else block
+
+    def _with_provider(self, block: Block) -> Block:
+        """The typed names are for an activity that is not registered."""
+        versions = ActivityVersion.objects.as_of(timezone.localdate()).select_related("activity", "department")
+        linked = getattr(self.record, "providing_activity_id", None)
+        self.provider = versions.filter(activity=linked).first() if linked else None
+        self.form.fields[PROVIDER] = ActivityField(
+            versions.order_by("activity__number", "pk"),
+            label="情報を保有している業務",
+            required=False,
+            initial=self.provider,
+            empty_label="選択してください",
+            help_text="どの課の、どの業務の情報ですか。提出すると、その課に確認を求めます。",
+        )
+        self.form.needed = self.form.needed - {field.name for field in block.fields} | {PROVIDER}
+        return replace(block, fields=[self.form[PROVIDER]], more=block.all_fields)
 
     def _word(self, question: Question, fields: Sequence[forms.BoundField]) -> str:
         return question.word(*fields)
@@ -302,6 +324,8 @@ class PageForm:
             values |= activity_choice.activity_values(self.record, given["activity"], given.get("activity_name", ""))
             # A refused save compares these with the stored row.
             given.update(activity=values["activity"], activity_name=values["activity_name"])
+        if (provider := given.get(PROVIDER)) and provider != self.provider:
+            values |= provider_values(provider)
         if given.get("partner_address") == "" and (partner := partner_named(given.get("partner_name", ""))):
             values["partner_address"] = partner.address
         return values

@@ -10,19 +10,16 @@ from django import forms
 from django.core.exceptions import NON_FIELD_ERRORS
 from django.db.models import TextField
 from django.http import QueryDict
-from django.utils import timezone
 
 from nerima_core.organization import modules
 from nerima_core.web.interview import Block, Group, Section, columns
 from registry.activities.models import ActivityVersion
 from registry.records.interview import script, stored
 from registry.records.interview.copies import with_copy
-from registry.records.interview.forms import NO_SYSTEM, NOTHING_KEPT, PageForm
+from registry.records.interview.forms import NO_SYSTEM, NOTHING_KEPT, PROVIDER, PageForm
 from registry.records.interview.script import Question
 from registry.records.interview.steps import applies, questions_left
 from registry.records.models import LinkageVersion, RecordVersion
-from registry.records.planning.forms import ActivityField
-from registry.records.planning.services.planning import provider_values
 from registry.records.review.checks.items import split_items
 from registry.records.sheets import activity_values
 from registry.records.sheets.data_categories import FIELDS as CATEGORIES
@@ -36,7 +33,6 @@ from registry.records.sheets.legal_grounds import (
     open_families,
 )
 
-PROVIDER = "providing_activity"
 _NUMBERED = re.compile(r"[(（]?(\d+)[)）.．]?\s*(.+)")
 
 
@@ -98,30 +94,13 @@ class SheetPage(PageForm):
     def _finished(self, block: Block) -> Block:
         question = cast(Question, block.question)
         names = [field.name for field in block.all_fields]
-        block = replace(
+        return replace(
             block,
             source="".join(dict.fromkeys(self.origins[name] for name in names if name in self.origins)),
             is_shut=not self._is_called(question, self.record),
-            is_routine=question.key == "business" and bool(self.record.responsible),
+            is_routine=bool({"business": self.record.responsible, "provider": self.provider}.get(question.key)),
             aid="records/_registered_values.html" if self.items in names else "",
         )
-        return self._with_provider(block) if question.key == "provider" else block
-
-    def _with_provider(self, block: Block) -> Block:
-        """The typed names are for an activity that is not registered."""
-        versions = ActivityVersion.objects.as_of(timezone.localdate()).select_related("activity", "department")
-        linked = getattr(self.record, "providing_activity_id", None)
-        self.provider = versions.filter(activity=linked).first() if linked else None
-        self.form.fields[PROVIDER] = ActivityField(
-            versions.order_by("activity__number", "pk"),
-            label="情報を保有している業務",
-            required=False,
-            initial=self.provider,
-            empty_label="選択してください",
-            help_text="どの課の、どの業務の情報ですか。提出すると、その課に確認を求めます。",
-        )
-        self.form.needed = self.form.needed - {field.name for field in block.fields} | {PROVIDER}
-        return replace(block, fields=[self.form[PROVIDER]], more=block.all_fields, is_routine=bool(self.provider))
 
     def _narrow_grounds(self) -> None:
         """Answers on this very page decide which grounds are open, so each that may be is offered."""
@@ -150,13 +129,6 @@ class SheetPage(PageForm):
         if question.when == "linked_contract" and "handover" in self.form.fields and self._adds_linkage():
             return kind_of(sheet).period(sheet)[1] is not None
         return applies(question, sheet, self.records)
-
-    def _typed_values(self) -> dict[str, object]:
-        values = super()._typed_values()
-        provider = self.form.cleaned_data.get(PROVIDER)
-        if provider and provider != self.provider:
-            values |= provider_values(provider)
-        return values
 
     def is_valid(self, *, is_strict: bool) -> bool:
         if not self.form.is_bound:

@@ -13,8 +13,8 @@ from nerima_core.organization.models import Department, User
 from nerima_core.web.interview import Block
 from registry.activities.models import ActivityVersion
 from registry.records.interview import script, stored
-from registry.records.interview.forms import PageArguments
-from registry.records.interview.pages import PROVIDER, SheetPage
+from registry.records.interview.forms import PROVIDER, PageArguments
+from registry.records.interview.pages import SheetPage
 from registry.records.interview.script import Question
 from registry.records.models import Proposal, RecordVersion
 from registry.records.planning.forms import SAME_ACTIVITY, OwnActivityField, QuestionsForm, intentions

@@ -6,7 +6,7 @@ from functools import partial
 from types import SimpleNamespace
 from typing import Any
 
-from django.db.models import CharField, DateField, F, Q, QuerySet, Value
+from django.db.models import Case, CharField, DateField, F, Q, QuerySet, Value, When
 from django.db.models.functions import Cast, Coalesce
 from django.urls import reverse
 
@@ -20,6 +20,7 @@ from nerima_core.search.versioned import precedence
 from registry.records.models import Proposal, RecordVersion
 from registry.records.models.proposals import PROPOSAL_OWNER
 from registry.records.models.record_versions import OWNER
+from registry.records.register.holders import holder_on
 from registry.records.sheets.kinds import KINDS
 
 PROPOSAL = "proposal"
@@ -53,7 +54,7 @@ def alone(code: str) -> Callable[[User, Collection[int], Collection[int], date],
 
 def shown(user: User, asked: Mapping[str, Asked], day: date) -> dict[str, Presented]:
     """How hits are shown, kind by kind: by identity the version that holds on `day`, by undecided version itself."""
-    parts = [_lines(code, user, *both) for code, both in asked.items()]
+    parts = [_lines(code, user, *both, day) for code, both in asked.items()]
     lines = parts[0].union(*parts[1:], all=True).order_by() if len(parts) > 1 else parts[0]
     chosen: dict[str, dict[int, Any]] = {code: {} for code in asked}
     drafts: dict[str, dict[int, Shown]] = {code: {} for code in asked}
@@ -76,12 +77,12 @@ _COLUMNS = (
 )  # fmt: skip
 
 
-def _lines(code: str, user: User, identities: Collection[int], versions: Collection[int]) -> QuerySet:
+def _lines(code: str, user: User, identities: Collection[int], versions: Collection[int], day: date) -> QuerySet:
     if code == PROPOSAL:
         rows = rules.permitted(Proposal.objects.filter(pk__in=versions), user, "view_proposal")
         no_day, words, prefix = Cast(Value(None), DateField()), Value("", output_field=CharField()), ""
         special = {"identity": F("pk"), "start": no_day, "end": no_day, "subject": words, "other": words}
-        special |= {"number": words, "typed": words, "title_": F("title")}
+        special |= {"number": words, "typed": words, "title_": F("title"), "unit": full_name_of(PROPOSAL_OWNER)}
     else:
         kind = KINDS[code]
         in_force = Q(valid_from__isnull=False)
@@ -92,11 +93,11 @@ def _lines(code: str, user: User, identities: Collection[int], versions: Collect
         special = {"identity": F(f"{kind.identity}_id"), "start": F("valid_from"), "end": F("valid_to")}
         special |= {"subject": subject, "other": F(other_side(kind.model)), "title_": F("activity_name")}
         special |= {"number": _or_empty("activity__number"), "typed": F("activity_number")}
+        special["unit"] = full_name_of(Case(When(valid_from=None, then=OWNER), default=holder_on(day)))
     shared = {
         "code": Value(code, output_field=CharField()),
         "state": F(f"{prefix}status"),
         "reason": F(f"{prefix}return_reason"),
-        "unit": full_name_of(PROPOSAL_OWNER if code == PROPOSAL else OWNER),
     }
     named = {f"line_{name}": expression for name, expression in (special | shared).items()}
     columns = ["pk" if name == "pk" else f"line_{'title_' if name == 'title' else name}" for name in _COLUMNS]

@@ -112,9 +112,26 @@ def _of_the_grounds(record: RecordVersion) -> Iterator[str]:
         if "other" not in getattr(record, codes) and getattr(record, other).strip():
             field = record._meta.get_field(codes).verbose_name
             yield f"{field}の「その他」が未選択です。「その他」を選択するか、その内容を削除してください。"
+    yield from _texts_without_ground(record)
     if Ground.PREAPPROVED in record.grounds and record.criterion_id is None:
         scope = CriterionScope(kind_of(record).criterion_scope).label
         yield f"{scope}の事前一括承認基準に、適用日に有効な類型{record.criterion_type}がありません。"
+
+
+def _texts_without_ground(record: Any) -> Iterator[str]:
+    """Release 1.0.0 kept the text of an unticked box. What an accepted or a migrated sheet says may stay."""
+    if record.valid_from or record.is_migrated:
+        return
+    former = record.replaces
+    for explanation in kind_of(record).explanations:
+        name = explanation.text
+        if name not in ("ground_law", "ground_reason") or explanation.ticked(record):
+            continue
+        text = getattr(record, name)
+        is_inherited = former and getattr(former, name) == text and set(former.grounds) == set(record.grounds)
+        if text.strip() and not is_inherited:
+            label = kind_of(record).label_of(name)
+            yield f"「{label}」は、選択した根拠には使わない欄です。空欄にするか、根拠を見直してください。"
 
 
 def _grounds_are_settled(record: Any) -> bool:

@@ -1,5 +1,8 @@
 """A sheet's 業務 is chosen from its department's list, which gives the number and the name."""
 
+from copy import copy
+from functools import cache, partial
+
 from django import forms
 from django.db.models import F, Q
 from django.utils import timezone
@@ -15,16 +18,20 @@ UNREGISTERED = "new"
 def offer_activities(form: forms.ModelForm) -> None:
     """Put the list in the place of the typed number. The name is typed only for an unregistered activity."""
     record = form.instance
-    choices = [(str(version.activity_id), _label(version)) for version in _offered(record)]
-    choices.append((UNREGISTERED, "新しい業務（未登録）"))
     if record.activity_id:
         form.initial |= {"activity": str(record.activity_id), "activity_name": ""}
     elif record.activity_name:
         form.initial["activity"] = UNREGISTERED
-    else:
-        choices.insert(0, ("", "選択してください"))
     del form.fields["activity_number"]
+    # A filing's page builds the form of each commented cell, and shows none of these lists.
+    choices = cache(partial(_choices, copy(record)))
     form.fields["activity"] = forms.ChoiceField(label="業務", choices=choices, required=False)
+
+
+def _choices(record: RecordVersion) -> list[tuple[str, str]]:
+    prompt = [] if record.activity_id or record.activity_name else [("", "選択してください")]
+    listed = [(str(version.activity_id), _label(version)) for version in _offered(record)]
+    return [*prompt, *listed, (UNREGISTERED, "新しい業務（未登録）")]
 
 
 def _offered(record: RecordVersion) -> list[ActivityVersion]:

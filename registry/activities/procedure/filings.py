@@ -5,7 +5,7 @@ Every function takes any part of a filing, and a step returns that part as it is
 
 from datetime import date
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any, TypeVar, cast
 
 from django.db import transaction
 from django.utils import timezone
@@ -115,7 +115,8 @@ def approve(version: Version, *, actor: Actor, on_paper: PaperApproval | None = 
     return version
 
 
-def _keep_comments(part: Any, write: Write) -> None:
+def _keep_comments(version: FiledVersion, write: Write) -> None:
+    part = cast(Any, version)  # each register's model declares these fields itself
     kept = end_review(part.comments.all(), write, is_returned=False)
     notify_of_comments(kept, part.department, f"{register_of(part).noun}「{part.name}」", page_of(part), write.actor)
 

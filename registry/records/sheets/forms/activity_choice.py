@@ -19,7 +19,7 @@ def offer_activities(form: forms.ModelForm) -> None:
     """Put the list in the place of the typed number. The name is typed only for an unregistered activity."""
     record = form.instance
     if record.activity_id:
-        form.initial |= {"activity": str(record.activity_id), "activity_name": ""}
+        form.initial.update(activity=str(record.activity_id), activity_name="")
     elif record.activity_name:
         form.initial["activity"] = UNREGISTERED
     del form.fields["activity_number"]

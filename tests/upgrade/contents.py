@@ -16,11 +16,13 @@ class Table(NamedTuple):
     rows: dict[tuple, dict]  # by primary key
 
 
-def tables():
-    """Every table by its name, read by SQL: the models may be newer than the tables."""
+def tables(names=None):
+    """Every table or those of `names`, read by SQL: the models may be newer than the tables."""
     found, introspection = {}, connection.introspection
     with connection.cursor() as cursor:
         for table in introspection.table_names(cursor):
+            if names and table not in names:
+                continue
             keys = introspection.get_primary_key_columns(cursor, table)
             cursor.execute(f"SELECT * FROM {connection.ops.quote_name(table)}")
             columns = [column[0] for column in cursor.description]

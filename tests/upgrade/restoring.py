@@ -17,15 +17,22 @@ from django.db import transaction
 from django.db.models.signals import pre_migrate
 from django.utils import timezone
 
-from tests.upgrade import contents, finishing, kept_pdfs, outward
+from tests.upgrade import contents, finishing, kept_pdfs, outward, record_sheets
 
 DERIVED = ("search_", "audits_indexedchange")  # an upgrade may build these tables again from the others
 CONVERTED = "records_editbuffer"  # its rows are encrypted into another table, and `finishing` looks for their texts
 RETIRED = {"history_submission"}  # digests of pages that no later release accepts
+SHEET_TABLES = [f"records_{kind}version" for kind in ("linkage", "outofpurposeuse", "outsourcing", "provision")]
+# An upgrade links a sheet to its partner, and gives it to the 課 that has its 業務 after a transfer or a split.
+MAY_CHANGE_ON_SHEETS = {"partner_id", "lock", "transferred_to_id", "providing_department_id"}
 
 
 def contents_file(backup):
     return backup.with_name(backup.name.replace(".tar.gz.age", "-contents.json"))
+
+
+def records_file(backup):
+    return backup.with_name(f"{backup.name.partition('-')[0]}-records.json")
 
 
 def work_under_way(backup):
@@ -74,6 +81,22 @@ def edited_in_the_trail(before, after):
                 yield tracked.db_table, (entries[key][tracked.pk.column],)
 
 
+def rewritten_sheets(before, after):
+    """The columns of 記録票 that have changed. The trail excuses none, because the linking edits every version."""
+    for name in sorted(before.keys() & SHEET_TABLES):
+        then, now = before[name], after[name]
+        for column in sorted(then.columns - MAY_CHANGE_ON_SHEETS):
+            if keys := [key[0] for key, row in then.rows.items() if row[column] != now.rows[key][column]]:
+                yield f"{name}.{column}: changed in {keys}"
+
+
+def printed_records():
+    from nerima_core.printing import sheets
+    from registry.records.partners.periods import company_periods
+
+    return record_sheets.read(sheets.get, company_periods)
+
+
 def first_round():
     """The notices of new tasks that the worker's first round would send, and the answered complaints with a task."""
     from nerima_core.notices.models import Notice
@@ -108,29 +131,44 @@ def exposed_uploads():
     return sorted(exposure["name"] for exposure in ExposureReview.objects.get().exposures)
 
 
-def restore(backup):
+def restore(backup, names=None):
+    """Return what the command said, and the tables before and after the migrations."""
     before, said = {}, StringIO()
 
     def read_tables(**kwargs):
-        before.update(contents.tables())
+        before.update(contents.tables(names))
 
     pre_migrate.connect(read_tables, sender=apps.get_app_config("history"))
     try:
         call_command("restore", backup, identity=backup.with_name("key.txt"), stdout=said)
     finally:
         print(said.getvalue(), file=sys.stderr)  # the trail's faults, where the command fails
-    after, figures = contents.tables(), StringIO()
+    return said.getvalue(), before, contents.tables(names)
+
+
+def check_sheets(backup):
+    """For a release that recorded no contents."""
+    said, before, after = restore(backup, SHEET_TABLES)
+    return {"said": said, "sheets": contents.counts(before), "rewritten": list(rewritten_sheets(before, after))}
+
+
+def check_contents(backup):
+    said, before, after = restore(backup)
+    figures = StringIO()
     call_command("annual_report", 2021, "--format", "json", stdout=figures)
     cases = work_under_way(backup)
     recorded = json.loads(contents_file(backup).read_text())
     with finishing.day_of_backup(cases) if cases else nullcontext():  # a later day brings tasks of its own
         incidents = outward.read()
+        records = printed_records() if records_file(backup).exists() else None
         news = first_round()
         outdated = outdated_copies()
     return {
-        "said": said.getvalue(),
+        "said": said,
         "counts": contents.counts(before),
         "losses": list(losses(before, after, set(edited_in_the_trail(before, after)))),
+        "rewritten": list(rewritten_sheets(before, after)),
+        "records": records,
         "decrypted": contents.decrypted(recorded["decrypted"]),
         "pdfs": kept_pdfs.digests(),
         "figures": json.loads(figures.getvalue()),
@@ -146,4 +184,5 @@ if __name__ == "__main__":
     django.setup()
     gc.freeze()  # as `manage` does: the migrations build thousands of model classes
     gc.set_threshold(50_000)
-    print(json.dumps(restore(Path(sys.argv[1]))))
+    path = Path(sys.argv[1])
+    print(json.dumps(check_contents(path) if contents_file(path).exists() else check_sheets(path)))

@@ -15,7 +15,7 @@ from nerima_core.printing.seeds import read_seeds
 from tests import migrated
 from tests.elsewhere import DATABASE, address_of, another_machine, manage
 from tests.upgrade.contents import Table
-from tests.upgrade.restoring import contents_file, losses
+from tests.upgrade.restoring import contents_file, losses, records_file, rewritten_sheets
 
 HERE = Path(__file__).parent
 PAPERS = "b92490c0-papers-sqlite.tar.gz.age"
@@ -112,6 +112,9 @@ def test_a_released_backup_opens_whole_after_the_migrations(backup, tmp_path):
         now = json.loads(output_of("restoring", place, backup))
         assert now["counts"] == then["counts"]  # as restored; `losses` follows each row through the migrations
         assert now["losses"] == []
+        assert now["rewritten"] == []
+        if records_file(backup).exists():
+            assert now["records"] == json.loads(records_file(backup).read_text())
         assert "異常なし" in now["said"]
         assert texts_of(now["decrypted"]) == texts_of(then["decrypted"])
         assert {"見本　花子", "練馬区豊玉北九丁目99番99号"} <= set(now["decrypted"].values())
@@ -147,11 +150,25 @@ def test_each_kind_of_loss_is_named_and_additions_and_tracked_edits_are_none():
     ]
 
 
+def test_a_sheet_may_gain_its_link_and_a_column_but_no_other_word():
+    row = {"id": 1, "partner_id": None, "lock": 0, "partner_name": "甲"}
+    linked = row | {"partner_id": 7, "lock": 1, "partner_turn": 0}
+
+    def tables(row):
+        return {"records_linkageversion": Table(set(row), {(1,): row})}
+
+    assert list(rewritten_sheets(tables(row), tables(linked))) == []
+    assert list(rewritten_sheets(tables(row), tables(linked | {"partner_name": "乙"}))) == [
+        "records_linkageversion.partner_name: changed in [1]"
+    ]
+
+
 @pytest.mark.parametrize("release", RELEASES)
 def test_a_ward_of_an_earlier_release_is_brought_up_to_date(release, tmp_path):
     with another_machine(tmp_path / "var") as place:
-        status, said, complaint = manage(place, "restore", release, "--identity", HERE / "key.txt")
-        assert (status, "異常なし" in said) == (0, True), said + complaint
+        now = json.loads(output_of("restoring", place, release))
+        assert "異常なし" in now["said"]
+        assert (any(now["sheets"].values()), now["rewritten"]) == (True, [])
         check_schema(tmp_path / "var" / "test.sqlite3")
         _, figures, complaint = manage(place, "annual_report", 2021, "--format", "json")
         assert json.loads(figures) == figures_of(release), complaint

@@ -207,7 +207,8 @@ def test_one_can_stop_half_way_and_resume_but_not_go_on(client):
     assert (row.task.button, row.days <= 7) == ("再開", True)
     assert (client.get(resume)["Location"], record.partner_name) == (page_url(record), "見本社")
     clerk_of(client, section("別の課"))
-    assert client.get(page_url(record)).status_code == client.get(resume).status_code == 404
+    questions = reverse("answer_questions", args=[LINKAGE, record.pk])
+    assert client.get(questions).status_code == client.get(resume).status_code == 404
 
 
 def test_without_a_kind_the_questionnaire_opens_and_leads_to_each_kind(client):

@@ -36,7 +36,8 @@ def is_started() -> bool:
     """Whether the questions were answered, or an officer works without them. Imports may come before them."""
     in_use = Q(Exists(TermPolicy.objects.all()))
     for model in _WORK:
-        in_use |= Exists(model.history.filter(history_type="+").exclude(action__in=_IMPORTS))
+        created = model.history.filter(history_type="+")  # type: ignore[attr-defined]
+        in_use |= Exists(created.exclude(action__in=_IMPORTS))
     officers = Assignment.objects.filter(in_use, role=Role.OFFICE)
     return officers.exists() or Ward.objects.exclude(started_on=None).exists()
 

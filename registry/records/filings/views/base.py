@@ -33,9 +33,8 @@ def go_to_cell(request: HttpRequest, url: str) -> HttpResponse:
     return go_to(request, url.partition("#")[0] if has_warnings else url)
 
 
-def next_url(user: User, asked: CellForm, draft: RecordVersion) -> str:
+def next_url(user: User, asked: CellForm, draft: RecordVersion, records: list[RecordVersion]) -> str:
     """Return the saved cell, or the other sheet's items where the clerk has said that they change too."""
-    records = draft.proposal.records()
     if asked.pair.is_wanted and asked.pair.is_about_items and (other := paired_among(draft, records)):
         return question_url(other, cell="items")
     return cell_url(user, draft.proposal, records.index(draft) + 1, asked.topic.cell)

@@ -74,21 +74,20 @@ def answer_cell(request: SignedInRequest, kind: RecordKind, pk: int, sections: N
     topic = find_topic(record, records, request.GET)
     if topic is None:
         return go_to(request, sheet_url(record))
-    back_url = cell_url(request.user, record.proposal, records.index(record) + 1, topic.cell)
     asked = CellForm(data, record, topic, records)
     form = sections.form(lambda: asked.form)
     differences = []
     if asked.is_valid():
         with refusals_in(form):
             try:
-                _save(request, asked, records)
+                saved = _save(request, asked, records)
             except StaleEdit as stale:
                 differences = conflicts.conflicts(form, stale.current, asked.page.values, in_words_of(record))
                 raise
-            return go_to_cell(request, next_url(request.user, asked, record))
+            return go_to_cell(request, next_url(request.user, asked, record, saved))
     context = question_context(asked) | {
         "proposal": record.proposal,
-        "back_url": back_url,
+        "back_url": cell_url(request.user, record.proposal, records.index(record) + 1, topic.cell),
         "differences": differences,
         "comments": _open_comments(asked, records),
         "findings": _findings(record.proposal, records, request.GET.get("check", "")),
@@ -96,7 +95,8 @@ def answer_cell(request: SignedInRequest, kind: RecordKind, pk: int, sections: N
     return answer_form(request, "records/filings/question.html", context, invalid=form.is_bound)
 
 
-def _save(request: SignedInRequest, asked: CellForm, before: list[RecordVersion]) -> None:
+def _save(request: SignedInRequest, asked: CellForm, before: list[RecordVersion]) -> list[RecordVersion]:
+    """Return the sheets of the filing as they are now."""
     is_changed = asked.changed_values or asked.changed_answers
     columns = {*asked.page.values, "answers"}
     guard = overwrites.guard(request, lambda row, name: row == asked.record and name in columns)
@@ -110,6 +110,7 @@ def _save(request: SignedInRequest, asked: CellForm, before: list[RecordVersion]
     tell_of_added_sheets(request, before, records)
     warn_of_duplicates(request, before, records)
     warn_of_spare_sheets(request, asked.record, records)
+    return records
 
 
 def _closed(

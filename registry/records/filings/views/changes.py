@@ -118,7 +118,8 @@ class ReviseRecordView(RecordFormView):
         with side_effects_as_message(self.request):
             proposal = create_once(self.request, revise)
         messages.success(self.request, self.success_message)
-        return go_to_cell(self.request, next_url(self.user, asked, proposal.records()[0]))
+        records = proposal.records()
+        return go_to_cell(self.request, next_url(self.user, asked, records[0], records))
 
     def _turn_to(self, version: RecordVersion, asked: ChangeForm) -> dict[str, builtins.object]:
         """Show that version's wording beside what was typed, and send the form to it next time."""

@@ -21,6 +21,7 @@ from registry.records.filings.links import question_url
 from registry.records.models import OutsourcingVersion, Partner
 from registry.records.partners.periods import PARTNER_KINDS, company_periods
 from registry.records.partners.upgrading import link_stored_partners
+from registry.records.proposals.filing import filing
 from registry.records.proposals.services import settling, steps
 from registry.records.proposals.services.drafting import edit_record
 from registry.records.register.impact import partner_slug
@@ -28,6 +29,7 @@ from registry.records.register.services.amending import correct_record, revise_r
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION, kind_of
 from registry.records.states import Route
 from registry.records.surveys.surveys import due_records
+from tests.home.dashboards import tasks
 from tests.organization.factories import person
 from tests.records import factories as made
 from tests.records.registers import SOON
@@ -135,6 +137,7 @@ def test_every_later_version_of_another_partner_prints_that_partners_first_day(k
         assert f"結合変更年月日 {format_date(SOON)}" in printed(first)
     else:
         assert (f"（変更 {format_date(SOON)}）" in printed(first), "当初" in printed(first)) == (True, False)
+    assert tells_own_start(first)
     (changed,) = accept(change(first, "responsible", days[0], responsible="別の課長")[0].proposal)
     draft, _ = change(changed, "partner", days[1], partner_name="見本データ株式会社", partner_change="same")
     assert tells_own_start(draft)
@@ -168,9 +171,12 @@ def test_so_does_a_version_that_was_planned_before_the_partner_changed(kind, is_
 @each_kind
 def test_a_sheet_of_an_earlier_release_keeps_its_words_and_the_next_one_has_the_partners_day(kind):
     day = SOON + timedelta(days=20)
-    stored = renew(hand_over(until(kind, day - timedelta(days=1))), day)
+    first = hand_over(until(kind, day - timedelta(days=1)))
+    stored = renew(first, day)
     with writing(Write(SYSTEM, "load_demo", "1.0.0")):
         models.QuerySet(kind.model).update(prints_partner_start=False)
+    first.refresh_from_db()
+    assert "この相手方との結合" not in printed(first)
     stored.refresh_from_db()
     assert (format_date(SOON) in printed(stored), "令和5年6月1日" in printed(stored)) == (False, True)
     assert tells_own_start(renew(stored, day + timedelta(days=91)))
@@ -181,6 +187,33 @@ def test_how_a_contractor_was_chosen_holds_for_that_one_alone(answer, method):
     record = running(**OLD, contract_method="競争入札")
     draft, _ = change(record, "partner", partner_name=NEW_NAME, partner_change=answer)
     assert (draft.contract_method, "競争入札" in printed(draft)) == (method, bool(method))
+
+
+def chosen_by_tender():
+    record = running(**OLD, contract_method="競争入札")
+    return record.store_as(SYSTEM, action="load_demo", answers={**record.answers, "method": ["tender"]})
+
+
+def test_the_answer_on_how_it_was_chosen_goes_and_returns_with_its_value():
+    draft, page = change(chosen_by_tender(), "partner", partner_name=NEW_NAME, partner_change="another")
+    assert "method" not in draft.answers
+    assert [words in page.response.text for words in ("選定の方法", "書き換えられています")] == [True, False]
+    draft = edit_record(draft, values={"partner_name": OLD["partner_name"]}, lock=draft.lock, actor=SYSTEM)
+    assert (draft.contract_method, draft.answers["method"]) == ("競争入札", ["tender"])
+
+
+def test_a_planned_version_loses_its_own_answer_with_its_contractor():
+    record = chosen_by_tender()
+    day = SOON + timedelta(days=20)
+    draft, _ = change(record, "responsible", day, responsible="別の課長")
+    answers = {**draft.answers, "method": ["negotiated"]}
+    edit_record(draft, values={"contract_method": "随意契約"}, answers=answers, lock=draft.lock, actor=SYSTEM)
+    accept(draft.proposal)
+    draft = made.the_record(revise_record(record, title="切替え", reason="切替えのため", starts_on=SOON, actor=SYSTEM))
+    edit_record(draft, values={"partner_name": NEW_NAME}, lock=draft.lock, actor=SYSTEM, partner_change="another")
+    accept(draft.proposal)
+    planned = sheet_on(record, day)
+    assert (planned.partner_name, planned.contract_method, planned.answers.get("method")) == (NEW_NAME, "", None)
 
 
 @each_kind
@@ -279,6 +312,27 @@ def test_a_step_that_was_ordered_in_time_is_no_late_filing_however_late_it_runs(
     page = main_of(person(Role.CLERK, other.owner), proposal.get_absolute_url())
     assert (proposal.form_date, proposal.late_reason, "事後届出" in page) == (ordered_on, "", False)
     assert f"{format_date(ordered_on)}に{user}が登録" in page
+    assert [step for step in ("記録票の入力", "承認依頼", "課長の承認", "の受理", "紙から登録") if step in page] == []
+    assert "起案者　　（なし）" in filing(proposal, proposal.records(), day=SOON).head
+
+
+def test_the_task_to_apply_a_new_name_is_due_by_its_day():
+    running(department=made.section("税務課"), **OLD)
+    rename(running(**OLD))
+    (task,) = tasks(person(Role.OFFICE), "outdated_copies")
+    assert SOON - timedelta(days=7) < task.target <= SOON
+
+
+def test_a_name_is_a_former_one_only_from_the_day_of_the_next(monkeypatch):
+    url = rename(running(**OLD)).partner.get_absolute_url()
+
+    def headings():
+        return Visitor(person(Role.OFFICE)).open(url).root.xpath("//main//h2/text()")
+
+    assert "旧名称" not in headings()
+    assert f"{OLD['partner_name']}（{format_date(SOON)}から{NEW_NAME}）" in main_of(person(Role.OFFICE), url)
+    monkeypatch.setattr(timezone, "now", clock(SOON))
+    assert "旧名称" in headings()
 
 
 def test_the_register_shows_a_coming_name_with_its_day_and_no_key_of_a_sheet(monkeypatch):

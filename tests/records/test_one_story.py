@@ -284,7 +284,7 @@ class Walk:
                 first, *_ = wanted = [*self.listed_days(identity, version), version.last]
                 assert days_in(cells["linked_on"]) == wanted, "the sheet's period"
                 since, _ = next(entry for entry in self.entries if entry.identity == identity).days_of(version.company)
-                changes = [day for day in dict.fromkeys([version.day, since]) if day != first]
+                changes = [day for day in (version.day, since) if day != first]
                 assert days_in(cells["changed_on"]) == changes, "its change, and its partner's first day"
             else:
                 assert days_in(cells["period_from"]) == [version.first, version.last], "the sheet's period"

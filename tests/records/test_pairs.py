@@ -26,6 +26,7 @@ from registry.records.register.services import record_ends, reversals
 from registry.records.register.services.endings import answer_ending, answer_of
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, kind_of
 from registry.records.states import Route
+from tests.audits.sheet_history.pages import history_of
 from tests.councils.factories import internal_meeting
 from tests.home.dashboards import groups
 from tests.organization.factories import person
@@ -222,6 +223,17 @@ def test_a_renewal_renews_the_link_and_its_undo_takes_both_back():
     assert (renewed.last_day, renewed.linked_on.start, task_codes(ward.clerk)) == (YEAR_END, BEGAN, set())
     renewals.undo_renewal_line(batch, line=batch.lines.get().pk, reason="誤り", actor=ward.head)
     assert [model.objects.as_of(NEXT).count() for model in (OutsourcingVersion, LinkageVersion)] == [0, 0]
+
+
+def test_the_history_of_a_renewed_link_names_who_entered_and_who_approved_it():
+    imported_contract(made.section("税務課"), "別の契約", LAST)  # so that the two sheets have different keys
+    ward = filed()
+    press(ward.visitor, ward.visitor.open(TABLE), "承認依頼", renews_rest=True)
+    approve_as_shown(RenewalBatch.objects.get(), actor=ward.head)
+    auditor = person(Role.AUDITOR)
+    lines = [history_of(following(sheet), auditor).step("年度更新").panel[0] for sheet in (ward.contract, ward.linkage)]
+    of_contract, of_linkage = (line.partition(" 入力 ")[2] for line in lines)
+    assert (of_linkage, ward.clerk.name in of_linkage, ward.head.name in of_linkage) == (of_contract, True, True)
 
 
 def test_a_link_that_is_left_out_of_the_renewal_is_asked_about_by_itself():

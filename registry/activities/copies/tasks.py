@@ -1,6 +1,6 @@
 """One task for each change of a source. In a module of its own, so that no other task is read again with it."""
 
-from datetime import date
+from datetime import date, timedelta
 
 from django.db.models import Max, QuerySet
 from django.urls import reverse_lazy
@@ -34,7 +34,14 @@ class OutdatedCopies(TaskSource):
     def task(self, row: Item) -> Task:
         cause, entries = row
         detail = f"{queries.counted(entries)}が、変更前の記載のままです。"
-        return Task(cause.title, cause.url, detail, ("submitted", "未反映"), since=cause.since or _saved_on(entries))
+        since = cause.since or _saved_on(entries)
+        target = self._target(cause.since) if cause.since else None
+        return Task(cause.title, cause.url, detail, ("submitted", "未反映"), since=since, target=target)
+
+    def _target(self, first_day: date) -> date:
+        """The entries are wrong from the change's first day, so the days allowed end there."""
+        start = first_day - timedelta(days=self.assumed_days)
+        return min(self.target_from(start, self.assumed_days), first_day)
 
 
 def _saved_on(entries: list[Entry]) -> date | None:

@@ -65,6 +65,9 @@ class Partner(CountedSaves, TrackedModel, HasPage):
     def name_on(self, day: date) -> str:
         return name_on(self.name, self.former_names, day)
 
+    def former_names_on(self, day: date) -> list[dict[str, str]]:
+        return [row for row in self.former_names if (date_in(row, "until").start or day) <= day]
+
     def coming_name(self, day: date) -> str:
         """Return the words for a renaming that is still to come on `day`, if there is one."""
         if self.name_on(day) == self.name:

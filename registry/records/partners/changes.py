@@ -3,8 +3,8 @@
 Whoever changes the name says which it is. The answer is kept as `partner_turn`, which one partner's versions share.
 """
 
-from collections.abc import Iterator, Sequence
-from typing import cast
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from typing import Any, cast
 
 from django.db import models
 from django.db.models import Max
@@ -12,6 +12,8 @@ from django.utils import timezone
 
 from nerima_core.history import side_effects
 from registry.activities.coming import Merge, timeline_of
+from registry.records.interview import stored
+from registry.records.interview.script import questions_of
 from registry.records.models import OutsourcingVersion, RecordVersion
 from registry.records.models.parts import WithPartner
 from registry.records.partners.names import PartnerBook, is_same_name, partner_named
@@ -143,6 +145,7 @@ def _drop_values(draft: Sheet, former: Sheet, fields: Sequence[str]) -> None:
         value = getattr(draft, name)
         own = [row for row in value if row not in getattr(former, name)] if isinstance(value, list) else ""
         setattr(draft, name, own)
+    draft.answers = _answers(draft, draft.answers, names, source={})
     if not draft.partner_address and (partner := partner_named(draft.partner_name)):
         draft.partner_address = partner.address_on(kind_of(draft).period(draft)[0] or timezone.localdate())
     if names:
@@ -158,8 +161,25 @@ def _restore_values(draft: Sheet, former: Sheet) -> None:
     names = [name for name in candidates if is_empty(getattr(draft, name)) and not is_empty(getattr(former, name))]
     for name in names:
         setattr(draft, name, getattr(former, name))
+    draft.answers = _answers(draft, draft.answers, names, source=former.answers)
     if names:
         side_effects.report(f"{labels_of(names, kind)}（同じ相手方のため、変更前の内容に戻しました）")
+
+
+def _answers(sheet: Sheet, answers: stored.Stored, names: Collection[str], source: stored.Stored) -> stored.Stored:
+    """An answer goes with the value that it wrote: return `answers` with those of `source` for the fields `names`."""
+    keys = {question.key for question in questions_of(sheet) if question.target(sheet) in names}
+    if not keys:
+        return answers
+    others = {key: answer for key, answer in stored.read(answers).items() if key not in keys}
+    return others | {key: answer for key, answer in stored.read(source).items() if key in keys}
+
+
+def _with_answers(version: Sheet, values: Mapping[str, Any], names: Collection[str], source: Sheet) -> dict[str, Any]:
+    """Return the `values` of a merge in which the fields `names` are those of `source`."""
+    answers = _answers(version, values.get("answers", version.answers), names, source.answers)
+    others = {name: value for name, value in values.items() if name != "answers"}
+    return others if stored.read(answers) == stored.read(version.answers) else others | {"answers": answers}
 
 
 def labels_of(names: Sequence[str], kind: RecordKind = OUTSOURCING) -> str:
@@ -175,11 +195,13 @@ def merges_by_partner(change: Sheet, merges: Sequence[Merge]) -> Iterator[Merge]
         has_left = has_left or not (takes_name or is_same_partner(change, version))
         if has_left:
             withheld = [name for name in taken if name in fields]
-            yield Merge(version, {name: taken[name] for name in taken if name not in withheld}, [*kept, *withheld])
+            passed = {name: taken[name] for name in taken if name not in withheld}
+            yield Merge(version, _with_answers(version, passed, withheld, version), [*kept, *withheld])
         elif takes_name and changes_partner(change):
             # The version was filed for the partner that is leaving, so its own values are that partner's too.
             values = {name: "" if name in _SIGNATURE else getattr(change, name) for name in fields if name not in _TERM}
             replaced = {name: value for name, value in values.items() if value or getattr(version, name)}
-            yield Merge(version, {**replaced, **taken}, [name for name in kept if name not in replaced])
+            merged = _with_answers(version, {**replaced, **taken}, replaced, change)
+            yield Merge(version, merged, [name for name in kept if name not in replaced])
         else:
             yield Merge(version, taken, kept)

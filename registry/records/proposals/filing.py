@@ -10,6 +10,7 @@ from registry.records.models import Proposal, RecordVersion
 from registry.records.papers.composing import Composed, ComposedSection
 from registry.records.papers.word import as_docx
 from registry.records.proposals.presenting import facts
+from registry.records.proposals.self_approvals import writer_of
 from registry.records.proposals.services.routes import offered_routes
 from registry.records.sheets.kinds import kind_of
 from registry.records.states import Route
@@ -77,12 +78,11 @@ def filing(proposal: Proposal, records: Iterable[RecordVersion], *, day: date) -
 
 
 def _head(proposal: Proposal) -> list[str]:
-    writer = proposal.written_by.name if proposal.written_by else "（紙から登録）"
     return [
         f"文書番号　{proposal.document_number or EMPTY}",
         f"保存年限　{proposal.retention or EMPTY}",
         f"所管課　　{proposal.department.full_name}",
-        f"起案者　　{writer}",
+        f"起案者　　{writer_of(proposal)}",
         f"提出日　　{format_date(proposal.form_date) if proposal.form_date else '未提出'}",
         "",
         f"件名　　　{proposal.title}",

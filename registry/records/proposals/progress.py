@@ -21,7 +21,13 @@ from registry.records.models import Confirmation, OutsourcingVersion, Paper, Pro
 from registry.records.models.renewals import RenewalChoice, RenewalLine
 from registry.records.partners.periods import last_of_company, last_of_former_company
 from registry.records.proposals.presenting import Card
-from registry.records.proposals.self_approvals import OWN_FILINGS, self_approver_of
+from registry.records.proposals.self_approvals import (
+    ABOLITION,
+    BULK_UPDATE,
+    OWN_FILINGS,
+    self_approver_of,
+    submission_of,
+)
 from registry.records.proposals.services.authorship import edited_since_return, is_own_work
 from registry.records.proposals.services.settling import awaiting_provider, open_records
 from registry.records.proposals.services.steps import is_revisable
@@ -100,14 +106,16 @@ class Progress:
         self.records = [card.record for card in cards]
         self.unsaved = {one.row for one in unsaved}
         self.status = proposal.status
+        self.submission = submission_of(proposal)
         self.is_draft = proposal.status == Status.DRAFT
         self.may_edit = "edit_proposal" in actions
 
     def steps(self) -> list[Step]:
-        """None for a withdrawn proposal; a migrated one has only those of its contract."""
+        """None for a withdrawn proposal; one of a 移行 or a 一括反映 has only those of its contract."""
         if self.status == Status.WITHDRAWN:
             return []
-        if self.status == Status.MIGRATED:
+        is_bulk_update = self.status == Status.NOTIFIED and self.submission.get("action") == BULK_UPDATE
+        if self.status == Status.MIGRATED or is_bulk_update:
             return list(self._contracts()) if "record_contract" in self.actions else []
         return [
             *self._sheets(),
@@ -199,8 +207,13 @@ class Progress:
 
     def _submission(self) -> list[Step]:
         """The steps that were taken: a head who files their own proposal asks nobody, and nobody approves."""
-        day, step = self.proposal.form_date, getattr(self.proposal, "submission", None) or {}
+        day = self.proposal.form_date
+        step = self.submission
+        if step.get("action") == BULK_UPDATE:
+            return []
         note, is_own = f"{format_date(day)}提出" if day else "", step.get("action") in OWN_FILINGS
+        if step.get("action") == ABOLITION:
+            return [Step("提出", done=True, note=f"{note}。業務の廃止と一括して手続")]
         if SKIPPED in step.get("reason", ""):
             note += f"。{step['reason']}"
         elif is_own:

@@ -6,7 +6,7 @@ Read from the audit trail. A head who submits their own proposal has asked nobod
 from functools import cache
 from typing import Any
 
-from django.db.models import Exists, OuterRef, Subquery
+from django.db.models import Exists, OuterRef, Q, Subquery
 from django.db.models.functions import JSONObject
 
 from nerima_core.history.writing import Actor
@@ -15,6 +15,9 @@ from registry.records.states import Status
 
 HANDING_ON = ("request_approval", "submit_proposal")
 OWN_FILINGS = ("submit_proposal", "submit_renewal")
+# These make a proposal that is filed from the start: nobody drafts it, and nobody approves it by itself.
+BULK_UPDATE = "update_entries"
+ABOLITION = "end_activity_records"
 
 
 @cache  # putting it together takes longer than the database's answer
@@ -29,9 +32,25 @@ def self_approver() -> Subquery:
 @cache
 def submission() -> Subquery:
     """For a query of proposals: `action`, `name` and `reason` of the step that last sent each to the office."""
-    steps = Proposal.history.filter(id=OuterRef("pk"), action__in=[*OWN_FILINGS, "approve_proposal", "approve_renewal"])
+    is_sent = Q(action__in=[*OWN_FILINGS, "approve_proposal", "approve_renewal"])
+    is_made = Q(action__in=[BULK_UPDATE, ABOLITION], history_type="+", written_by=None)
+    steps = Proposal.history.filter(is_sent | is_made, id=OuterRef("pk"))
     told = JSONObject(action="action", name="actor_name", reason="history_change_reason")
     return Subquery(steps.order_by("-history_id").values(told=told)[:1])
+
+
+def submission_of(proposal: Proposal) -> dict[str, str]:
+    """Return that step, empty without one. It costs a query unless `proposal` is annotated with `submission`."""
+    if hasattr(proposal, "submission"):
+        return proposal.submission or {}
+    return Proposal.objects.filter(pk=proposal.pk).values_list(submission(), flat=True).get() or {}
+
+
+def writer_of(proposal: Proposal) -> str:
+    """Return what stands for its 起案者."""
+    if proposal.written_by:
+        return proposal.written_by.name
+    return "（なし）" if submission_of(proposal).get("action") in (BULK_UPDATE, ABOLITION) else "（紙から登録）"
 
 
 def self_approver_of(proposal: Proposal) -> str:

@@ -195,9 +195,9 @@ def _printed_handover(record: RecordVersion) -> Any:
 
 
 def partner_start(record: LinkageVersion) -> dict[str, str]:
-    """Return the day on which its partner took the linkage over, once that is no longer its 結合変更年月日."""
+    """Return the day on which its partner took the linkage over: 結合年月日 stays that of the first partner."""
     handover = _printed_handover(record)
-    return {"partner_start": written(handover.changed_on)} if handover and handover != record else {}
+    return {"partner_start": written(handover.changed_on)} if handover and handover.changed_on else {}
 
 
 def _first_start(record: RecordVersion) -> dict[str, str]:

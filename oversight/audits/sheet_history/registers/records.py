@@ -88,7 +88,8 @@ class RecordEntry(Entry[RecordVersion]):
     def requests(self, actions: set[str]) -> list[Request]:
         requests = super().requests(actions)
         if actions.intersection(RENEWALS):
-            lines = RenewalLine.history.filter(record__in=[version.pk for version in self.versions])
+            renewed = "linkage" if self.kind is LINKAGE else "record"
+            lines = RenewalLine.history.filter(**{f"{renewed}__in": [version.pk for version in self.versions]})
             requests += renewal_requests(read_writes(lines, RenewalBatch.history.filter(id__in=lines.values("batch"))))
         return requests
 

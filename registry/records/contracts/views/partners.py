@@ -83,12 +83,15 @@ def view_partner(request: HttpRequest, pk: int) -> HttpResponse:
     today = timezone.localdate()
     subcontracted = subcontracted_sheets(partner, request.user, today)
     story = story_of(partner, request.user, today)
+    as_of_today = copy(partner)
+    as_of_today.former_names = partner.former_names_on(today)
     context = {
         "partner": partner,
         "predecessors": partner.predecessors.all(),
         "is_renamed": bool(successions.name_before(partner)),
-        "row_tables": row_tables(partner),
+        "row_tables": row_tables(as_of_today),
         "name": partner.name_on(today),
+        "label": partner.label_on(today),
         "address": partner.address_on(today),
         "today": today,
         "current": [line for line in story if not line.is_over],

@@ -34,7 +34,7 @@ from registry.records.proposals.forms.proposals import (
 from registry.records.proposals.late_filings import late_filing
 from registry.records.proposals.presenting import cards, trail_subjects
 from registry.records.proposals.progress import Progress, open_actions
-from registry.records.proposals.self_approvals import self_approver, self_approver_of, submission
+from registry.records.proposals.self_approvals import self_approver, self_approver_of, submission, writer_of
 from registry.records.proposals.services import copying, drafting
 from registry.records.proposals.views.base import PROPOSALS, CommentedFormView, DraftFormView, ProposalFormView
 from registry.records.review.inquiring import of_file
@@ -71,6 +71,7 @@ def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
         "papers": papers,
         "late": late_filing(proposal, records),
         "may_explain": "explain_late_filing" in rights,
+        "writer": writer_of(proposal),
         "self_approver": self_approver_of(proposal),
         "steps": Progress(proposal, sheets, papers, unsaved, rights, registrations).steps(),
         "further": procedures.noted_for(proposal, records, waiting, request.user) if is_own else [],

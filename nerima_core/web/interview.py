@@ -15,10 +15,12 @@ from django.db.models import Model, QuerySet
 from django.forms import BoundField
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
+from django.utils import timezone
 
 from nerima_core.common.forms import WardFormMixin
 from nerima_core.common.municipality import localize
 from nerima_core.common.text import name_key
+from nerima_core.signin import row_buffers
 
 CHIPS = {"class": "chips"}
 
@@ -187,6 +189,23 @@ def paused(request: HttpRequest) -> str:
         return ""
     messages.success(request, "下書きを保存しました。要対応の一覧から再開できます。")
     return "home"
+
+
+def keep_unread(request: HttpRequest, url: str, unread: Mapping[str, object], faulty: Sequence[str]) -> None:
+    """Keep for the page at `url` what its sheet cannot hold, by field. `faulty`: the labels of those to be mended."""
+    user_id = cast(int, request.user.pk)
+    if unread:
+        row_buffers.keep(row_buffers.Kind.REVIEW, user_id, url, unread, at=timezone.now())
+    else:
+        row_buffers.forget(row_buffers.Kind.REVIEW, [user_id], url)
+    if labels := "、".join(faulty):
+        messages.warning(request, f"「{labels}」は、修正が必要なため、一時保存にとどめました。再開すると表示します。")
+
+
+def unread_on(request: HttpRequest, *urls: str) -> dict[str, dict[str, Any]]:
+    """Return what `keep_unread` has kept, by the URL of its page."""
+    buffers = row_buffers.find(row_buffers.Kind.REVIEW, [cast(int, request.user.pk)], urls)
+    return {buffer.name: buffer.fields for buffer in buffers}
 
 
 def note_draft(request: HttpRequest, url: str) -> None:

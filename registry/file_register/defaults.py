@@ -32,6 +32,12 @@ def request_office(day: date) -> str:
     return policy.request_office or _request_office(_files_on(day), day)
 
 
+def invites_proposals(day: date) -> bool:
+    """Return whether the municipality takes proposals for 行政機関等匿名加工情報, which is its choice (法附則第7条)."""
+    has_counter = FilePolicy.objects.as_of(day).exclude(proposal_office="").exists()
+    return has_counter or PersonalFileVersion.objects.as_of(day).filter(invites_proposals=True).exists()
+
+
 def present_counters(day: date) -> dict[str, str]:
     """Return the three counters as they hold on `day`: from the policy, the settings, or else most of the files."""
     policy = FilePolicy.objects.as_of(day).first() or FilePolicy()

@@ -43,3 +43,7 @@ class FilePolicyForm(forms.ModelForm):
             "proposal_office",
             "anonymised_office",
         ]
+        help_texts = {
+            "proposal_office": "行政機関等匿名加工情報の提案を募集する場合に入力します。"
+            "空欄で、募集中のファイルもなければ、新しいファイルの単票は「非該当」になります。"
+        }

@@ -85,7 +85,7 @@ def test_page_keeps_wrong_input_and_says_what_is_wrong_beside_the_field(ward):
         ("name", "業" * 201, "200文字以内で入力してください（現在201文字です）。"),
     ]:
         with rolled_back((field, typed)):
-            answer = client.post(URL, sent(ward.department, **{field: typed}))
+            answer = client.post(URL, sent(ward.department, then="", **{field: typed}))
             assert answer.status_code == 422
             assert message in " ".join(answer.context["form"].errors[field])
             assert "1,234人" in answer.content.decode()

@@ -22,7 +22,7 @@ from registry.activities.services import request_activity_abolition
 from registry.file_register.interview.steps import GROUPS, kind_of, url_for
 from registry.file_register.models import PersonalFileVersion
 from registry.file_register.services import count_personal_file
-from tests.file_register.factories import file_draft, registered_file
+from tests.file_register.factories import file_draft, policy, registered_file
 from tests.interviews import drawn_questions
 from tests.organization.factories import person
 from tests.organization.one_officer import choose_one_officer
@@ -189,6 +189,20 @@ def test_a_file_is_not_filed_without_a_word_on_its_recipients(clerk):
     assert PersonalFileVersion.objects.get().recipients == ""
 
 
+@pytest.mark.parametrize("inviter", ["policy", "file"])
+def test_a_new_file_is_asked_about_proposals_only_where_the_municipality_invites_them(clerk, department, inviter):
+    assert "invites_proposals" not in clerk.get(reverse("create_activity")).text
+    if inviter == "policy":
+        policy(publishes_small=False, proposal_office="総務課")
+    else:
+        registered_file(department, invites_proposals=True)
+    assert "invites_proposals" in send(clerk, clerk.get(reverse("create_personal_file"))).context["form"].errors
+    refused = send(clerk, clerk.get(reverse("create_activity")), **WHOLE)
+    assert list(refused.context["second_form"].errors) == ["invites_proposals"]
+    send(clerk, refused, **{"file-invites_proposals": "True"})
+    assert PersonalFileVersion.objects.get(status="draft").invites_proposals
+
+
 def test_a_submitted_activity_shows_its_file_as_the_sheet_that_was_checked_did(clerk):
     def box(page):
         return "".join(html.fromstring(page.text).xpath("string(//*[@id='cell-files'])").split())
@@ -328,6 +342,7 @@ def test_the_home_offers_the_own_records_that_have_no_change_under_way(clerk, de
 
 
 def test_every_question_shows_its_fields_on_every_page_that_asks_it(clerk, department):
+    policy(publishes_small=False, proposal_office="総務課")
     pages = []
     for draft in (activity_draft(department), file_draft(department)):
         kind = kind_of(draft)
@@ -348,8 +363,8 @@ def test_every_question_shows_its_fields_on_every_page_that_asks_it(clerk, depar
 
 
 def test_the_page_of_a_file_stores_since_when_it_is_held(clerk):
-    page = send(clerk, clerk.get(reverse("create_personal_file")), name="名簿", held_from="来春", then="pause")
-    assert list(page.context["form"].errors) == ["held_from"]
+    page = send(clerk, clerk.get(reverse("create_personal_file")), name="名簿", held_from="来春")
+    assert "held_from" in page.context["form"].errors
     send(clerk, page, held_from="R9.4.1", then="pause")
     assert PersonalFileVersion.objects.get().held_from.start.isoformat() == "2027-04-01"
 

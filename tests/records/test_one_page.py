@@ -126,6 +126,13 @@ def test_a_period_that_ends_before_it_begins_is_refused_at_its_field_and_can_be_
     assert served(client.get(page_url(made.the_record(Proposal.objects.get()))))["period_to"] == ["R28.3.31"]
 
 
+def test_a_complete_sheet_that_was_paused_with_a_bad_value_goes_on_at_that_value(client, activities):
+    proposal = walk(client, "outsourcing", LEAST, *activities)[0].context["proposal"]
+    url = page_url(made.the_record(proposal))
+    send(client, url, period_to="来春", then="pause")
+    assert client.get(reverse("resume_proposal", args=[proposal.pk]))["Location"] == url
+
+
 def test_a_chosen_unconfirmed_prints_nothing_and_is_shown_as_chosen(client, activities):
     unknown = {"handover": "unconfirmed", "subcontracting": "unconfirmed", "site": "partner"}
     record = made.the_record(walk(client, "outsourcing", LEAST | unknown, *activities)[0].context["proposal"])

@@ -36,6 +36,7 @@ class ActivityStatus(models.TextChoices):
 
 OTHER_NUMBER = "この業務の業務登録番号は %s です。登録した番号は変更できません。"
 HANDED_ON = [ActivityStatus.AWAITING_HEAD, ActivityStatus.SUBMITTED]
+UNNAMED = "（名称未入力）"  # lists show it for a draft that was paused without a name
 UNDECIDED = [ActivityStatus.DRAFT, *HANDED_ON]
 
 

@@ -14,7 +14,7 @@ from nerima_core.history.versions import too_early
 from nerima_core.history.writing import Actor, Write
 from nerima_core.organization.models import User
 from nerima_core.organization.paper_approvals import PaperApproval, require_approval, works_alone
-from registry.activities.models import ActivityStatus
+from registry.activities.models import UNNAMED, ActivityStatus
 from registry.activities.signals import row_rewriting
 
 Row = TypeVar("Row", bound=TrackedModel)
@@ -48,9 +48,9 @@ def rewrite(row: Row, write: Write) -> Row:
 
 
 def empty_fields(version: Any, names: Iterable[str]) -> list[str]:
-    """Those of `names` that hold nothing, or blanks alone."""
+    """Those of `names` that hold nothing, blanks alone, or the stand-in for a name."""
     values = {name: getattr(version, name) for name in names}
-    return [name for name, value in values.items() if value is None or not str(value).strip()]
+    return [name for name, value in values.items() if value is None or str(value).strip() in ("", UNNAMED)]
 
 
 def ending_of(version: Any) -> tuple[dict[str, Any], dict[str, Any]]:

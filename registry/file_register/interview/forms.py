@@ -1,6 +1,6 @@
 """The editors' forms, cut down to the questions of a page."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 
 from django import forms
 from django.http import QueryDict
@@ -17,9 +17,10 @@ from nerima_core.web.routes import link_to
 from registry.activities import reading
 from registry.activities.custom_fields import values as custom_values
 from registry.activities.kind_proposals import proposal_note
-from registry.activities.models import UNDECIDED, ActivityVersion
+from registry.activities.models import UNDECIDED, UNNAMED, ActivityVersion
 from registry.file_register import ordinance_categories
 from registry.file_register.activity_lines import names_of
+from registry.file_register.defaults import invites_proposals
 from registry.file_register.interview.facts import KEEPING, Version, answers_of, current
 from registry.file_register.interview.steps import ACTIVITY, FILE, QUESTIONS, is_new, kind_of, needed_of
 from registry.file_register.interview.subjects import RECORD_CHOICES
@@ -27,6 +28,7 @@ from registry.file_register.models import PersonalFileVersion
 from registry.file_register.reading import shown
 
 _INCLUSION: dict[bool | None, str] = {True: "含む", False: "含まない"}
+_NOBODY = ("なし", "無し", "ない", "無")
 
 
 class PersonsField(forms.CharField):
@@ -45,7 +47,7 @@ class RecipientsField(forms.CharField):
 
     def clean(self, value: object) -> str:
         text: str = super().clean(value)
-        return "" if text in ("なし", "無し", "ない", "無") else text
+        return "" if text in _NOBODY else text
 
 
 def inclusion_field(label: str) -> forms.TypedChoiceField:
@@ -81,6 +83,8 @@ def text_of(version: Version, question: Question) -> str:
 def applies(question: Question, version: Version) -> bool:
     if question.key == "business":
         return modules.is_on("activities")
+    if question.key == "invitation":
+        return is_new(version) and invites_proposals(timezone.localdate())
     if question.key == "number" and isinstance(version, ActivityVersion):
         return not version.activity.number or version.has_other_number
     if question.key == "change_day":
@@ -112,7 +116,13 @@ def ask(
         form.fields["has_my_number"] = inclusion_field("特定個人情報")
         form.initial["has_my_number"] = version.has_my_number
     if "ordinance_sensitive" in keys:
-        _ask_about_ordinance(form, version, is_strict=is_strict)
+        _ask_yes_or_no(form, version, "has_ordinance_sensitive", ("含む", "含まない"), is_strict)
+        if form.initial["has_ordinance_sensitive"] is None and ordinance_categories.defines_none(timezone.localdate()):
+            form.initial["has_ordinance_sensitive"] = False
+    if "invitation" in keys:
+        _ask_yes_or_no(form, version, "invites_proposals", ("該当", "非該当"), is_strict)
+    if form.initial.get("name") == UNNAMED:
+        form.initial["name"] = ""
     added = [name for one in asked for name in one.fields if name in ("keeping", "persons")]
     if "keeping" in added:
         offered = QUESTIONS["keeping"].choices
@@ -132,20 +142,18 @@ def ask(
     return [_block(form, version, one, in_rows) for one in asked]
 
 
-def _ask_about_ordinance(form: WardModelForm, version: Version, *, is_strict: bool) -> None:
-    """The column has no blank, so the 含まない of a draft that was never saved is not served as an answer."""
-    name = "has_ordinance_sensitive"
+def _ask_yes_or_no(form: WardModelForm, version: Version, name: str, words: Sequence[str], is_strict: bool) -> None:
+    """The column has no blank, so the False of a draft that was never saved is not served as an answer."""
     form.fields[name] = forms.TypedChoiceField(
-        label="条例要配慮個人情報",
-        choices=[(True, "含む"), (False, "含まない")],
+        label=form.fields[name].label,
+        choices=list(zip([True, False], words, strict=True)),
         coerce=lambda answer: answer == "True",
         empty_value=False,  # type: ignore[arg-type]  # Django takes any value here
         required=is_strict or not form.is_bound,
         widget=forms.RadioSelect(CHIPS),
     )
     is_unanswered = is_new(version) and not (version.lock or getattr(version, name))
-    is_open = is_unanswered and not ordinance_categories.defines_none(timezone.localdate())
-    form.initial[name] = None if is_open else getattr(version, name)
+    form.initial[name] = None if is_unanswered else getattr(version, name)
 
 
 def _block(form: forms.BaseForm, version: Version, question: Question, in_rows: bool) -> Block:
@@ -169,6 +177,33 @@ def narrow(form: WardModelForm, blocks: Sequence[Block], *kept: str) -> None:
         names.add("number_as_printed")  # the model's refusal names it
         form.fields["number_as_printed"].disabled = True
     form.fields = {name: field for name, field in form.fields.items() if name in names}
+
+
+def set_errors_aside(form: forms.BaseForm) -> list[forms.BoundField]:
+    """Let a half-done form be saved, and return the fields whose text it cannot save. A blank is saved as one."""
+    faulty = []
+    for name in form.errors.keys() & form.fields.keys() - {"lock", "department"}:
+        del form.errors[name]
+        if str(form[name].data or "").strip():
+            faulty.append(name)
+        elif isinstance(form.fields[name], forms.CharField):
+            form.cleaned_data[name] = ""
+    return [field for field in form if field.name in faulty]
+
+
+def unstorable(form: forms.BaseForm) -> list[forms.BoundField]:
+    """Return the fields that would not open as they stand: their columns cannot tell なし or no from no answer."""
+    choices = [form[name] for name in ("has_ordinance_sensitive", "invites_proposals") if name in form.fields]
+    nobody = [form["recipients"]] if "recipients" in form.fields and form["recipients"].data in _NOBODY else []
+    return [*(field for field in choices if field.data != "True"), *nobody]
+
+
+def restore(form: forms.BaseForm, unread: Mapping[str, object]) -> None:
+    """Show what a paused page held. Its なし, no or open choice gives way to what the sheet has got since."""
+    for name in form.fields:
+        key = form.add_prefix(name)
+        if key in unread and not (unread[key] in (None, "", "False", *_NOBODY) and form.initial.get(name)):
+            form.initial[name] = unread[key]
 
 
 def activity_field(user: User) -> forms.ModelChoiceField:

@@ -15,7 +15,7 @@ from nerima_core.organization.models import Department
 from registry.activities import services as activities
 from registry.activities.cells.guards import version_to_change
 from registry.activities.coming import timeline_of
-from registry.activities.models import Activity, ActivityStatus, ActivityVersion
+from registry.activities.models import UNNAMED, Activity, ActivityStatus, ActivityVersion
 from registry.activities.procedure import filings
 from registry.file_register import services as files
 from registry.file_register.interview.facts import (
@@ -104,6 +104,9 @@ def answer_page(
     version.refresh_from_db()
     if file_values is not None and (file := companion_of(version)):
         known = facts_of(version) | {"name": file.name}
+        if file.name == UNNAMED:
+            known["name"] = _file_name(version)
+            file_values = {"name": "", **file_values}
         filled = {name: known.get(name, value) if value in ("", None) else value for name, value in file_values.items()}
         _save(file, filled, file.lock, actor)
 
@@ -216,6 +219,11 @@ def _count(file: PersonalFileVersion, text: str, actor: Actor) -> None:
         hold_count(file, text, Write(actor, "edit_personal_file", ""))
 
 
+def _file_name(activity: Version) -> str:
+    stem = activity.name.removesuffix("業務").removesuffix("事務").removesuffix("に関する")[:190]
+    return UNNAMED if activity.name == UNNAMED else f"{stem}ファイル"
+
+
 def _coming_start(activity: ActivityVersion) -> PartialDate:
     """The start of an activity that is running already does not tell since when a file is held."""
     start: PartialDate = activity.started_on
@@ -249,8 +257,7 @@ def _keep(activity: ActivityVersion, keeping: str, actor: Actor) -> None:
         for file in own:
             files.withdraw_personal_file(file, reason="検索できる形では保有しないため", actor=actor)
     elif is_searchable and not used:
-        name = activity.name.removesuffix("業務").removesuffix("事務").removesuffix("に関する")[:190]
-        values = {"name": f"{name}ファイル", "keeping": keeping, "held_from": _coming_start(activity)}
+        values = {"name": _file_name(activity), "keeping": keeping, "held_from": _coming_start(activity)}
         start_file(department=activity.department, values=values, used_by=[activity.activity], actor=actor)
     elif is_searchable and own and keeping_of(own[0]) != keeping:
         _save(own[0], {"keeping": keeping}, own[0].lock, actor)

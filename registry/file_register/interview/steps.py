@@ -12,7 +12,7 @@ from nerima_core.organization import modules
 from nerima_core.web.interview import Group, Question, read_groups, read_questions
 from registry.activities.custom_fields import values as custom_values
 from registry.activities.forms import EditActivityForm
-from registry.activities.models import ActivityStatus, ActivityVersion
+from registry.activities.models import UNNAMED, ActivityStatus, ActivityVersion
 from registry.activities.procedure import filings
 from registry.activities.services import REQUIRED_TO_SUBMIT
 from registry.activities.sheet_fields import ACTIVITY_FIELDS, EntryField
@@ -122,7 +122,8 @@ def companion_of(version: Version) -> PersonalFileVersion | None:
 def lacks_answers(version: Version) -> bool:
     questions = [question for group in GROUPS[kind_of(version).code] for question in group.questions]
     own = {name for question in questions for name in question.fields}.intersection(needed_of(version))
-    return any(getattr(version, name) in (None, "", []) for name in own) or bool(custom_values.missing_labels(version))
+    is_open = any(getattr(version, name) in (None, "", [], UNNAMED) for name in own)
+    return is_open or bool(custom_values.missing_labels(version))
 
 
 def _is_awaited(version: Version) -> bool:

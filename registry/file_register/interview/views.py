@@ -1,12 +1,12 @@
 """The page of questions by which a new activity, with its file, or a new file is filed."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from copy import copy
 from dataclasses import replace
 from typing import Any
 
 from django.db.models import QuerySet
-from django.forms import BaseForm, HiddenInput
+from django.forms import BaseForm, BoundField, HiddenInput
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.views import View
@@ -28,10 +28,13 @@ from nerima_core.web.interview import (
     columns,
     copy_source,
     goes_on,
+    keep_unread,
     note_draft,
     paused,
+    unread_on,
 )
 from registry.activities.forms import CreateActivityForm
+from registry.activities.models import UNNAMED
 from registry.activities.procedure import filings
 from registry.activities.services import create_activity
 from registry.file_register.defaults import request_office
@@ -58,6 +61,7 @@ _OF_THE_ACTIVITY = ("purpose", "scope", "items", "has_sensitive", "collection_me
 _ASKED_ANEW = {
     *("department", "responsible", "request_office", "number_as_printed", "activities"),
     *("started_on", "held_from", "persons", "has_sensitive", "has_ordinance_sensitive", "exclusions"),
+    "invites_proposals",
 }
 
 
@@ -77,6 +81,9 @@ class PageView(QuestionsView):
     copy_note = ""
     file_form: WardModelForm | None = None
     file_blocks: Sequence[Block] = ()
+    restored: Mapping[str, object] = {}  # what the last 保存して中断 could not write into the sheets
+    faulty: Sequence[BoundField] = ()
+    unread: Sequence[BoundField] = ()
 
     def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         if "earlier" not in request.GET:
@@ -129,22 +136,35 @@ class PageView(QuestionsView):
         return self.request.POST.get("keeping") in KEEPING
 
     def validate(self, form: BaseForm) -> bool:
-        return form.is_valid() and (not (self.file_form and self.has_file) or self.file_form.is_valid())
+        saved = [form, self.file_form] if self.file_form and self.has_file else [form]
+        if not goes_on(self.request):
+            self.faulty = [field for one in saved for field in forms.set_errors_aside(one)]
+            self.unread = [*self.faulty, *(field for one in saved for field in forms.unstorable(one))]
+            if self.file_form and not self.has_file:
+                self.unread += self._typed_about_file(self.file_form)
+            if not form.cleaned_data.get("name", not self.creates):
+                form.cleaned_data["name"] = UNNAMED
+                self.draft_name = ""  # two such drafts are not of the same name
+        return all(one.is_valid() for one in saved)
+
+    def _typed_about_file(self, form: BaseForm) -> list[BoundField]:
+        changed = [form[name] for name in form.changed_data]
+        typed = [field for field in changed if not is_same(field.data, form.data.get(field.html_initial_name))]
+        return [field for field in form if field in typed or field.html_name in self.restored]
 
     def file_values(self) -> dict[str, Any] | None:
         if not (self.file_form and self.has_file):
             return None
-        form = self.file_form
-        changed = [form[name] for name in form.changed_data]
-        typed = {
-            field.name: form.cleaned_data[field.name]
-            for field in changed
-            if not is_same(field.data, form.data.get(field.html_initial_name))
-        }
+        given = self.file_form.cleaned_data
+        names = [field.name for field in self._typed_about_file(self.file_form)]
+        typed = {name: given[name] for name in names if name in given}
         return typed if typed or goes_on(self.request) else None
 
     def following_url(self, version: Version) -> str:
         """The 業務 may not know all that a file has left to it. A further file has its own page."""
+        unread = {field.html_name: field.data for field in self.unread}
+        if unread or self.restored:
+            keep_unread(self.request, url_for("answer", version), unread, [str(field.label) for field in self.faulty])
         if home := paused(self.request):
             return home
         if lacks_answers(version):
@@ -243,6 +263,10 @@ class AnswerView(PageView, VersionView):
     def get_form(self, form_class: type[WardModelForm] | None = None) -> WardModelForm:
         form: WardModelForm = super().get_form(form_class)
         self.ask(form, self.object)
+        url = url_for("answer", self.object)
+        self.restored = unread_on(self.request, url).get(url, {})
+        for one in filter(None, [form, self.file_form]):
+            forms.restore(one, self.restored)
         return form
 
     def perform(self, form: BaseForm) -> None:
@@ -263,7 +287,8 @@ class ResumeView(PageMixin, View):
         version = self.find(self.kind.model.objects.all())
         if not rules.may_on(request.user, f"submit_{self.kind.code}", version):
             return go_to(request, filings.page_of(version))
-        return go_to(request, cells.first_comment_url(version) or resume_url(version))
+        paused_pages = unread_on(request, *(url_for("answer", draft) for draft in drafts_of(version)))
+        return go_to(request, next(iter(paused_pages), "") or cells.first_comment_url(version) or resume_url(version))
 
 
 @require_safe

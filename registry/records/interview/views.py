@@ -5,11 +5,9 @@ from copy import copy
 from functools import partial
 from typing import TypeVar
 
-from django.contrib import messages
 from django.forms import BaseForm
 from django.http import HttpResponse
 from django.urls import reverse
-from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
 from nerima_core.common.boxes import typed_in
@@ -19,9 +17,8 @@ from nerima_core.history import conflicts
 from nerima_core.history.errors import StaleEdit
 from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
-from nerima_core.signin import row_buffers
 from nerima_core.web import menu_counts
-from nerima_core.web.interview import choose_source, copy_source, goes_on, note_draft, paused
+from nerima_core.web.interview import choose_source, copy_source, goes_on, keep_unread, note_draft, paused, unread_on
 from nerima_core.web.new_sections import NewSections, adds_sections
 from nerima_core.web.refusals import refusals_in
 from nerima_core.web.second_presses import create_once
@@ -80,12 +77,7 @@ def _start(request: SignedInRequest, kinds: Sequence[RecordKind], sections: NewS
 
 def _keep_unread(request: SignedInRequest, asked: SheetPage, record: RecordVersion) -> None:
     unread = {name: value for name, value in asked.unread.items() if value and name != "activity"}
-    if unread:
-        row_buffers.keep(row_buffers.Kind.REVIEW, request.user.pk, page_url(record), unread, at=timezone.now())
-        labels = "、".join(str(asked.form[name].label) for name in unread)
-        messages.warning(request, f"「{labels}」は、修正が必要なため、一時保存にとどめました。再開すると表示します。")
-    else:
-        row_buffers.forget(row_buffers.Kind.REVIEW, [request.user.pk], page_url(record))
+    keep_unread(request, page_url(record), unread, [str(asked.form[name].label) for name in unread])
 
 
 def _with_sections(sections: NewSections, make: Callable[[], Page]) -> Page:
@@ -147,8 +139,10 @@ def _render(request: SignedInRequest, asked: SheetPage, context: Mapping[str, ob
 def resume_proposal(request: SignedInRequest, pk: int) -> HttpResponse:
     """To where the draft goes on; to its page for those who cannot edit it now."""
     proposal = rules.find(PROPOSALS, request.user, "resume_proposal", pk=pk)
-    may_edit = rules.may_on(request.user, "edit_proposal", proposal)
-    return go_to(request, resume_url(request.user, proposal) if may_edit else proposal)
+    if not rules.may_on(request.user, "edit_proposal", proposal):
+        return go_to(request, proposal)
+    paused_pages = unread_on(request, *(page_url(record) for record in proposal.records()))
+    return go_to(request, next(iter(paused_pages), "") or resume_url(request.user, proposal))
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -172,10 +166,10 @@ def answer_questions(request: SignedInRequest, kind: RecordKind, pk: int, sectio
     source = copy_source(request, copies.sources(request.user, kind)) if "copy" in request.GET else None
     asked = _with_sections(sections, lambda: SheetPage(data, record, records, source))
     if data is None:
-        for buffer in row_buffers.find(row_buffers.Kind.REVIEW, [request.user.pk], [page_url(record)]):
-            asked.form.initial.update(buffer.fields)
+        for unread in unread_on(request, page_url(record)).values():
+            asked.form.initial.update(unread)
     if not asked.columns:
-        return go_to(request, "resume_proposal", pk=record.proposal_id)
+        return go_to(request, resume_url(request.user, record.proposal))
     differences = []
     if asked.is_valid(is_strict=goes_on(request)):
         with refusals_in(asked.form):

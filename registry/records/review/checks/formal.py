@@ -111,7 +111,7 @@ def _unregistered_items(record: RecordVersion, versions: list[ActivityVersion]) 
     for name in ("items", "provided_items", "received_items"):
         atoms = [atom for item in read_items(getattr(record, name, "")).all for atom in item.parts]
         if lacking := [atom for atom in atoms if atom not in known]:
-            advice = "別の名称で登録済みでなければ、業務登録も変更してください。"
+            advice = "この案件は、このまま進められます。別の名称で登録済みでなければ、業務登録も変更してください。"
             yield Spot(record, f"{quoted(lacking)}が、業務登録の記録項目にありません。{advice}", name)
 
 

@@ -11,7 +11,8 @@ from registry.records.sheets.data_categories import FIELDS, UNCONFIRMED, suggest
 _CHOICES = {"sensitive_data": SensitiveData.choices, "number_data": NumberData.choices}
 _HELP = {
     "sensitive_data": "病歴、障害、健康診断の結果、犯罪の経歴など（法第2条第3項）。",
-    "number_data": "マイナンバーを含む個人情報です。情報提供等記録は、マイナンバーによる情報連携の記録です。",
+    "number_data": "特定個人情報は、マイナンバー付きの情報です。"
+    "情報提供等記録は、マイナンバーで他の機関と情報を照会・提供した履歴（ログ）です。",
 }
 
 

@@ -209,7 +209,7 @@ def incidents():
         Page("confirm_accounts", "kokai-tanto", query="?year=2024"),
         *[
             Page(f"{name}_statement", "kokai-tanto", [opened.pk, draft.pk])
-            for name in ("view", "edit", "issue", "drop")
+            for name in ("view", "complete", "issue", "drop")
         ],
         *[Page(f"{name}_release", "kokai-tanto", [told.incident_id, told.pk]) for name in ("post", "take_down")],
         Page("view_statement", "kansa", [told.incident_id, told.pk]),

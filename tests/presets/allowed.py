@@ -134,9 +134,9 @@ PRESETS = {
         "change_rows fact_leakage text_publication text_report_type",
     ),
     "it shows what somebody has entered before": {
-        "answer_activity": "item_kinds",
+        "answer_activity": "collected_from has_sensitive item_kinds",
         "answer_personal_file": "has_sensitive keeping",
-        "answer_questions": "activity",
+        "answer_questions": "activity number_data sensitive_data",
         "answer_referral": "document-#-has_withheld document-#-part-#-ground document-#-purpose",
         "answer_self_check": "reply_#",
         "arrange_agenda": "place-#",
@@ -157,7 +157,7 @@ PRESETS = {
         "save_minutes": "item-#",
     },
     "it is known from the user, the link or the case, or computed": {
-        "accept_proposal": "route_linkageversion_#",
+        "accept_proposal": "partner_# route_linkageversion_#",
         "add_mark": "part",
         "add_meeting_paper": "item",
         "appoint_member": "body",
@@ -187,7 +187,7 @@ PRESETS = {
         "target_import_columns": "target_#",
     },
     "the municipality's ordinance defines no such information": {
-        **dict.fromkeys(("answer_activity", "create_activity"), "file-has_ordinance_sensitive"),
+        **dict.fromkeys(("answer_activity", "create_activity", "start_registration"), "file-has_ordinance_sensitive"),
         **dict.fromkeys(("answer_personal_file", "create_personal_file"), "has_ordinance_sensitive"),
     },
     "it says what the user is about to make or do, not what has happened": {

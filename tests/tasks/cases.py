@@ -468,7 +468,7 @@ OVERSIGHT = [
     Case("safeguards.CoursesToPlan", handlers_owed, "office"),
     Case("safeguards.YearsToStart", year_ended, "office"),
     Case("safeguards.YearsToClose", year_ended, "office"),
-    Case("safeguards.OwedDuties", handlers_owed, "clerk", "担当者を*", typed=A_PERSON),
+    Case("safeguards.OwedDuties", handlers_owed, "clerk", "マイナンバーを*", typed=A_PERSON),
     Case("safeguards.OwedDuties", safeguards.course, "clerk", "研修の*", typed={"*course*": True}),
     Case("safeguards.OwedDuties", safeguards.system, "clerk", "ログを*"),
 ]

@@ -43,6 +43,10 @@ class MeetingAdmin(RegisterAdminMixin, ListAdmin):
     list_filter = [SectionFilter, "status", "body"]
     list_select_related = ["body", "term"]
 
+    def get_printable(self, user: User, rows: QuerySet[Meeting]) -> QuerySet[Meeting]:
+        """This 次第 names the closed items."""
+        return super().get_printable(user, rows).exclude(pk__in=confidentiality.hidden_items(user).values("meeting"))
+
     def rows_of(self, departments: set[int]) -> Q:
         return Q(items__in=_items_of(departments))
 

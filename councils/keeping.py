@@ -2,7 +2,8 @@
 
 from django.db.models import Q
 
-from councils.models import CouncilLetter, LetterKind
+from councils.minutes import confidentiality
+from councils.models import Convocation, CouncilLetter, Distribution, LetterKind, MeetingAttachment, MeetingPaper
 from councils.papers.uploads import bound_uploads
 from nerima_core.dispatches.models import Dispatch
 from nerima_core.files import purposes
@@ -71,8 +72,18 @@ def _approves_letter(user: User, stored: StoredFile) -> bool:
 
 
 def _may_read_meetings(user: User, stored: StoredFile) -> bool:
-    """Whoever may read the meetings."""
-    return rules.may(user, "view_meeting")
+    """Whoever may read the meetings, and every item that the file tells of. A replaced file is in the history."""
+    holding = (
+        Q(pk__in=MeetingPaper.history.filter(file=stored).values("item"))
+        | Q(pk__in=MeetingAttachment.history.filter(file=stored).values("paper__item"))
+        | Q(pk__in=CouncilLetter.history.filter(upload=stored).values("item"))
+        | Q(pk__in=Distribution.objects.filter(file=stored).values("paper__item"))
+        | Q(meeting__in=Distribution.objects.filter(file=stored, paper=None).values("meeting"))
+        | Q(meeting__in=Convocation.history.filter(file=stored).values("meeting"))
+    )
+    if not rules.may(user, "view_meeting"):
+        return False
+    return not confidentiality.hidden_items(user).filter(holding).exists() or _approves_letter(user, stored)
 
 
 def _may_import(user: User, stored: StoredFile) -> bool:

@@ -58,15 +58,14 @@ def register_documents() -> None:
 def build(identities: Collection[int]) -> Iterable[Document]:
     """An item's title, outcome, conditions, dissent, papers, and what was said where the 要録 is settled.
 
-    What was said and decided in closed session is a second document, which only its readers find.
+    All staff find a closed item by its public wording; the rest is a second document, which only its readers find.
     """
     items = AgendaItem.objects.filter(pk__in=identities, is_removed=False)
     items = items.select_related("meeting__body", "consultation", "outcome")
     said, papers = _said(identities), _papers(identities)
     for item in items:
         outcome = getattr(item, "outcome", None)
-        lines = [Line("会議", f"{item.meeting}　{item.consultation or ''}"), Line("説明担当課", item.presenter)]
-        lines.append(Line("論点", item.point))
+        heard_at = Line("会議", f"{item.meeting}　{item.consultation or ''}")
         results = []
         if outcome is not None and not outcome.is_undone:
             results = [
@@ -75,14 +74,13 @@ def build(identities: Collection[int]) -> Iterable[Document]:
                 Line("付帯意見", outcome.opinion),
                 Line("反対の意見", outcome.dissent),
             ]
+        lines = [Line("説明担当課", item.presenter), Line("論点", item.point)]
+        lines += results + papers[item.pk] + said[item.pk]
         if item.is_closed:
-            lines += papers[item.pk]
-            if closed := _filled(results + said[item.pk]):
-                # Without a title, so that a search for the title finds the item once.
-                yield Document(Audience.DRAFT, item.pk, "", lines=closed, version=item.pk)
+            yield Document(Audience.DRAFT, item.pk, item.title, lines=_filled(lines), version=item.pk)
+            yield Document(Audience.STAFF, item.pk, item.public_wording, lines=[heard_at])
         else:
-            lines += results + papers[item.pk] + said[item.pk]
-        yield Document(Audience.STAFF, item.pk, item.title, lines=_filled(lines))
+            yield Document(Audience.STAFF, item.pk, item.title, lines=_filled([heard_at, *lines]))
 
 
 def _filled(lines: Iterable[Line]) -> list[Line]:
@@ -100,10 +98,10 @@ def present(user: User, identities: Collection[int], versions: Collection[int], 
         settled = outcome is not None and not outcome.is_undone
         result = outcome.label if outcome is not None and settled else "未審議"
         found[item.pk] = Shown(
-            title=item.title,
+            title=item.public_wording if item.pk in hidden else item.title,
             url=f"{item.meeting.get_absolute_url()}#item-{item.pk}",
             number=str(item.consultation or ""),
-            department=f"{item.meeting}　{item.presenter}",
+            department=str(item.meeting) if item.pk in hidden else f"{item.meeting}　{item.presenter}",
             state="in_force" if settled else "scheduled",
             state_words="非公開" if item.pk in hidden else result,
         )

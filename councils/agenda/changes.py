@@ -1,6 +1,6 @@
 """What has changed in the proposals and the organization since the items were put on an agenda."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from operator import attrgetter
 
 from councils.agenda import call_offs
@@ -53,11 +53,14 @@ def _outdated_fields(meeting: Meeting, items: tuple[AgendaItem, ...]) -> list[tu
     return found
 
 
-def agenda_changes(meeting: Meeting, parts: Sequence[Part] | None = None) -> list[ChangedFact]:
-    """`outdated_fields`, to be shown."""
+def agenda_changes(
+    meeting: Meeting, parts: Sequence[Part] | None = None, *, hidden: Collection[int] = ()
+) -> list[ChangedFact]:
+    """`outdated_fields`, to be shown; not those of the items whose keys are `hidden`."""
     return [
         ChangedFact(f"議題「{item}」の{_LABELS[name]}", _before(item, name), value)
         for item, name, value in outdated_fields(meeting, parts)
+        if item.pk not in hidden
     ]
 
 

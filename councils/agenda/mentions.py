@@ -7,7 +7,7 @@ from django.template.loader import render_to_string
 from django.utils.safestring import SafeString, mark_safe
 
 from councils.minutes import confidentiality
-from councils.models import AgendaItem, CouncilLetter, FollowUp, FollowUpStatus, LetterKind, MeetingStatus, Outcome
+from councils.models import AgendaItem, CouncilLetter, FollowUp, FollowUpStatus, MeetingStatus, Outcome
 from councils.papers import filings
 from councils.papers.readiness import UNDER_WAY
 from nerima_core.organization import rules
@@ -29,12 +29,11 @@ class ItemMention:
     item: AgendaItem
     letters: list[CouncilLetter]
     follow_ups: list[FollowUp]
-    is_hidden: bool  # whether its result is closed to the reader
 
     @property
     def outcome(self) -> Outcome | None:
         outcome = getattr(self.item, "outcome", None)
-        return None if self.is_hidden or outcome is None or outcome.is_undone else outcome
+        return None if outcome is None or outcome.is_undone else outcome
 
     @property
     def place(self) -> str:
@@ -97,7 +96,6 @@ def _notes(template: str, condition: Q, proposal_key: int, user: User) -> SafeSt
     items = AgendaItem.objects.filter(condition, ~Q(point="") | has_opinion)
     # Most proposals have none, and the query for their rows is long.
     found = _mentions(items, user) if items.exists() else []
-    found = [mention for mention in found if mention.item.point or not mention.is_hidden]
     if not found:
         return mark_safe("")
     return render_to_string(template, {"mentions": found, "proposal_key": proposal_key})
@@ -109,18 +107,17 @@ def _mentions(rows: QuerySet[AgendaItem], user: User) -> list[ItemMention]:
     rows = rows.select_related("meeting__body", "consultation", "block", "outcome").order_by("meeting__held_on", "pk")
     raised = FollowUp.objects.exclude(status=FollowUpStatus.DROPPED).select_related("department")
     items = list(rows.annotate(has_follow_ups=Exists(raised.filter(item=OuterRef("pk")))))
+    hidden = confidentiality.hidden_among(items, user)
+    items = [item for item in items if item.pk not in hidden]
     follow_ups = []
     if raising := [item.pk for item in items if item.has_follow_ups]:
         follow_ups = list(rules.permitted(raised, user, "view_followup").filter(item__in=raising))
-    hidden = confidentiality.hidden_among(items, user)
     letters = CouncilLetter.objects.in_force().filter(item__in=[item for item in items if item.consultation_id])
-    letters = letters.exclude(item__in=hidden, kind=LetterKind.OPINION)
     return [
         ItemMention(
             item,
             [letter for letter in letters if letter.item_id == item.pk],
             [follow_up for follow_up in follow_ups if follow_up.item_id == item.pk],
-            is_hidden=item.pk in hidden,
         )
         for item in items
     ]

@@ -11,17 +11,17 @@ from typing import Any
 from councils.agenda import agenda
 from councils.agenda.agenda import Line, fullwidth
 from councils.meetings.own_day import as_held
-from councils.models import Meeting
+from councils.models import AgendaItem, Meeting
 from nerima_core.common.wareki import format_date
 from nerima_core.printing.sheets import Sheet, register
 
 CODE = "agenda"
 TEMPLATE = "councils/_sheet_agenda.html"
-UNNAMED = "非公開の議題"
+INTERNAL_MARK = "（内部用）"
 _FULL = str.maketrans("0123456789-", "０１２３４５６７８９－")
 
 
-def values(meeting: Meeting, *, for_residents: bool = False) -> Mapping[str, Any]:
+def values(meeting: Meeting) -> Mapping[str, Any]:
     """meeting (第７期第７回…), when, where, and parts [{numeral, heading, items [{number, mark, title, presenter,
     papers, is_closed}]}]: texts as printed."""
     return {
@@ -33,17 +33,36 @@ def values(meeting: Meeting, *, for_residents: bool = False) -> Mapping[str, Any
             {
                 "numeral": part.numeral,
                 "heading": part.block.heading,
-                "items": [_public_item(line) if for_residents else _item(line) for line in part.lines],
+                "items": [_item(line) for line in part.lines],
             }
             for part in agenda.read(meeting)
         ],
     }
 
 
-def printed_values(meeting: Meeting) -> Mapping[str, Any]:
-    """Return `values` as of the meeting's own day, and whether the whole meeting is closed to the public."""
+def printed_values(meeting: Meeting, hidden: Iterable[AgendaItem] = ()) -> Mapping[str, Any]:
+    """Return `values` as of the meeting's own day, whether the meeting is closed, and whether a closed title shows."""
+    hidden = list(hidden)
     with as_held(meeting) as held:
-        return {**values(held), "is_closed": not held.is_public}
+        found = values(held)
+    keys = {item.pk for item in hidden}
+    named = [item for part in found["parts"] for item in part["items"] if item["key"] not in keys]
+    return {
+        **found,
+        "parts": parts_without(found["parts"], hidden),
+        "is_closed": not held.is_public,
+        "is_internal": any(item["is_closed"] or not held.is_public for item in named),
+    }
+
+
+def parts_without(parts: Iterable[Mapping[str, Any]], hidden: Iterable[AgendaItem]) -> list[dict[str, Any]]:
+    """Return the `parts` of `values` with only the numbers and the public wording of the `hidden` items."""
+    # The neutral title needs no 「（非公開）」 after it.
+    masks = {
+        item.pk: {"title": item.public_wording, "presenter": "", "papers": [], "is_closed": bool(item.public_title)}
+        for item in hidden
+    }
+    return [{**part, "items": [item | masks.get(item["key"], {}) for item in part["items"]]} for part in parts]
 
 
 def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: object = None) -> dict[str, Any]:
@@ -52,8 +71,11 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
     labels, phrases = wording["labels"], wording["phrases"]
     day, starts = values.get("day", ""), values.get("starts", "")
     when = phrases["from"].format(day=day, starts=starts) if starts else day
+    is_internal = values.get("is_internal", False)
+    title = layout["title"] + (INTERNAL_MARK if is_internal else "")
     return {
-        "sheet": {"code": layout["code"], "title": layout["title"], "meeting": values.get("meeting", "")},
+        "sheet": {"code": layout["code"], "title": title, "meeting": values.get("meeting", "")},
+        "is_internal": is_internal,
         "head": [(labels["when"], when), (labels["where"], values.get("place", ""))],
         "agenda_label": labels["agenda"],
         "parts": printed_parts(values.get("parts", ()), phrases),
@@ -87,14 +109,6 @@ def _item(line: Line) -> dict[str, Any]:
         ],
         "is_closed": not line.item.is_public,
     }
-
-
-def _public_item(line: Line) -> dict[str, Any]:
-    if line.item.is_public:
-        return _item(line)
-    title = line.item.public_title
-    # The neutral title needs no 「（非公開）」 after it.
-    return _item(line) | {"title": title or UNNAMED, "presenter": "", "papers": [], "is_closed": bool(title)}
 
 
 def _line(item: Mapping[str, Any], phrases: Mapping[str, str]) -> str:

@@ -97,6 +97,10 @@ def view_followup(request: HttpRequest, pk: int) -> HttpResponse:
     is_unspoken = row.item_id is not None and row.utterance_id is None and not row.passage
     is_condition = is_unspoken and with_conditions().filter(item=row.item_id).exists()
     context = {"row": row, "may": rules.allowed(request.user, _ACTIONS, row), "is_condition": is_condition}
+    if row.item:
+        is_open = row.item.is_public and row.meeting.is_public
+        is_named = is_open or rules.may_on(request.user, confidentiality.ACTION, row.item)
+        context["item_title"] = row.item.title if is_named else row.item.public_wording
     context["shows_passage"] = bool(row.passage) and confidentiality.with_readable_passage(request.user).contains(row)
     return render(request, "councils/followup.html", context)
 

@@ -3,7 +3,7 @@
 No notice is among the papers at hand, so its wording is a row (`SheetLayout`).
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any
 
@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from councils.agenda import sheets as agenda
 from councils.agenda.agenda import read
-from councils.models import BlockKind, Convocation, Meeting
+from councils.models import AgendaItem, BlockKind, Convocation, Meeting
 from nerima_core.common.wareki import format_date
 from nerima_core.common.wareki.eras import WIDE_DIGITS
 from nerima_core.files import issued
@@ -29,6 +29,12 @@ def values(meeting: Meeting) -> Mapping[str, Any]:
     notice = Convocation.objects.filter(meeting=meeting).first() or Convocation(meeting=meeting)
     found = notice_values(notice, meeting, meeting.convened_on, getattr(meeting, "replacement", ""))
     return found if meeting.convened_on else undated(found) | {"is_draft": True}
+
+
+def excerpt_values(meeting: Meeting, hidden: Sequence[AgendaItem]) -> dict[str, Any]:
+    """Return `values` without the `hidden` items' words, the questions of the reply slip, and the typed text."""
+    found = values(meeting)
+    return {**found, "parts": agenda.parts_without(found["parts"], hidden), "text": "", "asked": [], "is_excerpt": True}
 
 
 def undated(values: Mapping[str, Any]) -> dict[str, Any]:
@@ -86,6 +92,7 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
         (labels["where"], given["place"] or phrases["undecided"]),
     ]
     reply = (labels["reply"], phrases["reply_by"].format(day=reply_by, office=given["office"])) if reply_by else None
+    excerpt_mark = "（抄）" if values.get("is_excerpt") else ""
     found = {
         "sheet": {"code": layout["code"], "form_label": layout["form_label"], "title": layout["title"]},
         "head": {**values.get("head", {}), "to_name": phrases["to"].format(**given)} if has_letterhead else None,
@@ -94,7 +101,7 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
         "to": phrases["to"].format(**given),
         "office": given["office"],
         "subject": phrases["subject"].format(**given),
-        "mark": phrases["mark"] + ("（案）" if values.get("is_draft") else ""),
+        "mark": phrases["mark"] + ("（案）" if values.get("is_draft") else "") + excerpt_mark,
         "lead": phrases["lead"],
         "rows": rows,
         "reply": reply,

@@ -1,4 +1,4 @@
-"""Who reads a closed session: why it was closed, the speech, the result, and whatever quotes them."""
+"""Who reads a closed session: its title, 課, papers, speech and result, why it was closed, and what quotes them."""
 
 from collections.abc import Iterable
 
@@ -27,6 +27,14 @@ def hidden_among(items: Iterable[AgendaItem], user: User) -> set[int]:
         return set()
     closed = {item.pk for item in items if item.is_closed}
     return closed - set(readable_items(user).filter(pk__in=closed).values_list("pk", flat=True))
+
+
+def hidden_items(actor: Actor) -> QuerySet[AgendaItem]:
+    """Return the items that are closed to `actor`, those that were taken off an agenda too."""
+    if reads_all(actor):
+        return AgendaItem.objects.none()
+    closed = AgendaItem.objects.exclude(is_public=True, meeting__is_public=True)
+    return closed.exclude(pk__in=readable_items(actor).values("pk"))
 
 
 def with_closed_speech() -> QuerySet[Minutes]:

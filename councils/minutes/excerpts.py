@@ -20,7 +20,7 @@ def excerpt_for(minutes: Minutes, user: User) -> SafeString | None:
     meeting = minutes.meeting
     items = list(meeting.items.all())
     keys = confidentiality.hidden_among(items, user)
-    hidden = {item.pk: item.title for item in items if item.pk in keys}
+    hidden = {item.pk: item.public_title for item in items if item.pk in keys}
     if meeting.is_public and not hidden:
         return None
     rows = arranged(minutes)
@@ -30,4 +30,6 @@ def excerpt_for(minutes: Minutes, user: User) -> SafeString | None:
         said = [_CLOSED_MEETING, *minutes_sheet.said_without([row for row in rows if row.item_id], hidden)]
     sheet = sheets.get(minutes_sheet.CODE)
     layout = sheets.layout_for(sheet, minutes, today=timezone.localdate())
-    return sheets.render_fragment(sheet, {**minutes_sheet.head_values(minutes), "said": said}, layout)
+    closed = [item for item in items if item.pk in keys]
+    head = minutes_sheet.head_without(minutes_sheet.head_values(minutes), minutes, items, closed, rows)
+    return sheets.render_fragment(sheet, {**head, "said": said}, layout)

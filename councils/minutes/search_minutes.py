@@ -7,7 +7,6 @@ from typing import Any
 
 from django.db.models import QuerySet
 
-from councils.agenda.sheets import UNNAMED
 from councils.minutes import confidentiality, editions
 from councils.minutes.sheets import public_said
 from councils.models import AgendaItem, Meeting, Minutes, MinutesStatus, Utterance
@@ -59,14 +58,22 @@ def build(identities: Collection[int]) -> Iterable[Document]:
     said = Utterance.objects.filter(minutes__in=identities, item=None, is_removed=False).order_by("position", "pk")
     for minutes, speaker, text in said.values_list("minutes", "speaker", "text"):
         between[minutes].append(Line(f"（{speaker}）", text))
+    internal = set(confidentiality.with_closed_speech().filter(pk__in=identities).values_list("pk", flat=True))
     for minutes in Minutes.objects.filter(pk__in=identities, status__in=_READ).select_related("meeting"):
-        heads = [Line("場所", minutes.place), Line("出席者", f"{minutes.members}　{minutes.ward_side}")]
-        lines = [line for line in heads if line.text.strip()]
+        lines = [Line("場所", minutes.place)]
+        closed = []
+        if minutes.pk in internal:  # the 区側 tells which 課 came for a closed item
+            lines.append(Line("出席者", minutes.members))
+            closed.append(Line("出席者", minutes.ward_side))
+        else:
+            lines.append(Line("出席者", f"{minutes.members}　{minutes.ward_side}"))
         if minutes.meeting.is_public:
             lines += between[minutes.pk]
-        elif between[minutes.pk]:
-            yield Document(Audience.DRAFT, minutes.pk, "", lines=between[minutes.pk], version=minutes.pk)
-        yield Document(Audience.STAFF, minutes.pk, minutes.title, lines=lines)
+        else:
+            closed += between[minutes.pk]
+        if closed := [line for line in closed if line.text.strip()]:
+            yield Document(Audience.DRAFT, minutes.pk, "", lines=closed, version=minutes.pk)
+        yield Document(Audience.STAFF, minutes.pk, minutes.title, lines=[line for line in lines if line.text.strip()])
 
 
 def build_public(identities: Collection[int]) -> Iterable[Document]:
@@ -84,9 +91,9 @@ def public_texts(rows: Collection[Minutes]) -> Mapping[int, list[tuple[str, str]
     by_meeting = {minutes.meeting_id: minutes.pk for minutes in rows}
     naming = {minutes.pk for minutes in rows if minutes.names_closed_items}
     items = AgendaItem.objects.filter(meeting__in=by_meeting, is_removed=False)
-    for meeting, title, is_public, public_title in items.values_list("meeting", "title", "is_public", "public_title"):
-        is_named = is_public or by_meeting[meeting] in naming
-        found[by_meeting[meeting]].append(("議題", title if is_named else public_title or UNNAMED))
+    for item in items.only("meeting", "title", "is_public", "public_title"):
+        is_named = item.is_public or by_meeting[item.meeting_id] in naming
+        found[by_meeting[item.meeting_id]].append(("議題", item.title if is_named else item.public_wording))
     for minutes, utterances in editions.published_utterances(rows).items():
         for one in public_said(utterances, names_closed_items=minutes in naming):
             # The first line of a heading is the item's title, which is among them already.

@@ -1,7 +1,7 @@
 """会議要録 as a sheet (print_sheet code `minutes`): the layout of the 要録 of 2013-01-17 (domain §6.8)."""
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from copy import copy
 from typing import Any
 
@@ -11,9 +11,10 @@ from django.utils.safestring import SafeString
 from councils.agenda import sheets as agenda
 from councils.minutes import editions
 from councils.minutes.arrangement import arranged
+from councils.minutes.attendees import ward_side_without
 from councils.minutes.changes import following_headings
 from councils.minutes.drafting import ABSENT
-from councils.models import Minutes, Utterance
+from councils.models import AgendaItem, Minutes, Utterance
 from councils.models.minutes import HEADINGS
 from nerima_core.common.wareki import format_date
 from nerima_core.files import issued
@@ -21,7 +22,6 @@ from nerima_core.printing.sheets import Sheet, register
 
 CODE = "minutes"
 DRAFT_MARK = "（案）"
-_INTERNAL_MARK = "（内部用）"
 _ATTENDEE = re.compile(r"[^、]{1,30}、?|、")  # a longer text is no name, and has to fit the line
 
 
@@ -53,13 +53,36 @@ def _printed(row: Utterance) -> dict[str, Any]:
     return {"speaker": row.speaker, "paragraphs": row.text.splitlines()} | ({"kind": row.kind} if row.kind else {})
 
 
-def _head(minutes: Minutes, *, for_residents: bool = False) -> dict[str, Any]:
+def _head(minutes: Minutes) -> dict[str, Any]:
     return {
         **{name: getattr(minutes, name) for name in HEADINGS},
         "place": minutes.printed_place,
         "observers": minutes.printed_observers,
-        "parts": agenda.values(minutes.meeting, for_residents=for_residents)["parts"],
+        "parts": agenda.values(minutes.meeting)["parts"],
     }
+
+
+def head_without(
+    head: Mapping[str, Any],
+    minutes: Minutes,
+    items: Sequence[AgendaItem],
+    hidden: Sequence[AgendaItem],
+    utterances: Sequence[Utterance],
+) -> dict[str, Any]:
+    """Return `head` without the titles, 課 and attendees of the `hidden` of the meeting's `items`."""
+    return {
+        **head,
+        "parts": agenda.parts_without(head["parts"], hidden),
+        "ward_side": ward_side_without(minutes, head["ward_side"], items, hidden, utterances),
+    }
+
+
+def _public_head(head: dict[str, Any], minutes: Minutes, utterances: Sequence[Utterance]) -> dict[str, Any]:
+    is_listed = any(item["is_closed"] for part in head["parts"] for item in part["items"])
+    if not (is_listed or any(row.item and not row.item.is_public for row in utterances)):
+        return head
+    items = list(minutes.meeting.items.all())
+    return head_without(head, minutes, items, [item for item in items if not item.is_public], utterances)
 
 
 def public_values(minutes: Minutes) -> Mapping[str, Any]:
@@ -67,8 +90,9 @@ def public_values(minutes: Minutes) -> Mapping[str, Any]:
     (shown,) = editions.as_published([minutes])
     corrections = editions.published_corrections(minutes)
     utterances = editions.published_utterances([minutes])[minutes.pk]
+    head = _head(shown)
     return {
-        **_head(shown, for_residents=not minutes.names_closed_items),
+        **(head if minutes.names_closed_items else _public_head(head, minutes, utterances)),
         "said": public_said(utterances, names_closed_items=minutes.names_closed_items),
         "corrections": [{"day": format_date(one.corrected_on), "note": one.note} for one in corrections],
     }
@@ -76,12 +100,9 @@ def public_values(minutes: Minutes) -> Mapping[str, Any]:
 
 def next_public_values(minutes: Minutes) -> dict[str, Any]:
     """Return what a publication would show now, without its corrections."""
-    return {
-        **head_values(minutes),
-        "is_internal": False,
-        "parts": agenda.values(minutes.meeting, for_residents=True)["parts"],
-        "said": public_said(minutes.utterances.filter(is_removed=False).select_related("item")),
-    }
+    utterances = list(minutes.utterances.filter(is_removed=False).select_related("item"))
+    head = _public_head(head_values(minutes), minutes, utterances)
+    return {**head, "is_internal": False, "said": public_said(utterances)}
 
 
 def public_said(utterances: Iterable[Utterance], *, names_closed_items: bool = False) -> list[dict[str, Any]]:
@@ -129,7 +150,7 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
     is_internal = values.get("is_internal", False)
     title = values.get("title", "") or layout["title"]
     return {
-        "sheet": {"code": layout["code"], "title": title + _INTERNAL_MARK if is_internal else title},
+        "sheet": {"code": layout["code"], "title": title + agenda.INTERNAL_MARK if is_internal else title},
         "is_internal": is_internal,
         "head": [
             (labels["when"], [values.get("when", "")]),

@@ -192,6 +192,11 @@ class AgendaItem(CountedSaves, OfMeeting, TrackedModel):
         return not (self.is_public and self.meeting.is_public)
 
     @property
+    def public_wording(self) -> str:
+        """Return the title for a reader to whom it is closed."""
+        return self.public_title or "非公開の議題"
+
+    @property
     def lacks_number(self) -> bool:
         """Whether it is a 諮問 without its number."""
         return self.block.kind == BlockKind.CONSULTATION and self.consultation_id is None

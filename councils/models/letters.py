@@ -105,8 +105,8 @@ class CouncilLetter(Dispatched, CountedSaves, FrozenOnceIssued, HasPage):
 
     @classmethod
     def shared_with(cls, departments: Iterable[int]) -> Q:
-        """A 答申書 quotes the opinions that were given on its item, so it is closed with that item."""
-        return Q(kind=LetterKind.CONSULTATION) | Q(item__is_public=True, item__meeting__is_public=True)
+        """A letter is closed with its item."""
+        return Q(item__is_public=True, item__meeting__is_public=True)
 
     @property
     def is_opinion(self) -> bool:

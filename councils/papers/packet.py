@@ -237,7 +237,8 @@ def _sheet_part(code: str, row: object, bookmark: str, run: _Run) -> Part:
     sheet = sheets.get(code)
     if code not in run.layouts:
         run.layouts[code] = sheets.layout_for(sheet, row, today=run.today)
-    fragment = sheets.render_fragment(sheet, sheet.values(row), run.layouts[code])
+    # A packet is the members' as a whole, and prints as it was distributed.
+    fragment = sheets.render_fragment(sheet, {**sheet.values(row), "is_internal": False}, run.layouts[code])
     (checked,) = output.checked([fragment], allow_missing=run.allow_missing)
     return Part(bookmark, run.render([checked], title=bookmark))
 

@@ -29,7 +29,7 @@ from councils.papers.forms import AddPaperForm, AttachForm, DistributeForm, Pape
 from councils.papers.packet import print_packet as bind_packet
 from councils.papers.packet import print_paper
 from councils.papers.readiness import outdated_contents
-from councils.papers.visibility import require_visible
+from councils.papers.visibility import require_readable, require_visible
 from nerima_core.common.repeated_reads import shares_reads
 from nerima_core.common.text import row_number
 from nerima_core.common.views import go_to
@@ -225,9 +225,11 @@ class RecordDistributionView(MeetingPartMixin, MeetingFormView):
 
 def _pdf(request: HttpRequest, printed: Any, name: str, record: Any, meeting: Meeting, proposals: Q) -> HttpResponse:
     back = reverse(SECTION, args=[meeting.pk])
+    paper = record if isinstance(record, MeetingPaper) else None
     with refusals_as_message(request):
+        require_readable(meeting, paper, request.user)
         require_visible(Proposal.objects.filter(proposals), request.user)
-        if outdated := outdated_contents(meeting, read(meeting), record if isinstance(record, MeetingPaper) else None):
+        if outdated := outdated_contents(meeting, read(meeting), paper):
             raise DomainError(outdated[0].words)
         return answer_pdf(request, printed, name=name, record=record, back=back)
     return go_to(request, back)

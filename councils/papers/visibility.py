@@ -2,11 +2,15 @@
 
 from django.db.models import QuerySet
 
+from councils.minutes import confidentiality
+from councils.models import Meeting, MeetingPaper
 from councils.search import BEFORE_THE_COUNCIL
 from nerima_core.history.errors import DomainError
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from registry.records.models import Proposal
+
+CLOSED = "非公開の議題を含むため、閲覧できません。必要な場合は、審議会事務局にお問い合わせください。"
 
 
 class BackInDepartment(DomainError):
@@ -14,6 +18,13 @@ class BackInDepartment(DomainError):
         "所管課が修正中の案件、または取り下げられた案件を含むため、印刷できません。"
         "会議で配布した資料は、審議会事務局にお問い合わせください。"
     )
+
+
+def require_readable(meeting: Meeting, paper: MeetingPaper | None, user: User) -> None:
+    """Raise DomainError if the item of `paper` is closed to `user`; without a paper, if any of the agenda is."""
+    hidden = confidentiality.hidden_items(user).filter(meeting=meeting)
+    if (hidden.filter(pk=paper.item_id) if paper else hidden.filter(is_removed=False)).exists():
+        raise DomainError(CLOSED)
 
 
 def require_visible(proposals: QuerySet[Proposal], user: User) -> None:

@@ -7,12 +7,16 @@ from django.utils import timezone
 from councils.meetings.services.outcomes import record_outcome
 from councils.minutes.services.minutes import begin_minutes, needs_reason, publish_minutes, return_minutes
 from councils.minutes.services.utterances import add_utterance
-from councils.models import Result
+from councils.minutes.services.ward_side import name_ward_speakers
+from councils.models import LetterKind, Result
+from councils.papers.packet import print_paper
+from councils.papers.services import add_paper, attach, distribute
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches import kinds
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.search import queries, writing
+from tests.councils import letters
 from tests.councils.minutes import published_minutes, settled
 from tests.councils.sittings import adjourned, consulted, sitting, told
 from tests.organization.factories import person
@@ -151,3 +155,81 @@ def test_one_closing_remark_after_a_closed_item_needs_no_reason(meeting):
     assert not needs_reason(minutes)
     add_utterance(minutes, speaker="委員", text="議題を選ばなかった発言です。", actor=SYSTEM)
     assert needs_reason(minutes)
+
+
+def test_those_who_came_only_for_a_closed_item_are_not_among_the_public_attendees(client, meeting):
+    item, open_item = closed(told(meeting, TITLE)), told(meeting)
+    titles = ["見本部長", "税務課長", "保育課長", f"{PRESENTER}長", "見本係長"]
+    explainers = {item.pk: "保育課長、見本係長", open_item.pk: "税務課長、見本係長"}
+    name_ward_speakers(meeting, titles=titles, explainers=explainers, actor=SYSTEM)
+    minutes = published_minutes(meeting, item)
+    texts = [*public_texts(client, minutes)[:2], kinds.get("minutes").page(minutes, {})]
+    client.force_login(person(Role.CLERK))
+    for text in (*texts, printed(client, "print_minutes", minutes.pk)):
+        assert [title for title in titles if title in text] == ["見本部長", "税務課長", "見本係長"]
+    assert minutes.title not in client.get(reverse("search"), {"q": "保育課長"}).text
+    minutes.store_as(SYSTEM, action="publish_minutes", names_closed_items=True)
+    assert ["保育課長" in text for text in public_texts(client, minutes)[:2]] == [True, True]
+
+
+def test_a_closed_items_papers_and_the_packet_open_only_for_those_who_read_the_item(client, meeting):
+    own = records.section(PRESENTER)
+    item = closed(told(meeting, TITLE))
+    open_paper = add_paper(told(meeting), title="公開の資料", text="本文", is_ready=True, actor=SYSTEM)
+    content = print_paper(open_paper, timezone.localdate(), allow_missing=False)
+    paper = add_paper(item, title="調査票", content=content, file_name="a.pdf", is_ready=True, actor=SYSTEM)
+    attachment = attach(paper, name="別紙", content=content + b"\n", file_name="b.pdf", actor=SYSTEM)
+    packet = distribute(meeting, content + b"\n\n", source_digest="", actor=SYSTEM)
+    single = distribute(meeting, content + b"\n\n\n", paper=paper, source_digest="", actor=SYSTEM)
+    urls = [reverse("download_file", args=[row.file_id]) for row in (paper, attachment, packet, single)]
+    urls += [reverse("print_meeting_paper", args=[paper.pk]), reverse("print_packet", args=[meeting.pk])]
+    for user, reads in ((person(Role.CLERK, own), True), (person(Role.CLERK, records.section("別の課")), False)):
+        client.force_login(user)
+        assert [client.get(url).status_code == 200 for url in urls] == [reads] * len(urls)
+        page = client.get(meeting.get_absolute_url()).text
+        assert [word in page for word in ("調査票", "別紙", urls[2])] == [reads] * 3
+        assert client.get(reverse("print_meeting_paper", args=[open_paper.pk])).status_code == 200
+
+
+def test_a_closed_items_request_letter_is_closed_with_it(client, meeting):
+    own = records.section("収納課")
+    item = closed(consulted(meeting, records.accepted(department=own)))
+    letter = letters.issued(letters.drafted(item, LetterKind.CONSULTATION))
+    for user, status in ((person(Role.CLERK, own), 200), (person(Role.CLERK, records.section("別の課")), 404)):
+        client.force_login(user)
+        for url in (letter.get_absolute_url(), reverse("download_file", args=[letter.file_id])):
+            assert client.get(url).status_code == status
+
+
+def test_unrelated_staff_get_the_public_wording_for_a_closed_items_title_and_department(client, meeting):
+    item = closed(told(meeting, TITLE))
+    item.store_as(SYSTEM, action="edit_agenda_item", public_title="個別の事案")
+    minutes = published_minutes(meeting, item)
+    writing.rebuild()
+    pages = [reverse(route, args=[meeting.pk]) for route in ("view_agenda", "meeting_results")]
+    pages += [minutes.get_absolute_url(), reverse("precedent_list"), f"{reverse('search')}?q=個別の事案"]
+    for role, reads in ((Role.CLERK, False), (Role.SECRETARIAT, True)):
+        user = person(role)
+        client.force_login(user)
+        texts = [client.get(url).text for url in pages]
+        texts += [printed(client, route, meeting.pk) for route in ("print_agenda", "print_convocation")]
+        for text in texts:
+            assert TITLE in text if reads else (TITLE in text, PRESENTER in text, "個別の事案" in text) == (0, 0, 1)
+        for words in (TITLE, PRESENTER):
+            assert bool(queries.find(words, actor=user, kinds=["agenda-item"]).total) == reads
+        for route in ("precedent_list", "meeting_list"):
+            assert (meeting.get_absolute_url() in client.get(reverse(route), {"q": TITLE}).text) == reads
+
+
+def test_an_agenda_with_a_closed_title_is_marked_and_has_a_public_edition(client, meeting):
+    item = told(meeting, TITLE)
+    client.force_login(person(Role.SECRETARIAT))
+    assert "内部用" not in printed(client, "print_agenda", meeting.pk)
+    closed(item)
+    public_url = reverse("print_agenda", args=[meeting.pk]) + "?public=1"
+    assert public_url in client.get(reverse("view_agenda", args=[meeting.pk])).text
+    public = "".join(text_of(client.get(public_url).content).split())
+    members = printed(client, "print_agenda", meeting.pk)
+    for word in (TITLE, PRESENTER, "（内部用）", "委員用"):
+        assert (word in members, word in public) == (True, False)
+    assert "非公開の議題" in public

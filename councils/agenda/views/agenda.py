@@ -26,9 +26,10 @@ from councils.agenda.forms import (
 from councils.agenda.matters import waiting_for
 from councils.agenda.services import agenda as services
 from councils.agenda.services.matters import bring_matter
-from councils.agenda.sheets import CODE
+from councils.agenda.sheets import CODE, printed_values
 from councils.letters.drafting import issued_request
 from councils.meetings.services.waiting import add_waiting_matters
+from councils.meetings.views.excerpts import excerpt_pdf
 from councils.meetings.views.preparation import preparation_page
 from councils.meetings.views.steps import (
     MeetingActionView,
@@ -37,6 +38,7 @@ from councils.meetings.views.steps import (
     StepView,
     find_meeting,
 )
+from councils.minutes import confidentiality
 from councils.models import AgendaBlock, AgendaItem, BlockKind, Consultation, MeetingStatus
 from councils.papers.enclosures import join_incident_report
 from councils.strike_outs import CONSULTATION
@@ -253,10 +255,18 @@ class StrikeOutConsultationView(StrikeOutView):
         return super().get_object()
 
 
-def print_agenda(request: HttpRequest, pk: int) -> HttpResponse:
-    """次第の印刷."""
+def print_agenda(request: SignedInRequest, pk: int) -> HttpResponse:
+    """次第の印刷; `?public=1`: for observers."""
     meeting = find_meeting(request, "print_agenda", pk)
-    return refuse_output(request, agenda_changes(meeting), reverse("view_agenda", args=[pk])) or answer_pdf(
+    hidden = list(confidentiality.hidden_items(request.user).filter(meeting=meeting, is_removed=False))
+    changes = agenda_changes(meeting, hidden={item.pk for item in hidden})
+    if refusal := refuse_output(request, changes, reverse("view_agenda", args=[pk])):
+        return refusal
+    if "public" in request.GET:
+        hidden = [item for item in meeting.items.all() if item.is_closed]
+    if hidden:
+        return excerpt_pdf(request, CODE, meeting, printed_values(meeting, hidden))
+    return answer_pdf(
         request,
         partial(output.print_one, sheets.get(CODE), meeting, timezone.localdate()),
         name=f"agenda-{meeting.pk}",

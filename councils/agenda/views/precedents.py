@@ -43,6 +43,10 @@ def outcome_words(item: AgendaItem) -> str:
     return "" if outcome is None or outcome.is_undone else outcome.result_words
 
 
+def _title(item: AgendaItem) -> str:
+    return item.title if item.is_readable else item.public_wording
+
+
 def _passages(item: AgendaItem) -> str:
     return "".join(render_to_string("ui/_passage.html", {"passage": passage}) for passage in item.passages)
 
@@ -59,10 +63,10 @@ class PrecedentListView(ListView):
     only = [
         "title", "point", "meeting__series", "meeting__number", "meeting__held_on", "meeting__body__short_name",
         "consultation__number", "outcome__result", "outcome__phrase", "outcome__is_undone", "is_public",
-        "meeting__is_public",
+        "meeting__is_public", "public_title",
     ]  # fmt: skip
     columns = [
-        Column("議題", "title", link=lambda item: f"{_MEETING_URL(item)}#item-{item.pk}", below=_passages),
+        Column("議題", _title, link=lambda item: f"{_MEETING_URL(item)}#item-{item.pk}", below=_passages),
         Column("会議", "meeting"),
         Column("開催日", "meeting.held_on", DATE),
         Column("諮問", "consultation"),
@@ -109,6 +113,7 @@ class PrecedentListView(ListView):
         return [*((code, kind.short) for code, kind in KINDS.items()), *subjects]
 
     def filter_kind(self, rows: Any, code: str) -> Any:
+        rows = rows.filter(is_readable=True)
         if code in KINDS:
             return rows.filter(proposal__in=_open(KINDS[code].model).values("proposal"))
         return rows.filter(subject=code)
@@ -121,11 +126,12 @@ class PrecedentListView(ListView):
             if kind.has_grounds:
                 records = _open(kind.model).annotate(told=told).filter(told__contains=f'"{code}"')
                 found |= Q(proposal__in=records.values("proposal"))
-        return rows.filter(found)
+        return rows.filter(found, is_readable=True)
 
     def partner_choices(self) -> Choices:
         """相手方 of the files that came before the council, by name; one statement."""
-        brought = AgendaItem.objects.filter(is_removed=False, proposal__isnull=False).values("proposal")
+        items = confidentiality.readable_items(self.user)
+        brought = items.filter(is_removed=False, proposal__isnull=False).values("proposal")
         names = [
             _open(model).filter(proposal__in=brought).exclude(partner_name="").order_by().values_list("partner_name")
             for model in _WITH_PARTNER
@@ -137,7 +143,7 @@ class PrecedentListView(ListView):
         found = Q()
         for model in _WITH_PARTNER:
             found |= Q(proposal__in=_open(model).filter(partner_name=name).values("proposal"))
-        return rows.filter(found)
+        return rows.filter(found, is_readable=True)
 
     def filter_result(self, rows: Any, result: str) -> Any:
         return rows.filter(outcome__result=result, outcome__is_undone=False, is_readable=True)

@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from councils.agenda import agenda
 from councils.meetings import steps
+from councils.meetings.cards import Card
 from councils.meetings.discrepancies import discrepancies
 from councils.meetings.forms.papers import DistributionDayForm
 from councils.meetings.sections import meeting_frame
@@ -15,8 +16,10 @@ from councils.meetings.services.meetings import can_open_on
 from councils.minutes import confidentiality
 from councils.minutes.forms.ward_side import WardSpeakersForm
 from councils.models import FollowUp, FollowUpStatus, Meeting
+from councils.papers.visibility import CLOSED
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
+from nerima_core.web.steps import Step
 
 _ACTIONS = [
     *steps.ACTIONS, "cancel_meeting", "abandon_meeting", "undo_opening", "reopen_meeting", "undo_cancellation",
@@ -37,6 +40,7 @@ class MeetingPage:
         self.today = timezone.localdate()
         self.parts = agenda.read(meeting)
         self.lines = [line for part in self.parts for line in part.lines]
+        self.hidden = confidentiality.hidden_among([line.item for line in self.lines], user)
         self.may = rules.allowed(user, {*_ACTIONS, *actions}, meeting)
         self.steps = steps.MeetingSteps(meeting, self.parts, user, self.may, self.today)
 
@@ -46,14 +50,20 @@ class MeetingPage:
         return {
             **meeting_frame(self.meeting, self.user, self.view),
             "may": self.may,
-            "hidden_items": confidentiality.hidden_among([line.item for line in self.lines], self.user),
+            "hidden_items": self.hidden,
             "reads_closed": confidentiality.reads_all(self.user),
             "all_present_label": self.steps.all_present_label,
             "can_open": can_open_on(self.meeting, self.today),
             "is_imported": minutes is not None and minutes.imported_from_id is not None,
-            "discrepancies": discrepancies(self.meeting),
+            "discrepancies": [] if self.hidden else discrepancies(self.meeting),
             "sending_form": DistributionDayForm(initial={"distributed_on": self.today}, auto_id="packet_%s"),
         }
+
+    def notice_card(self) -> Card:
+        return Card(Step("開催通知", note=CLOSED)) if self.hidden else self.steps.notice_card()
+
+    def packet_card(self) -> Card:
+        return Card(Step("資料一式", note=CLOSED)) if self.hidden else self.steps.packet_card()
 
     def ward_form(self) -> WardSpeakersForm | None:
         if "name_ward_side" not in self.may or self.meeting.is_written:

@@ -9,7 +9,7 @@ from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Exists, OuterRef, Q
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
 from django.utils.functional import cached_property
@@ -28,16 +28,17 @@ from councils.meetings.forms.meetings import (
 from councils.meetings.services import meetings as services
 from councils.meetings.services.attendance import record_all_present
 from councils.meetings.services.convening import PAPER_KIND, TooLateToReply, convene_meeting, preview_convocation
-from councils.meetings.sheets import CODE
+from councils.meetings.sheets import CODE, excerpt_values
 from councils.meetings.views.attendance import all_present_message
+from councils.meetings.views.excerpts import excerpt_pdf
 from councils.meetings.views.steps import (
     MeetingActionView,
     MeetingFormView,
     find_meeting,
 )
+from councils.minutes import confidentiality
 from councils.minutes.services.minutes import begin_minutes
 from councils.models import (
-    AgendaItem,
     Body,
     Convocation,
     Meeting,
@@ -49,6 +50,7 @@ from nerima_core.dispatches.forms import ISSUING
 from nerima_core.dispatches.steps import AS_OFFERED, SUBMIT
 from nerima_core.dispatches.views.mixins import IssueMixin
 from nerima_core.history.errors import DomainError
+from nerima_core.organization.http import SignedInRequest
 from nerima_core.organization.municipality import renewed_signature, signature
 from nerima_core.printing.letterhead import unset_contact
 from nerima_core.web.columns import DATE, Column, Kind, extra_column, state_column
@@ -94,7 +96,8 @@ class MeetingListView(ListView):
     create = ("create_meeting", "会議を登録")
 
     def filter_q(self, rows: Any, word: str) -> Any:
-        item = AgendaItem.objects.filter(meeting=OuterRef("pk"), is_removed=False, title__contains=word)
+        items = confidentiality.readable_items(self.user)
+        item = items.filter(meeting=OuterRef("pk"), is_removed=False, title__contains=word)
         return rows.filter(Q(place__contains=word) | Exists(item.order_by()))
 
 
@@ -200,9 +203,11 @@ class ConveneMeetingView(IssueMixin, MeetingFormView):
 
 
 @require_GET
-def print_convocation(request: HttpRequest, pk: int) -> HttpResponse:
+def print_convocation(request: SignedInRequest, pk: int) -> HttpResponse:
     """開催通知の印刷: the one that was sent, else a draft without a number."""
     meeting = find_meeting(request, "print_convocation", pk)
+    if hidden := list(confidentiality.hidden_items(request.user).filter(meeting=meeting)):
+        return excerpt_pdf(request, CODE, meeting, excerpt_values(meeting, hidden))
     found, back = [] if meeting.convened_on else agenda_changes(meeting), reverse("view_agenda", args=[pk])
     return refuse_output(request, found, back) or sheet_pdf(request, CODE, meeting, f"convocation-{pk}")
 

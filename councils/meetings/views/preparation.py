@@ -65,10 +65,10 @@ def preparation_page(
         may_write="draft_consultation_letter" in page.may,
         today=page.today,
     )
-    notice = page.steps.notice_card()
-    packet = page.steps.packet_card()
+    notice = page.notice_card()
+    packet = page.packet_card()
     opening = page.steps.opening()
-    changes = agenda_changes(meeting, page.parts)
+    changes = agenda_changes(meeting, page.parts, hidden=page.hidden)
     waiting_lines = waiting_matters(meeting, request.user, page.today) if "put_on_agenda" in page.may else []
     waiting = _waiting(meeting, waiting_lines, request.GET.get("chosen", ""))
     steps = [notice.step, *(cell.step for cell in letters.values() if cell.step)]
@@ -98,9 +98,10 @@ def preparation_page(
         "packet_remark": _packet_remark(page, letters.values()),
         "point_field": PointForm.base_fields["point"],
         "ground_field": PointForm.base_fields["ground"],
+        "has_closed_item": any(line.item.is_closed for line in page.lines),
         "next_number": _next_number(page),
-        "remarks": remarks(meeting, page.parts) if meeting.status in UNDER_WAY else [],
-        "distributions": meeting.distributions.select_related("file", "paper"),
+        "remarks": remarks(meeting, page.parts) if meeting.status in UNDER_WAY and not page.hidden else [],
+        "distributions": [] if page.hidden else meeting.distributions.select_related("file", "paper"),
         "follow_ups": page.follow_ups(),
         **(roster or {}),
     }
@@ -128,7 +129,7 @@ def _notice_remark(page: MeetingPage, waiting: int) -> str:
 
 
 def _packet_remark(page: MeetingPage, letters: Iterable[LetterCell]) -> str:
-    if page.steps.packet is not None or page.steps.has_opened:
+    if page.hidden or page.steps.packet is not None or page.steps.has_opened:
         return ""
     remark = ""
     if unissued := sum(cell.letter is None or cell.letter.is_draft for cell in letters):

@@ -54,7 +54,7 @@ def results_page(request: SignedInRequest, meeting: Meeting, *, roster: Roster |
         "results": results,
         "opening": page.steps.opening(),
         "minutes": minutes,
-        "packet": page.steps.packet_card(),
+        "packet": page.packet_card(),
         "primary": None if roster else current([results, *opinions, minutes.step]),
         "ward_form": page.ward_form(),
         "follow_ups": page.follow_ups(),

@@ -144,7 +144,10 @@ def _page(request: SignedInRequest, minutes: Any, form: MinutesEditorForm | None
         is_settled = minutes.status == MinutesStatus.SETTLED
         context["is_changed"] = correction is not None and bool(editions.changes(correction))
         context["cautions"] = cautions_of(minutes) if "publish_minutes" in may else []
-        context["fragment"] = excerpt_for(minutes, request.user) or sheet_html(CODE, minutes)
+        excerpt = excerpt_for(minutes, request.user)
+        context["fragment"] = excerpt or sheet_html(CODE, minutes)
+        if excerpt:
+            context["discrepancies"] = []  # they name items
         context["unpublishable"] = services.publication_refusal(minutes.meeting) if is_settled else None
         return answer_form(request, "councils/minutes.html", context, invalid=form is not None)
     editor = form or MinutesEditorForm(minutes=minutes, page=request.GET.get("page"))

@@ -1,0 +1,25 @@
+"""Prints a meeting's sheet for a reader from whom some items are hidden."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from django.http import HttpRequest, HttpResponse
+from django.utils import timezone
+
+from councils.models import Meeting
+from nerima_core.printing import imprint, output, pdf, sheets
+from nerima_core.printing.answering import answer_pdf
+
+
+def excerpt_pdf(request: HttpRequest, code: str, meeting: Meeting, values: Mapping[str, Any]) -> HttpResponse:
+    """It is printed anew from `values`, because a kept PDF is whole."""
+    sheet = sheets.get(code)
+    today = timezone.localdate()
+    title = f"{meeting}　{sheet.title}"
+
+    def printed(allow_missing: bool) -> bytes:
+        fragment = sheets.render_fragment(sheet, values, sheets.layout_for(sheet, meeting, today=today))
+        with imprint.using(day=today):
+            return pdf.render(output.checked([fragment], allow_missing=allow_missing), title=title)
+
+    return answer_pdf(request, printed, name=f"{code}-{meeting.pk}-抄", record=title, back=meeting.get_absolute_url())

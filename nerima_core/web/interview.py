@@ -88,8 +88,8 @@ class Block:
     """A question as it is drawn. `heading` is empty where its first field bears the question.
 
     `cause`: what called for the question. `shared`: which other sheets its answer fills, unless it `is_alone`.
-    `source`: where its answer was taken from. `is_shut`: no answer has called for it yet. `aid`: a template below it.
-    `is_routine`: its folded fields are filled in by the product, and stay folded.
+    `origins`: where a value was taken from, by field. `is_shut`: no answer has called for it yet.
+    `is_routine`: its folded fields are filled in by the product, and stay folded. `aid`: a template below it.
     """
 
     question: Question
@@ -100,10 +100,18 @@ class Block:
     cause: str = ""
     shared: str = ""
     is_alone: bool = False
-    source: str = ""
+    origins: Mapping[str, str] = field(default_factory=dict)
     is_shut: bool = False
     is_routine: bool = False
     aid: str = ""
+
+    @property
+    def rows(self) -> list[tuple[BoundField, str]]:
+        return [(row, self.origins.get(row.name, "")) for row in self.fields]
+
+    @property
+    def folded_rows(self) -> list[tuple[BoundField, str]]:
+        return [(row, self.origins.get(row.name, "")) for row in self.more]
 
     @property
     def folded_names(self) -> list[str]:

@@ -27,8 +27,8 @@ CHOICES = {  # what a linkage is asked for the council's paper
     "停止時の対応": "紙や郵送で代替",
     "従事者の操作": "閲覧しない",
     "記録の点検": "所管課が毎月",
-    "消去の時期": "契約の終了時",
-    "契約の条件": "誓約書",
+    "消去の時期": "契約の終了時（バックアップも）",
+    "契約の条件": "従事者の誓約書",
 }
 
 BOXES = re.compile("[□☑]")  # printed, but lost in the text of the sources

@@ -205,11 +205,19 @@ def test_an_undecided_contractor_is_a_task_before_the_first_day_until_a_change_n
     assert "未定です" in warning(ward.clerk, "request_approval", pending.proposal)
     record = accept(pending)
     assert tasks(ward.clerk)[url_of(record)].day == ahead(19)
+    assert misfits(ward.clerk)[0].remedies[0].label == "相手方を登録"
     assert tasks(ward.clerk, ahead(200))[url_of(record)].countdown.days < 0
     change = made.change_of(record, partner_name="見本株式会社", continues_from=format_date(ahead(20)))
     assert "手続中" in tasks(ward.clerk)[url_of(record)].detail
     notified(change)
     assert tasks(ward.clerk) == tasks(ward.clerk, ahead(200)) == {}
+
+
+def test_two_contracts_of_one_name_give_one_sentence(ward):
+    for partner in ("見本入力株式会社", "見本パンチ株式会社"):
+        accept(sheet(ward, OUTSOURCING, subject="入力委託", partner_name=partner, sensitive_data="yes"))
+    (misfit,) = misfits(ward.clerk)
+    assert misfit.words.count("は「含む」です。") == 1
 
 
 def test_the_office_is_warned_of_a_recipient_whose_end_it_accepts_and_the_file_then_drops_it(ward):

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from datetime import date
 
 from nerima_core.web.tasks import Priority
+from nerima_core.web.tasks.sources import Drafts
 from nerima_privacy.home.worklist.piles import Pile
 from nerima_privacy.home.worklist.rows import Row, next_friday
 
@@ -94,7 +95,16 @@ def folds(own: Pile) -> list[Fold]:
     later = sum(len(rows) for kind, rows in groups.items() if kind != HOUSEKEEPING)
     is_open = not own.current.rows and later <= _FEW
     kinds = dict.fromkeys([*_KINDS.values(), _OTHERS, HOUSEKEEPING])
-    return [Fold(kind, groups[kind], is_open and kind != HOUSEKEEPING) for kind in kinds if kind in groups]
+    return [
+        Fold(kind, groups[kind], kind != HOUSEKEEPING and (is_open or _has_draft(groups[kind])))
+        for kind in kinds
+        if kind in groups
+    ]
+
+
+def _has_draft(rows: Sequence[Row]) -> bool:
+    """保存して中断 says that the draft is resumed from the home, so it must be in view there."""
+    return any(isinstance(row.source, Drafts) for row in rows)
 
 
 def _kind(row: Row) -> str:

@@ -286,7 +286,7 @@ class Implies(Shape):
         for row, signs in found.items():
             days, facts, sentences = zip(*signs, strict=True)
             denial = f"しかし、{row._meta.verbose_name}では、{_label(row, self.field)}を「{self.yes}」としていません。"
-            yield Breach(row, "".join(sentences[:3]) + denial, sorted(facts), min(days))
+            yield Breach(row, "".join([*dict.fromkeys(sentences)][:3]) + denial, sorted(facts), min(days))
 
     def _speakers(
         self, sign: Answer, rows: Sequence[Version], reading: Reading

@@ -115,7 +115,7 @@ class PageView(QuestionsView):
         said = answers_of(source, [field.name for field in block.all_fields if field.name not in _ASKED_ANEW])
         values = {name: value for name, value in said.items() if value not in (None, "", [])}
         form.initial.update(values)
-        return replace(block, source=self.copy_note) if values else block
+        return replace(block, origins=dict.fromkeys(values, self.copy_note))
 
     def _ask_about_file(self, file: PersonalFileVersion | None) -> None:
         file = copy(file) if file else PersonalFileVersion(request_office=request_office(self.today))

@@ -169,6 +169,28 @@ def contracts_of(department: Department, day: date) -> list[Contract]:
     return due(candidates(day).filter(owned), day)
 
 
+def awaiting_renewal(record: RecordVersion, day: date) -> Contract | None:
+    """Return the contract of any version of an outsourcing, if its 年度更新 is due."""
+    if not (isinstance(record, OutsourcingVersion) and record.outsourcing_id and modules.is_on("renew_contracts")):
+        return None
+    return next(iter(due(candidates(day).filter(outsourcing=record.outsourcing_id), day)), None)
+
+
+def possible_successors(contracts: Collection[Contract]) -> dict[int, OutsourcingVersion]:
+    """Return, by record, a new outsourcing of the same 業務 that begins when the renewal would run; one query."""
+    is_live = Q(valid_from__isnull=False, is_superseded=False) | Q(valid_from=None, status__in=UNDECIDED)
+    activities = {contract.record.activity_id for contract in contracts} - {None}
+    rows = OutsourcingVersion.objects.filter(is_live, activity__in=activities, replaces=None, is_called_off=False)
+    found: dict[int, OutsourcingVersion] = {}
+    for other in rows.select_related("proposal").order_by("pk"):
+        begins = other.valid_from or OUTSOURCING.period(other)[0] or date.min
+        for contract in contracts:
+            first, last = contract.next_period
+            if contract.record.activity_id == other.activity_id and first <= begins <= last:
+                found.setdefault(contract.record.pk, other)
+    return found
+
+
 def under_way(department: Department, day: date) -> list[OutsourcingVersion]:
     """The undecided changes and ends of its contracts that would be due without them."""
     owned = OutsourcingVersion.objects.filter(OutsourcingVersion.owned_by(with_predecessors([department.pk], day=day)))

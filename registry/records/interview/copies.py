@@ -58,8 +58,9 @@ def with_copy(
 
 def _is_copied(source: RecordVersion, name: str) -> bool:
     """A registered partner brings its present address. A copied one would stay if another name were typed."""
-    if name == "partner_address" and (partner := partner_named(getattr(source, "partner_name", ""))):
-        return not partner.address
+    partner = partner_named(getattr(source, "partner_name", "")) if name == "partner_address" else None
+    if partner and partner.address:
+        return False
     is_day = isinstance(source._meta.get_field(name), PartialDateField)
     return not (is_day or name in _ASKED_ANEW or is_empty(getattr(source, name)))
 

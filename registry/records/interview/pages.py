@@ -62,6 +62,8 @@ class SheetPage(PageForm):
         questions = self._questions(record)
         if source and data is None:
             record, copied = with_copy(record, source, questions)
+            if getattr(source, "providing_activity_id", None):
+                copied.append(PROVIDER)
             self.origins = dict.fromkeys(copied, self.copy_note)
         super().__init__(data, record, questions, records=records)
         if "sensitive_data" in self.names:
@@ -96,7 +98,7 @@ class SheetPage(PageForm):
         names = [field.name for field in block.all_fields]
         return replace(
             block,
-            source="".join(dict.fromkeys(self.origins[name] for name in names if name in self.origins)),
+            origins=self.origins,
             is_shut=not self._is_called(question, self.record),
             is_routine=bool({"business": self.record.responsible, "provider": self.provider}.get(question.key)),
             aid="records/_registered_values.html" if self.items in names else "",

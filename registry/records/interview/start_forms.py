@@ -65,7 +65,8 @@ class StartPage(SheetPage):
         if source and not data:
             if activity is None:
                 self.form.initial.update(activity=OwnActivityField.NEW, activity_name=source.activity_name)
-            self.blocks[0] = replace(self.blocks[0], source=self.copy_note)
+            copied = "activity" if activity else "activity_name"
+            self.blocks[0] = replace(self.blocks[0], origins={copied: self.copy_note})
 
     def _questions(self, record: RecordVersion) -> list[Question]:
         return [question for question in super()._questions(record) if question.key != "business"]

@@ -7,7 +7,9 @@ from typing import TypeVar
 
 from django.forms import BaseForm
 from django.http import HttpResponse
+from django.shortcuts import render
 from django.urls import reverse
+from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
 from nerima_core.common.boxes import typed_in
@@ -23,6 +25,7 @@ from nerima_core.web.new_sections import NewSections, adds_sections
 from nerima_core.web.refusals import refusals_in
 from nerima_core.web.second_presses import create_once
 from nerima_core.web.side_effects import side_effects_as_message
+from registry.records.contracts.yearly_contracts import awaiting_renewal
 from registry.records.interview import copies, services
 from registry.records.interview.causes import cause_of_sheet
 from registry.records.interview.duplicates import warn_of_duplicates
@@ -32,6 +35,7 @@ from registry.records.interview.start_forms import StartPage
 from registry.records.interview.steps import first_awaited, resume_url
 from registry.records.interview.warnings import warn_of_sentences, warn_of_spare_sheets
 from registry.records.models import Partner, RecordVersion
+from registry.records.models.renewals import table_url
 from registry.records.planning.forms import INTENTIONS, QuestionsForm, intentions
 from registry.records.planning.views import procedures
 from registry.records.proposals.progress import hand_on_url
@@ -59,6 +63,8 @@ def _start(request: SignedInRequest, kinds: Sequence[RecordKind], sections: NewS
         return _choose_source(request, kinds[0])
     data = request.POST if request.method == "POST" else None
     source = copy_source(request, copies.sources(request.user, kinds[0]))
+    if question := _ask_about_renewal(request, source):
+        return question
     preset = request.GET.get("activity", "")
     asked = _with_sections(sections, lambda: StartPage(data, kinds, request.user, preset=preset, source=source))
     if asked.is_valid(is_strict=goes_on(request)):
@@ -100,6 +106,17 @@ def _choose_source(request: SignedInRequest, kind: RecordKind, own: int | None =
         since = f"{format_date(sheet.valid_from)}から" if sheet.valid_from else sheet.get_status_display()
         rows.append((sheet.pk, sheet.shown_title, f"{partner}　{since}"))
     return choose_source(request, rows)
+
+
+def _ask_about_renewal(request: SignedInRequest, source: RecordVersion | None) -> HttpResponse | None:
+    """A copy is a further contract. The next term of the same one is its 年度更新, also with another company."""
+    if source is None or request.method == "POST" or request.GET.get("beside") == request.GET["copy"]:
+        return None
+    contract = awaiting_renewal(source, timezone.localdate())
+    if contract is None:
+        return None
+    context = {"contract": contract, "renewal_url": table_url(contract.record.owner)}
+    return render(request, "records/copy_or_renew.html", context)
 
 
 def _next_url(
@@ -161,9 +178,10 @@ def answer_questions(request: SignedInRequest, kind: RecordKind, pk: int, sectio
     if "earlier" in request.GET:
         return _choose_source(request, kind, pk)
     records = record.proposal.records()
-    if record in records:
-        record = copy(records[records.index(record)])  # it was read with its related rows
+    record = next((copy(one) for one in records if one == record), record)  # it was read with its related rows
     source = copy_source(request, copies.sources(request.user, kind)) if "copy" in request.GET else None
+    if not record.is_change and (question := _ask_about_renewal(request, source)):
+        return question
     asked = _with_sections(sections, lambda: SheetPage(data, record, records, source))
     if data is None:
         for unread in unread_on(request, page_url(record)).values():

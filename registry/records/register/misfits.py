@@ -32,6 +32,7 @@ from registry.records.models.grounds import SensitiveData
 from registry.records.models.parts import ChangeKind
 from registry.records.models.record_versions import end_in_effect
 from registry.records.partners.names import PartnerBook, partner_key
+from registry.records.partners.naming import may_be_named
 from registry.records.planning.recipient_lists import is_listed, is_made_once
 from registry.records.register.facts import RECENT
 from registry.records.register.lapses import LapsedRecords
@@ -83,6 +84,15 @@ class UnconfirmedCategories(RecordRelation):
 
     def settle(self, misfit: Misfit, breach: Breach) -> None:
         misfit.remedies = [remedy("取扱いを確認", "confirm_data_categories", misfit.row, self.kind)]
+
+
+class UndecidedPartner(RecordRelation):
+    """Naming the partner needs no 案件, where the sheet allows it."""
+
+    def settle(self, misfit: Misfit, breach: Breach) -> None:
+        super().settle(misfit, breach)
+        if misfit.remedies and may_be_named(misfit.row):
+            misfit.remedies = [remedy("相手方を登録", "record_contract", misfit.row, self.kind), *misfit.remedies]
 
 
 class ActivityRelation(FiledRelation):
@@ -155,7 +165,7 @@ for _kind in KINDS.values():
 for _kind in (OUT_OF_PURPOSE, PROVISION, LINKAGE):
     register(LapsedRecords, _kind)
 for _kind in (OUTSOURCING, LINKAGE):
-    register(RecordRelation, _kind, "open-partner", Open(Beginning("partner_name", "未定", "が未定です")))
+    register(UndecidedPartner, _kind, "open-partner", Open(Beginning("partner_name", "未定", "が未定です")))
 
 register(RecordRelation, OUT_OF_PURPOSE, "within-provider", Within(_PROVIDER))
 _CARRIER = replace(_records(OUTSOURCING, "over_outsourcing", "outsourcing"), noun="経由する外部委託")

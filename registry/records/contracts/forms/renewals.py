@@ -15,7 +15,14 @@ from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.history.facts import ChangedFact
 from nerima_core.web.forms import text_box
 from registry.records.contracts.services.renewals import TYPED, Mark, field_key
-from registry.records.contracts.yearly_contracts import Contract, coming_changes, digest, entered_changes, with_drafts
+from registry.records.contracts.yearly_contracts import (
+    Contract,
+    coming_changes,
+    digest,
+    entered_changes,
+    possible_successors,
+    with_drafts,
+)
 from registry.records.importing.services.completing import missing_fields
 from registry.records.models import LinkageVersion, OutsourcingVersion, RenewalBatch, RenewalLine
 from registry.records.models.renewals import RenewalChoice
@@ -33,6 +40,7 @@ class RenewalRow(NamedTuple):
     fields: list[BoundField]
     with_linkage: BoundField | None
     separate_linkages: list[LinkageVersion]
+    successor: OutsourcingVersion | None
 
 
 class _DayNear(WholeDateField):
@@ -64,6 +72,7 @@ class RenewalForm(WardForm):
         found = linkages_of({contract.record: contract.last_day for contract in contracts})
         self.linkages = found.offered
         self.separate = found.separate
+        self.successors = possible_successors(contracts)
         self.starts: dict[OutsourcingVersion, date] = {}
         for number, contract in enumerate(contracts, start=1):
             self._add_row(number, contract, saved.get(contract.record.pk))
@@ -133,7 +142,20 @@ class RenewalForm(WardForm):
             raise forms.ValidationError(
                 "この画面を開いた後に、新しい記録票の内容が変わりました。表を確認して、もう一度操作してください。"
             )
+        if self.cleaned_data.get("renews_rest"):
+            self._require_own_choices()
         return self.cleaned_data
+
+    def _require_own_choices(self) -> None:
+        """Renewing a contract that another has taken over would put two companies in force for one job."""
+        for pk, successor in self.successors.items():
+            key = field_key("choice", pk)
+            if self.cleaned_data.get(key) == RenewalChoice.NONE and pk != self.opened:
+                self.add_error(
+                    key,
+                    f"同じ業務に、新しい契約「{successor.shown_title}」があります。"
+                    "その契約に引き継ぐ場合は「終了」を、並行して続ける場合は「そのまま更新」を選択してください。",
+                )
 
     def rows(self) -> Iterator[RenewalRow]:
         for contract in self.contracts:
@@ -141,7 +163,8 @@ class RenewalForm(WardForm):
             tick = self[field_key(_LINKAGE, pk)] if pk in self.linkages else None
             fields = [self[key] for key in _keys([pk])]
             missing = missing_fields(contract.record)
-            yield RenewalRow(contract, missing, self.changes.get(pk, []), fields, tick, self.separate.get(pk, []))
+            changes, separate = self.changes.get(pk, []), self.separate.get(pk, [])
+            yield RenewalRow(contract, missing, changes, fields, tick, separate, self.successors.get(pk))
 
     @property
     def opened(self) -> int | None:

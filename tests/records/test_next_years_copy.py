@@ -58,6 +58,15 @@ def test_renewing_all_leaves_a_contract_with_a_possible_successor_to_the_clerk(c
     assert dict(RenewalLine.objects.values_list("record", "choice")) == {old.pk: "end", other.pk: "renew"}
 
 
+def test_each_copied_value_and_no_other_has_its_source(client, old):
+    page = client.get(copy_url(old))
+    lines = html.fromstring(page.text).find_class("origin")
+    marked = [line.getprevious().xpath(".//@name")[0] for line in lines]
+    filled = {name for name, values in served(page).items() if any(values)}
+    assert marked == ["activity", "subject", "purpose", "partner_name"]
+    assert filled >= set(marked)
+
+
 def test_a_paused_draft_is_in_view_on_a_home_that_has_other_work(client, old):
     for number in range(6):
         made.draft(OUTSOURCING, department=old.owner, subject=f"委託{number}")
@@ -65,6 +74,14 @@ def test_a_paused_draft_is_in_view_on_a_home_that_has_other_work(client, old):
     home = html.fromstring(client.get(reverse("home")).text)
     assert home.xpath("//a[contains(@href, 'resume')]")
     assert not home.xpath("//details[not(@open)]//a[contains(@href, 'resume')]")
+
+
+def test_a_finding_at_a_cell_names_its_link_after_that_cell(client, old):
+    business = {"activity_number": old.activity_number, "activity_name": old.activity_name}
+    proposal = made.draft(OUTSOURCING, department=old.owner, items="氏名、口座番号", **business)
+    page = html.fromstring(client.get(reverse("request_approval", args=[proposal.pk])).text)
+    (link,) = page.xpath("//p[@class='at-cell'][contains(., '業務登録の記録項目にありません')]/a")
+    assert (link.text, "業務登録" in link.text_content()) == ("この欄を修正", False)
 
 
 @pytest.mark.parametrize(

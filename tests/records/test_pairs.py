@@ -15,6 +15,8 @@ from registry.activities.coming import Plan
 from registry.activities.models import ActivityVersion, PlanChange
 from registry.activities.plans import services as plans
 from registry.activities.plans.menu import plan_url
+from registry.activities.procedure import filings
+from registry.activities.services import request_activity_abolition
 from registry.activities.transfers.services import transfer_activity
 from registry.records.contracts.services import contracts, renewals
 from registry.records.filings.links import question_url
@@ -199,6 +201,16 @@ def test_a_contract_that_runs_out_takes_its_link(until):
     ward = filed(until=until)
     press(ward.visitor, ward.visitor.open(reverse("answer_ending", args=[OUTSOURCING, ward.contract.pk])), "終了する")
     assert answer_of(ward.linkage).answer == "ends" if until else following(ward.linkage).ends_on == LAST
+
+
+def test_the_ends_that_come_with_an_abolition_show_no_approval_of_their_own():
+    ward = filed(until=None)
+    request = request_activity_abolition(ward.activity, on=TODAY, reason="事業の終了", actor=ward.clerk)
+    filings.approve(request, actor=ward.head)
+    filings.register(request, on=TODAY, actor=ward.office)
+    page = ward.visitor.open(following(ward.contract).proposal.get_absolute_url()).response
+    done = [step.title for step in page.context["steps"] if step.done]
+    assert (done[:2], "課長の承認" in done, "紙から登録" in page.text) == (["記録票の入力", "提出"], False, False)
 
 
 def test_a_pair_goes_with_its_activity_and_rests_while_its_sheets_are_in_two_sections():

@@ -123,7 +123,8 @@ def test_a_duplicate_is_named_once_as_soon_as_the_partner_is_known(client):
     under_way = made.draft(OUTSOURCING, **same)
 
     def messages_after(name):
-        page = client.get(send(client, contract, **PARTNER | {"partner_name": name})["Location"])
+        typed = PARTNER | {"partner_name": name, "partner_change": "respelt"}
+        page = client.get(send(client, contract, **typed)["Location"])
         warnings = [message for message in page.context["messages"] if message.level_tag == "warning"]
         return [set(html.fromstring(str(message)).xpath("//a/@href")) for message in warnings]
 

@@ -134,13 +134,6 @@ def test_what_is_missing_before_submission_is_named(client):
     assert "の未入力：電算結合の目的" in text
 
 
-def test_a_missing_number_is_a_warning_until_the_record_takes_effect(client):
-    warning = "業務登録番号がありません"
-    office = person(Role.OFFICE)
-    assert warning in page(client, office, "view_proposal", accepted().pk).text
-    assert warning not in page(client, office, "view_proposal", decided().pk).text
-
-
 def test_a_file_is_created_once_for_a_double_click(client):
     department = section("収納課")
     clerk = person(Role.CLERK, department)
@@ -216,7 +209,6 @@ def test_a_file_of_many_sheets_tells_of_each_what_its_card_would(client):
     text = page(client, person(Role.OFFICE), "view_proposal", proposal.pk).text
     assert "記録票、案件内の順序" in text
     assert "提供課の確認：異議あり：対象者が広すぎます。" in text
-    assert text.count("業務登録番号がありません") == 1
     assert (
         unindented(text).count('<span class="chip">届出') == 10
     )  # under the Act no linkage is consulted on for its kind

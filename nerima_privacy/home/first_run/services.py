@@ -37,7 +37,7 @@ def is_started() -> bool:
     in_use = Q(Exists(TermPolicy.objects.all()))
     for model in _WORK:
         created = model.history.filter(history_type="+")  # type: ignore[attr-defined]
-        in_use |= Exists(created.exclude(action__in=_IMPORTS))
+        in_use |= Q(Exists(created.exclude(action__in=_IMPORTS)))
     officers = Assignment.objects.filter(in_use, role=Role.OFFICE)
     return officers.exists() or Ward.objects.exclude(started_on=None).exists()
 

@@ -45,7 +45,7 @@ def test_it_is_added_with_the_step_and_once(client, officer):
         assert send(client, title=title, new_department="住民課").status_code == 303
     added = Department.objects.get(name="住民課")
     assert [one.department for one in Proposal.objects.all()] == [added, added]
-    assert (added.head_title, added.parent.name) == ("住民課長", "町長")
+    assert (added.head_title, added.parent) == ("住民課長", Department.objects.get(parent=None))
 
 
 def test_a_refused_form_adds_nothing_and_keeps_the_name(client, officer):

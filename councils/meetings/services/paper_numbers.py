@@ -19,7 +19,7 @@ def new_numbers(meeting: Meeting, parts: Sequence[Part]) -> dict[int, int]:
     in_order = list(dict.fromkeys(paper.number for part in parts for line in part.lines for paper in line.papers))
     numbers = set(in_order)
     if max(numbers, default=0) > len(numbers):
-        numbers.update(meeting.papers.filter(is_removed=True).values_list("number", flat=True))
+        numbers |= set(meeting.papers.filter(is_removed=True).values_list("number", flat=True))
     return {old: new for old, new in zip(in_order, sorted(numbers), strict=False) if old != new}
 
 

@@ -6,7 +6,7 @@ from typing import Any
 
 from django.utils.html import escape
 
-from nerima_core.printing.cells import Filler, Values
+from nerima_core.printing.cells import Filler, Row, Values
 from registry.records.sheets.brackets import shows_bracket
 
 CODE = "linkage-record"
@@ -29,13 +29,6 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
     # The wording of a sheet that was submitted earlier has no phrase for how long the linkage lasts.
     term = {phrase: name for phrase, name in _TERM.items() if phrase in form.wording["phrases"]}
     term_lines = [phrase for phrase, name in term.items() if values.get(name)]
-    changed = form.phrase_row(
-        "changed_on",
-        lines("changed_on", "change_council"),
-        ["changed_on", "change_council_date", "change_consultation_number"],
-    )
-    if day := values.get("partner_start"):
-        changed = replace(changed, content=[*changed.content, escape(f"（この相手方との結合は、{day}から）")])
     rows = [
         form.number_row("activity_number"),
         form.text_row("department"),
@@ -46,9 +39,22 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
             [*lines("linked_on", "council"), *term_lines],
             ["linked_on", "council_date", "consultation_number", *term.values()],
         ),
-        changed,
+        _with_partner_start(
+            form.phrase_row(
+                "changed_on",
+                lines("changed_on", "change_council"),
+                ["changed_on", "change_council_date", "change_consultation_number"],
+            ),
+            values.get("partner_start"),
+        ),
         form.text_row("partner"),
         form.block_row("items", ["provided_items", "received_items"]),
         form.text_row("responsible"),
     ]
     return {"sheet": form.heading(), "end": values.get("end", ""), "rows": rows}
+
+
+def _with_partner_start(row: Row, day: object) -> Row:
+    if not day:
+        return row
+    return replace(row, content=[*row.content, escape(f"（この相手方との結合は、{day}から）")])

@@ -12,7 +12,7 @@ _CHOICES = {"sensitive_data": SensitiveData.choices, "number_data": NumberData.c
 _HELP = {
     "sensitive_data": "病歴、障害、健康診断の結果、犯罪の経歴など（法第2条第3項）。",
     "number_data": "特定個人情報は、マイナンバー付きの情報です。"
-    "情報提供等記録は、マイナンバーで他の機関と情報を照会・提供した履歴（ログ）です。",
+    "情報提供等記録は、他の機関との情報連携の記録（照会・提供のログ）です。",
 }
 
 

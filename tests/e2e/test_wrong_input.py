@@ -48,7 +48,7 @@ def test_a_day_that_is_none_is_refused_and_kept(editor):
     unfolded(editor.locator("#id_linked_on")).fill("令和4年2月30日")
     assert send(editor, "保存") == 422
     expect(editor.locator("#id_linked_on")).to_have_value("令和4年2月30日")
-    expect_refusal(editor, "結合年月日", "令和4年2月30日という日はありません")
+    expect_refusal(editor, "いつからですか", "令和4年2月30日という日はありません")
 
 
 def test_a_record_of_no_kind_is_refused(ward):

@@ -7,7 +7,7 @@ import pytest
 from incidents.cases.step_parts import paper_url, tab_url
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, Measure, Statement, StatementKind, Telling
-from incidents.statements.completion import store_facts
+from incidents.statements.completion import complete_statement
 from incidents.statements.paper_kind import STATEMENTS
 from nerima_core.common.wareki import month_day
 from nerima_core.dispatches.services.approvals import Standing
@@ -40,7 +40,7 @@ def test_a_new_fact_is_read_and_judged_before_any_further_paper(officer):
     sent(incident, LETTER, TODAY)
     Measure(incident=incident, text="研修").store_as(SYSTEM, action="load_demo")
     clerk = DeskUser(person(Role.CLERK, incident.department)).visit(incident)
-    clerk.click("人数、項目、原因など")
+    clerk.click("見つかった、人数")
     clerk.click("新しい事実を報告", found_on=str(TODAY), text="口座も載っていた。")
     assert clerk.present_step == "情報公開課の確認を待っています"
 
@@ -128,7 +128,9 @@ def test_the_finished_notice_gives_its_first_and_last_day_and_that_of_the_linked
 def test_the_history_invents_no_reason_and_names_the_laws(officer):
     incident = leak(**FACTS | {"cause": ""})
     incident.store_as(SYSTEM, action="publish_incident", publication="at_once", published_on=str(TODAY))
-    store_facts(drafted(incident, FINAL, "act", TODAY), {"cause": "確認不足"}, on=TODAY, actor=officer)
+    report = drafted(incident, FINAL, "act", TODAY)
+    kept = {"issuer": report.issuer, "paper_day": TODAY, "lock": report.lock}
+    complete_statement(report, texts={"cause": "確認不足"}, on=TODAY, actor=officer, **kept)
     Incident.objects.get(cause="確認不足").store_as(SYSTEM, action="load_demo", closed_under="act,mynumber")
     history = DeskUser(officer).client.get(tab_url(incident, "history"))
     assert {entry.typed_reason for entry in history.context["entries"] if entry.action == "edit_incident"} == {""}

@@ -435,7 +435,8 @@ def test_two_incidents_stand_one_after_the_other_and_each_must_be_confirmed(offi
 
 @pytest.mark.parametrize("kind", [StatementKind.PROMPT, StatementKind.FINAL, LETTER])
 def test_a_paper_is_edited_beside_its_preview_with_few_fields_in_view(officer, kind):
-    paper = drafted(accounted(), kind, "" if kind == LETTER else "act", TODAY)
+    """A report's gaps stand in view on the same page, so it has none here."""
+    paper = complete(drafted(accounted(), kind, "" if kind == LETTER else "act", TODAY))
     shown = DeskUser(officer).open(page("complete_statement", paper)).root
     in_view = shown.xpath("//form[@id='page-form']//*[self::textarea or self::input][not(ancestor::details)]")
     names = {field.name for field in in_view if field.get("type") != "hidden"}

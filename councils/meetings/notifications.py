@@ -1,6 +1,6 @@
 """Notices of the council's work. Nobody is notified of their own step, nor of what the system takes over."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from django.urls import reverse
 from django.utils import timezone
@@ -100,12 +100,12 @@ def _tell_presenters(item: AgendaItem, words: str, actor: Actor) -> None:
         itself = AgendaItem.objects.filter(pk=item.pk)
         departments = [named for named in departments if itself.filter(AgendaItem.owned_by([named.pk])).exists()]
     title = "（非公開）" if item.is_closed else f"「{item}」"
-    for user in _others(_staff_of(departments), actor):
+    for user in _others(_staff_of(departments, [*SECTION_STAFF, Role.OFFICE]), actor):
         tell(user, f"{item.meeting}の議題{title}{words}", item.meeting.get_absolute_url())
 
 
-def _staff_of(departments: Iterable[Department]) -> set[User]:
-    return {user for section in departments for user in holders(SECTION_STAFF, timezone.localdate(), section)}
+def _staff_of(departments: Iterable[Department], roles: Sequence[Role] = SECTION_STAFF) -> set[User]:
+    return {user for section in departments for user in holders(roles, timezone.localdate(), section)}
 
 
 def tell_secretariat(item: AgendaItem, words: str, actor: Actor) -> None:

@@ -55,7 +55,8 @@ def test_a_follow_up_goes_to_its_department_once_and_to_the_one_that_takes_it_ov
 
 
 def test_whoever_presented_an_item_hears_its_result_and_an_undo_but_reads_a_closed_ones_on_the_page(client):
-    clerks = [person(Role.CLERK, section(name)) for name in ("収納課", "税務課", "保育課")]
+    staff = {"収納課": Role.CLERK, "税務課": Role.OFFICE, "保育課": Role.CLERK}
+    clerks = [person(role, section(name)) for name, role in staff.items()]
     meeting, secretary = sitting(), person(Role.SECRETARIAT)
     block = add_block(meeting, kind=BlockKind.CONSULTATION, actor=SYSTEM)
     asked = add_item(block, title="防犯カメラについて", presenter="収納課、税務課", actor=SYSTEM)

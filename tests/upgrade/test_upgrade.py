@@ -188,12 +188,17 @@ def output_of(module, place, *arguments):
     return done.stdout
 
 
+def with_draft_mark(texts):
+    """The first meeting's notice was never issued in either ward, so it prints as an undated draft."""
+    return texts | {"convocation 1": texts["convocation 1"].replace("（文面は仮）", "（文面は仮）（案）（発出日）")}
+
+
 def check_kept_papers_and_appeal(place):
     """Issued PDFs are the same bytes, the papers say what they said, and the open appeal goes on to its 裁決."""
     now = json.loads(output_of("carrying_on", place))
     assert now["pdfs"] == json.loads((HERE / "1f4fe232-papers-pdfs.json").read_text())
     then = json.loads((HERE / "1f4fe232-papers-texts.json").read_text())
-    assert {paper: now["texts"][paper] for paper in then} == then
+    assert {paper: now["texts"][paper] for paper in then} == with_draft_mark(then)
     assert "部分開示決定を取り消し、全部を開示するよう求める。（見本）" in now["appeal"]["page"]
     assert "令和6年度第1号" in now["appeal"]["page"]
     assert now["appeal"]["statuses"] == [303, 303]
@@ -212,7 +217,7 @@ def check_papers(place, database):
     texts = output_of("printed", place), (HERE / "b92490c0-papers-texts.json").read_text()
     now, then = (json.loads(re.sub("(?<!事務処理ミス)番号種別内容原因所管", "", text)) for text in texts)
     then = {paper: text for paper, text in then.items() if not paper.startswith("request-form")}  # of open requests
-    assert {paper: now[paper] for paper in then} == then
+    assert {paper: now[paper] for paper in then} == with_draft_mark(then)
     with sqlite3.connect(database) as ward:
         labels = dict(ward.execute("SELECT code, form_label FROM printing_sheetlayout WHERE valid_to IS NULL"))
         items = [text for (text,) in ward.execute("SELECT text FROM audits_audititem WHERE valid_to IS NULL")]

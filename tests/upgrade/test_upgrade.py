@@ -190,7 +190,10 @@ def output_of(module, place, *arguments):
 
 def with_draft_mark(texts):
     """The first meeting's notice was never issued in either ward, so it prints as an undated draft."""
-    return texts | {"convocation 1": texts["convocation 1"].replace("（文面は仮）", "（文面は仮）（案）（発出日）")}
+    draft = (
+        texts["convocation 1"].replace("（文面は仮）", "（文面は仮）（発出日）").replace("（通知）", "（通知）（案）")
+    )
+    return texts | {"convocation 1": draft}
 
 
 def check_kept_papers_and_appeal(place):

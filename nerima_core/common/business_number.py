@@ -13,7 +13,6 @@ from django.utils.functional import lazy
 
 from nerima_core.common import municipality
 from nerima_core.common.text import fold_dashes, fold_tildes
-from nerima_core.common.wareki.eras import WIDE_DIGITS
 
 # With its hyphen a number may lack leading zeros: a spreadsheet takes them off (701-1).
 _DIGITS = re.compile(r"([0-9]{3,4})-([0-9]{1,2})|([0-9]{4})([0-9]{2})")
@@ -24,7 +23,6 @@ LONGEST = 20
 # Where a number or a name may be typed, a text with hiragana or this ending is the name.
 _NAME = re.compile(r"[ぁ-ねは-ん、。]|[業事]務$")
 _EXAMPLES = re.compile("1309-14|0701-01")
-WIDE_HYPHEN = "－"  # U+FF0D, as the outsourcing records print it
 
 
 class BusinessNumberError(ValueError):
@@ -40,16 +38,6 @@ class BusinessNumber:
 
     def __str__(self) -> str:
         return self.number
-
-    @property
-    def wide(self) -> str:
-        """１３０９－１４, as in running text of the older papers."""
-        return self.number.translate(WIDE_DIGITS).replace("-", WIDE_HYPHEN)
-
-    @property
-    def boxes(self) -> list[str]:
-        """The seven cells of a sheet: four digits, an empty cell, two digits."""
-        return boxes(self.number)
 
 
 def parse(text: str) -> BusinessNumber:

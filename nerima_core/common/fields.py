@@ -32,24 +32,23 @@ _SIDES = {
 completed_dates: ContextVar[list[str]] = ContextVar("completed_dates")
 
 
-def typed_date(text: str, as_printed: bool = False) -> PartialDate:
+def typed_date(text: str) -> PartialDate:
     """The date meant by a text that somebody typed.
 
-    ValidationError with the Japanese message of `common.wareki`; its code is `partial_date`, and `params["offer"]` is
-    the spelling offered in place of what was typed, or None.
+    ValidationError with the Japanese message of `common.wareki`; its code is `partial_date`.
     """
     try:
-        return wareki.parse(text, as_printed=as_printed)
+        return wareki.parse(text)
     except wareki.DateTextError as error:
         raise refusal_of(error) from error
 
 
 def refusal_of(error: ValueError) -> ValidationError:
     """As `typed_date` raises it."""
-    return ValidationError("%(fault)s", "partial_date", {"fault": str(error), "offer": getattr(error, "offer", None)})
+    return ValidationError("%(fault)s", "partial_date", {"fault": str(error)})
 
 
-def to_partial_date(value: Any, as_printed: bool = False) -> PartialDate:
+def to_partial_date(value: Any) -> PartialDate:
     """Whatever a program has for a date: a PartialDate, a date, column text, typed text, or None (blank).
 
     ValidationError as `typed_date`.
@@ -63,7 +62,7 @@ def to_partial_date(value: Any, as_printed: bool = False) -> PartialDate:
     try:
         return PartialDate.deserialise(value)
     except ValueError:
-        return typed_date(value, as_printed)  # no column text, so somebody typed it
+        return typed_date(value)  # no column text, so somebody typed it
 
 
 class PartialDateFormField(forms.Field):
@@ -74,8 +73,8 @@ class PartialDateFormField(forms.Field):
 
     default_error_messages = {"too_long": f"日付は{MAX_TYPED}文字までで入力してください。"}
 
-    def __init__(self, *, as_printed: bool = False, side: Side | None = None, **kwargs: Any) -> None:
-        self.as_printed, self._side = as_printed, side
+    def __init__(self, *, side: Side | None = None, **kwargs: Any) -> None:
+        self._side = side
         super().__init__(**kwargs)
 
     @property
@@ -108,7 +107,7 @@ class PartialDateFormField(forms.Field):
 
     def parse(self, text: str, around: Around) -> PartialDate:
         """Raises ValueError."""
-        return dates.date_of(text, around, as_printed=self.as_printed)
+        return dates.date_of(text, around)
 
     def echo(self, text: str) -> dict[str, str]:
         """The context of ui/_date_echo.html."""
@@ -154,8 +153,7 @@ class PartialDateField(models.Field):
     """部分日付: one text column `START/END/PRECISION/original` (see `PartialDate.serialise`), never null.
 
     Left alone it is the blank date; `blank=False` demands a date, `blank=True` also takes a template not filled in.
-    `as_printed=True` takes a date past the end of its era, for registers that copy old papers. Assigning takes a
-    PartialDate, a date, or text as typed; nonsense raises a ValidationError at once.
+    Assigning takes a PartialDate, a date, or text as typed; nonsense raises a ValidationError at once.
 
     Transforms, for filter, order_by, F and CheckConstraint, on SQLite and PostgreSQL:
 
@@ -170,8 +168,7 @@ class PartialDateField(models.Field):
     description = "部分日付"
     descriptor_class = PartialDateAttribute
 
-    def __init__(self, *args: Any, as_printed: bool = False, **kwargs: Any) -> None:
-        self.as_printed = as_printed
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
         kwargs.setdefault("default", wareki.blank)
         super().__init__(*args, **kwargs)
 
@@ -180,8 +177,6 @@ class PartialDateField(models.Field):
         name, path, args, kwargs = super().deconstruct()
         if kwargs.get("default") is wareki.blank:
             del kwargs["default"]
-        if self.as_printed:
-            kwargs["as_printed"] = True
         return name, path, args, kwargs
 
     def get_internal_type(self) -> str:
@@ -191,7 +186,7 @@ class PartialDateField(models.Field):
         return BLANK if not value else PartialDate.deserialise(value)
 
     def to_python(self, value: Any) -> PartialDate:
-        return to_partial_date(value, self.as_printed)
+        return to_partial_date(value)
 
     def get_prep_value(self, value: Any) -> Any:
         value = super().get_prep_value(value)
@@ -208,7 +203,7 @@ class PartialDateField(models.Field):
 
     def formfield(self, **kwargs: Any) -> Any:
         """One line of text."""
-        defaults = {"form_class": PartialDateFormField, "as_printed": self.as_printed}
+        defaults: dict[str, Any] = {"form_class": PartialDateFormField}
         if self.default is wareki.blank:
             # Django would print a second, hidden box for a default that is a function; a blank box needs none.
             defaults |= {"initial": None, "show_hidden_initial": False}

@@ -33,17 +33,16 @@ class Body(TextChoices):
 class Rules:
     """その制度の決まりと言葉: from `first` (None = from the beginning) to `last` (None = still), both inclusive.
 
-    `managed_data` is the name of the data that the body holds. `consults_by_kind`: whether the council is asked about
-    linkages, outsourcings and uses as such. `use_provision` is what the record of a use for another purpose cites; the
-    boxes on its sheet are rows. `living_only`: the article by which information on the dead is no 個人情報. `chapter5`
-    says whether chapter 5 of the Act holds (duties of 行政機関等), or at least its ファイル簿 and disclosure;
-    `outside_citation` is the article that leaves a body out of it. An empty text means that no source says it.
+    `consults_by_kind`: whether the council is asked about linkages, outsourcings and uses as such. `use_provision` is
+    what the record of a use for another purpose cites; the boxes on its sheet are rows. `living_only`: the article by
+    which information on the dead is no 個人情報. `chapter5` says whether chapter 5 of the Act holds (duties of
+    行政機関等), or at least its ファイル簿 and disclosure; `outside_citation` is the article that leaves a body out of
+    it. An empty text means that no source says it.
     """
 
     regime: Regime
     first: date | None
     last: date | None
-    managed_data: str
     consults_by_kind: bool
     use_provision: str
     living_only: str = ""
@@ -59,7 +58,6 @@ TABLE = (
         regime=Regime.ORDINANCE,
         first=None,
         last=date(2023, 3, 31),
-        managed_data="管理個人情報",
         consults_by_kind=True,  # 練馬区個人情報保護条例第13条、第17条
         use_provision="練馬区個人情報保護条例施行規則第8条",
         sensitive_data="要注意情報",  # released
@@ -68,7 +66,6 @@ TABLE = (
         regime=Regime.ACT,
         first=date(2023, 4, 1),
         last=None,
-        managed_data="保有個人情報",
         consults_by_kind=False,  # 法第129条: only where expert opinion is specially needed
         use_provision="個人情報の保護に関する法律第69条",
         living_only="個人情報の保護に関する法律第2条第1項",  # 「生存する個人に関する情報」
@@ -81,7 +78,6 @@ TABLE = (
         last=None,
         # 法第58条第2項第1号: chapter 4 holds for running them.
         # 法第125条第1項: of chapter 5, 第75条 and 第4節 hold still.
-        managed_data="保有個人情報",
         consults_by_kind=False,
         use_provision="個人情報の保護に関する法律第18条",
         bodies=frozenset({Body.MEDICAL}),
@@ -92,7 +88,6 @@ TABLE = (
         first=date(2023, 4, 1),
         last=None,
         # 法第2条第11項第2号: 「地方公共団体の機関（議会を除く。…）」. The sources hold no rule of its own.
-        managed_data="",
         consults_by_kind=False,
         use_provision="",
         bodies=frozenset({Body.ASSEMBLY}),

@@ -9,7 +9,7 @@ from django.http import HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import render, resolve_url
 from django.urls import reverse
 from django.utils import timezone
-from django.utils.http import content_disposition_header
+from django.utils.http import content_disposition_header, url_has_allowed_host_and_scheme
 from django_htmx.http import HttpResponseClientRedirect
 
 from nerima_core.common.file_names import safe_name
@@ -68,3 +68,14 @@ def go_to(request: HttpRequest, to: Any, **kwargs: Any) -> HttpResponse:
     response = HttpResponse(status=303)
     response.headers["Location"] = url
     return response
+
+
+def local_url(url: str) -> str:
+    """Return `url` if it is a page of this site, else an empty string."""
+    is_local = url.startswith("/") and url.isprintable() and url_has_allowed_host_and_scheme(url, allowed_hosts=None)
+    return url if is_local else ""
+
+
+def return_url(request: HttpRequest) -> str:
+    """Return the page that the query's `next` leads back to, if any."""
+    return local_url(request.GET.get("next", ""))

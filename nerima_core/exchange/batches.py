@@ -13,6 +13,7 @@ from typing import Any
 from django.db.models import QuerySet
 from django.urls import reverse
 
+from nerima_core.common.batches import batched
 from nerima_core.common.wareki import format_date
 from nerima_core.files import purposes
 from nerima_core.files import services as files
@@ -26,7 +27,7 @@ from nerima_core.notices.progress import Progress
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from nerima_core.printing import glyphs, sheets
-from nerima_core.printing.batch import CHUNK, Entry, Volume, chunks
+from nerima_core.printing.batch import CHUNK, Entry, Volume
 from nerima_core.printing.glyphs import Missing
 from nerima_core.printing.press import Press
 
@@ -150,7 +151,7 @@ def print_at_once(batch: Batch, prepared: Sequence[Prepared], *, missing: str, t
     if not entries:
         raise NothingToPrint
     made = volume(batch, len(entries), today=today)
-    for chunk in chunks(entries):
+    for chunk in batched(entries, CHUNK):
         made.add(chunk)
     return made.finish()
 
@@ -172,7 +173,7 @@ def work(job: Job, progress: Progress, *, code: str, pks: list[int], missing: st
     """まとめた印刷: the job. Each sheet that cannot be printed is named; the rest becomes one stored PDF."""
     batch, day = _BATCHES[code], date.fromisoformat(today)
     made, done = volume(batch, len(pks), today=day), 0
-    parts = list(chunks(pks, CHUNK))
+    parts = list(batched(pks, CHUNK))
     with Press() as press:
         entries = (
             _entries(job, progress, batch, part, missing, day, date.fromisoformat(as_of or today)) for part in parts

@@ -11,12 +11,12 @@ from django.utils import timezone
 from nerima_core.common.tables.budget import Budget
 from nerima_core.common.tables.decoding import decode
 from nerima_core.common.tables.limits import AT_ONCE
-from nerima_core.common.tables.reading import is_short, read_table
-from nerima_core.common.tables.shapes import Table, TableError
+from nerima_core.common.tables.reading import is_short
+from nerima_core.common.tables.shapes import TableError
 from nerima_core.common.tables.sheets import Book
 from nerima_core.exchange import importing, registers
 from nerima_core.exchange.applying import ACTION, apply_run, check_run, forget_cells, locked
-from nerima_core.exchange.errors import BeingChecked, HoldsPasswords, NotConfirmed, NothingToUndo, Unreadable
+from nerima_core.exchange.errors import BeingChecked, HoldsPasswords, NotConfirmed, NothingToUndo
 from nerima_core.exchange.holding import is_at_work, is_broken_off, refuse_second, refuse_while_written, release
 from nerima_core.exchange.importing import passwords
 from nerima_core.exchange.importing.matchings import remember
@@ -48,16 +48,6 @@ def require(actor: Actor, register: Register) -> None:
     rules.require_action(actor, ACTION)
     if register.also:
         rules.require_action(actor, register.also)
-
-
-def read(name: str, content: bytes) -> Table:
-    """The plain table of a file that an import would take; nothing is kept. Raises Unreadable, FileRefused."""
-    try:
-        table = read_table(name, content)
-    except TableError as refusal:
-        raise Unreadable(str(refusal)) from refusal
-    require_acceptable(name, content, purpose=PURPOSE)
-    return table
 
 
 def read_files(files: Sequence[tuple[str, bytes]]) -> list[Book]:

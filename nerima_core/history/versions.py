@@ -1,7 +1,7 @@
 """版: identity and version are two tables; this is the base of the second (docs/decisions/0001)."""
 
-from datetime import date, datetime, timedelta
-from typing import Any, Self
+from datetime import date, timedelta
+from typing import Self
 
 from django.db import models
 from django.db.models import F, Q
@@ -63,11 +63,6 @@ class VersionModel(CountedSaves, TrackedModel):
         if getattr(self, "status", "") != "withdrawn" and not getattr(self, "is_called_off", False):
             return None
         return call_off_in(list(self.history.order_by("history_id")))
-
-
-def believed(model: Any, *, day: date, at: datetime) -> models.QuerySet:
-    """What the register said at the moment `at` about `day`: history rows, at most one for each version."""
-    return model.history.as_of(at).filter(in_force_on(day))
 
 
 def too_early(on: date, starts: date | None, *, today: date) -> str:

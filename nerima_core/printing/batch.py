@@ -12,11 +12,10 @@ from collections import deque
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from io import BytesIO
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from django.template.loader import render_to_string
 
-from nerima_core.common.batches import batched
 from nerima_core.printing import glyphs, pdf
 from nerima_core.printing.press import PROCESSES, Order, Press
 
@@ -33,8 +32,6 @@ LINK = "sheet:"
 CONTENTS_NUMBERED = """
 @page { @bottom-center { content: "目次 - " counter(page); font: 9pt "BIZ UDMincho", "Noto Serif CJK JP", serif } }
 """
-
-Item = TypeVar("Item")
 
 
 @dataclass(frozen=True)
@@ -183,11 +180,6 @@ def page_labels(front: int) -> pikepdf.Dictionary:
 
     labels = [0, pikepdf.Dictionary(S=pikepdf.Name.D, P="目次-"), front, pikepdf.Dictionary(S=pikepdf.Name.D)]
     return pikepdf.Dictionary(Nums=pikepdf.Array(labels))
-
-
-def chunks(items: Sequence[Item], size: int = CHUNK) -> Iterator[Sequence[Item]]:
-    """`items` in their order, `size` at a time."""
-    return batched(items, size)
 
 
 def _result(order: Order) -> bytes | None:

@@ -8,29 +8,28 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import unquote, urlsplit
 
-from weasyprint.urls import FatalURLFetchingError, URLFetcher, URLFetcherResponse
+from weasyprint.urls import URLFetcher, URLFetcherResponse
 
 
 class StaticOnly(URLFetcher):
     """Allows `data:`, files under `root` and `pictures` by their URLs; others are refused and noted in `refused`.
 
-    A refused picture is left out and the print goes on; with `strict` the print stops instead.
+    A refused picture is left out and the print goes on.
     """
 
-    def __init__(self, root: Path, *, strict: bool = False, pictures: Mapping[str, bytes] | None = None) -> None:
+    def __init__(self, root: Path, *, pictures: Mapping[str, bytes] | None = None) -> None:
         super().__init__(allowed_protocols={"data", "file"}, allow_redirects=False)
         self.root = root.resolve()
-        self.strict = strict
         self.pictures = pictures or {}
         self.refused: list[str] = []
 
     def fetch(self, url: str, headers: Any = None) -> Any:
-        """The content of an allowed address; ValueError (strict: FatalURLFetchingError) for any other."""
+        """The content of an allowed address; ValueError for any other."""
         if content := self.pictures.get(url):
             return URLFetcherResponse(url, content)
         if not self._allowed(url):
             self.refused.append(url)
-            raise (FatalURLFetchingError if self.strict else ValueError)(f"refused: {url[:60]}")
+            raise ValueError(f"refused: {url[:60]}")
         return super().fetch(url, headers)
 
     def _allowed(self, url: str) -> bool:

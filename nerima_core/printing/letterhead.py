@@ -36,15 +36,13 @@ def letterhead(
     issuer: str,
     seal: str = SEAL,
     office: str = "",
-    to_postcode: str = "",
-    to_address: str = "",
 ) -> Letterhead:
     """`to_name` includes its honorific; `issuer` is `organization.municipality.signature(department, day)`."""
     return Letterhead(
         number=number,
         day=format_date(day) if day else "",
-        to_postcode=to_postcode,
-        to_address=to_address,
+        to_postcode="",
+        to_address="",
         to_name=to_name,
         issuer=issuer,
         seal=seal,

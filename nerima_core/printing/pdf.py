@@ -124,9 +124,9 @@ def written(pages: "Document") -> bytes:
     return pages.write_pdf(pdf_variant=VARIANT, pdf_identifier=is_whole, finisher=tagging.finish)
 
 
-def lay_out(fragments: Sequence[str], *, title: str, more_css: str = "", pictures: Pictures = None) -> LaidOut:
+def lay_out(fragments: Sequence[str], *, title: str, more_css: str = "") -> LaidOut:
     """The pages of finished fragments before they are written; `more_css` comes after the sheets of all prints."""
-    return _laid_out(document(fragments, title), more_css=more_css, pictures=pictures)
+    return _laid_out(document(fragments, title), more_css=more_css)
 
 
 def warm_up() -> None:

@@ -12,13 +12,13 @@ from django.utils import timezone
 from nerima_core.common.limits import holds_overlong_text
 from nerima_core.common.paging import ListPage
 from nerima_core.common.progress import OutOfTime
+from nerima_core.common.text import row_number
 from nerima_core.common.views import as_of, go_to, url_with
 from nerima_core.exchange import batches
 from nerima_core.exchange.batches import AT_ONCE, GETA, LEAVE, Batch
 from nerima_core.exchange.slow_requests import time_limit
 from nerima_core.web.lists import ListView
 
-MOST_DIGITS = 18
 # The fields that choose rows: those of a staff list, and those of the admin.
 _CHOICE = ("all", "page", "shown", "row", "action", "select_across", "_selected_action")
 
@@ -47,12 +47,8 @@ class BatchListView(ListView):
         """Only the route whose permission is to print."""
         if self.url_name != self.print_route:
             return HttpResponseNotAllowed(["GET"])
-        return print_selected(request, self.batch, self.listed, list_page=self.list_route)
-
-
-def print_selected(request: HttpRequest, batch: Batch, rows: QuerySet, *, list_page: str) -> HttpResponse:
-    """まとめた印刷: `rows` are those of the list under its filters, in its order, all that the person may see."""
-    return print_rows(request, batch, _chosen(request, rows), back=f"{reverse(list_page)}?{request.GET.urlencode()}")
+        back = f"{reverse(self.list_route)}?{request.GET.urlencode()}"
+        return print_rows(request, self.batch, _chosen(request, self.listed), back=back)
 
 
 def print_rows(request: HttpRequest, batch: Batch, pks: list[int], *, back: str) -> HttpResponse:
@@ -108,10 +104,6 @@ def _chosen(request: HttpRequest, rows: QuerySet) -> list[int]:
     posted = request.POST
     if posted.get("all") != "1":
         names = ("row", "shown") if posted.get("page") == "1" else ("row",)
-        ticked = {int(text) for name in names for text in posted.getlist(name) if _is_number(text)}
+        ticked = {row_number(text) for name in names for text in posted.getlist(name)} - {None}
         rows = rows.filter(pk__in=ticked)
     return list(rows.values_list("pk", flat=True))
-
-
-def _is_number(text: str) -> bool:
-    return text.isascii() and text.isdigit() and len(text) <= MOST_DIGITS

@@ -4,10 +4,10 @@ from dataclasses import dataclass
 from functools import lru_cache
 
 from django.template.loader import render_to_string
+from django.urls import reverse
 
 from nerima_core.web.menu import PAGES, lists_of, query_of
 from nerima_core.web.role_menus import allowed_pages, menu_of, parents_of
-from nerima_core.web.routes import url_of
 
 _WITH_OWN_BUTTON = {"finding_list"}  # on its parent
 
@@ -54,4 +54,4 @@ def rendered_menu(roles: frozenset[str], off: frozenset[str], current: str, coun
 
 
 def _url(page: str, roles: frozenset[str]) -> str:
-    return url_of(PAGES[page].route or page) + query_of(page, roles)
+    return reverse(PAGES[page].route or page) + query_of(page, roles)

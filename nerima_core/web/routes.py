@@ -36,11 +36,6 @@ def may_follow(user: User, url: str) -> bool:
     return name not in rules.RULES or rules.may(user, name)
 
 
-def url_of(route: str) -> str:
-    """As `reverse`, of a route without arguments."""
-    return reverse(route)
-
-
 def link_to(route: str, key: str = "pk") -> Callable[[Any], str]:
     """For a column's `link`: the route whose one argument is the row's attribute `key`."""
     read = attrgetter(key)

@@ -25,12 +25,13 @@ from disclosures.letters.subjects import subjects_of
 from disclosures.models import Letter, OutcomeKind
 from incidents.models import YearlyTable
 from incidents.publication import sheets as yearly_table
+from nerima_core.common.batches import batched
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.files import issued
 from nerima_core.files.models import KeptPaper
 from nerima_core.history.writing import SYSTEM
 from nerima_core.printing import glyphs, imprint, output, pdf, sheets
-from nerima_core.printing.batch import Entry, Volume, chunks
+from nerima_core.printing.batch import CHUNK, Entry, Volume
 from nerima_privacy.bench.requests import TEXTS
 from nerima_privacy.bench.rows import BenchWard
 from nerima_privacy.bench.timing import Line, line, milliseconds, timed
@@ -148,7 +149,7 @@ def records_line(ward: BenchWard) -> Line:
     bare = bare_print(_document(_fragment(ward), ward))
     bare()
     ours, single = 0.0, []
-    for chunk in chunks(rows):
+    for chunk in batched(rows, CHUNK):
         ours += milliseconds(partial(add, chunk))
         single.append(milliseconds(bare))
     ours += milliseconds(volume.finish)

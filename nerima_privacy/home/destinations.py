@@ -19,7 +19,6 @@ from nerima_core.printing.models import SheetLayout
 from nerima_core.printing.part_names import name_of
 from nerima_core.printing.seeds import OWN_LETTER
 from nerima_core.web.menu import MENU, PAGES, entries_of
-from nerima_core.web.routes import url_of
 from nerima_privacy.home import manual
 from nerima_privacy.home.blank_forms import RECORDS
 
@@ -75,16 +74,16 @@ def _form(code: str, number: str, title: str, day: date) -> Destination:
     label, names = f"{number}　{name}".strip(), (number, name)
     edit = Link("番号・文言を編集", reverse("edit_layout", args=[code]), ("edit_layout",))
     if record := RECORDS.get(code):
-        start = Link("手続を始める", f"{url_of('find_procedures')}?kind={record.code}", ("find_procedures",))
+        start = Link("手続を始める", f"{reverse('find_procedures')}?kind={record.code}", ("find_procedures",))
         blank = Link("白紙の様式", reverse("print_blank_form", args=[code]), ("print_blank_form",))
-        link = Link(label, url_of(record.list_page), (record.list_page,))
+        link = Link(label, reverse(record.list_page), (record.list_page,))
         note = f"作成済みの記録票は、「{record.short}」の一覧から印刷できます。"
         return Destination(Kind.FORM, link, note, names, (note, blank.label), (start, blank, edit))
     if (kind := code.removeprefix(FAMILY)) in blank_forms(day):
         blank = Link("白紙の様式", reverse("blank_request_form", args=[kind]), ("blank_request_form",))
         return Destination(Kind.FORM, Link(label, blank.url, blank.actions), "", names, buttons=(blank, edit))
     if page := _REGISTERS.get(code):
-        return Destination(Kind.FORM, Link(label, url_of(page), (page,)), PAGES[page].label, names, buttons=(edit,))
+        return Destination(Kind.FORM, Link(label, reverse(page), (page,)), PAGES[page].label, names, buttons=(edit,))
     return Destination(Kind.SETTING, Link(label, edit.url, edit.actions), "様式の番号と文言", names)
 
 
@@ -92,7 +91,7 @@ def _pages() -> Iterator[Destination]:
     for entry in MENU:
         for action in entry.all_pages:
             page, label = PAGES[action], localize(RULES[action].label)
-            link = Link(page.label, url_of(page.route or action), (action,))
+            link = Link(page.label, reverse(page.route or action), (action,))
             yield Destination(Kind.PAGE, link, entry.label, (page.short, label), (entry.label,))
 
 
@@ -107,11 +106,11 @@ def _actions() -> Iterator[Destination]:
         where = PAGES[lists[0]].label if lists else ""
         needs_row = all(arguments for forms, *_ in routes.getlist(action) for _, arguments in forms)
         if needs_row and lists:
-            link = Link(label, url_of(lists[0]), (action, lists[0]))
+            link = Link(label, reverse(lists[0]), (action, lists[0]))
             yield Destination(Kind.STEP, link, f"「{where}」で対象を開いて行います。")
         elif not needs_row and (lists or action in described):
             kind = Kind.ACTION if rule.reverse or rule.final else Kind.PAGE
-            yield Destination(kind, Link(label, url_of(action), (action,)), where)
+            yield Destination(kind, Link(label, reverse(action), (action,)), where)
 
 
 def _settings() -> Iterator[Destination]:

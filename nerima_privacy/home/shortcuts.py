@@ -2,11 +2,12 @@
 
 from dataclasses import dataclass
 
+from django.urls import reverse
+
 from nerima_core.organization import modules, rules
 from nerima_core.organization.models import Role, User
 from nerima_core.organization.paper_approvals import works_alone
 from nerima_core.web.menu import PAGES
-from nerima_core.web.routes import url_of
 from registry.records.planning.forms import intentions
 from registry.records.sheets.kinds import KINDS
 
@@ -53,14 +54,14 @@ def buttons(user: User, *, is_setting_up: bool = False) -> list[Shortcut]:
     is_secretary = Role.SECRETARIAT in user.roles_today and rules.may(user, "create_meeting")
     has_report_button = rules.may(user, "report_incident") and not is_clerk(user)
     routine = [
-        (rules.may(user, "move_staff"), Shortcut("一括異動", url_of("move_staff"), "out")),
-        (rules.may(user, "edit_organization"), Shortcut("担当と異動", url_of("people_list"), "people")),
-        (Role.ADMIN in user.roles_today, Shortcut("管理サイト", url_of("admin:index"), "db")),
-        (is_secretary, Shortcut("会議を登録", url_of("create_meeting"), "plus")),
+        (rules.may(user, "move_staff"), Shortcut("一括異動", reverse("move_staff"), "out")),
+        (rules.may(user, "edit_organization"), Shortcut("担当と異動", reverse("people_list"), "people")),
+        (Role.ADMIN in user.roles_today, Shortcut("管理サイト", reverse("admin:index"), "db")),
+        (is_secretary, Shortcut("会議を登録", reverse("create_meeting"), "plus")),
     ]
     pressing = [
-        (has_report_button, Shortcut("事故を報告", url_of("report_incident"), "alert", css="btn-d")),
-        (rules.may(user, "receive_request"), Shortcut("請求を受付", url_of("receive_request"), "plus")),
+        (has_report_button, Shortcut("事故を報告", reverse("report_incident"), "alert", css="btn-d")),
+        (rules.may(user, "receive_request"), Shortcut("請求を受付", reverse("receive_request"), "plus")),
     ]
     offered = pressing if is_setting_up else routine + pressing
     return [button for is_shown, button in offered if is_shown]
@@ -70,14 +71,14 @@ def starts(user: User) -> list[Shortcut]:
     """Named by what the department intends, with the form that it takes; none for other roles."""
     if user.roles_today.isdisjoint([Role.CLERK, Role.HEAD]) and not works_alone(user):
         return []
-    filings = [Shortcut(words, url_of(route), *look) for route, words, *look in _FILINGS if rules.may(user, route)]
+    filings = [Shortcut(words, reverse(route), *look) for route, words, *look in _FILINGS if rules.may(user, route)]
     if rules.may(user, "find_procedures"):
-        guide = url_of("find_procedures")
+        guide = reverse("find_procedures")
         for code, words in intentions():
             filings.append(Shortcut(words, f"{guide}?kind={code}", _ICONS[code], KINDS[code].label))
         filings.append(Shortcut("必要な手続を調べる", guide, "info", "マイナンバーを扱う場合、分からない場合"))
     if is_clerk(user) and rules.may(user, "report_incident"):
-        filings.append(Shortcut("事故を報告", url_of("report_incident"), "alert", "誤送付、紛失など", "is-alert"))
+        filings.append(Shortcut("事故を報告", reverse("report_incident"), "alert", "誤送付、紛失など", "is-alert"))
     return filings
 
 
@@ -86,4 +87,4 @@ def lookups(user: User) -> list[Shortcut]:
     if not rules.may(user, "unusual_changes"):
         return []
     routes = [route for route in _REGISTERS if rules.may(user, route)]
-    return [Shortcut(PAGES[route].label, url_of(route)) for route in routes]
+    return [Shortcut(PAGES[route].label, reverse(route)) for route in routes]

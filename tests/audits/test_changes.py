@@ -10,7 +10,6 @@ from django.db.models import JSONField
 from django.urls import reverse
 from django.utils import timezone
 
-from nerima_core.common.tables.reading import read_table
 from nerima_core.history.chain import tables
 from nerima_core.history.changes import UNREAD_FIELDS
 from nerima_core.history.links import Link
@@ -25,6 +24,7 @@ from tests.audits.change_search import listed
 from tests.councils.factories import TermFactory, meeting_of
 from tests.disclosures.factories import PERSON, received
 from tests.ending import end_transaction
+from tests.exported import read_table
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory, person
 from tests.records.factories import decided, the_record

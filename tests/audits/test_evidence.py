@@ -7,7 +7,6 @@ import sys
 import pytest
 from django.urls import reverse
 
-from nerima_core.common.tables.reading import read_table
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_privacy.bench.timing import statements
@@ -15,6 +14,7 @@ from oversight.audits.trail import evidence
 from oversight.audits.trail.indexing import complete
 from tests.disclosures.factories import PERSON, received
 from tests.ending import end_transaction
+from tests.exported import read_table
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory
 from tests.printing.papers import text_of

@@ -14,7 +14,6 @@ def _paper_model():
     class Paper(models.Model):  # noqa: DJ008 (nobody reads it)
         linked_on = PartialDateField("結合年月日")
         changed_on = PartialDateField("結合変更年月日", blank=True)
-        printed_on = PartialDateField("印刷の日付", blank=True, as_printed=True)
 
         class Meta:
             app_label = "common"

@@ -59,16 +59,14 @@ def test_words_around_it_waves_and_missing_zeros_do_not_matter(text):
 
 @given(numbers)
 def test_the_wide_spelling_is_read_as_the_same_number(number):
-    assert business_number.parse(business_number.parse(number).wide).number == number
-
-
-def test_the_outsourcing_record_prints_it_all_wide():
-    assert business_number.parse("0102-01").wide == "０１０２－０１"
+    assert (
+        business_number.parse(number.translate(str.maketrans("0123456789-", "０１２３４５６７８９－"))).number == number
+    )
 
 
 @pytest.mark.parametrize("text", ["1309-14", "（1309-14）", "１３０９－１４", "1 3 0 9 _ 1 4"])
 def test_the_sheet_has_seven_cells_with_an_empty_one(text):
-    assert business_number.boxes(text) == ["1", "3", "0", "9", "", "1", "4"] == business_number.parse(text).boxes
+    assert business_number.boxes(text) == ["1", "3", "0", "9", "", "1", "4"]
 
 
 @pytest.mark.parametrize("missing", [None, "", "　"])

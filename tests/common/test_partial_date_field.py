@@ -71,13 +71,7 @@ def test_nonsense_cannot_be_assigned(paper):
 def test_the_offer_travels_with_the_refusal(paper):
     with pytest.raises(ValidationError) as refusal:
         paper(linked_on="平成32年5月1日")
-    assert refusal.value.params["offer"] == "令和2年5月1日"
-
-
-def test_a_column_for_old_papers_takes_what_is_printed(paper):
-    row = paper.objects.create(linked_on="R4.6.1", printed_on="平成32年5月1日")
-    assert paper.objects.get(pk=row.pk).printed_on.start == date(2020, 5, 1)
-    assert paper.objects.get(pk=row.pk).printed_on.text == "平成32年5月1日"
+    assert "令和2年5月1日" in refusal.value.messages[0]
 
 
 def test_rows_sort_by_their_first_day_with_blanks_first(shelf, paper):
@@ -184,8 +178,8 @@ def test_dumped_rows_load_again(shelf):
 
 
 def test_a_migration_writes_only_what_differs_from_the_default():
-    written = MigrationWriter.serialize(PartialDateField("適用日", blank=True, as_printed=True))[0]
-    assert written == "nerima_core.common.fields.PartialDateField(as_printed=True, blank=True, verbose_name='適用日')"
+    written = MigrationWriter.serialize(PartialDateField("適用日", blank=True))[0]
+    assert written == "nerima_core.common.fields.PartialDateField(blank=True, verbose_name='適用日')"
 
 
 def test_a_form_keeps_what_was_typed_and_names_the_fault(paper):

@@ -10,17 +10,17 @@ from nerima_core.common.regime import Body, Regime
 
 
 @pytest.mark.parametrize(
-    ("day", "expected", "data", "consults"),
+    ("day", "expected", "consults"),
     [
-        (date(2000, 4, 1), Regime.ORDINANCE, "管理個人情報", True),
-        (date(2023, 3, 31), Regime.ORDINANCE, "管理個人情報", True),
-        (date(2023, 4, 1), Regime.ACT, "保有個人情報", False),
-        (date(2030, 1, 1), Regime.ACT, "保有個人情報", False),
+        (date(2000, 4, 1), Regime.ORDINANCE, True),
+        (date(2023, 3, 31), Regime.ORDINANCE, True),
+        (date(2023, 4, 1), Regime.ACT, False),
+        (date(2030, 1, 1), Regime.ACT, False),
     ],
 )
-def test_the_law_took_the_place_of_the_ordinance_on_april_1_2023(day, expected, data, consults):
+def test_the_law_took_the_place_of_the_ordinance_on_april_1_2023(day, expected, consults):
     rules = regime.on(day)
-    assert (rules.regime, rules.managed_data, rules.consults_by_kind) == (expected, data, consults)
+    assert (rules.regime, rules.consults_by_kind) == (expected, consults)
 
 
 @pytest.mark.parametrize("body", Body)
@@ -48,4 +48,4 @@ def test_the_assembly_leaves_chapter_5_and_hospitals_stand_apart_on_april_1_2023
 
 def test_what_no_source_says_of_the_assembly_stays_empty():
     rules = regime.on(date(2023, 4, 1), Body.ASSEMBLY)
-    assert (rules.managed_data, rules.use_provision) == ("", "")
+    assert rules.use_provision == ""

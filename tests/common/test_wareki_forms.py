@@ -174,25 +174,6 @@ def test_the_date_before_may_be_a_plain_date():
     assert parse("8月", after=date(2020, 6, 1)).end == date(2020, 8, 31)
 
 
-@pytest.mark.parametrize(
-    ("text", "start", "end"),
-    [
-        ("平成32年5月1日", date(2020, 5, 1), date(2020, 5, 1)),
-        ("平成31年5月", date(2019, 5, 1), date(2019, 5, 31)),
-        ("平成32年度", date(2020, 4, 1), date(2021, 3, 31)),
-        ("昭和64年1月8日", date(1989, 1, 8), date(1989, 1, 8)),
-        ("平成31年4月", date(2019, 4, 1), date(2019, 4, 30)),
-    ],
-)
-def test_as_printed_keeps_the_text_and_computes_the_true_days(text, start, end):
-    printed = parse(text, as_printed=True)
-    assert (printed.start, printed.end, printed.text) == (start, end, text)
-
-
-def test_the_echo_of_what_is_printed_past_its_era_has_the_right_era():
-    assert parse("平成32年5月1日", as_printed=True).display() == "令和2年5月1日（金）"
-
-
 def test_a_day_is_written_in_the_five_styles_of_the_papers():
     day = date(2022, 1, 24)
     written = {style: wareki.format_date(day, style) for style in wareki.STYLES}
@@ -200,7 +181,6 @@ def test_a_day_is_written_in_the_five_styles_of_the_papers():
         "long": "令和4年1月24日",
         "wide": "令和４年１月２４日",
         "short": "R4.1.24",
-        "dual": "2022年（令和4年）1月24日",
         "weekday": "令和4年1月24日（月）",
     }
 
@@ -209,7 +189,6 @@ def test_the_first_year_of_an_era_is_gannen_but_in_dense_columns():
     day = date(2019, 5, 1)
     assert wareki.format_date(day) == "令和元年5月1日"
     assert wareki.format_date(day, "short") == "R1.5.1"
-    assert wareki.format_date(day, "dual") == "2019年（令和元年）5月1日"
 
 
 @pytest.mark.parametrize(

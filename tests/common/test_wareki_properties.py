@@ -114,8 +114,7 @@ def test_a_day_is_taken_in_its_own_era_only_and_the_refusal_offers_that_one(day,
         return
     with pytest.raises(DateTextError) as refusal:
         parse(text)
-    assert refusal.value.offer == format_date(day)
-    assert parse(text, as_printed=True).start == day
+    assert str(refusal.value).endswith(f"は{format_date(day)}です。")
 
 
 @given(st.text(alphabet="令和平成昭RHSr0123456789０１２元年月日度末初旬以降継続（）()./-－ 　木", max_size=14))

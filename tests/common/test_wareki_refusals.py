@@ -8,14 +8,9 @@ from django.utils import timezone
 from nerima_core.common.wareki import BLANK, DateTextError, PartialDate, Precision, format_date, parse
 from nerima_core.common.wareki.errors import (
     AmbiguousError,
-    BeforeSolarCalendarError,
     NoSuchDayError,
-    NoSuchEraYearError,
-    OutsideEraError,
     UnreadableError,
-    WrongWeekdayError,
     YearMissingError,
-    YearsDisagreeError,
 )
 
 REFUSED = [
@@ -25,19 +20,19 @@ REFUSED = [
     ("令和4年6月0日", NoSuchDayError, "令和4年6月0日という日はありません。"),
     ("令和4年13月", NoSuchDayError, "13月という月はありません。"),
     ("9999年度", NoSuchDayError, "西暦3000年からの日付は扱えません。"),
-    ("令和2022年6月1日", NoSuchEraYearError, "令和2022年という年はありません。西暦ならば2022年と入力してください。"),
-    ("0000年", BeforeSolarCalendarError, "明治5年（1872年）までの日付は旧暦のため、扱えません。"),
-    ("令和0年", NoSuchEraYearError, "令和0年という年はありません。令和は元年からです。"),
-    ("R0.5.1", NoSuchEraYearError, "令和0年という年はありません。令和は元年からです。"),
-    ("令和0年度", NoSuchEraYearError, "令和0年という年はありません。令和は元年からです。"),
-    ("明治5年12月31日", BeforeSolarCalendarError, "明治5年（1872年）までの日付は旧暦のため、扱えません。"),
-    ("明治元年", BeforeSolarCalendarError, "明治5年（1872年）までの日付は旧暦のため、扱えません。"),
-    ("明治5年度", BeforeSolarCalendarError, "明治5年（1872年）までの日付は旧暦のため、扱えません。"),
-    ("1872/12/31", BeforeSolarCalendarError, "明治5年（1872年）までの日付は旧暦のため、扱えません。"),
-    ("2021年（令和4年）12月3日", YearsDisagreeError, "2021年と令和4年は同じ年ではありません。2021年は令和3年です。"),
-    ("令和4年（2021年）", YearsDisagreeError, "2021年と令和4年は同じ年ではありません。2021年は令和3年です。"),
-    ("2019年（令和2年）6月", YearsDisagreeError, "2019年は平成31年または令和元年です。"),
-    ("平成25年1月17日（火）", WrongWeekdayError, "平成25年1月17日は木曜日です（火曜日と書かれています）。"),
+    ("令和2022年6月1日", DateTextError, "令和2022年という年はありません。西暦ならば2022年と入力してください。"),
+    ("0000年", DateTextError, "明治5年（1872年）までの日付は旧暦のため、扱えません。"),
+    ("令和0年", DateTextError, "令和0年という年はありません。令和は元年からです。"),
+    ("R0.5.1", DateTextError, "令和0年という年はありません。令和は元年からです。"),
+    ("令和0年度", DateTextError, "令和0年という年はありません。令和は元年からです。"),
+    ("明治5年12月31日", DateTextError, "明治5年（1872年）までの日付は旧暦のため、扱えません。"),
+    ("明治元年", DateTextError, "明治5年（1872年）までの日付は旧暦のため、扱えません。"),
+    ("明治5年度", DateTextError, "明治5年（1872年）までの日付は旧暦のため、扱えません。"),
+    ("1872/12/31", DateTextError, "明治5年（1872年）までの日付は旧暦のため、扱えません。"),
+    ("2021年（令和4年）12月3日", DateTextError, "2021年と令和4年は同じ年ではありません。2021年は令和3年です。"),
+    ("令和4年（2021年）", DateTextError, "2021年と令和4年は同じ年ではありません。2021年は令和3年です。"),
+    ("2019年（令和2年）6月", DateTextError, "2019年は平成31年または令和元年です。"),
+    ("平成25年1月17日（火）", DateTextError, "平成25年1月17日は木曜日です（火曜日と書かれています）。"),
     ("令和4年6月（水）", UnreadableError, "曜日は、日まで入力した日付にのみ付けてください。"),
     ("8月", YearMissingError, "「8月」には年がありません。"),
     ("12月3日（金）", YearMissingError, "「12月3日」には年がありません。"),
@@ -82,22 +77,10 @@ def test_the_fault_is_named(text, kind, words):
 @pytest.mark.parametrize("text", OUTSIDE)
 def test_a_date_outside_its_era_is_refused_with_the_right_one(text):
     message, offer = OUTSIDE[text]
-    with pytest.raises(OutsideEraError) as refusal:
+    with pytest.raises(DateTextError) as refusal:
         parse(text)
-    assert (str(refusal.value), refusal.value.offer) == (message, offer)
+    assert str(refusal.value) == message
     assert parse(offer).start is not None
-
-
-def test_a_wrong_weekday_is_answered_with_the_right_one():
-    with pytest.raises(WrongWeekdayError) as refusal:
-        parse("令和4年6月1日（火）")
-    assert refusal.value.offer == "令和4年6月1日（水）"
-
-
-@pytest.mark.parametrize("text", ["令和4年2月30日", "令和0年", "明治5年", "8月", "nonsense"])
-def test_as_printed_takes_no_day_that_never_was(text):
-    with pytest.raises(DateTextError):
-        parse(text, as_printed=True)
 
 
 def test_a_blank_before_lends_no_year():

@@ -5,9 +5,9 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 
-from nerima_core.common.tables.reading import read_table
 from nerima_core.organization.models import Department
 from tests.e2e.access import axe_findings
+from tests.exported import read_table
 from tests.registry.factories import registered_activity
 
 

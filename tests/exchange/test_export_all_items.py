@@ -7,11 +7,11 @@ import pytest
 from django.urls import reverse
 from tablib import Dataset
 
-from nerima_core.common.tables.reading import read_table
 from nerima_core.exchange import registers
 from nerima_core.exchange.drafts import Outcome
 from nerima_core.organization.models import Role
 from tests.ending import end_transaction
+from tests.exported import read_table
 from tests.file_register.factories import changed_file, counted, registered_file
 from tests.organization.factories import person
 from tests.registry.factories import abolished_activity, activity_draft, registered_activity

@@ -7,7 +7,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from nerima_core.printing.batch import CHUNK, Entry, Volume, chunks
+from nerima_core.common.batches import batched
+from nerima_core.printing.batch import CHUNK, Entry, Volume
 from tests.printing.papers import fold, fonts_of, pages_of
 
 
@@ -20,7 +21,7 @@ def entry(number, name, *, pages=1, place="区民部 収納課"):
 
 def volume(entries, **options):
     made = Volume("業務登録票", headings=options.pop("headings", ("業務登録番号", "業務の名称")), **options)
-    for chunk in chunks(entries):
+    for chunk in batched(entries, CHUNK):
         made.add(chunk)
     return made
 

@@ -8,7 +8,6 @@ import pikepdf
 import pytest
 from django.conf import settings
 from weasyprint import HTML
-from weasyprint.urls import FatalURLFetchingError
 
 from nerima_core.printing import caching, imprint, pdf
 from nerima_core.printing.fetcher import StaticOnly
@@ -155,12 +154,6 @@ def test_the_fetcher_reads_static_files_and_data(fetcher):
     assert b".sheet" in fetcher.fetch((pdf.static_root() / "css" / "sheet.css").as_uri()).read()
     assert fetcher.fetch("data:text/plain,abc").read() == b"abc"
     assert fetcher.refused == []
-
-
-def test_a_strict_fetcher_stops_the_print():
-    strict = StaticOnly(pdf.static_root(), strict=True)
-    with pytest.raises(FatalURLFetchingError):
-        HTML(string='<!doctype html><img src="file:///etc/hostname" alt="">', url_fetcher=strict).write_pdf()
 
 
 def test_a_refused_address_is_reported_and_the_print_goes_on(expected_warnings):

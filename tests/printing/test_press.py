@@ -6,8 +6,9 @@ import signal
 import pytest
 from django.core.cache import caches
 
+from nerima_core.common.batches import batched
 from nerima_core.printing import caching, pdf, press
-from nerima_core.printing.batch import CHUNK, Volume, chunks
+from nerima_core.printing.batch import CHUNK, Volume
 from tests.printing.papers import fold, pages_of
 from tests.printing.test_batch import entry, volume
 
@@ -22,7 +23,7 @@ def pressed(entries, size):
     """The volume, and the sheets that were lost, as a press with chunks of `size` makes them."""
     made, lost = Volume("業務登録票", headings=("業務登録番号", "業務の名称")), []
     with press.Press() as printing:
-        for left_out in made.add_each(chunks(entries, size), printing):
+        for left_out in made.add_each(batched(entries, size), printing):
             lost += left_out
     return made, lost
 

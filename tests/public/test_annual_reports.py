@@ -7,10 +7,10 @@ from urllib.parse import quote
 import pytest
 from django.urls import reverse
 
-from nerima_core.common.tables.reading import read_table
 from nerima_core.history.writing import SYSTEM
 from nerima_privacy.bench.timing import statements
 from tests.ending import end_transaction
+from tests.exported import read_table
 from tests.file_register.factories import counted, published, registered_file
 from tests.organization.factories import DepartmentFactory
 from tests.printing.papers import text_of

@@ -20,7 +20,6 @@ from django.utils import timezone
 from lxml import html
 
 from nerima_core.common import paging
-from nerima_core.common.tables.reading import read_table
 from nerima_core.files import services as files_services
 from nerima_core.files.storage import DigestStorage, place_of, store
 from nerima_core.history.writing import SYSTEM
@@ -31,6 +30,7 @@ from nerima_privacy.public.models import SiteExport
 from nerima_privacy.public.site import services
 from registry.file_register.services import correct_file_entry, remove_file_entry
 from tests.ending import end_transaction
+from tests.exported import read_table
 from tests.file_register.factories import changed_file, published, registered_file
 from tests.organization.factories import DepartmentFactory, person
 from tests.printing.papers import fold, text_of

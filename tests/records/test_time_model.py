@@ -5,7 +5,7 @@ from datetime import date, timedelta
 import pytest
 from django.utils import timezone
 
-from nerima_core.history.versions import believed
+from nerima_core.history.versions import in_force_on
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role, User
 from nerima_core.organization.services import succeed
@@ -51,6 +51,10 @@ def test_a_period_that_ends_on_march_31_is_in_that_years_stock():
     use = the_record(accepted(OUT_OF_PURPOSE, period_to="令和4年3月31日"))
     assert use in OutOfPurposeUseVersion.objects.as_of(date(2022, 3, 31))
     assert use.valid_to == date(2022, 4, 1)
+
+
+def believed(model, *, day, at):
+    return model.history.as_of(at).filter(in_force_on(day))
 
 
 def test_what_we_believed_at_a_time_is_asked_of_the_trail():

@@ -7,12 +7,12 @@ import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
-from nerima_core.common.tables.reading import read_table
 from nerima_core.exchange.lives import Life
 from nerima_core.history.writing import SYSTEM
 from registry.activities.migrating import migrate_activities
 from registry.activities.services import abolish_activity, register_activity
 from tests.ending import end_transaction
+from tests.exported import read_table
 from tests.organization.factories import DepartmentFactory, OrganFactory
 from tests.registry.factories import (
     activity_draft,

@@ -8,13 +8,13 @@ import pytest
 from openpyxl import load_workbook
 from tablib import Dataset
 
-from nerima_core.common.tables.reading import read_table
 from nerima_core.exchange import registers
 from nerima_core.exchange.drafts import Outcome
 from nerima_core.exchange.lives import Life
 from nerima_core.history.writing import SYSTEM
 from registry.activities.migrating import migrate_activities
 from registry.activities.services import register_activity
+from tests.exported import read_table
 from tests.registry.factories import activity_draft, registered_activity, submitted_change_of
 from tests.registry.small_ward import SmallWard
 from tests.wards import shared

@@ -9,7 +9,7 @@ from django.utils import timezone
 from nerima_core.common import fiscal_year
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.versions import believed
+from nerima_core.history.versions import in_force_on
 from nerima_core.history.writing import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
@@ -169,7 +169,7 @@ def test_a_reported_contract_that_never_began_is_called_off_after_its_day(ward, 
     assert (on(APRIL, contract), counts("outsourcing", APRIL)) == (None, [])
     assert not MissingCertificates(OUTSOURCING).rows(MAY)
     assert made.the_record(proposal).reported_on == TODAY
-    assert believed(OUTSOURCING.model, day=APRIL, at=before).count() == 1
+    assert OUTSOURCING.model.history.as_of(before).filter(in_force_on(APRIL)).count() == 1
     indexing.complete()
     assert "遡っての取りやめ" in text(Visitor(person(Role.AUDITOR)).open(reverse("unusual_changes")))
 

@@ -14,9 +14,9 @@ from incidents.models import Incident, IncidentKind, YearlyTable
 from incidents.publication import sheets as yearly_table
 from incidents.publication import yearly
 from nerima_core.common.fields import typed_date
-from nerima_core.common.tables.reading import read_table
 from nerima_core.history.writing import SYSTEM
 from nerima_privacy.reports import incident_table
+from tests.exported import read_table
 from tests.incidents.factories import confirmed, known, reported
 from tests.wards import standing_ward
 

@@ -12,7 +12,6 @@ from django.core.management import call_command
 from django.urls import reverse
 
 from incidents.cases.services.reporting import accept_incident
-from nerima_core.common.tables.reading import read_table
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.services import name_ward
@@ -24,6 +23,7 @@ from nerima_privacy.reports.models import AnnualReport, CarriedOverYear, Presume
 from nerima_privacy.reports.pictures import pictures
 from nerima_privacy.reports.services.annual import TableNotIssued
 from tests.disclosures.factories import received
+from tests.exported import read_table
 from tests.incidents.factories import reported
 from tests.incidents.pages import boxes, signed_in
 from tests.registry.factories import registered_activity

@@ -7,11 +7,11 @@ import pytest
 from django.urls import reverse
 
 from nerima_core.common.pictures import rows
-from nerima_core.common.tables.reading import read_table
 from nerima_core.organization.models import Role, User
 from nerima_privacy.bench.visitors import Visitor
 from nerima_privacy.reports.annual import annual_report
 from nerima_privacy.reports.pictures import pictures
+from tests.exported import read_table
 from tests.markup import unindented
 from tests.wards import standing_ward
 

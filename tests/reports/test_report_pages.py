@@ -13,7 +13,6 @@ from incidents.models import Statement, StatementKind
 from nerima_core.common import fiscal_year
 from nerima_core.common.leaks import Law
 from nerima_core.common.protection import Level
-from nerima_core.common.tables.reading import read_table
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.errors import StaleEdit
 from nerima_core.history.writing import SYSTEM
@@ -24,6 +23,7 @@ from nerima_privacy.reports.models import AnnualReport, CommissionMatter
 from nerima_privacy.reports.services.matters import answer_matter, edit_matter
 from tests.assessments.factories import assessed, work
 from tests.disclosures.factories import received
+from tests.exported import read_table
 from tests.home.dashboards import listed
 from tests.incidents.factories import reported
 from tests.incidents.pages import boxes, signed_in

@@ -9,7 +9,6 @@ from django.core.management import call_command
 from django.urls import reverse
 from docx import Document
 
-from nerima_core.common.tables.reading import read_table
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role, User
 from nerima_core.printing.layouts import read_seeds
@@ -24,6 +23,7 @@ from nerima_privacy.reports.texts import FIGURES, WORDS, pieces, unknown_places
 from registry.activities.services import abolish_activity
 from registry.file_register.kinds import PublicRegister
 from registry.file_register.models import PublicEntry
+from tests.exported import read_table
 from tests.file_register.factories import entry_of_old, registered_file
 from tests.printing.papers import fold, source, text_of
 from tests.registry.factories import registered_activity

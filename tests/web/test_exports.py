@@ -11,7 +11,6 @@ from django.utils import timezone
 from django.utils.html import escape
 
 from nerima_core.common import exporting, fiscal_year, wareki
-from nerima_core.common.tables.reading import read_table
 from nerima_core.organization.models import Role, User
 from nerima_privacy.bench import rows
 from nerima_privacy.bench.pages import rows_a_page
@@ -20,6 +19,7 @@ from nerima_privacy.bench.visitors import Visitor
 from registry.disposal.services.drawing_up import draw_up_disposal
 from registry.records.models import OutOfPurposeUseVersion
 from tests.audits.factories import found, planned, trained
+from tests.exported import read_table
 from tests.file_register.factories import change_of, counted, published, registered_file
 from tests.organization.factories import DepartmentFactory
 from tests.wards import copy_ward, standing

@@ -10,11 +10,12 @@ from lxml import html
 from openpyxl import load_workbook
 
 from disclosures.models import Look, RequesterIdentity
-from nerima_core.common.tables.reading import read_book, read_table
+from nerima_core.common.tables.reading import read_book
 from nerima_core.organization.models import Role
 from nerima_core.web.columns import Column
 from nerima_core.web.facets.queries import ListQuery
 from nerima_privacy.bench.pages import rows_a_page
+from tests.exported import read_table
 from tests.incidents.factories import IncidentKindFactory, reported
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory, DivisionFactory, OrganFactory

@@ -7,7 +7,6 @@ from django.contrib import admin
 from django.urls import reverse
 
 from incidents.statements.services import draft_statement, drop_statement
-from nerima_core.common.tables.reading import read_table
 from nerima_core.common.tables.writing import csv_bytes
 from nerima_core.exchange import registers
 from nerima_core.exchange.exports import whole
@@ -17,6 +16,7 @@ from registry.records.sheets.kinds import KINDS
 from tests.client import Client
 from tests.councils.minutes import FIRST, published_minutes
 from tests.councils.sittings import sitting
+from tests.exported import read_table
 from tests.file_register.factories import published, registered_file
 from tests.incidents.factories import confirmed, known, reported
 from tests.organization.factories import AssignmentFactory, person

@@ -8,11 +8,11 @@ from django.urls import reverse
 from openpyxl import load_workbook
 
 from nerima_core.common.tables.figures import FigureText
-from nerima_core.common.tables.reading import read_table
 from nerima_core.common.tables.writing import xlsx_bytes
 from nerima_core.organization.models import Role, User
 from nerima_privacy.bench.visitors import Visitor
 from tests.exchange.test_plausible_values import store
+from tests.exported import read_table
 from tests.organization.factories import person
 from tests.wards import standing_ward
 from tests.web.test_every_column import lists

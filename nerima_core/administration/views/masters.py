@@ -12,7 +12,6 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.urls import reverse
 from django.utils.functional import cached_property
-from django.utils.http import url_has_allowed_host_and_scheme
 from django.views import generic
 
 from nerima_core.administration.master_data import presenting
@@ -21,7 +20,7 @@ from nerima_core.administration.master_data.registry import Group, Master, all_m
 from nerima_core.administration.master_data.services import save_master
 from nerima_core.common.paging import ListPage
 from nerima_core.common.text import row_number
-from nerima_core.common.views import go_to
+from nerima_core.common.views import go_to, return_url
 from nerima_core.history import changes, conflicts
 from nerima_core.history.errors import StaleEdit
 from nerima_core.organization import rules
@@ -194,9 +193,7 @@ class EditMasterView(MasterMixin, ServiceFormView):
         return self.success_message.format(master=self.master.title, row=self.row)
 
     def get_back_url(self) -> str:
-        asked = self.request.GET.get("next", "")
-        is_own = asked.startswith("/") and asked.isprintable() and url_has_allowed_host_and_scheme(asked, None)
-        return asked if is_own else self.master.list_url
+        return return_url(self.request) or self.master.list_url
 
     def get_next_url(self, result: Any) -> str:
         return self.get_back_url()

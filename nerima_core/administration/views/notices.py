@@ -9,13 +9,12 @@ from django.shortcuts import render
 from django.template.defaultfilters import linebreaksbr
 from django.urls import reverse
 from django.utils import timezone
-from django.utils.http import url_has_allowed_host_and_scheme
 from django.utils.safestring import SafeString
 from django.views.decorators.http import require_GET, require_POST
 
 from nerima_core.common.paging import ListPage
 from nerima_core.common.templatetags.ui import chip
-from nerima_core.common.views import go_to
+from nerima_core.common.views import go_to, local_url
 from nerima_core.notices import jobs, presenting, queue, services
 from nerima_core.notices.forms import ChooseMailForm
 from nerima_core.notices.models import Job, Notice
@@ -143,8 +142,7 @@ def read_notice(request: HttpRequest, pk: int) -> HttpResponse:
     """お知らせの確認: leads to what it tells of, else back to the list."""
     notice = rules.find(Notice.objects.all(), request.user, "read_notice", pk=pk)
     services.read_notice(notice, actor=request.user, at=timezone.now())
-    inside = url_has_allowed_host_and_scheme(notice.url, allowed_hosts=None)
-    return go_to(request, notice.url if notice.url and inside else "notice_list")
+    return go_to(request, local_url(notice.url) or "notice_list")
 
 
 class ReadAllNoticesView(NoticeListView):

@@ -4,9 +4,9 @@ from django.forms import BaseForm
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.urls import reverse
-from django.utils.http import url_has_allowed_host_and_scheme
 from django.views.decorators.http import require_GET
 
+from nerima_core.common.views import local_url, return_url
 from nerima_core.files import purposes
 from nerima_core.files.gate import exposures, services
 from nerima_core.files.gate.forms import ClearanceForm, ConclusionForm
@@ -32,7 +32,7 @@ def file_findings(request: SignedInRequest, pk: int) -> HttpResponse:
     form = ClearanceForm()
     if inspection:
         form.offer(inspection)
-    context = _context(request.user, stored, inspection) | {"form": form, "back": _local(request.GET.get("next", ""))}
+    context = _context(request.user, stored, inspection) | {"form": form, "back": return_url(request)}
     return render(request, _TEMPLATE, context)
 
 
@@ -57,10 +57,10 @@ class ClearFileView(ServiceFormView):
         return form
 
     def get_back_url(self) -> str:
-        return _local(self.request.POST.get("next", "")) or reverse("file_findings", args=[self.stored.pk])
+        return local_url(self.request.POST.get("next", "")) or reverse("file_findings", args=[self.stored.pk])
 
     def page_context(self, form: ClearanceForm) -> Context:
-        return _context(self.user, self.stored, self.object) | {"back": _local(self.request.POST.get("next", ""))}
+        return _context(self.user, self.stored, self.object) | {"back": local_url(self.request.POST.get("next", ""))}
 
 
 class ReviewExposuresView(ServiceFormView):
@@ -114,8 +114,3 @@ def _context(user: User, stored: StoredFile, inspection: FileInspection | None) 
         "may_clear": rules.may(user, "clear_file"),
         "gets_original": inspection.is_passed or needs_original(user, stored),
     }
-
-
-def _local(url: str) -> str:
-    is_local = url.startswith("/") and url_has_allowed_host_and_scheme(url, allowed_hosts=None)
-    return url if is_local else ""

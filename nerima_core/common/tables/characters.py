@@ -16,6 +16,8 @@ _VOICED = re.compile(".[\u3099\u309a]", re.DOTALL)
 # A character with the selector of its glyph is one thing for a reader.
 _UNITS = re.compile(".[\ufe00-\ufe0f\U000e0100-\U000e01ef]?", re.DOTALL)
 PRIVATE_USE = re.compile("[\ue000-\uf8ff\U000f0000-\U000ffffd\U00100000-\U0010fffd]")
+# More of them say nothing new to the person who reads.
+_WARNINGS_SHOWN = 50
 
 
 def code_points(text: str) -> str:
@@ -71,3 +73,16 @@ def same_text(stored: str, cell: str, encoding: str) -> bool:
     """
     before, after = as_seen(stored), as_seen(cell)
     return before == after or (encoding == "cp932" and cp932_form(before) == after)
+
+
+def odd_characters(columns: list[str], rows: Iterable[tuple[object, list[str]]]) -> list[str]:
+    """外字: kept, but only the system that they come from knows what they are."""
+    found = [
+        f"{number}行目「{column}」に外字（{code_points(character)}）があります。そのまま取り込みます。"
+        for number, cells in rows
+        for column, cell in zip(columns, cells, strict=True)
+        if not cell.isascii()
+        for character in sorted(set(PRIVATE_USE.findall(cell)))
+    ]
+    rest = len(found) - _WARNINGS_SHOWN
+    return found[:_WARNINGS_SHOWN] + ([f"外字はほかに{rest:,}か所あります。"] if rest > 0 else [])

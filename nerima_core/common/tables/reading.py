@@ -1,4 +1,4 @@
-"""表の読み取り: one uploaded file as sheets or as a table, whatever a Japanese office calls a table; or a refusal."""
+"""表の読み取り: one uploaded file as sheets, whatever a Japanese office calls a table; or a refusal."""
 
 import csv
 import io
@@ -9,11 +9,10 @@ from pathlib import PurePath
 
 from nerima_core.common.file_formats import ARCHIVE, format_name
 from nerima_core.common.tables import archives, limits, markup
-from nerima_core.common.tables.assembling import first_table
 from nerima_core.common.tables.budget import Budget, OverBudget
 from nerima_core.common.tables.decoding import decode
 from nerima_core.common.tables.guards import unguard
-from nerima_core.common.tables.shapes import CONDITIONS_SHEET, Table, TableError
+from nerima_core.common.tables.shapes import CONDITIONS_SHEET, TableError
 from nerima_core.common.tables.sheets import Book, SheetBuilder, SheetRow
 from nerima_core.common.text import as_seen
 
@@ -31,14 +30,6 @@ _DELIMITERS = ",\t;"
 _OLD_EXCEL = (archives.OLE, b"\x09\x08", b"\x09\x04", b"\x09\x02", b"\x09\x00\x04\x00")  # or its bare records
 _MARKUP = re.compile(r"\s*<(?:[!?]|html|head|meta|body|table|style|div|h\d|p\b|workbook)", re.IGNORECASE)
 _FIRST_LINES = 30  # among which the header stands
-
-
-def read_table(filename: str, content: bytes) -> Table:
-    """The plain table of a CSV or of a book's first visible sheet: one header, and the rows under it.
-
-    TableError, in Japanese, as `read_book`, and for a table whose rows do not fit its header.
-    """
-    return first_table(read_book(filename, content))
 
 
 def is_short(files: Iterable[tuple[str, bytes]]) -> bool:

@@ -10,28 +10,6 @@ class TableError(ValueError):
 
 
 @dataclass(frozen=True, slots=True)
-class Row:
-    """行: `number` is the row number that a spreadsheet shows (the header is usually 1)."""
-
-    number: int
-    cells: list[str]
-
-
-@dataclass(frozen=True)
-class Table:
-    """読み取った表: as many cells in each row as there are columns; empty rows are left out.
-
-    `encoding` is a key of `decoding.LABELS`; `warnings` are Japanese sentences for the person.
-    """
-
-    columns: list[str]
-    rows: list[Row]
-    encoding: str
-    encoding_label: str
-    warnings: list[str] = field(default_factory=list)
-
-
-@dataclass(frozen=True, slots=True)
 class Replacement:
     """置き換えた文字: its place as a spreadsheet shows it, what it was ("U+9F50"), and what stands there now."""
 

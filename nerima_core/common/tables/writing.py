@@ -1,4 +1,4 @@
-"""表の書き出し: what a list shows as a file that Excel opens and `read_table` reads back."""
+"""表の書き出し: what a list shows as a file that Excel opens and `read_book` reads back."""
 
 import csv
 import io

@@ -112,15 +112,15 @@ def crumbs(*steps: str) -> dict[str, Any]:
 
 
 @register.inclusion_tag("ui/_due.html")
-def due(end: date | Countdown | int = 0, today: date | None = None, *, days: int = 0) -> dict[str, Any]:
+def due(end: date | Countdown | int, today: date | None = None) -> dict[str, Any]:
     """`{% due deadline %}`: the days left until a deadline, from today unless another day is given.
 
-    A number, or `days`, is the days until an event, which takes place also on a closed day.
+    A number is the days until an event, which takes place also on a closed day.
     Red at 2 days or less and when late, yellow from 3 to 7, grey after that.
     """
     if isinstance(end, date):
         end = Countdown.to(end, today or timezone.localdate())
-    left = Countdown(end or days) if isinstance(end, int) else end
+    left = Countdown(end) if isinstance(end, int) else end
     look = "due-3" if left.days <= 2 else "due-7" if left.days <= 7 else ""
     return {"left": left, "days": abs(left.days), "look": look, "icon": "alert" if left.days <= 2 else "clock"}
 

@@ -154,10 +154,10 @@ def split_period(text: str) -> tuple[str, str] | None:
     return None
 
 
-def date_of(text: str, around: Around | None = None, *, as_printed: bool = False) -> PartialDate:
+def date_of(text: str, around: Around | None = None) -> PartialDate:
     """`wareki.parse`, and 「12/24」 or 「12月24日」 `around` a day. A year that was lent is written into the text."""
     try:
-        return wareki.parse(text, as_printed=as_printed)
+        return wareki.parse(text)
     except (YearMissingError, AmbiguousError, UnreadableError) as refusal:
         words = folded(text)
         if within := _IN_FISCAL_YEAR.fullmatch(words):

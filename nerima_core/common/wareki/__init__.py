@@ -26,7 +26,7 @@ __all__ = [
 ]
 
 
-def parse(text: str, after: date | PartialDate | None = None, as_printed: bool = False) -> PartialDate:
+def parse(text: str, after: date | PartialDate | None = None) -> PartialDate:
     """日付の文字列を読む: what a typed or printed date text means; the text itself is kept exactly.
 
     Reads 和暦 in full and short (令和4年6月1日, 令4.6.1, R4/6/1, R040601, 元年, ㋿), western (2022/6/1, 20220601) and
@@ -35,15 +35,14 @@ def parse(text: str, after: date | PartialDate | None = None, as_printed: bool =
 
     `after` is the date written before this one: it lends its year (8月), its year and month (18日), or its era
     (【3年5月】, ２４年度). A year with no era and no `after` is of the newest era: 4.6.1 is 令和4年6月1日.
-    `as_printed` takes a date outside its era (平成32年5月1日) at its true day, for papers that stand as printed.
 
     A month, third or year named by its era has only the days of that era: 昭和64年 ends on January 7.
-    Raises a DateTextError (a ValueError) whose text is Japanese and names the fault, with `.offer` where there is one.
+    Raises a DateTextError (a ValueError) whose text is Japanese and names the fault.
     """
     if is_template(squeeze(text)):
         return PartialDate(None, None, Precision.BLANK, text)
     parts = read(text)
-    span = resolve(parts, after.start if isinstance(after, PartialDate) else after, as_printed)
+    span = resolve(parts, after.start if isinstance(after, PartialDate) else after)
     if parts.is_open:
         return PartialDate(span.start, None, Precision.OPEN, text, basis=span.precision)
     return PartialDate(span.start, span.end, span.precision, text)

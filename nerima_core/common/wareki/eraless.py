@@ -24,7 +24,7 @@ def readings_without_era(text: str) -> list[PartialDate]:
     found = []
     for era in _ASKED:
         try:
-            span = resolve(replace(parts, era=era), None, as_printed=False)
+            span = resolve(replace(parts, era=era), None)
         except DateTextError:
             continue
         if parts.is_open:

@@ -8,14 +8,10 @@ from django.utils import timezone
 
 from nerima_core.common.wareki.eras import ERAS, FIRST_DAY, NEWEST, WEEKDAYS, Era, era_of, fiscal_year_days, year_text
 from nerima_core.common.wareki.errors import (
-    BeforeSolarCalendarError,
+    DateTextError,
     NoSuchDayError,
-    NoSuchEraYearError,
-    OutsideEraError,
     UnreadableError,
-    WrongWeekdayError,
     YearMissingError,
-    YearsDisagreeError,
 )
 from nerima_core.common.wareki.formats import format_date
 from nerima_core.common.wareki.partial import PartialDate, Precision
@@ -36,18 +32,18 @@ class Span:
     precision: Precision
 
 
-def resolve(parts: Parts, after: date | None, as_printed: bool) -> Span:
+def resolve(parts: Parts, after: date | None) -> Span:
     """The days that the parts mean; a DateTextError names what is wrong.
 
-    `after` lends the era, year and month that the text leaves out; `as_printed` lets a date stand outside its era.
+    `after` lends the era, year and month that the text leaves out.
     """
     parts = _with_era(parts, after)
     western = _western_year(parts, after)
     span = _span(parts, western, after)
     if span.start < FIRST_DAY:
-        raise BeforeSolarCalendarError(_BEFORE)
+        raise DateTextError(_BEFORE)
     if parts.era:
-        span = _within_era(span, parts.era, parts, as_printed)
+        span = _within_era(span, parts.era, parts)
     _check_weekday(span, parts)
     return span
 
@@ -81,13 +77,13 @@ def _example(parts: Parts, written: str) -> str:
 
 def _western_of_era(parts: Parts, era: Era, year: int) -> int:
     if year == 0:
-        raise NoSuchEraYearError(f"{era.name}0年という年はありません。{era.name}は元年からです。")
+        raise DateTextError(f"{era.name}0年という年はありません。{era.name}は元年からです。")
     if year >= _LOOKS_WESTERN:
-        raise NoSuchEraYearError(f"{era.name}{year}年という年はありません。西暦ならば{year}年と入力してください。")
+        raise DateTextError(f"{era.name}{year}年という年はありません。西暦ならば{year}年と入力してください。")
     western = era.western(year)
     if parts.western not in (None, western):
         right = f"{parts.western}年は{_names_of_year(parts.western)}です。" if parts.western >= FIRST_DAY.year else ""
-        raise YearsDisagreeError(f"{parts.western}年と{era.name}{year_text(year)}年は同じ年ではありません。{right}")
+        raise DateTextError(f"{parts.western}年と{era.name}{year_text(year)}年は同じ年ではありません。{right}")
     return western
 
 
@@ -99,7 +95,7 @@ def _names_of_year(western: int) -> str:
 
 def _span(parts: Parts, western: int, after: date | None) -> Span:
     if western < FIRST_DAY.year - 1:
-        raise BeforeSolarCalendarError(_BEFORE)
+        raise DateTextError(_BEFORE)
     if western > LAST_YEAR:
         raise NoSuchDayError(f"西暦{LAST_YEAR + 1}年からの日付は扱えません。")
     if parts.fiscal:
@@ -135,29 +131,27 @@ def _written_year(parts: Parts, western: int) -> str:
     return f"{parts.era.name}{year_text(parts.year)}年" if parts.era and parts.year else f"{western}年"
 
 
-def _within_era(span: Span, era: Era, parts: Parts, as_printed: bool) -> Span:
+def _within_era(span: Span, era: Era, parts: Parts) -> Span:
     """The days of the span that lie in the named era: 令和元年 begins on May 1, 昭和64年1月 ends on the 7th.
 
     A 年度 is not cut: 令和元年度 begins on April 1, a day of 平成31年. With no day left the date is refused, with the
-    spelling of the right era as offer, or kept as printed.
+    spelling of the right era.
     """
     if span.end < era.first or span.start > era.last:
-        if as_printed:
-            return span
         raise _outside_era(span, era, parts)
     if span.precision == Precision.FISCAL_YEAR:
         return span
     return replace(span, start=max(span.start, era.first), end=min(span.end, era.last))
 
 
-def _outside_era(span: Span, era: Era, parts: Parts) -> OutsideEraError:
+def _outside_era(span: Span, era: Era, parts: Parts) -> DateTextError:
     offer = _offer(span)
     typed = _written_year(parts, span.start.year) + offer.partition("年")[2]
     if span.start > era.last:
         border = f"{era.name}は{format_date(era.last).removeprefix(era.name)}までです。"
     else:
         border = f"{era.name}は{format_date(era.first).removeprefix(era.name)}からです。"
-    return OutsideEraError(f"{border}{typed}は{offer}です。", offer)
+    return DateTextError(f"{border}{typed}は{offer}です。")
 
 
 def _offer(span: Span) -> str:
@@ -174,7 +168,4 @@ def _check_weekday(span: Span, parts: Parts) -> None:
         raise UnreadableError("曜日は、日まで入力した日付にのみ付けてください。")
     right = WEEKDAYS[span.start.weekday()]
     if parts.weekday != right:
-        raise WrongWeekdayError(
-            f"{format_date(span.start)}は{right}曜日です（{parts.weekday}曜日と書かれています）。",
-            format_date(span.start, "weekday"),
-        )
+        raise DateTextError(f"{format_date(span.start)}は{right}曜日です（{parts.weekday}曜日と書かれています）。")

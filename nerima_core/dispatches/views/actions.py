@@ -15,13 +15,13 @@ from django.views.decorators.cache import cache_control
 from django.views.decorators.debug import sensitive_post_parameters
 
 from nerima_core.common.repeated_reads import shares_reads
+from nerima_core.common.views import return_url
 from nerima_core.dispatches import omissions
 from nerima_core.dispatches.bundles import pages_of, sheets_html, submitted_with
 from nerima_core.dispatches.forms import CancelSentForm, DecisionForm, RecordApprovalForm, ReturnForm, SendingForm
 from nerima_core.dispatches.models import Approval, Dispatch, Status
 from nerima_core.dispatches.register import marks_of, with_same_number
 from nerima_core.dispatches.services import afterwards, approvals
-from nerima_core.dispatches.views.return_urls import return_url
 from nerima_core.history.errors import ReasonRequired
 from nerima_core.history.facts import summary
 from nerima_core.organization import rules

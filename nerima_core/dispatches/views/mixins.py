@@ -13,7 +13,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.functional import cached_property
 
-from nerima_core.common.views import go_to
+from nerima_core.common.views import go_to, return_url
 from nerima_core.dispatches import kinds, omissions
 from nerima_core.dispatches.bundles import sheets_html
 from nerima_core.dispatches.forms import ISSUING, LEFT, PRINT, approval_fields, left_fields, take_particulars
@@ -26,7 +26,6 @@ from nerima_core.dispatches.services.approvals import Standing, lapse_if_changed
 from nerima_core.dispatches.services.issues import NO_PARTICULARS
 from nerima_core.dispatches.steps import AS_OFFERED, SUBMIT
 from nerima_core.dispatches.templatetags.dispatches import as_draft
-from nerima_core.dispatches.views.return_urls import return_url
 from nerima_core.printing import glyphs
 from nerima_core.web import page_versions
 from nerima_core.web.editing import ServiceFormView

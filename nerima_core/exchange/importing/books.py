@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 
 from nerima_core.common.tables import limits
-from nerima_core.common.tables.assembling import odd_characters
+from nerima_core.common.tables.characters import odd_characters
 from nerima_core.common.tables.sheets import Aside, AsideKind, Book
 from nerima_core.exchange.columns import Column
 from nerima_core.exchange.departments import DepartmentName

@@ -7,6 +7,7 @@ from typing import IO
 import pikepdf
 
 from nerima_core.common import progress
+from nerima_core.common.batches import batched
 from nerima_core.printing import batch, pdf
 from nerima_core.printing.gathering import Gatherer
 from nerima_core.printing.long_volumes.binder import Binder
@@ -22,7 +23,7 @@ def write(file: IO[bytes], sheets: Sequence[PrintedSheet], heading: batch.Headin
     """Write the volume of at least one sheet into an empty file. Equal sheets give equal bytes."""
     binder = Binder(file)
     lines: list[batch.Listed] = []
-    for chunk in batch.chunks(sheets, SHEETS_AT_ONCE):
+    for chunk in batched(sheets, SHEETS_AT_ONCE):
         progress.report()
         lines += _add_sheets(binder, chunk, heading.title)
     for content in _contents(heading, lines):

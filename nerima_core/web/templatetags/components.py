@@ -231,18 +231,6 @@ def term(label: str, value: Any) -> SafeString:
     return format_html("<dt>{}</dt><dd>{}</dd>", label, value)
 
 
-@register.simple_tag(takes_context=True)
-def tabs(context: Context, label: str, key: int, *pages: str) -> SafeString:
-    """`{% tabs "この業務の見方" pk "内容" "view_activity" "履歴" "activity_history" %}`: the pages of one row."""
-    here = context["request"].resolver_match.url_name
-    links = [
-        (reverse(route, args=[key]), mark_safe(' aria-current="page"') if route == here else "", name)
-        for name, route in zip(pages[::2], pages[1::2], strict=True)
-    ]
-    anchors = format_html_join("", '<a href="{}"{}>{}</a>', links)
-    return format_html('<nav class="seg sec" aria-label="{}">{}</nav>', label, anchors)
-
-
 @register.filter
 def fitting(filters: Iterable[dict[str, Any]]) -> dict[str, list[dict[str, Any]]]:
     """`list.filters|fitting`: those that fit beside a list's heading or are switched on, and the rest."""

@@ -6,13 +6,13 @@ from datetime import date
 from typing import Any, NamedTuple
 
 from django.db.models import Count
+from django.urls import reverse
 
 from nerima_core.common import fiscal_year
 from nerima_core.common.countdown import Countdown
 from nerima_core.common.wareki import format_date
 from nerima_core.organization.models import Department
 from nerima_core.web.figures import DONE, NOT_APPLICABLE, OPEN, OVERDUE, SHOWN, WARD, Figure
-from nerima_core.web.routes import url_of
 from oversight.audits.rotation.schedule import Schedule
 from oversight.audits.rotation.status import audit_status
 from oversight.safeguards.board import evidence
@@ -71,7 +71,7 @@ def worst(states: Iterable[str]) -> str:
 
 
 def _url(page: str, scope: Scope, section: Department) -> str:
-    return f"{url_of(page)}?year={scope.year}&section={section.pk}"
+    return f"{reverse(page)}?year={scope.year}&section={section.pk}"
 
 
 def _total(counts: Mapping[str, int], url: str, unit: str, rule: str) -> Total:
@@ -83,7 +83,7 @@ def _total(counts: Mapping[str, int], url: str, unit: str, rule: str) -> Total:
 def _by_section(scope: Scope, duty: str, cells: Cells, rule: str) -> Column:
     """The total counts 課, and opens the board itself."""
     counts = Counter(cell.state for cell in cells.values())
-    return cells, _total(counts, f"{url_of('safeguard_board')}?year={scope.year}&duty={duty}", "課", rule)
+    return cells, _total(counts, f"{reverse('safeguard_board')}?year={scope.year}&duty={duty}", "課", rule)
 
 
 def _grouped(scope: Scope, lines: Iterable[Any]) -> dict[Department, list[Any]]:
@@ -102,7 +102,7 @@ def _handlers(scope: Scope) -> Column:
     counts, cells = dict(handlers.values_list("department").annotate(count=Count("pk"))), {}
     for section, works in _grouped(scope, evidence.works(scope)).items():
         count = sum(counts.get(pk, 0) for pk in scope.lines[section])
-        listed = Figure(count, f"{url_of('designation_list')}?as_of={scope.day}&kind=handler&section={section.pk}")
+        listed = Figure(count, f"{reverse('designation_list')}?as_of={scope.day}&kind=handler&section={section.pk}")
         if missing := list(dict.fromkeys(work.name for work in works if not work.has_handlers)):
             due_on = handlers_deadline(scope.plan, works)
             cells[section] = Cell(scope.state(False, due_on), "未指定", "、".join(missing), listed, due_on=due_on)
@@ -123,7 +123,7 @@ def _training(scope: Scope) -> Column:
         text = f"受講{'済' * (done == total)} {done:,}/{total:,}" if total else "対象外"
         cells[section] = Cell(worst(own), text, f"未受講 {total - done:,}人" if done < total else "", listed)
     coming = [one.due_on for one in courses if one.due_on >= scope.today] or [one.due_on for one in courses[-1:]]
-    url, rule = f"{url_of('trainee_list')}?year={scope.year}", _deadline(coming[0]) if coming else "研修の計画なし"
+    url, rule = f"{reverse('trainee_list')}?year={scope.year}", _deadline(coming[0]) if coming else "研修の計画なし"
     return cells, _total(sum(counts.values(), Counter[str]()), url, "人", rule)
 
 
@@ -189,7 +189,7 @@ def _audit(scope: Scope) -> Column:
         planned_on = line.planned and line.planned.planned_on
         note = f"{format_date(planned_on, 'short')}に予定" if planned_on else "監査の計画が必要"
         note = note if own.state in (OPEN, OVERDUE) else "この年度は対象外" if last and own.state != DONE else ""
-        listed = Figure(1, f"{url_of('rotation_list')}?as_of={scope.day}&section={line.department.pk}")
+        listed = Figure(1, f"{reverse('rotation_list')}?as_of={scope.day}&section={line.department.pk}")
         last = f"前回 {last}" if last and own.state != DONE else last
         text = last or ("対象外" if own.state == NOT_APPLICABLE else "未実施")
         cells[line.department] = Cell(own.state, text, note, listed, is_offices=True)

@@ -6,12 +6,12 @@ from datetime import date
 from functools import cached_property
 
 from django.db.models import Max
+from django.urls import reverse
 
 from nerima_core.history.memo import Memo
 from nerima_core.organization.models import Department
 from nerima_core.organization.modules import codes_off, is_on
 from nerima_core.web.figures import NOT_APPLICABLE, OPEN, OVERDUE
-from nerima_core.web.routes import url_of
 from oversight.safeguards.board.columns import COLUMNS, Cell, Total, worst
 from oversight.safeguards.board.evidence import courses
 from oversight.safeguards.board.scopes import Scope
@@ -79,7 +79,7 @@ def read_board(year: int, today: date) -> Board:
             section,
             {duty: columns[duty][0][section] if duty in columns else _OFF for duty in COLUMNS},
             max((reminded[pk] for pk in line if pk in reminded), default=None),
-            f"{url_of('safeguard_department')}?year={year}&section={section.pk}",
+            f"{reverse('safeguard_department')}?year={year}&section={section.pk}",
         )
         for section, line in scope.lines.items()
     ]

@@ -9,9 +9,10 @@ import pytest
 
 from nerima_core.common.tables import limits
 from nerima_core.common.tables.budget import Budget, OverBudget
-from nerima_core.common.tables.reading import is_short, read_book, read_table
+from nerima_core.common.tables.reading import is_short, read_book
 from nerima_core.common.tables.shapes import TableError
 from tests.common.tables.books import MAIN, docx, docx_row, ods, ods_row, repacked, xls, xlsx, xlsx_row
+from tests.exported import read_table
 
 HEAD = xlsx_row(1, "番号")
 TABLE = f"<w:tbl>{docx_row('番号')}{docx_row('1')}</w:tbl>"

@@ -8,10 +8,11 @@ import pytest
 from openpyxl.worksheet.formula import ArrayFormula
 
 from nerima_core.common.tables import limits
-from nerima_core.common.tables.reading import read_table
-from nerima_core.common.tables.shapes import Row, TableError
+from nerima_core.common.tables.reading import read_book
+from nerima_core.common.tables.shapes import TableError
 from nerima_core.common.wareki import parse
 from tests.common.tables.books import book, repacked, with_sheet, zipped
+from tests.exported import Row, read_table
 
 SHEET = (
     '<worksheet xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"><sheetData>{}</sheetData></worksheet>'
@@ -51,25 +52,17 @@ def test_zeros_that_the_sheet_shows_are_kept():
     assert cells(book(["番号"], [102], formats={"A2": "0000"})) == [["0102"]]
 
 
-def test_rows_keep_their_numbers_and_short_rows_are_filled_up():
+def test_rows_keep_their_numbers():
     table = read_table("a.xlsx", book([], ["番号", "名称", None], [], ["1"]))
     assert table.columns == ["番号", "名称"]
     assert table.rows == [Row(4, ["1", ""])]
-    assert (table.encoding, table.encoding_label) == ("xlsx", "Excel（.xlsx）")
-
-
-def test_only_the_first_sheet_is_read_and_that_is_said():
-    table = read_table("a.xlsx", book(["番号"], ["1"], more_sheets=["控え"]))
-    assert table.columns == ["番号"]
-    assert table.warnings == ["シートは2枚あります。最初のシート「Sheet」だけを読み取りました。"]
+    assert table.encoding == "xlsx"
 
 
 def test_a_formula_without_a_value_is_read_as_a_text():
-    table = read_table(
-        "a.xlsx", book(["番号", "名称"], ["1", "=cmd|' /C calc'!A0"], ["2", ArrayFormula("B3", "=SUM(1)")])
-    )
-    assert [row.cells[1] for row in table.rows] == ["=cmd|' /C calc'!A0", "=SUM(1)"]
-    assert "数式のセル" in table.warnings[0]
+    content = book(["番号", "名称"], ["1", "=cmd|' /C calc'!A0"], ["2", ArrayFormula("B3", "=SUM(1)")])
+    assert [row[1] for row in cells(content)] == ["=cmd|' /C calc'!A0", "=SUM(1)"]
+    assert "数式のセル" in read_book("a.xlsx", content).warnings[0]
 
 
 def test_a_formula_with_a_value_is_read_as_its_value():
@@ -95,7 +88,7 @@ def test_a_size_that_the_sheet_only_declares_is_not_believed():
     ("xml", "words"),
     [
         (SHEET.format('<row r="999999999999"><c t="str"><v>番号</v></c></row>'), "保存し直して"),
-        (SHEET.format('<row r="1"><c r="ZZZ1" t="str"><v>番号</v></c></row>'), "保存し直して|見出しに空の列"),
+        (SHEET.format('<row r="1"><c r="ZZZ1" t="str"><v>番号</v></c></row>'), "保存し直して"),
         (SHEET.format('<row r="1"><c t="s"><v>77</v></c></row>'), "保存し直して"),
         (SHEET.format("<row"), "保存し直して"),
         (
@@ -103,7 +96,6 @@ def test_a_size_that_the_sheet_only_declares_is_not_believed():
             + SHEET.format('<row r="1"><c t="str"><v>&c;</v></c></row>'),
             "保存し直して",
         ),
-        (SHEET.format(""), "データがありません"),
     ],
 )
 def test_a_book_made_to_harm_its_reader_is_refused(xml, words):

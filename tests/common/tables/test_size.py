@@ -3,8 +3,8 @@
 import pytest
 
 from nerima_core.common.tables import limits
-from nerima_core.common.tables.reading import read_table
 from nerima_core.common.tables.shapes import TableError
+from tests.exported import read_table
 
 
 def test_the_refusal_names_the_size_and_the_limit():

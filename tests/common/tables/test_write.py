@@ -5,9 +5,9 @@ import io
 import pytest
 from openpyxl import load_workbook
 
-from nerima_core.common.tables.reading import read_table
 from nerima_core.common.tables.shapes import Replacement, TableError
 from nerima_core.common.tables.writing import csv_bytes, write_csv, xlsx_bytes
+from tests.exported import read_table
 
 FORMULA = "=cmd|' /C calc'!A0"
 

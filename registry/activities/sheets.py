@@ -152,15 +152,6 @@ BATCH = Batch(
 )
 
 
-def _form_date(version: ActivityVersion) -> date | None:
-    """The latest day that the sheet speaks of: a move or an abolition makes a new paper of an old registration."""
-    if version.registered_on is None:
-        return None
-    return max(
-        filter(None, (version.registered_on, version.abolished_on, version.valid_from if version.moved else None))
-    )
-
-
 def register_sheets() -> None:
     """Called once, while the application starts."""
     batches.register(BATCH)
@@ -172,7 +163,8 @@ def register_sheets() -> None:
             queryset=printable,
             values=lambda version: {**values(version), **custom_sheets.sheet_values(version)},
             context=context,
-            form_date=_form_date,
+            # The edition whose questions were answered: a move or an abolition asks none of them again.
+            form_date=lambda version: version.registered_on,
             label=lambda version: f"{version.activity.number or ''} {version.name}".strip(),
             complete=complete,
             standing=lambda version, day: standing.mark(version, day, version.get_status_display()),

@@ -17,8 +17,10 @@ from registry.activities.kinds import ItemKind
 from registry.activities.links import BOXES
 from registry.activities.models import ActivityStatus
 from registry.activities.services import abolish_activity, register_activity, revise_activity, submit_activity
+from registry.activities.transfers.services import transfer_activity
 from registry.records.sheets.kinds import LINKAGE
 from tests.file_register.factories import registered_file
+from tests.organization.factories import DepartmentFactory
 from tests.printing.papers import fold, pages_of, text_of
 from tests.records.factories import decided, reported
 from tests.registry.factories import activity_draft, change_of, registered_activity, submitted_change_of
@@ -72,7 +74,7 @@ def test_prints_every_box_in_the_order_of_the_form_on_one_page(full):
         "個人情報保護管理責任者学校教育支援センター所長対象者(個人の範囲)区立小中学校の児童生徒"
         f"対象者の人数約1,300人記録項目の種別{kinds}記録項目氏名、住所、生年月日"
         "収集の方法☑本人から☑本人以外から(保護者)収集に用いる帳票教育相談申込書(令和4年4月版):氏名、住所"
-        "記録の媒体文書要配慮個人情報☑あり□なし死者に関する情報□あり☑なし"
+        "記録の媒体文書要注意情報☑あり□なし死者に関する情報□あり☑なし"
         "業務の開始年月日平成12年4月1日登録年月日令和3年4月1日変更年月日令和4年4月1日廃止年月日令和5年4月1日"
         "外部委託□有☑無目的外利用□有☑無外部提供□有☑無電算結合□有☑無個人情報ファイル□有☑無"
     )
@@ -163,11 +165,13 @@ def test_many_sheets_ask_no_more_statements_than_one(django_assert_num_queries, 
         assert len([sheet.values(row) for row in sheet.queryset()]) == 3
 
 
-def test_an_old_registration_that_is_abolished_under_the_act_prints_in_the_layout_of_that_day(ward):
-    version = registered_activity(ward.department)
-    assert ("要注意情報" in text(version), "仮" in text(version)) == (True, False)
-    abolish_activity(version, on=date(2024, 4, 1), reason="事業の終了のため", actor=SYSTEM)
-    assert "要配慮個人情報" in text(version)
+def test_an_old_answer_stays_under_its_question_after_a_transfer_and_an_abolition(ward):
+    version = registered_activity(ward.department, has_sensitive=False)
+    transfer_activity(version, department=DepartmentFactory(), on=TODAY, reason="移管", actor=SYSTEM)
+    moved = version.replaced_by.get()
+    assert ("要注意情報" in text(moved), "要配慮" in text(moved), "仮" in text(moved)) == (True, False, False)
+    abolish_activity(moved, on=date(2025, 4, 1), reason="事業の終了のため", actor=SYSTEM)
+    assert ("要注意情報" in text(moved), "要配慮" in text(moved)) == (True, False)
 
 
 @pytest.mark.parametrize(

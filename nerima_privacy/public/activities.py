@@ -198,10 +198,10 @@ def _events_of(known: list[ActivityVersion], setting: Setting) -> list[Event]:
     ref = Ref(KIND, last.activity.token, last.name if setting.keeps_names or not is_over else "")
     asked = tuple(field for field in fields(setting) if field.key not in _DATES)
     found = [Event(known[0].valid_from, "登録", ref, LABEL)]
-    spoken = [(row.valid_from, texts(row, setting)) for row in known]
-    for (_, before), (day, after) in pairwise(spoken):
+    spoken = [(row, texts(row, setting)) for row in known]
+    for (_, before), (row, after) in pairwise(spoken):
         if items := changed_items(asked, before, after):
-            found.append(Event(day, "変更", ref, LABEL, items))
+            found.append(Event(row.valid_from, "変更", ref, LABEL, items, is_move=row.moved))
     if is_over:
         found.append(Event(last.valid_to, "廃止" if last.abolished_on else "終了", ref, LABEL))
     return found

@@ -97,6 +97,12 @@ class Event:
     register: str
     items: tuple[str, ...] = ()
     retracts: date | None = None  # the day of the event that this one takes back
+    is_move: bool = False
+
+    @property
+    def label(self) -> str:
+        """A move is no 変更 on the sheet or in the year's figures; files keep the released `what`."""
+        return "移管・組織改正" if self.is_move else self.what
 
     @property
     def shown_items(self) -> list[str]:
@@ -117,9 +123,14 @@ class Page:
     events: list[Event]
 
     @property
+    def last_change(self) -> Event | None:
+        changes = (event for event in self.events if event.what in CHANGES)
+        return max(changes, key=lambda event: event.day, default=None)
+
+    @property
     def updated_on(self) -> date | None:
         """修正日: the last day on which something public changed."""
-        return max((event.day for event in self.events if event.what in CHANGES), default=None)
+        return self.last_change.day if self.last_change else None
 
 
 CHANGES = ("修正", "変更", "訂正", "更新")

@@ -40,7 +40,7 @@ def atom(setting: Setting, absolute: Callable[[str], str]) -> str:
 
 
 def _item(event: Event, absolute: Callable[[str], str]) -> dict[str, Any]:
-    title = f"{event.what}：{event.ref.title}（{event.register}）"
+    title = f"{event.label}：{event.ref.title}（{event.register}）"
     link, when = absolute(event.ref.url), _morning(event.day)
     words = f"{event.what}した項目：{'、'.join(event.items)}" if event.items else title
     return {

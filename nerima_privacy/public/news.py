@@ -50,7 +50,7 @@ def _lines(setting: Setting, limit: int) -> list[Line]:
     events += [*_of_files(setting, limit), *_of_activities(setting, limit)]
     grouped: dict[Hashable, list[Event]] = defaultdict(list)
     for event in sorted(events, key=lambda event: event.day, reverse=True):
-        key = (event.day, event.what) if event.what in CHANGES else event
+        key = (event.day, event.label) if event.what in CHANGES else event
         grouped[key].append(event)
     return [Line(group) for group in grouped.values()][:limit]
 

@@ -12,6 +12,7 @@ from nerima_privacy.public.searching import find
 from nerima_privacy.public.setting import read
 from registry.activities.services import abolish_activity, register_activity
 from registry.activities.sheets import CODE
+from registry.activities.transfers.services import transfer_activity
 from registry.file_register.kinds import PublicRegister
 from registry.file_register.models import PublishedState
 from registry.file_register.services import correct_file_entry, remove_file_entry
@@ -203,3 +204,13 @@ def test_the_sheet_of_a_business_says_which_items_are_not_public(client, open_wa
     assert "秘密" not in text
     assert not [one["text"] for one in wording["options"]["item_kinds"] if one["text"] in text]
     assert "相談の業務" in text
+
+
+def test_a_transfer_is_not_called_a_change_but_in_the_released_file(client):
+    public_policy(activity_fields=["name", "department"])
+    version = registered_activity(DepartmentFactory())
+    transfer_activity(version, department=DepartmentFactory(name="税務課"), on=LATER, reason="移管", actor=SYSTEM)
+    _, shown, text = page(client, "activities", version.activity)
+    assert "令和6年4月1日 移管・組織改正" in text
+    assert "<strong>変更</strong>" not in text
+    assert (shown.updated_on, shown.events[0].what) == (LATER, "変更")

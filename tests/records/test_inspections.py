@@ -73,6 +73,13 @@ def test_a_contract_of_one_fiscal_year_is_inspected_while_it_runs():
     assert (due(date(2023, 5, 1)), due(date(2024, 4, 1))) == ([date(2024, 3, 31)], [])
 
 
+@pytest.mark.both_engines
+def test_a_further_term_does_not_put_off_the_inspection_of_the_first():
+    first = decided(OUTSOURCING, continues_from="", period_from="令和6年2月15日", period_to="令和6年3月31日")
+    carry_on(change_of(the_record(first), period_from="令和6年4月1日", period_to="令和7年3月31日"), "decided")
+    assert due(date(2024, 3, 10)) == due(date(2024, 4, 2)) == [date(2024, 3, 31)]
+
+
 def test_a_migrated_record_counts_from_its_imported_visit_else_from_the_move():
     today = timezone.localdate()
     migrated(OUTSOURCING, start=typed_date("H20.4.1"))

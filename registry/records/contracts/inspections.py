@@ -11,7 +11,7 @@ from functools import cached_property
 from typing import Any
 
 from django.db.models import Case, DateField, Exists, Expression, OuterRef, Q, QuerySet, Subquery, Value, When
-from django.db.models.functions import Coalesce, Greatest, Least, NullIf
+from django.db.models.functions import Cast, Coalesce, Greatest, Least, NullIf
 from django.urls import reverse
 
 from nerima_core.common import fiscal_year
@@ -94,10 +94,11 @@ class InspectionDays:
 
     def due_on(self) -> Coalesce:
         """Return the day a year after the last visit, or else after the migration or the company's start."""
+        term_ends = Cast(Coalesce(NullIf("period_to__end", Value("")), Value(date.max.isoformat())), DateField())
         first_due = Case(
             When(proposal__migrated_on__isnull=False, then=YearAfter(Greatest("valid_from", "proposal__migrated_on"))),
-            # A contract for one fiscal year is inspected while it runs.
-            default=Least(YearAfter("valid_from"), self.company_until()),
+            # A contract for one fiscal year is inspected while it runs, also if it is renewed.
+            default=Least(YearAfter("valid_from"), term_ends, self.company_until()),
         )
         return Coalesce(YearAfter(self.last_on()), self._of_first_version(first_due))
 

@@ -232,12 +232,13 @@ class SheetHistory(Generic[Version]):
     def _credit(self, step: Step) -> Credit:
         name = self._chapter(step.version).short_name if step.phase and step.version else ""
         if order := self._orders.get(step.first):
-            return Credit(f"{step.label(name)}（予約）", step.writes[-1].when, order.person)
+            return Credit(f"{step.label(name)}（予約）", order.when, order.person)
         hides_filing = any(write.hides_filing for write in step.writes)
         return Credit(step.label(name), step.writes[-1].when, step.first.person, hides_filing=hides_filing)
 
     def _credit_of(self, edit: Edit) -> Credit:
-        return replace(self._credit(edit.step), when=edit.when, is_original=edit.is_original)
+        credit = replace(self._credit(edit.step), is_original=edit.is_original)
+        return credit if edit.step.first in self._orders else replace(credit, when=edit.when)
 
     def _change_lines(self, edits: Sequence[Edit], *, with_labels: bool) -> list[ChangeLine]:
         lines: dict[object, ChangeLine] = {}
@@ -247,6 +248,8 @@ class SheetHistory(Generic[Version]):
             new = replace(new, reason_label=self._reasons.label_of(edit), proposal=self._other_proposal(edit))
             if (accepted := edit.acceptance) and not edit.approval:
                 new = replace(new, acceptance=Credit(short_label(accepted), accepted.when, accepted.person))
+            elif edit.step.first in self._orders:
+                new = replace(new, acceptance=Credit("実施", edit.when, edit.step.first.person))
             line = lines.setdefault((edit.step, edit.is_original, reason, edit.approval, new.acceptance), new)
             label = self._label(edit) if with_labels or edit.is_first_day else ""
             change = FieldChange(label, "" if edit.follows_base else edit.before, edit.after)
@@ -266,8 +269,6 @@ class SheetHistory(Generic[Version]):
         return next(self.entry.proposal(version) for version in self.entry.versions if version.pk == edit.version)
 
     def _author(self, step: Step) -> Write | None:
-        if step.first in self._orders:
-            return self._orders[step.first]
         request = request_behind(step.first, self._requests)
         versions = [version for version in self.entry.versions if step.version in (None, version.pk)]
         return request.author if request and any(map(self.entry.may_read_filing, versions)) else None

@@ -149,9 +149,9 @@ def test_what_the_system_writes_on_its_day_is_credited_to_whoever_ordered_it(war
     finish_without_job(timezone.now())
     complete_due_transfers(may)
     page = history_of(present(file), ward.auditor).cell("request_office")
-    assert page.margin["request_office"] == "一括反映（予約） R7.5.1 情報公開課 審査者"
-    assert "入力 情報公開課 審査者 R7.4.1" in page.panel[0]
-    assert page.credit("department") == ("移管（予約）", "審査者")
+    assert page.margin["request_office"] == "一括反映（予約） R7.4.1 情報公開課 審査者"
+    assert "実施 システム R7.5.1" in page.panel[0]
+    assert page.margin["department"] == "移管（予約） R7.4.1 情報公開課 審査者"
 
 
 def test_a_withheld_text_is_not_a_change_of_the_printed_cell(ward):

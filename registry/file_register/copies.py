@@ -144,10 +144,11 @@ def _common_texts(name: str, moment: datetime, least: int = 1) -> set[str]:
 class TransferredNames(FileSource):
     """A transfer has written the new names; the public entries still have those before it."""
 
-    fields, reads = [], ["section_name", "replaces__section_name"]
+    fields, reads = [], ["section_name", "replaces__section_name", "valid_from"]
 
     def __init__(self) -> None:
-        self.has_changed = ActivityTransfer.objects.exists() or Succession.objects.exists()  # a split moves files too
+        self.transfers = list(ActivityTransfer.objects.standing().values_list("on", "reason"))
+        self.has_changed = bool(self.transfers) or Succession.objects.exists()  # a split moves files too
 
     def rows(self, today: date) -> QuerySet:
         says_former = Exists(PublicEntry.objects.as_of(today).filter(version=OuterRef("replaces")))
@@ -157,4 +158,5 @@ class TransferredNames(FileSource):
 
     def outdated(self, held: Row, day: date) -> Iterator[Outdated]:
         line = Line("公表している組織の名称", held.replaces__section_name, held.section_name)
-        yield Outdated(Cause("transfer", None, "所管課の変更"), {}, line)
+        reasons = dict.fromkeys(reason for on, reason in self.transfers if on == held.valid_from)
+        yield Outdated(Cause("transfer", held.valid_from, "所管課の変更", reason="、".join(reasons)), {}, line)

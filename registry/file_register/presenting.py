@@ -13,7 +13,7 @@ from nerima_core.organization import modules, rules
 from nerima_core.organization.models import User
 from registry.activities.cells.lines import SheetLine
 from registry.activities.custom_fields.values import INTERNAL_MARK
-from registry.activities.models import ActivityStatus, ActivityVersion
+from registry.activities.models import ActivityStatus, ActivityTransfer, ActivityVersion
 from registry.activities.plans.menu import Option, actions_of, change_menu
 from registry.activities.procedure.pages import Button, EntryPage, buttons_to, in_sight
 from registry.file_register import duties, sheets
@@ -90,7 +90,7 @@ class FilePage(EntryPage):
         printed = {line.label.removesuffix(INTERNAL_MARK) for line in self.entry.lines}
         beside = [line for line in lines_beside(shown) if line.label.removesuffix(INTERNAL_MARK) not in printed]
         self.entry.answers = [SheetLine("", line.label, line.text) for line in beside]
-        self.businesses, self.takes_businesses = _business_links(shown), modules.is_on("activities")
+        self.businesses, self.takes_businesses = _business_links(shown, today), modules.is_on("activities")
         self.decision, self.duty = duties.judged(shown, day=day)
         self.counts, self.scans = _counts(file, day, today), SCANS.panel(versions)
         entries = list(file.public_entries.order_by("-published_on", "-pk"))
@@ -130,15 +130,16 @@ def _prints(version: PersonalFileVersion, day: date) -> bool:
     return regime.files_on(day) is not None and sheets.has_sheet(version)
 
 
-def _business_links(version: PersonalFileVersion) -> list[tuple[int, str]]:
-    """The businesses of a version: number and newest name, and where their pages are."""
+def _business_links(version: PersonalFileVersion, today: date) -> QuerySet:
+    """The businesses of a version, each with its newest name and its coming transfer."""
     named = ActivityVersion.objects.filter(
         Q(status=ActivityStatus.REGISTERED) | Q(replaces=None), activity=OuterRef("activity")
     )
     newest = named.order_by(F("valid_from").desc(nulls_last=True)).values("name")[:1]
     links = version.activity_links.filter(is_linked=True).select_related("activity").annotate(name=Subquery(newest))
-    ordered = links.order_by(F("activity__number").asc(nulls_last=True), "activity")
-    return [(row.activity_id, f"{row.activity.number or ''}　{row.name or row.activity}".strip()) for row in ordered]
+    coming = ActivityTransfer.objects.standing().filter(activity=OuterRef("activity"), on__gt=today)
+    links = links.annotate(moves_on=coming.values("on")[:1], moves_to=coming.values("target__name")[:1])
+    return links.order_by(F("activity__number").asc(nulls_last=True), "activity")
 
 
 def visible_versions(user: User, file: PersonalFile) -> QuerySet:

@@ -30,7 +30,7 @@ from registry.activities.copies.jobs import finish_without_job
 from registry.activities.copies.services import carry_out, start_job, undo_entry_update, update_entries
 from registry.activities.models import ActivityVersion, EntryUpdate
 from registry.activities.procedure.effects import BuiltUpon
-from registry.activities.transfers.services import transfer_activity
+from registry.activities.transfers.services import complete_due_transfers, transfer_activity
 from registry.file_register import services as files
 from registry.file_register.defaults import starting_values
 from registry.file_register.models import PersonalFileVersion, PublicEntry, PublishedState
@@ -42,6 +42,7 @@ from tests.home.dashboards import groups, tasks
 from tests.organization.factories import DepartmentFactory, DivisionFactory, person
 from tests.registry import factories as made
 from tests.reverses.running import clock
+from tests.seeds import seed_layouts
 from tests.visiting import Visitor
 from tests.wards import shared
 from tests.writes import refused, rolled_back
@@ -272,6 +273,21 @@ def test_a_partners_whole_name_among_the_recipients_follows_it(ward):
     succeed_partner(old, successor=heir, on=TODAY, reason="合併", actor=ward.office)
     update(ward)
     assert (said(listed).recipients, said(both).recipients) == ("東京都、承継会（毎月）", "承継会")
+
+
+def test_a_coming_transfer_is_shown_with_the_file_and_proposed_for_its_entry(ward, travel):
+    seed_layouts(SYSTEM)
+    other = DepartmentFactory(name="税務課", parent=ward.department.parent)
+    transfer_activity(ward.activity, department=other, on=APRIL, reason="事務の見直し", actor=SYSTEM)
+    page = Visitor(ward.clerk).open(reverse("view_personalfile", args=[ward.first.file_id])).response.text
+    assert "令和8年4月1日に税務課へ移管予定" in page
+    assert "他の課への移管も、情報公開課が行います。" in page
+    travel(APRIL + timedelta(days=1))
+    complete_due_transfers(timezone.localdate())
+    proposed = Visitor(ward.office).open(reverse("update_entries")).response.context["form"].initial
+    assert (proposed["on"], proposed["reason"]) == (APRIL, "事務の見直し")
+    update(ward)
+    assert said(ward.first).section_name == "区民部 税務課"
 
 
 def test_the_files_of_a_transfer_are_published_in_one_step(ward):

@@ -11,6 +11,7 @@ from django.utils import timezone
 
 from nerima_core.common.validators import reason_text
 from nerima_core.common.wareki import format_date
+from nerima_core.organization import modules
 from nerima_core.organization.models import Department, DepartmentKind
 from nerima_core.web.editing import ActionView, ServiceView
 from nerima_core.web.forms import StepForm, area
@@ -79,7 +80,7 @@ class TransferActivityView(ActivityStepView):
             )
             for kind in services.dependents(version.activity_id, version.department, self.today)
         ]
-        return super().page_context(form) | {"groups": groups}
+        return super().page_context(form) | {"groups": groups, "has_files": modules.is_on("files")}
 
 
 class TransferView(ServiceView):

@@ -220,7 +220,7 @@ def test_a_planned_version_loses_its_own_answer_with_its_contractor():
 @pytest.mark.parametrize("answer", ["another", "same"])
 def test_a_new_name_alone_asks_for_no_review_of_the_past(kind, answer):
     _, page = change(running(kind, **OLD), "partner", partner_name=NEW_NAME, partner_change=answer)
-    assert ("前回承認分の検証結果" in page.response.text) == (answer == "another")
+    assert ("事故や苦情の有無" in page.response.text) == (answer == "another")
 
 
 def test_only_the_choice_of_another_partner_says_that_nothing_is_passed_on():

@@ -31,8 +31,8 @@ class Misfits(TaskSource):
     """Those of the user's departments, and those that the office settles."""
 
     code, title, order = "misfits", "台帳の点検", 125
-    verb = "記録を現状に合わせる"
-    button = "記録を見直す"
+    verb = "台帳の不備を解消する"
+    button = "不備を確認"
     actions, list_url = ("dismiss_misfit",), reverse_lazy("misfit_list")
     counted_in: str | None = "misfit_list"
     is_computed, memo = True, code
@@ -109,7 +109,7 @@ def _task(misfits: Sequence[Misfit], url: str, day: date, waited_for: set[str], 
     state = "submitted", first.rule.label
     is_awaited = all(one.waits_for in waited_for for one in misfits)
     task = Task(first.title, first.url, detail, state, due, is_awaited=is_awaited, target=due)
-    if is_own and len(misfits) == 1:
+    if is_own and len({misfit.rule.verb for misfit in misfits}) == 1:
         task = replace(task, verb=first.rule.verb, button=first.rule.button)
     if _has_legal_duty(misfits):
         task = replace(task, priority=Priority.PROMPT)

@@ -33,6 +33,8 @@ class UnsignedContracts(RecordRule):
 
     code = "unsigned"
     label = "契約内容が未登録"
+    verb = "契約内容を登録する"
+    button = "契約内容を登録"
     audited_in = "outsourcings"
     is_supervision = True
     columns = ["valid_from", "clauses_signed_on"]
@@ -70,6 +72,8 @@ class MissingConsents(RecordRule):
 
     code = "subcontract-consent"
     label = "再委託の承諾日が未登録"
+    verb = "契約内容を登録する"
+    button = "契約内容を登録"
     audited_in = "outsourcings"
     is_supervision = True
     columns = ["valid_from", "subcontracts"]

@@ -211,7 +211,7 @@ def test_a_change_is_asked_what_was_approved_and_how_it_went():
     assert "承認済みの範囲" in asked["K8"].finding.parts
     assert "前回承認分の検証" in asked["K11"].finding.parts
     assert "承認済みの範囲（審議会の日付・諮問番号）を分け、契約方法" in asked["K8"].words
-    assert "理由と、前回承認分の検証結果（事故・苦情・ログ点検・従事者の交代）を記入" in asked["K11"].words
+    assert "理由と、事故や苦情の有無を記入" in asked["K11"].words
     new = found(draft(OUTSOURCING))
     assert "前回承認分の検証" not in new["K11"].finding.parts
     assert "承認" not in new["K8"].words + new["K11"].words

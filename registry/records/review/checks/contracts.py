@@ -98,12 +98,14 @@ def _needs_ground(reading: Reading) -> bool:
 
 def _ground(reading: Reading) -> Finding | None:
     forces = {row.get("force") for record in reading.records for row in record.ground_documents}
+    # The page of the 案件 shows the recorded supervision itself, so a sheet is only asked the interview's question.
+    review = "前回承認分の検証結果（事故・苦情・ログ点検・従事者の交代）" if reading.papers else "事故や苦情の有無"
     return of_parts(
         {
             DUTY: bool(forces - {"", None}) or told(_DUTY, reading.text),
             "前回承認分の検証": not reading.is_change or told(_REVIEWED, reading.text),
         },
-        {"検証": "と、前回承認分の検証結果（事故・苦情・ログ点検・従事者の交代）" if reading.is_change else ""},
+        {"検証": f"と、{review}" if reading.is_change else ""},
     )
 
 

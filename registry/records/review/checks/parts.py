@@ -33,7 +33,7 @@ PARTS = {
     "選定条件": Part("プライバシーマーク等"),
     CLAUSES: Part(facet=Facet.ATTACHED),
     DUTY: Part("根拠となる法令や通知について", label="法令上の義務の有無"),
-    "前回承認分の検証": Part("事故、苦情、ログ点検の結果", Facet.SCOPE),
+    "前回承認分の検証": Part(facet=Facet.SCOPE, label="前回の手続の後の事故や苦情の有無"),
 }
 
 

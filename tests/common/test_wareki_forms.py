@@ -181,6 +181,7 @@ def test_a_day_is_written_in_the_five_styles_of_the_papers():
         "long": "令和4年1月24日",
         "wide": "令和４年１月２４日",
         "short": "R4.1.24",
+        "dual": "2022年（令和4年）1月24日",
         "weekday": "令和4年1月24日（月）",
     }
 

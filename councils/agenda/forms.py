@@ -50,7 +50,7 @@ class ItemForm(WardForm):
     )
     is_oral = forms.BooleanField(label="口頭で報告する（資料なし）", required=False)
     is_closed = forms.BooleanField(label="この議題を非公開にする", required=False)
-    closed_ground = text_box("非公開の理由", required=False)
+    closed_ground = text_box("非公開の理由", required=False, help_text="内部の記録です。公表しません。")
     public_title = forms.CharField(
         label="公表用の議題名",
         required=False,

@@ -15,7 +15,7 @@ def ward_side_without(
 ) -> str:
     """Leave out those who came only for the `hidden` of the meeting's `items`, as a title tells the 課.
 
-    The secretariat attends the whole meeting, whatever it presents.
+    The secretariat attends the whole meeting, whatever it presents. ほか says that the list is not whole.
     """
     shown = [item for item in items if item not in hidden and not item.is_removed]
     hidden_keys = {item.pk for item in hidden}
@@ -33,4 +33,6 @@ def ward_side_without(
 
     titles = titles_in(ward_side)
     kept = [title for title in titles if not is_hidden(title)]
-    return ward_side if kept == titles else "、".join(kept)
+    if kept == titles:
+        return ward_side
+    return f"{'、'.join(kept)}ほか" if kept else ""

@@ -56,11 +56,14 @@ if (place) {
 // A preview brings fields as they were when it was asked for. What has been typed since then goes into them.
 const edited = new WeakSet();
 const keepTyped = ({ detail: { target, fragment } }) => {
-  for (const field of target.querySelectorAll("input:not([type=radio], [type=checkbox], [type=file]), select, textarea")) {
-    const fresh = fragment.querySelector(`[name="${CSS.escape(field.name)}"]`);
+  for (const field of target.querySelectorAll("input:not([type=file]), select, textarea")) {
+    const isBox = field.matches("[type=radio], [type=checkbox]");
+    const namesakes = [...fragment.querySelectorAll(`[name="${CSS.escape(field.name)}"]`)];
+    const fresh = namesakes.find((one) => !isBox || one.value === field.value);
     if (!fresh) continue;
     if (edited.has(field)) {
-      fresh.value = field.value;
+      if (isBox) fresh.checked = field.checked;
+      else fresh.value = field.value;
       edited.add(fresh);
     }
     if (edited.has(field) || field === document.activeElement) fresh.closest("details")?.setAttribute("open", "");

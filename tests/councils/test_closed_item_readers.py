@@ -167,6 +167,7 @@ def test_those_who_came_only_for_a_closed_item_are_not_among_the_public_attendee
     client.force_login(person(Role.CLERK))
     for text in (*texts, printed(client, "print_minutes", minutes.pk)):
         assert [title for title in titles if title in text] == ["見本部長", "税務課長", "見本係長"]
+        assert "見本係長ほか" in text
     assert minutes.title not in client.get(reverse("search"), {"q": "保育課長"}).text
     minutes.store_as(SYSTEM, action="publish_minutes", names_closed_items=True)
     assert ["保育課長" in text for text in public_texts(client, minutes)[:2]] == [True, True]

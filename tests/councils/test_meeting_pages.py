@@ -67,6 +67,16 @@ def test_a_meeting_is_registered_under_the_next_number_and_a_second_click_lands_
     assert str(meeting) == "第7期第1回審議会"
 
 
+def test_a_meeting_before_a_registered_one_is_not_given_the_next_number_unasked(secretary):
+    term = TermFactory(number=7)
+    later = meeting_of(term)
+    day = later.held_on - timedelta(days=1)
+    given = {"body": term.body_id, "term": term.pk, "held_on": day.isoformat(), "place": "庁議室"}
+    refused = secretary.post(reverse("create_meeting"), given)
+    assert format_date(later.held_on) in refused.context["form"].errors["number"][0]
+    assert secretary.post(reverse("create_meeting"), given | {"number": later.number + 1}).status_code == 303
+
+
 def test_what_is_wrong_is_said_in_words_and_what_was_typed_stays(secretary):
     term = TermFactory(number=7)
     meeting_of(term)

@@ -11,12 +11,12 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html
 
-from councils.agenda.numbering import next_meetings, term_on
+from councils.agenda.numbering import next_meetings, series_of, term_on
 from councils.meetings import stretches
 from councils.meetings.services.attendance import Entry, Row, office_holders, saved_row, stretches_of
 from councils.meetings.services.meetings import EDITABLE
 from councils.meetings.undone import typed_before
-from councils.models import AgendaItem, Answer, Attendance, Body, Meeting, Office, Restart, Term
+from councils.models import AgendaItem, Answer, Attendance, Body, Meeting, MeetingStatus, Office, Restart, Term
 from nerima_core.common import wareki
 from nerima_core.common.formfields import ClockField
 from nerima_core.common.forms import WardForm
@@ -38,7 +38,7 @@ class OpennessForm(WardForm):
     """公開か非公開か: a closed meeting needs its ground."""
 
     is_closed = forms.BooleanField(label="会議を非公開にする", required=False)
-    closed_ground = text_box("非公開の理由", required=False)
+    closed_ground = text_box("非公開の理由", required=False, help_text="内部の記録です。公表しません。")
 
     is_written = forms.BooleanField(
         label="書面開催にする",
@@ -129,7 +129,21 @@ class CreateMeetingForm(OpennessForm):
                     "term",
                     "開催日から期を特定できません。期を選択してください。該当する期がないときは、先に登録してください。",
                 )
+        if body and day and not self.errors and not given["number"]:
+            self._refuse_number_out_of_turn(body, day, given["term"])
         return given
+
+    def _refuse_number_out_of_turn(self, body: Body, day: date, term: Term | None) -> None:
+        rule = body.rules.as_of(day).first()
+        if rule is None:  # the service says so
+            return
+        later = Meeting.objects.filter(body=body, series=series_of(rule.session_restart, day, term), held_on__gt=day)
+        if meeting := later.exclude(status=MeetingStatus.CANCELLED).order_by("held_on").first():
+            message = (
+                f"{meeting}は、これより後の{wareki.format_date(meeting.held_on)}の開催です。回を入力してください。"
+                "開催の順にするときは、先にその会議の回を「会議を編集」で改めます。"
+            )
+            self.add_error("number", message)
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""

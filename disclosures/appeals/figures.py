@@ -5,7 +5,7 @@ from datetime import date
 
 from django.db.models import Exists, OuterRef
 
-from disclosures.appeals.decisions import in_force, new_kind_of, result_words
+from disclosures.appeals.decisions import in_force, last_revision, new_kind_of, result_words
 from disclosures.appeals.rules import overturns
 from disclosures.models import Appeal, Outcome, OutcomeKind
 from nerima_core.common import fiscal_year
@@ -43,7 +43,5 @@ def _words(appeal: Appeal, *, has_others: bool) -> tuple[str, str, str]:
 
 def _kind_in_force(outcome: Outcome, day: date) -> str:
     """Follow the office's own revisions. After a 職権取消し alone, nothing is decided."""
-    decision = in_force(outcome, day)
-    while decision.successor:
-        decision = in_force(decision.successor, day)
+    decision = in_force(last_revision(outcome, day), day)
     return "" if decision.kind == OutcomeKind.REVOKED else decision.kind

@@ -1,6 +1,6 @@
 """開示等請求のしぼりこみ: the states, years and numbers that the lists are asked for, and the order by urgency."""
 
-from django.db.models import Case, DateField, F, Q, QuerySet, Value, When
+from django.db.models import Case, DateField, F, QuerySet, Value, When
 
 from disclosures.cases.numbers import Number
 from disclosures.models import RequestStatus
@@ -9,14 +9,11 @@ KEPT_ENOUGH = "kept"  # closed, and its retention period is over
 STATES = [*RequestStatus.choices, (KEPT_ENOUGH, "保存年限経過")]
 
 
-def by_urgency(rows: QuerySet, state: str = "status") -> QuerySet:
-    """What must be decided first on top, then what waits for a 補正, then what is decided, the newest first.
-
-    `state`: the column that says how the request stands.
-    """
+def by_urgency(rows: QuerySet) -> QuerySet:
+    """What must be decided first on top, then what waits for a 補正, then what is decided, the newest first."""
     place = {RequestStatus.OPEN: 0, RequestStatus.DECIDED: 1}
-    cases = [When(Q((state, status)), then=Value(number)) for status, number in place.items()]
-    runs_until = Case(When(Q((state, RequestStatus.OPEN)), then=F("due_on")), output_field=DateField())
+    cases = [When(state=status, then=Value(number)) for status, number in place.items()]
+    runs_until = Case(When(state=RequestStatus.OPEN, then=F("due_on")), output_field=DateField())
     ordered = rows.alias(place=Case(*cases, default=Value(2)), runs_until=runs_until)
     return ordered.order_by("place", F("runs_until").asc(nulls_last=True), "-fiscal_year", "-serial")
 

@@ -8,25 +8,19 @@ from datetime import date, timedelta
 from operator import itemgetter
 from typing import Any, TypeVar
 
-from disclosures.cases.services.receiving import Received, receive_request
 from disclosures.deadlines.services.deadlines import recount
-from disclosures.demo.demo_samples import Sample, write_appeals, write_people, write_samples
-from disclosures.kinds import RequestKind
+from disclosures.demo.demo_samples import Sample, receive_sample, write_appeals, write_people, write_samples
 from disclosures.models import (
     DisclosureRequest,
     Document,
     Ground,
-    Intake,
     Outcome,
     OutcomeKind,
-    ProofKind,
     Referral,
     RequestCorrection,
-    RequesterKind,
     RequestStatus,
     Withholding,
 )
-from disclosures.requesters.services.people import Proof
 from nerima_core.common import fiscal_year
 from nerima_core.common.working_days import is_closed
 from nerima_core.history.writing import SYSTEM
@@ -107,18 +101,7 @@ def _texts(place: int, is_resident: bool, data: Mapping[str, Any]) -> dict[str, 
 def _load_current(item: Mapping[str, Any], ward: DemoWard, texts: Mapping[str, str]) -> None:
     """One request as it was received, then as far as it has come."""
     on = date.fromisoformat(item["received_on"])
-    received = Received(
-        kind=RequestKind.DISCLOSURE,
-        values={
-            "requester_kind": RequesterKind.objects.get(name="本人"), "is_resident": True, "received_on": on,
-            "intake": Intake.COUNTER,
-        },
-        subject=f"見本：{item['subject']}",
-        person={"name": texts["name"], "address": texts["address"]},
-        proofs=[Proof(ProofKind.objects.get(name="個人番号カード"), on)],
-        source_note=SAMPLE,
-    )  # fmt: skip
-    case = receive_request(received, on=on, actor=SYSTEM)
+    case = receive_sample({**texts, "subject": f"見本：{item['subject']}"}, on, SAMPLE)
     if correction := item.get("correction"):
         _write(RequestCorrection, case, correction, sealed=("text",))
         recount(case)

@@ -8,7 +8,9 @@ from datetime import date
 from typing import Any, NamedTuple
 from uuid import UUID, uuid5
 
+from disclosures.cases.services.receiving import Received, receive_request
 from disclosures.deadlines.terms import Facts, decision_deadline
+from disclosures.kinds import RequestKind
 from disclosures.models import (
     Appeal,
     DisclosureRequest,
@@ -24,6 +26,7 @@ from disclosures.models import (
     SeenProof,
     TermPolicy,
 )
+from disclosures.requesters.services.people import Proof
 from nerima_core.common import fiscal_year
 from nerima_core.history import bulk
 from nerima_core.history.casekeys import CaseKey
@@ -116,3 +119,17 @@ def _written(rows: list[Any]) -> list[Any]:
             row.clean_fields(exclude=relations)
         bulk.create_all_as(rows, SYSTEM, action=ACTION)
     return rows
+
+
+def receive_sample(texts: Mapping[str, str], day: date, note: str = "") -> DisclosureRequest:
+    """Receive one request through the service, from a resident at the counter. `texts` are as in a `Sample`."""
+    requester_kind = RequesterKind.objects.get(name="本人")
+    received = Received(
+        kind=RequestKind.DISCLOSURE,
+        values={"requester_kind": requester_kind, "is_resident": True, "received_on": day, "intake": Intake.COUNTER},
+        subject=texts["subject"],
+        person={"name": texts["name"], "address": texts["address"]},
+        proofs=[Proof(ProofKind.objects.get(name="個人番号カード"), day)],
+        source_note=note,
+    )
+    return receive_request(received, on=day, actor=SYSTEM)

@@ -74,10 +74,6 @@ class DisclosureRequestQuerySet(TrackedQuerySet):
         policies = TermPolicy.objects.at_statutory_maximum().as_of(day).filter(kind=models.OuterRef("kind"))
         return self.annotate(is_statutory_maximum=models.Exists(policies))
 
-    def running(self) -> Self:
-        """決定を待っている請求."""
-        return self.filter(status=RequestStatus.OPEN)
-
     def kept_long_enough(self, day: date) -> Self:
         """保存年限のすぎた請求: closed, and by `day` so many fiscal years over since, but not erased yet.
 

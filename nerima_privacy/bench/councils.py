@@ -29,7 +29,7 @@ from nerima_privacy.bench.timing import Line, in_turn, line, milliseconds, withi
 from nerima_privacy.bench.visitors import Visitor
 
 PAPERS, FEW_PAPERS, ATTACHED = 27, 2, 10
-PAGES_OF_PAPER, PAGES_ATTACHED = 4, 4
+PAGES_OF_PAPER = 4
 TO_ONE_HTML, JOINING = 1.25, 500  # of the same own pages as one HTML, plus half a second
 TO_WHOLE = 0.25
 MEETINGS, FEW_MEETINGS = 1000, 10

@@ -6,11 +6,9 @@ from functools import partial
 from django.urls import reverse
 from django.utils import timezone
 
-from disclosures.cases.services.receiving import Received, receive_request
 from disclosures.decisions.services.documents import Found, Held, edit_documents, grounds_of
-from disclosures.kinds import RequestKind
-from disclosures.models import Intake, OutcomeKind, ProofKind, RequesterKind
-from disclosures.requesters.services.people import Proof
+from disclosures.demo.demo_samples import receive_sample
+from disclosures.models import OutcomeKind
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import User
 from nerima_privacy.bench.requests import TEXTS
@@ -30,15 +28,7 @@ def desk_lines(ward: BenchWard) -> Iterator[Line]:
 
 def visit(office: User, documents: int) -> list[Callable[[], object]]:
     """The page and the preview of a new request with a withheld part in each document."""
-    today, person = timezone.localdate(), RequesterKind.objects.get(name="本人")
-    received = Received(
-        kind=RequestKind.DISCLOSURE,
-        values={"requester_kind": person, "is_resident": True, "received_on": today, "intake": Intake.COUNTER},
-        subject=TEXTS["subject"],
-        person=TEXTS,
-        proofs=[Proof(ProofKind.objects.get(name="個人番号カード"), today)],
-    )
-    case = receive_request(received, on=today, actor=SYSTEM)
+    case = receive_sample(TEXTS, timezone.localdate())
     held = [Held("同席者の氏名", "親族の氏名であるため。", grounds_of(case).first())]
     found = [Found(f"測定用の記録{number}", 2, held) for number in range(documents)]
     edit_documents(case, found=found, lock=case.lock, actor=SYSTEM)

@@ -28,12 +28,12 @@ class ClosingMixin(RequestFormView):
 
     closing_words = ""
 
-    def ends_request(self) -> bool:
+    def ends_request(self, form: StepForm) -> bool:
         raise NotImplementedError
 
     def get_form(self, form_class: object = None) -> StepForm:
         form: StepForm = super().get_form()
-        if self.ends_request():
+        if self.ends_request(form):
             form.fields["retention_years"] = years_field(self.subject)
         return form
 

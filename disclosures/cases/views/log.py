@@ -106,11 +106,11 @@ class RequestListView(ListView):
 
     def get_rows(self) -> Any:
         rows = self.get_queryset().as_of(self.day).with_state_on(self.day)
-        return narrowing.by_urgency(self.filter_queryset(rows), "state")
+        return narrowing.by_urgency(self.filter_queryset(rows))
 
     def paginate(self, rows: Any) -> ListPage:
         shown = self.with_details(self.queryset.with_state_on(self.day).only(*self.only))
-        return page_of(self.request, rows, shown=self.query.sort(narrowing.by_urgency(shown, "state")))
+        return page_of(self.request, rows, shown=self.query.sort(narrowing.by_urgency(shown)))
 
     def with_details(self, rows: Any) -> QuerySet:
         """What a request waits for is known of today alone."""

@@ -76,11 +76,6 @@ def parts_of(case: DisclosureRequest, documents: Iterable[Document]) -> list[Wit
     return sorted(rows, key=lambda one: (places[one.document_id], one.position))
 
 
-def withholds(documents: Iterable[Document]) -> bool:
-    """Whether any of them has a part that is withheld, as a 部分開示 needs."""
-    return Withholding.objects.standing().filter(document__in=documents).exists()
-
-
 @transaction.atomic
 def edit_documents(case: DisclosureRequest, *, found: Sequence[Found], lock: int, actor: Actor) -> DisclosureRequest:
     """対象文書の編集 by the office: exactly these, beside what is decided already; none left means decided.

@@ -71,7 +71,7 @@ class WithdrawRequestView(ClosingMixin):
     heading = "取下げ"
     submit_label = "取下げを登録"
 
-    def ends_request(self) -> bool:
+    def ends_request(self, form: object) -> bool:
         return not (self.object.fee_owed or self.object.outcomes.standing().exists() or has_open_letters(self.object))
 
 
@@ -99,7 +99,7 @@ class NotifyOutcomeView(ClosingMixin, DayFormView, RowFormView):
     rows = "outcomes"
     day_field = ("notified_on", "通知した日")
 
-    def ends_request(self) -> bool:
+    def ends_request(self, form: object) -> bool:
         return is_last_notice(self.object) and not has_open_letters(self.subject)
 
 

@@ -109,7 +109,7 @@ class PayFeeView(ClosingMixin, DayFormView, RowFormView):
     day_field = ("paid_on", "費用の受領日")
     success_message = "費用の受領を登録しました。"
 
-    def ends_request(self) -> bool:
+    def ends_request(self, form: object) -> bool:
         with reading_once():
             return lacks_only_money(self.subject, self.today)
 

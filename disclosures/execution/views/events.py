@@ -76,7 +76,7 @@ class RecordPaymentView(ClosingMixin, RowFormView):
     def form_options(self) -> dict[str, object]:
         return {"plan": Plan(self.object, self.today), "kind": self.kind}
 
-    def ends_request(self) -> bool:
+    def ends_request(self, form: object) -> bool:
         return lacks_only_money(self.subject, self.today)
 
 

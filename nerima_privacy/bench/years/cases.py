@@ -7,24 +7,21 @@ from councils.agenda.services import agenda
 from councils.meetings.services import attendance, meetings, outcomes
 from councils.minutes.services import minutes
 from councils.models import BlockKind, Meeting, Result, Term, Utterance
-from disclosures.cases.services import closing, receiving
+from disclosures.cases.services import closing
 from disclosures.decisions.services import deciding, referring
 from disclosures.decisions.services.documents import Found
+from disclosures.demo.demo_samples import receive_sample
 from disclosures.execution.services import executing
-from disclosures.kinds import RequestKind
 from disclosures.letters import services as letters
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import (
     DisclosureRequest,
     IdentityProof,
-    Intake,
     LetterKind,
     Method,
     OutcomeKind,
-    ProofKind,
-    RequesterKind,
 )
-from disclosures.requesters.services.people import Proof, look_at_requester
+from disclosures.requesters.services.people import look_at_requester
 from incidents.account.services import Wording, confirm_account
 from incidents.account.versions import INVESTIGATED
 from incidents.cases.figures import parse
@@ -44,6 +41,7 @@ from nerima_core.files.forms import Upload
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Department
 from nerima_core.printing import pdf
+from nerima_privacy.bench.requests import TEXTS
 from nerima_privacy.bench.rows import written
 from nerima_privacy.home.demo.registers import PROTECTION
 from oversight.audits.models import Audit, AuditItem, AuditKind, Reply
@@ -60,20 +58,8 @@ _NUMBER = "見本第1号"
 _LOOKS = 4
 
 
-def received_request(day: date) -> DisclosureRequest:
-    requester_kind = RequesterKind.objects.get(name="本人")
-    received = receiving.Received(
-        kind=RequestKind.DISCLOSURE,
-        values={"requester_kind": requester_kind, "is_resident": True, "received_on": day, "intake": Intake.COUNTER},
-        subject=TEXT,
-        person={"name": "見本　花子", "address": "見本市見本町99番99号"},
-        proofs=[Proof(ProofKind.objects.get(name="個人番号カード"), day)],
-    )
-    return receiving.receive_request(received, on=day, actor=SYSTEM)
-
-
 def closed_request(department: Department, day: date) -> DisclosureRequest:
-    case = received_request(day)
+    case = receive_sample(TEXTS, day)
     referring.refer_request(case, departments=[department], question=TEXT, due_on=day, on=day, actor=SYSTEM)
     referral = case.referrals.get()
     found = [Found(TEXT, 4, [])]

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from django.urls import reverse
 from django.utils import timezone
 
+from disclosures.demo.demo_samples import receive_sample
 from disclosures.models import DisclosureRequest, RequestStatus
 from incidents.cases.narrowing import TO_REPORT
 from incidents.models import Incident, IncidentStatus
@@ -14,8 +15,8 @@ from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import User
 from nerima_core.web import menu
 from nerima_core.web.role_menus import allowed_pages
+from nerima_privacy.bench.requests import TEXTS
 from nerima_privacy.bench.rows import ACTION
-from nerima_privacy.bench.years import cases
 from registry.records.models import OutsourcingVersion, Proposal
 from registry.records.states import Status
 
@@ -92,7 +93,7 @@ def _open_incident() -> Incident:
 
 
 def _receive_request() -> None:
-    cases.received_request(timezone.localdate())
+    receive_sample(TEXTS, timezone.localdate())
 
 
 def _save_incident() -> None:

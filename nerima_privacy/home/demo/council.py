@@ -86,7 +86,7 @@ def _term(scenario: Scenario) -> Term:
 
 
 def _held_meeting(scenario: Scenario, term: Term) -> None:
-    meeting = _meeting(term, "held", scenario.ago(14), None)
+    meeting = _meeting(term, scenario.ago(14), None)
     block = agenda.add_block(meeting, kind=BlockKind.REPORT, actor=SYSTEM)
     item = agenda.add_item(block, title=f"{MARK}個人情報保護に関する研修の実施状況について", actor=SYSTEM)
     _add_paper(item, "研修の実施状況を報告する。")
@@ -100,7 +100,7 @@ def _held_meeting(scenario: Scenario, term: Term) -> None:
 
 def _todays_meeting(scenario: Scenario, term: Term) -> None:
     """On the day of loading even where that is a holiday, because no meeting opens before its day."""
-    meeting = _meeting(term, "today", scenario.today, scenario.before(PAPERS_DUE_DAYS_AGO))
+    meeting = _meeting(term, scenario.today, scenario.before(PAPERS_DUE_DAYS_AGO))
     block = agenda.add_block(meeting, kind=BlockKind.REPORT, actor=SYSTEM)
     presenter = scenario.departments["disclosure"].name
     for report in scenario.data["reports_of_today"]:
@@ -110,7 +110,7 @@ def _todays_meeting(scenario: Scenario, term: Term) -> None:
 
 
 def _coming_meeting(scenario: Scenario, term: Term, proposals: Sequence[Proposal]) -> None:
-    meeting = _meeting(term, "coming", scenario.ahead(DAYS_AHEAD), scenario.ahead(PAPERS_DUE_IN_DAYS))
+    meeting = _meeting(term, scenario.ahead(DAYS_AHEAD), scenario.ahead(PAPERS_DUE_IN_DAYS))
     block = agenda.add_block(meeting, kind=BlockKind.CONSULTATION, actor=SYSTEM)
     presenter = scenario.departments["disclosure"].name
     item = agenda.add_item(block, title=f"{MARK}安全管理措置の基準の見直しについて", presenter=presenter, actor=SYSTEM)
@@ -127,7 +127,7 @@ def _note_answers(answered: list[Attendance]) -> None:
     save_all_as(answered, SYSTEM, action=ACTION)
 
 
-def _meeting(term: Term, key: str, held_on: date, papers_due_on: date | None) -> Meeting:
+def _meeting(term: Term, held_on: date, papers_due_on: date | None) -> Meeting:
     return meetings.create_meeting(
         body=term.body,
         term=term,

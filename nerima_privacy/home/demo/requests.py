@@ -6,13 +6,13 @@ from typing import Any
 
 from django.db.models import Max
 
-from disclosures.cases.services import closing, receiving
+from disclosures.cases.services import closing
 from disclosures.deadlines.services import corrections
 from disclosures.decisions.services import deciding, referring
 from disclosures.decisions.services.documents import Found, Held
 from disclosures.decisions.titles import title_key
 from disclosures.demo.demo_requests import open_day, spread
-from disclosures.demo.demo_samples import KEPT_YEARS, Sample, write_people, write_samples
+from disclosures.demo.demo_samples import KEPT_YEARS, Sample, receive_sample, write_people, write_samples
 from disclosures.execution.services import executing
 from disclosures.kinds import RequestKind
 from disclosures.letters import services as letters
@@ -21,15 +21,11 @@ from disclosures.models import (
     DisclosureRequest,
     Ground,
     IdentityProof,
-    Intake,
     LetterKind,
     Method,
     OutcomeKind,
-    ProofKind,
-    RequesterKind,
     RequestStatus,
 )
-from disclosures.requesters.services.people import Proof
 from nerima_core.common import fiscal_year
 from nerima_core.common.working_days import rolled
 from nerima_core.dispatches.models import Way
@@ -98,7 +94,8 @@ def load_open_requests(scenario: Scenario, timeline: Timeline) -> None:
     """Received in the order of their days, each taken as far as its stage."""
     for place, item in enumerate(sorted(scenario.data["open_requests"], key=lambda item: -item["days"])):
         day = scenario.ago(item["days"])
-        case = _receive(item, f"見本　{letter(place)}", day)
+        texts = {"name": f"見本　{letter(place)}", "address": ADDRESS[True], "subject": f"{MARK}{item['subject']}"}
+        case = receive_sample(texts, day, SAMPLE)
         if item["stage"] == "correcting":
             text = f"{MARK}対象となる年度を記入してください。"
             due_on = scenario.ahead(10)
@@ -123,19 +120,6 @@ def _send_correction(case: DisclosureRequest, day: date) -> Story:
     )
     posted = Particulars(sent_on=day, way=Way.LETTER)
     letters.issue_letter(draft, lock=draft.lock, particulars=posted, on=day, actor=officer)
-
-
-def _receive(item: Mapping[str, Any], name: str, day: date) -> DisclosureRequest:
-    person = RequesterKind.objects.get(name="本人")
-    received = receiving.Received(
-        kind=RequestKind.DISCLOSURE,
-        values={"requester_kind": person, "is_resident": True, "received_on": day, "intake": Intake.COUNTER},
-        subject=f"{MARK}{item['subject']}",
-        person={"name": name, "address": ADDRESS[True]},
-        proofs=[Proof(ProofKind.objects.get(name="個人番号カード"), day)],
-        source_note=SAMPLE,
-    )
-    return receiving.receive_request(received, on=day, actor=SYSTEM)
 
 
 def _refer(scenario: Scenario, case: DisclosureRequest, item: Mapping[str, Any], day: date) -> None:

@@ -4,11 +4,11 @@ from django.urls import path
 
 from incidents.account import views as account
 from incidents.audiences import views as audiences
-from incidents.cases.views import case, closing, dates, log, measures, relations, similar
+from incidents.cases.views import case, closing, dates, log, measures, relations
 from incidents.desk import views as desk
 from incidents.duties.views import added_items, duties, tellings
 from incidents.plain import views as plain
-from incidents.publication.views import counts, postings, publication, years
+from incidents.publication.views import postings, publication, years
 from incidents.spreading.views import spread_answers, spreading
 from incidents.statements import views as statements
 from incidents.timeline import new_facts
@@ -19,7 +19,6 @@ urlpatterns = [
     *in_menu(
         "incident_list",
         path("", log.IncidentListView.as_view(), name="incident_list"),
-        path("figures/", counts.incident_figures, name="incident_figures"),
         path("years/", years.incident_year, name="incident_year"),
         path("years/<int:year>.pdf", years.print_incident_year, name="print_incident_year"),
         path("years/<int:year>.docx", years.export_incident_year, name="export_incident_year"),
@@ -31,7 +30,6 @@ urlpatterns = [
         path("<int:pk>/", desk.view_incident, name="view_incident"),
         path("<int:pk>/desk/", desk.advance_incident, name="advance_incident"),
         path("<int:pk>/account/", account.ConfirmAccountView.as_view(), name="confirm_account"),
-        path("<int:pk>/similar/", similar.SimilarIncidentListView.as_view(), name="similar_incident_list"),
         path("<int:pk>/edit/", case.EditIncidentView.as_view(), name="edit_incident"),
         path("<int:pk>/related/new/", relations.ReportRelatedIncidentView.as_view(), name="report_related_incident"),
         path("<int:pk>/related/link/", relations.LinkRelatedIncidentView.as_view(), name="link_related_incident"),

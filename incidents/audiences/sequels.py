@@ -1,7 +1,7 @@
 """What a later paper says of the earlier one: its day, and to the Commission the changed values."""
 
 from collections.abc import Collection, Iterator
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import date
 
 from incidents.account.readings import differences
@@ -20,15 +20,6 @@ from nerima_core.common.repeated_reads import read_once
 from nerima_core.printing.prose.filling import letters
 
 REPORT_HEADING = "前回の報告からの追加・変更"
-
-
-@dataclass(frozen=True)
-class ChangeRow:
-    """A value that is new or differs. `key` names it in `Statement.change_rows`."""
-
-    key: str
-    line: str
-    is_ticked: bool
 
 
 def last_paper(statement: Statement, incident: Incident) -> Message | None:
@@ -84,24 +75,18 @@ def sequel_title(title: str) -> str:
 
 
 def sequel_text(report: Statement, incident: Incident) -> str:
-    return "\n".join(f"・{row.line}" for row in change_rows(report, incident) if row.is_ticked)
-
-
-def change_rows(statement: Statement, incident: Incident) -> list[ChangeRow]:
-    """A report has them all until the office has chosen."""
-    last = last_paper(statement, incident)
+    """Return a line for each value that is new or differs, unless it was unticked in an earlier release."""
+    last = last_paper(report, incident)
     if last is None:
-        return []
+        return ""
     now = logs_of((incident.pk,))[incident.pk].present_snapshot(incident)
-    ticks = statement.change_rows or {}
-    rows = []
-    for change in (*_heads_change(statement, last), *compare(last.snapshot, now, with_new=True)):
-        key = f"{incident.pk}-{change.name}"
-        printed = change
-        if change.name == "occurred":
-            printed = replace(change, after=occurred_words(incident))
-        rows.append(ChangeRow(key, _line(printed, last), ticks.get(key, True)))
-    return rows
+    ticks = report.change_rows or {}
+    lines = []
+    for change in (*_heads_change(report, last), *compare(last.snapshot, now, with_new=True)):
+        printed = replace(change, after=occurred_words(incident)) if change.name == "occurred" else change
+        if ticks.get(f"{incident.pk}-{change.name}", True):
+            lines.append(f"・{_line(printed, last)}")
+    return "\n".join(lines)
 
 
 def _heads_change(report: Statement, last: Message) -> Iterator[Change]:

@@ -65,11 +65,6 @@ def _of_cause(rows: QuerySet, cause: str) -> QuerySet:
     return rows.filter(cause_code=None if cause == UNKNOWN else int(cause))
 
 
-def one_of(name: str, department: int | None) -> str:
-    """所管 as the address names one of several that bear the name: 「学務課@12」, 「学務課@」 for none known."""
-    return f"{name}{_ONE_OF}{department or ''}"
-
-
 def _is_department(text: str) -> bool:
     name, _, key = text.partition(_ONE_OF)
     return 0 < len(name) <= LONGEST and (not key or _is_key(key))

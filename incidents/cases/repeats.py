@@ -2,53 +2,45 @@
 
 from calendar import monthrange
 from collections.abc import Sequence
-from dataclasses import dataclass
 from datetime import date, timedelta
+from functools import reduce
+from operator import or_
+from typing import NamedTuple
 
 from django.db.models import Count, Q
 
-from incidents.cases.similar import shared_by
 from incidents.models import Incident, IncidentDepartment, IncidentStatus, Part
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 
 MONTHS = 24
-MOST_MONTHS = 120
+_MOST_SHOWN = 5
 
 
-@dataclass(frozen=True)
-class Repeat:
-    """回数: what happened again, and the how manieth time in the months this case is."""
+class Repeats(NamedTuple):
+    """A line for each thing that has happened again, and the latest of the other incidents that were counted."""
 
-    what: str
-    times: int
-    months: int
-
-    def __str__(self) -> str:
-        """「BCCの設定誤り：24か月で4回目」."""
-        return f"{self.what}：{self.months}か月で{self.times}回目"
+    lines: Sequence[str] = ()
+    others: Sequence[Incident] = ()
 
 
-def repeats(
-    incident: Incident, shares: Sequence[IncidentDepartment], actor: Actor, months: int = MONTHS
-) -> list[Repeat]:
+def repeats(incident: Incident, shares: Sequence[IncidentDepartment], actor: Actor) -> Repeats:
     """The same cause, and the same kind in the same 所管 (`shares`), among the standing cases in sight of `actor`.
 
-    Counted are those that occurred in the `months` up to and including when `incident` did, itself among them: what is
-    known only as a month lies in it as a whole. Nothing for a case that was cancelled. One statement.
+    Counted are those that occurred in the MONTHS up to and including when `incident` did, itself among them: what is
+    known only as a month lies in it as a whole. Nothing for a case that was cancelled.
     """
-    begun, ended = incident.occurred_on.start, incident.occurred_on.end or incident.occurred_on.start
-    if incident.status == IncidentStatus.CANCELLED or begun is None or ended is None:
-        return []
+    ended = incident.occurred_on.end or incident.occurred_on.start
     asked = _asked(incident, shares)
-    since = months_before(ended + timedelta(days=1), months)
-    anything = Q(pk__in=[])
-    for condition in asked.values():
-        anything |= condition
-    rows = rules.permitted(Incident.objects.standing(), actor, "view_incident").filter(anything)
-    rows = rows.filter(occurred_on__start__range=(since.isoformat(), ended.isoformat()))
+    if incident.status == IncidentStatus.CANCELLED or ended is None or not asked:
+        return Repeats()
+    since = months_before(ended + timedelta(days=1), MONTHS)
+    rows = rules.permitted(Incident.objects.standing(), actor, "view_incident").filter(reduce(or_, asked.values()))
+    rows = rows.filter(occurred_on__start__range=(since.isoformat(), ended.isoformat())).exclude(pk=incident.pk)
     counts = rows.aggregate(**{f"of_{at}": Count("pk", filter=one) for at, one in enumerate(asked.values())})
-    return [Repeat(what, counts[f"of_{at}"], months) for at, what in enumerate(asked)]
+    before = dict(zip(asked, counts.values(), strict=True))
+    lines = [f"{what}：{MONTHS}か月で{count + 1}回目" for what, count in before.items() if count]
+    return Repeats(lines, list(rows.select_related("department").order_by("-occurred_on__start", "-pk")[:_MOST_SHOWN]))
 
 
 def months_before(day: date, months: int) -> date:
@@ -66,5 +58,19 @@ def _asked(incident: Incident, shares: Sequence[IncidentDepartment]) -> dict[str
     where = [share for share in shares if share.part == Part.OCCURRED] or shares
     if where:
         what = f"{incident.kind.name}（{'、'.join(share.name for share in where)}）"
-        found[what] = Q(kind=incident.kind_id) & shared_by(where)
+        same = IncidentDepartment.objects.filter(reduce(or_, map(_same_as, where)), is_removed=False)
+        found[what] = Q(kind=incident.kind_id, pk__in=same.order_by().values("incident"))
     return found
+
+
+def _same_as(share: IncidentDepartment) -> Q:
+    """Two that bear one name at the same time are two; one that bears it after the other goes on with its work."""
+    mine = share.department
+    if mine is None:
+        return Q(name=share.name)
+    theirs = Q(department=None)
+    if mine.valid_to is not None:
+        theirs |= Q(department__valid_from__gte=mine.valid_to)
+    if mine.valid_from is not None:
+        theirs |= Q(department__valid_to__lte=mine.valid_from)
+    return Q(department=mine) | Q(name=share.name) & theirs

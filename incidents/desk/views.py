@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from functools import cached_property
 from typing import Any
 
 from django.db.models import Exists, OuterRef, prefetch_related_objects
@@ -12,10 +11,10 @@ from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_GET, require_POST
 
 from incidents.cases.related_steps import related_links, with_related
+from incidents.cases.repeats import repeats
 from incidents.cases.steps import Progress
 from incidents.cases.views.answering import INCIDENTS
 from incidents.cases.views.case import case_context
-from incidents.cases.views.similar import similar_panel
 from incidents.desk.bends import BENDS
 from incidents.models import LEAK_REPORTS, AccountVersion, Statement, StatementKind, TimelineEvent
 from incidents.outward.views import WritePaperView
@@ -23,7 +22,6 @@ from incidents.statements.checks import missing_parts
 from incidents.statements.editors import DraftEditor
 from incidents.statements.form_items import other_organ
 from incidents.statements.paper_kind import STATEMENTS, stored_statement
-from incidents.statements.report_contacts import Lead, leads_of, report_contacts
 from incidents.statements.services import compose_statement
 from incidents.statements.sheets import code_of
 from incidents.statements.views import CompleteStatementView
@@ -74,8 +72,7 @@ class IncidentDesk(Desk[Statement]):
 
     def __init__(self, request: SignedInRequest, pk: int) -> None:
         unread = TimelineEvent.objects.in_use().filter(incident=OuterRef("pk"), is_unread=True)
-        contacts = report_contacts().filter(incident=OuterRef("pk"))
-        incidents = with_related(INCIDENTS).annotate(has_new_facts=Exists(unread), has_report_contact=Exists(contacts))
+        incidents = with_related(INCIDENTS).annotate(has_new_facts=Exists(unread))
         incidents = incidents.annotate(has_account=Exists(AccountVersion.objects.filter(incident=OuterRef("pk"))))
         incident = rules.find(incidents, request.user, "view_incident", pk=pk)
         self.context = case_context(request, incident)
@@ -107,34 +104,9 @@ class IncidentDesk(Desk[Statement]):
             return step
         if kind not in LEAK_REPORTS:
             return step
-        leads = [lead for lead in self.leads if law in lead.laws and lead.kind in (kind, StatementKind.FINAL)]
-        leads.sort(key=lambda lead: lead.kind != kind)
-        if leads and not leads[0].begun:
-            return self._led_from_contact(step, leads[0], {"kind": kind, "law": law})
-        if leads and leads[0].begun != step.paper:  # a 確報 that does for this 速報, or the other law's report
-            return replace(step, optional=True)
         url = reverse("draft_statement", args=[self.case.pk], query={ISSUING: LEFT, "kind": kind, "law": law})
         label = "既に報告した" if kind == StatementKind.PROMPT else "既に提出した"
         return replace(step, links=[*step.links, Link(label, url)])
-
-    @cached_property
-    def leads(self) -> list[Lead]:
-        """There are none for a paper that was asked for, nor for a form that was open before the contact came."""
-        if not self.case.has_report_contact or self.asked or self.request.method == "POST":
-            return []
-        return list(leads_of(self.case, self.progress.duties))
-
-    def _led_from_contact(self, step: Step, lead: Lead, query: dict[str, object]) -> Step:
-        """The contact may be wrong, so the report can still be written here."""
-        contact = lead.contact
-        named = f"{contact.told_on.told()}の{contact.get_report_kind_display()}"
-        note = f"報告・通知先に、{named}の記録があります。ここで登録するまで、報告済みには数えません。"
-        own = reverse("draft_statement", args=[self.case.pk], query=query)
-        links = [
-            Link("報告していないため、ここで作成する", self.paper_url(step.paper) if step.paper else own),
-            Link("その記録を取消し", reverse("remove_telling", args=[self.case.pk, contact.pk])),
-        ]
-        return replace(step, note=note, links=links, button=Button(lead.label, lead.url), paper=None, wait=None)
 
     def _with_approval_wait(self, step: Step) -> Step:
         paper = step.paper
@@ -220,7 +192,7 @@ class IncidentDesk(Desk[Statement]):
             context["related_links"] = list(related_links(self.case, self.request.user))
         is_writing = shown or (now and now.button and Route.of(now.button.url).name == "confirm_account")
         if context["tab"] == "steps" and not (row or (is_writing and self.papers)):
-            context |= similar_panel(self.request, self.case)
+            context["repeats"] = repeats(self.case, self.case.shares, self.request.user)
         return context
 
     def _due_now(self, steps: list[Step]) -> Iterator[tuple[str, Link]]:

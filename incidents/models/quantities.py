@@ -8,7 +8,6 @@ from django.db import models
 from django.db.models import Q
 
 from incidents.models.incidents import Incident
-from nerima_core.history.errors import DomainError
 from nerima_core.history.models import TrackedModel
 
 PERSONS = "名分"
@@ -33,13 +32,6 @@ class Certainty(models.TextChoices):
 
 
 UPPER_BOUNDS = frozenset({Certainty.AT_MOST, Certainty.AT_MOST_ABOUT})
-
-
-class MixedUnits(DomainError):
-    """単位の異なる数の合計: 名分 and 件 are not one number."""
-
-    def __init__(self, units: Iterable[str]) -> None:
-        super().__init__(f"単位の異なる数は合計できません（{'、'.join(sorted(units))}）。")
 
 
 class Quantity(TrackedModel):
@@ -117,15 +109,9 @@ class Total(NamedTuple):
     @property
     def words(self) -> str:
         """Return a sum of persons as pages and papers print it: 「668名分」, 「最大約1,450名分」, 「人数不明」."""
-        return "人数不明" if self.value is None else self._with_unit(self.value, PERSONS)
-
-    @property
-    def number_words(self) -> str:
-        """Return the sum for a column whose heading has the unit."""
-        return str(Certainty.UNKNOWN.label) if self.value is None else self._with_unit(self.value, "")
-
-    def _with_unit(self, value: int, unit: str) -> str:
-        words = _qualified(value, self.certainty, unit)
+        if self.value is None:
+            return "人数不明"
+        words = _qualified(self.value, self.certainty, PERSONS)
         return f"約{words}" if self.is_rough_minimum else words
 
     @property
@@ -198,27 +184,3 @@ def _sum(rows: Sequence[Quantity]) -> Total:
     if marks & UPPER_BOUNDS:
         return Total(value, Certainty.AT_MOST_ABOUT if is_rough else Certainty.AT_MOST)
     return Total(value, Certainty.ABOUT if is_rough else Certainty.EXACT)
-
-
-def totals_told(quantities: Iterable[Quantity]) -> dict[str, str]:
-    """単位ごとの合計 in words, by 「名分」, 「件」, 「発信履歴件」, 「延べ名分」: 「約103」, 「103以上」.
-
-    Raises MixedUnits for handled and affected ones together: 276 sheets and 36 persons are 312 of nothing.
-    """
-    return {unit: _sum(rows).number_words for unit, rows in _by_unit(quantities).items()}
-
-
-def _by_unit(quantities: Iterable[Quantity]) -> dict[str, list[Quantity]]:
-    """Group the rows of any number of incidents, without their breakdowns."""
-    rows = list(quantities)
-    if len(counted := {row.counted for row in rows}) > 1:
-        raise MixedUnits(Counted(code).label for code in counted)
-    by_incident: dict[int | None, list[Quantity]] = {}
-    for row in rows:
-        by_incident.setdefault(row.incident_id, []).append(row)
-    found: dict[str, list[Quantity]] = {}
-    for own in by_incident.values():
-        wholes, _breakdown = split_breakdown(own)
-        for row in wholes:
-            found.setdefault(PERSONS if row.counts_persons else row.unit_words, []).append(row)
-    return found

@@ -106,7 +106,7 @@ class Statement(Dispatched, CountedSaves, SealableRow, FrozenOnceIssued):
     issued_on = models.DateField("発出日", null=True, blank=True)
     # A notice's `reach` and `recipients`. Earlier releases also kept facts here, which are a FactRecord's now.
     coverage = models.JSONField("通知・報告の範囲", null=True, blank=True, editable=False)
-    # Of a 続報: by the name of a changed fact, whether the office has ticked its row (incidents.audiences.sequels).
+    # Only earlier releases wrote it: by the name of a changed fact, whether a 続報 prints its row.
     change_rows = models.JSONField("続報に記載する変更", null=True, blank=True, editable=False)
     # The sheet as it went out.
     file = models.ForeignKey(

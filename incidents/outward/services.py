@@ -89,7 +89,7 @@ def _tie(release: Statement, letter: Statement | None, actor: Actor) -> None:
 
 
 def remake(draft: Statement, actor: Actor) -> None:
-    """Make a draft anew from the present versions. Raises AccountNotReady, SectionRefused.
+    """Make a draft anew from the present versions. Raises AccountNotReady, DomainError.
 
     It keeps its addressee and its number. What the office wrote stays in removed sections, to be shown beside it.
     """

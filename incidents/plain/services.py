@@ -28,12 +28,6 @@ class NotPlain(DomainError):
     )
 
 
-class OtherPolicy(DomainError):
-    """The way of publication is no longer the one that the page showed."""
-
-    default_message = "画面を開いた後に、公表の基準が変わりました。画面を開き直して、公表方法を確認してください。"
-
-
 def way_by_policy(on: date) -> str:
     """Return how an incident under no head is published; "" without a policy."""
     return Publication.BATCH if policy_on(on) else ""
@@ -57,13 +51,13 @@ def settle_incident(
 
     `publication` is the way that the user was shown. Whoever was called is not told again.
     The last four arguments are those of `close_incident`.
-    Raises NotPlain, OtherPolicy, StaleEdit, and ValidationError for the account.
+    Raises NotPlain, DomainError, StaleEdit, and ValidationError for the account.
     """
     incident = locked(incident, actor, "settle_incident")
     if not is_plain(incident, duties_of(incident, on)):
         raise NotPlain
     if publication != way_by_policy(on):
-        raise OtherPolicy
+        raise DomainError("画面を開いた後に、公表の基準が変わりました。画面を開き直して、公表方法を確認してください。")
     incident = settle_duties(incident, facts={}, replies={}, lock=lock, on=on, actor=actor)
     if incident.status == IncidentStatus.REPORTED:
         incident = accept_incident(incident, actor=actor)

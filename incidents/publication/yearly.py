@@ -1,7 +1,5 @@
 """年度の表: 個人情報に係る事務処理ミス of a fiscal year, as the 運用状況 prints them (表6; domain §5.1, §6.10)."""
 
-from collections import defaultdict
-from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -10,14 +8,10 @@ from django.db.models import QuerySet
 from incidents.account.versions import Account
 from incidents.models import (
     AccountVersion,
-    ActorKind,
-    Counted,
     Incident,
     Publication,
-    Quantity,
     YearlyTable,
 )
-from incidents.models.quantities import totals_told
 from nerima_core.common import fiscal_year
 from nerima_core.common.municipality import current
 from nerima_core.common.repeated_reads import read_once
@@ -25,31 +19,27 @@ from nerima_core.common.repeated_reads import read_once
 
 @dataclass(frozen=True)
 class Line:
-    """表の行: its number through the whole table, the case, its figures, and its last confirmed account."""
+    """表の行: its number through the whole table, the case, and its last confirmed account."""
 
     number: int
     incident: Incident
-    quantities: Sequence[Quantity]
     account: Account | None = None
 
 
-_READ = ("kind__name", "status", "actor", "publication")  # the columns that decide whether and where it is listed
+_READ = ("kind__name", "status", "publication")  # the columns that decide whether and where it is listed
 
 
 @read_once
 def lines(year: int) -> list[Line]:
     """The slips that occurred in the year: by kind in the ward's order, in each by when they occurred.
 
-    Three statements. The parts are found by the year, not by the keys of its cases, which a prefetch would send back.
+    Two statements. The parts are found by the year, not by the keys of its cases, which a prefetch would send back.
     """
     cases = Incident.objects.in_fiscal_year(year).slips()
     versions = {row.incident_id: row for row in AccountVersion.objects.filter(incident__in=cases)}
     accounts = {key: Account.of(row) for key, row in versions.items() if row.number}
-    affected = defaultdict(list)
-    for one in Quantity.objects.filter(incident__in=cases, is_removed=False, counted=Counted.AFFECTED):
-        affected[one.incident_id].append(one)
     rows = cases.select_related("kind").only(*_READ).order_by("kind__position", "kind", "occurred_on__start", "pk")
-    return [Line(number, row, affected[row.pk], accounts.get(row.pk)) for number, row in enumerate(rows, start=1)]
+    return [Line(number, row, accounts.get(row.pk)) for number, row in enumerate(rows, start=1)]
 
 
 def worded(year: int) -> QuerySet[Incident]:
@@ -68,37 +58,6 @@ def issues(year: int) -> list[Any]:
         if row.printed and (not found or found[-1].printed["rows"] != row.printed["rows"]):
             found.append(row)
     return found[::-1]
-
-
-@dataclass(frozen=True)
-class Group:
-    """表の小計: how many cases of a kind, or of whoever was at work, and their figures, each unit by itself."""
-
-    key: str  # what the log is narrowed by
-    label: str
-    cases: int
-    figures: Mapping[str, str]
-
-
-def by_kind(found: Iterable[Line]) -> list[Group]:
-    """種別ごとの小計, in the order of the table."""
-    return _grouped(found, lambda row: (str(row.kind_id), row.kind.name))
-
-
-def by_actor(found: Iterable[Line]) -> list[Group]:
-    """発生元ごとの小計."""
-    rows = _grouped(found, lambda row: (row.actor, row.get_actor_display()))
-    return sorted(rows, key=lambda group: list(ActorKind.values).index(group.key))
-
-
-def _grouped(found: Iterable[Line], key: Callable[[Incident], tuple[str, str]]) -> list[Group]:
-    parts: dict[tuple[str, str], list[Line]] = {}
-    for line in found:
-        parts.setdefault(key(line.incident), []).append(line)
-    return [
-        Group(code, label, len(rows), totals_told(one for row in rows for one in row.quantities))
-        for (code, label), rows in parts.items()
-    ]
 
 
 def is_unknown(year: int) -> bool:

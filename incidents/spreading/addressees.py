@@ -12,14 +12,6 @@ from nerima_core.organization.models import Assignment, Department, Role
 from registry.records.models import OutsourcingVersion, Partner
 
 
-class SharedName(DomainError):
-    """同じ名称の課: a typed name that several departments bear means none of them."""
-
-    def __init__(self, name: str, bearers: Iterable[str]) -> None:
-        words = "、".join(f"「{bearer}」" for bearer in bearers)
-        super().__init__(f"「{name}」という課が複数あります。つぎのように入力してください：{words}")
-
-
 @dataclass(frozen=True)
 class Whom:
     """照会先の選び方: `units` are 部 (or what stands above the 課), `names` schools, partners and others as typed."""
@@ -61,7 +53,7 @@ def partners_on(day: date) -> list[Partner]:
 def addressees(whom: Whom, incident: Incident, day: date) -> list[Addressee]:
     """Departments first, then partners, then names in their order; a typed name of one of the former is that one.
 
-    Who knows of `incident` already (`others_on`) is asked only by name. Raises SharedName.
+    Who knows of `incident` already (`others_on`) is asked only by name. Raises DomainError.
     """
     sections = _named(sections_on(day))
     others = others_on(incident, day)
@@ -116,7 +108,8 @@ def _typed(names: Sequence[str], sections: dict[str, Department]) -> list[Addres
             known.setdefault(key, named[0])
     for name in names:
         if (key := name_key(name)) not in known and name not in partners and key in bearers:
-            raise SharedName(name, bearers[key])
+            words = "、".join(f"「{bearer}」" for bearer in bearers[key])
+            raise DomainError(f"「{name}」という課が複数あります。つぎのように入力してください：{words}")
     return [
         Addressee(known[key], sections[known[key]])
         if (key := name_key(name)) in known

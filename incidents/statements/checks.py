@@ -41,25 +41,6 @@ from nerima_core.web.obstacles import Obstacle
 _OPENING = ("to", "lead", "report_type")
 
 
-class NotOwed(DomainError):
-    """義務のない報告: no head of this law was found."""
-
-    default_message = (
-        "この法律の報告対象に該当する号がありません。先に報告義務を判定してください。"
-        "義務がなくても報告する場合は、「任意の報告」を選択して作成してください。"
-    )
-
-
-class HeadsUndecided(DomainError):
-    """判定前の確報: it states which heads apply."""
-
-    def __init__(self, articles: Sequence[str]) -> None:
-        super().__init__(
-            f"判定が済んでいない号があるため、確報は発出できません：{'、'.join(articles)}。"
-            "先に「報告義務を判定」で、該当か非該当かを登録してください。"
-        )
-
-
 class Unfilled(DomainError):
     """記入もれ: words that were to be filled in."""
 
@@ -67,28 +48,11 @@ class Unfilled(DomainError):
         super().__init__(f"「{TO_FILL}」が残っています：{'、'.join(headings)}")
 
 
-class PartsMissing(DomainError):
-    """An item without an answer, a part of the letterhead, or a section that the layout has gained since."""
-
-    def __init__(self, parts: Sequence[Obstacle]) -> None:
-        named = "、".join(f"{part.label}（{part.words}）" for part in parts)
-        super().__init__(f"つぎの項目がないため、発出できません：{named}。「編集」で入力してください。")
-
-
 class WrongPaperDay(DomainError):
     """書類の日付の誤り: before the case was known, or after the sheet went out."""
 
     def __init__(self, why: str) -> None:
         super().__init__(f"書類の日付は、{why}の日にしてください。")
-
-
-class OtherLayout(DomainError):
-    """様式の異なる日付: the layout of that day has other sections."""
-
-    def __init__(self, day: date) -> None:
-        super().__init__(
-            f"{format_date(day)}の書類は、項目の異なる様式になります。この日付の書類は、新規に作成してください。"
-        )
 
 
 class NotJoinable(DomainError):
@@ -111,12 +75,13 @@ def require_joinable(kind: str, others: Sequence[Incident]) -> None:
 
 
 def require_fit(statement: Statement) -> None:
-    """Raise what keeps the sheet from going out: Unfilled, PartsMissing."""
+    """Raise what keeps the sheet from going out: Unfilled, DomainError."""
     sections = [row for row in statement.sections.all() if not row.is_removed]
     if left := [str(row) for row in sections if has_blank(row.text)]:
         raise Unfilled(left)
     if parts := [*missing_parts(statement), *completeness.absent_items(statement.kind, sections)]:
-        raise PartsMissing(parts)
+        named = "、".join(f"{part.label}（{part.words}）" for part in parts)
+        raise DomainError(f"つぎの項目がないため、発出できません：{named}。「編集」で入力してください。")
 
 
 def require_same_figures(statement: Statement) -> None:
@@ -165,7 +130,7 @@ def section_of(statement: Statement, one: composition.Drafted) -> StatementSecti
 
 
 def require_owed(incident: Incident, kind: str, law: str, *, is_voluntary: bool = False) -> bool:
-    """Whether it is a voluntary report. Raises NotOwed for one that is neither that, nor owed, nor follows another."""
+    """Whether it is a voluntary report. Raises DomainError unless it is that, is owed, or follows another."""
     earlier = list(incident.statements.left().filter(kind__in=LEAK_REPORTS, law=law)) if kind in LEAK_REPORTS else []
     if incident.status == IncidentStatus.CANCELLED and not earlier:
         raise DomainError(
@@ -174,16 +139,24 @@ def require_owed(incident: Incident, kind: str, law: str, *, is_voluntary: bool 
     if kind not in LEAK_REPORTS or law in owed_laws(incident):
         return False
     if not earlier and not (is_voluntary and law in read_scope(incident, is_answered=True).laws):
-        raise NotOwed
+        raise DomainError(
+            "この法律の報告対象に該当する号がありません。先に報告義務を判定してください。"
+            "義務がなくても報告する場合は、「任意の報告」を選択して作成してください。"
+        )
     return all(row.is_voluntary for row in earlier)
 
 
-def undecided_heads(statement: Statement, on: date) -> HeadsUndecided | None:
+def undecided_heads(statement: Statement, on: date) -> str:
     """The refusal of a 確報 that cannot go out yet."""
     if statement.kind != StatementKind.FINAL:
-        return None
+        return ""
     duties = duties_of(statement.incident, on)
-    return HeadsUndecided(duties.names_of(duties.undecided)) if duties.undecided else None
+    if not duties.undecided:
+        return ""
+    return (
+        f"判定が済んでいない号があるため、確報は発出できません：{'、'.join(duties.names_of(duties.undecided))}。"
+        "先に「報告義務を判定」で、該当か非該当かを登録してください。"
+    )
 
 
 def require_known(incident: Incident, paper_day: date) -> None:
@@ -194,11 +167,13 @@ def require_known(incident: Incident, paper_day: date) -> None:
 
 
 def require_same_sections(statement: Statement, day: date) -> None:
-    """Raise OtherLayout where a sheet of `day` has other sections."""
+    """Raise DomainError where a sheet of `day` has other sections."""
     moved = Statement(incident=statement.incident, kind=statement.kind, law=statement.law, paper_day=day)
     keys, others = ([spec["key"] for spec in wording_of(one)["sections"]] for one in (statement, moved))
     if keys != others:
-        raise OtherLayout(day)
+        raise DomainError(
+            f"{format_date(day)}の書類は、項目の異なる様式になります。この日付の書類は、新規に作成してください。"
+        )
 
 
 def drafted_now(report: Statement) -> list[composition.Drafted]:

@@ -16,14 +16,13 @@ from incidents.models import Counted, Incident, IncidentStatus, Measure, Stateme
 from incidents.models.statements import UNKNOWN_YET
 from incidents.statements import completeness
 from incidents.statements.checks import drafted_now, known_day, require_known, sections_to_edit, wording_of
-from incidents.statements.choices import Choices, store_choices
 from incidents.statements.facts import facts_of
 from incidents.statements.services import (
     Words,
     draft_statement,
     edit_statement,
-    redraft_section,
     refresh_statement,
+    save_section,
 )
 from incidents.timeline.chronicle import last_day
 from incidents.timeline.chronicle_reading import Line, read, starts_with_date
@@ -127,7 +126,7 @@ def complete_statement(
     counts: Counts | None = None,
     item_change: str = "",
     measures_done_on: date | None = None,
-    choices: Choices | None = None,
+    investigated: str | None = None,
 ) -> Statement:
     """`edit_statement` for the sections in `texts`, by key; then the draft takes the present facts.
 
@@ -161,9 +160,9 @@ def complete_statement(
         item_change=item_change,
         done_on=measures_done_on,
     )
-    if choices:
-        row.incident.refresh_from_db()
-        store_choices(row, choices, actor)
+    row.incident.refresh_from_db()
+    if investigated not in (None, row.incident.investigated):
+        row.incident.store_as(actor, action="edit_incident", investigated=investigated)
     if events:
         edit_timeline(row.incident, lines=events, actor=actor)
     return refresh_statement(row, on=on, actor=actor)
@@ -217,11 +216,18 @@ def store_facts(
         edit_timeline(incident, lines=event_lines(facts["events"], incident), actor=actor)
     for line in measure_lines(facts.get("measures", "")):
         edit_measures(incident, values={"text": line, "due_on": due_on, "done_on": done_on}, on=on, actor=actor)
-    for key in dict.fromkeys([*facts, "persons"] if counts else facts):
-        row = redraft_section(row, key=key, actor=actor)
+    redraft(row, [*facts, "persons"] if counts else list(facts), actor)
     if facts or columns or counts:
         side_effects.report(f"事故「{incident}」")
     return row
+
+
+def redraft(report: Statement, keys: Sequence[str], actor: Actor) -> None:
+    """Print from the incident what was typed into these sections."""
+    now = {section.key: section.text for section in drafted_now(report)} if keys else {}
+    for section in report.sections.filter(is_removed=False, key__in=keys):
+        section.text = section.drafted = now[section.key]
+        save_section(section, actor, "redraft_section")
 
 
 def measure_lines(text: str) -> list[str]:

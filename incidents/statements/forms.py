@@ -25,7 +25,7 @@ from incidents.models import (
 )
 from incidents.models.choices import MEDIA
 from incidents.models.incidents import HARMS
-from incidents.models.statements import NOT_STATED, OWN_WORDS, UNKNOWN_YET
+from incidents.models.statements import CHANGES, NOT_STATED, OWN_WORDS, UNKNOWN_YET
 from incidents.statements.checks import has_letterhead, sections_to_edit
 from incidents.statements.choice_forms import ChoicesForm
 from incidents.statements.completeness import (
@@ -76,6 +76,7 @@ _HELP = {
 _EVENTS_HELP = "1行に「日付 時刻 内容」。例：12月3日 午前10時 受信者から連絡"
 _FACT_HELP = {"events": _EVENTS_HELP, "measures": "1行に1つ入力します。事故に登録し、後の報告にも記載します。"}
 _GOES_OUT = "このまま個人情報保護委員会に報告します。氏名や内部のメモがあれば、除いてください。"
+_OF_ROWS = (CHANGES, "events", "measures", "person_response")
 _MEASURE_DAYS = {"measures_due_on": "再発防止策の実施期限", "measures_done_on": "再発防止策の完了日"}
 _BLANK = re.compile(rf"(\S+)　{TO_FILL}")
 
@@ -154,7 +155,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
         self.gaps: dict[str, str] = {}  # by key, what stands in a section whose field is left empty
         first = set(self.fields) | self._ask_sections(sections, actor, is_headed=is_headed)
         self.reviewed = self._show_unreported(sections)
-        self.ask_choices(sections, self.unknown)
+        self.ask_marks(self.unknown)
         first |= {*self.choice_names, *self.reviewed}
         if "text_secondary_damage" in self.needed and "secondary_damage" in self.fields:
             self.needed = self.needed - {"text_secondary_damage"} | {"secondary_damage"}
@@ -243,10 +244,11 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
         names = []
         for section in sections:
             name = f"text_{section.key}"
-            is_of_rows = section.key in ("events", "measures", "person_response") and section.key not in self.unknown
+            is_of_rows = section.key in _OF_ROWS and section.key not in self.unknown
             if is_of_rows and name not in self.fields and unreported(self.statement, section.text):
                 self._ask(section, is_fact=False)
-                self.fields[name].help_text = f"{_GOES_OUT}ここで改めた文は、後の報告にも記載します。"
+                is_carried = section.key != CHANGES
+                self.fields[name].help_text = _GOES_OUT + "ここで改めた文は、後の報告にも記載します。" * is_carried
                 self.fields[name].show_hidden_initial = True
                 names.append(name)
         return names
@@ -437,7 +439,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
         events = given.pop("more_events", [])
         given = {name: one for name, one in given.items() if name != DAY and not name.startswith("open_")}
         given["follow_ups"] = self.follow_ups()
-        given["choices"] = self.chosen()
+        given["investigated"] = self.marks()
         given["paper_day"] = given.get("paper_day") or self.statement.paper_day
         given["title"] = given.get("title") or self.statement.title
         return {"issuer": self.statement.issuer, **given, "texts": texts, "values": values, "events": events}

@@ -14,21 +14,15 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 
 
-class IncidentDisposed(DomainError):
-    """A notice that came after the 廃棄 would never be destroyed."""
-
-    default_message = (
-        "この事故の書類は廃棄済みのため、本人への通知は作成できません。"
-        "通知が必要な場合は、新しい事故として報告してください。"
-    )
-
-
 def give_key(statement: Statement) -> None:
-    """A notice without a key gets that of its incident, to be saved with it. Raises IncidentDisposed."""
+    """A notice without a key gets that of its incident, to be saved with it. Raises DomainError."""
     if statement.kind != StatementKind.NOTICE or statement.key_id is not None:
         return
-    if disposed_incidents().filter(document=statement.incident_id).exists():
-        raise IncidentDisposed
+    if disposed_incidents().filter(document=statement.incident_id).exists():  # it would never be destroyed
+        raise DomainError(
+            "この事故の書類は廃棄済みのため、本人への通知は作成できません。"
+            "通知が必要な場合は、新しい事故として報告してください。"
+        )
     statement.key = _keys(statement.incident_id).first() or CaseKey.objects.create()
 
 

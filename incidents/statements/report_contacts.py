@@ -3,14 +3,11 @@
 Such a contact settles nothing. It leads the office to `departures.begin_left_report`, and becomes that report's line.
 """
 
-from collections.abc import Iterator, Sequence
 from datetime import date
-from typing import NamedTuple
 
 from django.db.models import Exists, IntegerField, OuterRef, QuerySet, Subquery
 from django.db.models.fields.json import KT
 from django.db.models.functions import Cast
-from django.urls import reverse
 
 from incidents.audiences.updates import paper_updates
 from incidents.duties.standing import Duties
@@ -19,40 +16,12 @@ from incidents.models.tellings import ReportKind
 from incidents.statements.changes import has_left
 from nerima_core.common.leaks import Law
 from nerima_core.dispatches import kinds
-from nerima_core.dispatches.forms import ISSUING, LEFT
-from nerima_core.dispatches.models import Dispatch, Status
+from nerima_core.dispatches.models import Dispatch
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services.issues import Particulars
 from nerima_core.dispatches.services.rows import of_draft
 
 KINDS: dict[str, StatementKind] = {ReportKind.PROMPT: StatementKind.PROMPT, ReportKind.FINAL: StatementKind.FINAL}
-
-
-class Lead(NamedTuple):
-    """A contact, and the laws under which it would meet a report that is owed. `begun`: the paper that will."""
-
-    contact: Telling
-    laws: Sequence[str]
-    begun: Statement | None
-
-    @property
-    def kind(self) -> StatementKind:
-        return KINDS[self.contact.report_kind]
-
-    @property
-    def label(self) -> str:
-        return f"報告済みの{self.contact.get_report_kind_display()}を登録"
-
-    @property
-    def url(self) -> str:
-        """A contact names no law, so the form asks where there are two."""
-        incident = self.contact.incident_id
-        if self.begun:
-            return reverse("view_incident", args=[incident], query={"paper": self.begun.pk})
-        query = {ISSUING: LEFT, "kind": str(self.kind), "contact": str(self.contact.pk)}
-        if len(self.laws) == 1:
-            query["law"] = self.laws[0]
-        return reverse("draft_statement", args=[incident], query=query)
 
 
 def report_contacts() -> QuerySet[Telling]:
@@ -80,30 +49,9 @@ def owed_laws_of(incident: Incident, duties: Duties, kind: str) -> list[str]:
     return list(dict.fromkeys(str(law) for owed_kind, law in owed if kind in (owed_kind, StatementKind.FINAL)))
 
 
-def leads_of(incident: Incident, duties: Duties) -> Iterator[Lead]:
-    """Yield the oldest first. It takes one query where no contact names a report."""
-    contacts = list(report_contacts().filter(incident=incident))
-    if not contacts:
-        return
-    papers = list(incident.statements.filter(kind__in=LEAK_REPORTS).with_dispatch())
-    owed = {kind: owed_laws_of(incident, duties, kind) for kind in {KINDS[row.report_kind] for row in contacts}}
-    for contact in contacts:
-        kind = KINDS[contact.report_kind]
-        alike = [paper for paper in papers if paper.kind == kind]
-        entered = {paper.law for paper in alike if _covers(paper, contact)}
-        if laws := [law for law in owed[kind] if law not in entered]:
-            begun = next((paper for paper in alike if paper.law in laws and _is_begun(paper)), None)
-            yield Lead(contact, laws, begun)
-
-
 def _covers(paper: Statement, contact: Telling) -> bool:
     """A contact is no news once a report of its kind has left on its day or later."""
     return paper.left_on is not None and paper.left_on >= (contact.told_on.start or date.min)
-
-
-def _is_begun(paper: Statement) -> bool:
-    """Return whether it is issued and waits for its day of sending, or is the draft of a report that has left."""
-    return paper.stage == Status.ISSUED or (paper.status == PaperStatus.DRAFT and is_left_report(paper))
 
 
 def contact_for(report: Statement, day: date, *, is_left: bool = False) -> Telling | None:

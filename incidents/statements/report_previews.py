@@ -8,7 +8,6 @@ from typing import Any
 from incidents.models import Counted, Measure, Quantity, Statement, StatementSection
 from incidents.models.quantities import count_words
 from incidents.statements.checks import drafted_from, sections_to_edit, wording_of
-from incidents.statements.choices import Choices
 from incidents.statements.completion import (
     columns_of,
     event_lines,
@@ -25,16 +24,14 @@ def completed(statement: Statement, typed: Mapping[str, Any]) -> tuple[Statement
     texts = typed.get("texts", {})
     damage = typed.get("secondary_damage", "")
     days = typed.get("follow_ups", {})
-    choices = typed.get("choices", Choices())
     told = {key: text for key, text in typed_facts(statement, texts, damage).items() if not days.get(key)}
     row = copy(statement)
     for name in typed.keys() & {"number", "seal", "issuer", "title"}:
         setattr(row, name, typed[name])
-    row.change_rows = choices.ticks_of(row)
     row.incident = copy(statement.incident)
     for name, value in {**typed.get("values", {}), **columns_of(told, damage)}.items():
         setattr(row.incident, name, value)
-    row.incident.investigated = choices.marks_of(row.incident)
+    row.incident.investigated = typed.get("investigated", row.incident.investigated)
     facts = _with_rows(replace(facts_of(statement.incident, row.paper_day), incident=row.incident), told, typed)
     now = {section.key: section.text for section in drafted_from(facts, row, wording_of(row))}
     sections = [copy(section) for section in sections_to_edit(statement)]

@@ -24,7 +24,6 @@ from incidents.statements.changes import changes_of, facts_day, has_left, head_f
 from incidents.statements.checks import (
     WrongPaperDay,
     behind_the_facts,
-    drafted_now,
     has_letterhead,
     later_sections,
     require_fit,
@@ -73,19 +72,6 @@ class Words(NamedTuple):
     text: str
 
 
-class NoSuchSection(DomainError):
-    """ない節: the layout of the paper's day has none of this key, or the sheet has none."""
-
-    default_message = "この項目は、現在の様式にありません。"
-
-
-class SectionRefused(DomainError):
-    """作れない節: what the facts give does not fit into a section."""
-
-    def __init__(self, section: StatementSection, refusal: ValidationError) -> None:
-        super().__init__(f"「{section}」を作成できません。{''.join(refusal.messages)}")
-
-
 def compose_statement(
     incident: Incident, *, kind: str, law: str, paper_day: date, others: Iterable[Incident] = ()
 ) -> Statement:
@@ -120,7 +106,7 @@ def draft_statement(
     """書類の下書き from the facts, in the layout of `paper_day`.
 
     `law`: of a leak report, one that asks for it or was reported under, unless it `is_voluntary`. `others`: further
-    incidents that a press release announces. Raises NotOwed, NotJoinable, WrongPaperDay, NoLayout, SectionRefused.
+    incidents that a press release announces. Raises DomainError, NotJoinable, WrongPaperDay, NoLayout.
     """
     rules.require(actor, "draft_statement", incident)
     given = {"incident": incident, "kind": kind, "law": law, "paper_day": paper_day}
@@ -168,7 +154,7 @@ def edit_statement(
 
     `follow_ups`: by key, the day by which an item that a 確報 leaves open is to be answered; None: it is answered.
     Sections that the layout has gained are added. An issuer that nobody has changed follows the day to its head.
-    Raises NoLongerDraft, WrongPaperDay, OtherLayout (a day whose layout has other sections), StaleEdit.
+    Raises NoLongerDraft, WrongPaperDay, DomainError (a day whose layout has other sections), StaleEdit.
     """
     row = locked_draft(statement, actor, "edit_statement")
     row.check_lock(lock)
@@ -228,25 +214,6 @@ def take_versions(row: Statement, actor: Actor, action: str) -> None:
 
 
 @transaction.atomic
-def redraft_section(statement: Statement, *, key: str, actor: Actor) -> Statement:
-    """事故の内容から再作成: the text of one section of a report anew; what was typed there stays in the history.
-
-    Raises NoLongerDraft, NoSuchSection, SectionRefused.
-    """
-    row = locked_draft(statement, actor, "redraft_section")
-    section = row.sections.filter(is_removed=False, key=key).first()
-    now = {one.key: one for one in drafted_now(row)}.get(key)
-    if section is None or now is None:
-        raise NoSuchSection
-    row.check_lock(row.lock)  # whoever has the sheet open sees that it changed
-    row.save_as(actor, action="redraft_section")
-    approvals.void(Statement.PAPER_KIND, row, actor=actor, action="redraft_section")
-    section.text = section.drafted = now.text
-    save_section(section, actor, "redraft_section")
-    return row
-
-
-@transaction.atomic
 def refresh_statement(statement: Statement, *, on: date, actor: Actor) -> Statement:
     """`refresh_dispatch`, also for a draft of an earlier release, which has no Dispatch. Raises NoLongerDraft."""
     row = locked_draft(statement, actor, "redraft_section")
@@ -257,7 +224,7 @@ def refresh_statement(statement: Statement, *, on: date, actor: Actor) -> Statem
 
 
 def take_facts(statement: Statement, actor: Actor) -> None:
-    """For `refresh_dispatch`, of a report. Raises NoLongerDraft, OtherLayout, SectionRefused."""
+    """For `refresh_dispatch`, of a report. Raises NoLongerDraft, DomainError."""
     row = locked_draft(statement, actor, "redraft_section")
     dispatch = _dispatch(row)
     day = facts_day(row, dispatch)
@@ -280,7 +247,7 @@ def take_facts(statement: Statement, actor: Actor) -> None:
 
 
 def set_day(row: Statement, day: date) -> None:
-    """For `issues.issue`; unsaved. Raises OtherLayout, and DomainError where the facts of `day` are others."""
+    """For `issues.issue`; unsaved. Raises DomainError, also where the facts of `day` are others."""
     require_same_sections(row, day)
     if found := _changes(row, day):
         raise FactsChanged(found, f"「編集」で、書類の日付を{format_date(day)}に改めてください。")
@@ -314,8 +281,8 @@ def issue_statement(
     """書類の発出: the sheet as it stands is kept as PDF and never changes again; `on` is today.
 
     `records_telling`: the recipient of a 速報, 確報 or 本人通知 is listed once it is sent. A 本人通知 goes to `persons`
-    of the group `reach`. Raises NoLongerDraft, StaleEdit, WrongPaperDay, NotOwed, NotJoinable, Unfilled,
-    PartsMissing, NamesStaff, LooksLikeName, AccountNotReady, FactsChanged, HeadsUndecided, NotApproved, MissingGlyphs,
+    of the group `reach`. Raises NoLongerDraft, StaleEdit, WrongPaperDay, DomainError, NotJoinable, Unfilled,
+    NamesStaff, LooksLikeName, AccountNotReady, FactsChanged, NotApproved, MissingGlyphs,
     and ValidationError for an impossible day or more `persons` than the group has.
     """
     row = locked_draft(statement, actor, "issue_statement")
@@ -378,7 +345,7 @@ def _require_fit(row: Statement, on: date, *, names_checked: bool, is_new: bool)
     require_fit(row)
     require_no_names(row, names_checked=names_checked)
     if refusal := undecided_heads(row, on):
-        raise refusal
+        raise DomainError(refusal)
     if found := _changes(row, facts_day(row, _dispatch(row))):
         raise FactsChanged(found)
     if row.law:
@@ -393,7 +360,7 @@ def drop_statement(statement: Statement, *, reason: str, actor: Actor) -> Statem
 
 
 def begin_correction(old: Statement, on: date, actor: Actor) -> Statement:
-    """A paper of today like `old`, without sections. Raises DomainError, OtherLayout."""
+    """A paper of today like `old`, without sections. Raises DomainError."""
     if old.incident.status == IncidentStatus.CANCELLED:
         require_owed(old.incident, old.kind, old.law)
     elif old.incident.status != IncidentStatus.OPEN:
@@ -440,11 +407,11 @@ def inherit_facts(kind: str, old: Model, new: Model, actor: Actor) -> None:
 
 
 def save_section(section: StatementSection, actor: Actor, action: str) -> None:
-    """Raises SectionRefused."""
+    """Raises DomainError."""
     try:
         section.full_clean()
     except ValidationError as refusal:
-        raise SectionRefused(section, refusal) from refusal
+        raise DomainError(f"「{section}」を作成できません。{''.join(refusal.messages)}") from refusal
     section.save_as(actor, action=action)
 
 

@@ -396,7 +396,7 @@ class IssueStatementView(IssueMixin, StatementView, ServiceFormView):
             "is_leak_report": statement.kind in LEAK_REPORTS,
             "unready_account": "" if self.has_left else self._unready_account,
             "former_words": drafts.former_words(statement) if statement.status == PaperStatus.DRAFT else [],
-            "undecided": str(undecided_heads(statement, self.today) or ""),
+            "undecided": undecided_heads(statement, self.today),
         }
 
 

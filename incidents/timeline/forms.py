@@ -5,7 +5,6 @@ from typing import Any
 from django import forms
 
 from incidents.cases.forms.facts import IS_REPORTED, day_box
-from incidents.cases.stamps import stamp
 from incidents.models import Incident, TimelineEvent
 from incidents.timeline.chronicle import last_day
 from incidents.timeline.chronicle_reading import LONGEST_TIME, Line, Told, is_time, read
@@ -54,7 +53,6 @@ class EditEventForm(CaseForm):
     )
     text = text_box("内容", 4, help_text=f"{IS_REPORTED}職員は「保育士Ａ」のように入力します。")
     is_key = forms.BooleanField(label="重要", required=False)
-    lock = forms.IntegerField(widget=forms.HiddenInput)
 
     def clean_time(self) -> str:
         """A time of a day."""
@@ -66,4 +64,4 @@ class EditEventForm(CaseForm):
     @classmethod
     def of(cls, event: TimelineEvent) -> dict[str, Any]:
         """What the boxes show."""
-        return {name: getattr(event, name) for name in EVENT_FIELDS} | {"lock": stamp(event)}
+        return {name: getattr(event, name) for name in EVENT_FIELDS}

@@ -17,7 +17,6 @@ from django.urls import reverse
 from django.utils import timezone
 
 from incidents.cases.services.rows import locked_row
-from incidents.cases.stamps import check_stamp
 from incidents.models import Incident, IncidentStatus, TimelineEvent
 from incidents.timeline.chronicle import days_of, in_order, is_same_day, place_of
 from incidents.timeline.chronicle_reading import Line
@@ -100,10 +99,9 @@ def _add_lines(incident: Incident, lines: Sequence[Line], actor: Actor, action: 
 
 
 @transaction.atomic
-def edit_event(event: TimelineEvent, *, values: Mapping[str, Any], lock: int, actor: Actor) -> TimelineEvent:
-    """経緯の編集: `values` of EVENT_FIELDS; another day takes it to its place. Raises StaleEdit, RowGone."""
+def edit_event(event: TimelineEvent, *, values: Mapping[str, Any], actor: Actor) -> TimelineEvent:
+    """経緯の編集: `values` of EVENT_FIELDS; another day takes it to its place. Raises RowGone."""
     event = locked_row(event, actor, "edit_event")
-    check_stamp(event, lock)
     is_same_text = values.get("text", event.text).split() == event.text.split()
     is_same_day = values.get("day", event.day) == event.day
     if not (is_same_text and is_same_day) and _is_news(event.incident, actor):

@@ -95,5 +95,4 @@ def _pages_of_one() -> dict[str, str]:
     case = Incident.objects.earliest("pk")
     return {
         "事故のページ（似た事故をふくむ）": case.get_absolute_url(),
-        "似た事故の一覧": reverse("similar_incident_list", args=[case.pk]),
     }

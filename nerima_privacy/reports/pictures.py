@@ -5,14 +5,15 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from urllib.parse import urlencode
 
+from django.db.models import Count, QuerySet
 from django.urls import reverse
 
 from disclosures.statistics.behind import DAYS, Figure
 from disclosures.statistics.printed import headings
 from disclosures.statistics.reading import figures_of
 from disclosures.statistics.tables import Figures
+from incidents.cases import narrowing
 from incidents.models import Incident, YearlyTable
-from incidents.publication import counts
 from nerima_core.common import fiscal_year
 from nerima_core.common.pictures import UNKNOWN, Cell, Line, Picture
 from nerima_core.common.wareki import format_date
@@ -50,18 +51,17 @@ def pictures(year: int, today: date) -> list[Picture]:
     held = holdings(year, day)
     asked, table = figures_of(year, even_empty=True)[year], YearlyTable.objects.of_year(year)
     cases = Incident.objects.in_fiscal_year(year).slips()
-    divisions = (counts.by_kind(cases, year), counts.by_cause(cases, year))
     counted = {
         **{_REPORTED[register.code]: one and one.standing for register, one in zip(REGISTERS, held, strict=True)},
         "requests": asked.requests.total or None,
-        "incidents": sum(tally.cases for tally in divisions[0].tallies) or (0 if table.issued_on else None),
+        "incidents": cases.count() or (0 if table.issued_on else None),
     }
     provenance = Declarations().of(year, counted, has_issued_table=bool(table.issued_on))
     by_name = {
         "annual_report": [_registers(held, provenance, year, day), _divisions(held, provenance, day)],
         "requests": [_requests(asked, provenance)],
         "proposal_list": [_proposals(year)],
-        "incidents": _incidents(divisions, provenance, year),
+        "incidents": _incidents(cases, provenance, year),
     }
     return [picture for name, its in by_name.items() if modules.is_on(name) for picture in its]
 
@@ -162,19 +162,26 @@ def _band(days: int | None) -> str:
     return next((words for up_to, words in _BANDS.items() if days <= up_to), _LONGER)
 
 
-def _incidents(divisions: Sequence[counts.Division], provenance: Provenance, year: int) -> list[Picture]:
+def _incidents(cases: QuerySet[Incident], provenance: Provenance, year: int) -> list[Picture]:
     """事故 by 種別 and by 原因."""
     label, total = fiscal_year.label(year), provenance.number("incidents")
     if provenance.differs("incidents"):
         return [total_picture("incidents", "事故", label, total, CARRIED_OVER)]
     if total:
         what = marked(label, PROVISIONAL if "incidents" in provenance.provisional else "")
-        return [_of_division(division, what) for division in divisions]
+        return [
+            Picture("kind", "事故の種別", what, ["件数"], _counted_by(cases, "kind", "kind", year)),
+            Picture("cause", "事故の原因の分類", what, ["件数"], _counted_by(cases, "cause_code", "cause", year)),
+        ]
     words = _UNKNOWN if total is None else "この年度の事故はありません。"
     return [Picture("incidents", "事故", marked(label, provenance.mark("incidents")), [], [], words)]
 
 
-def _of_division(division: counts.Division, label: str) -> Picture:
-    url = f"{reverse('incident_list')}?slips=1&"
-    lines = [Line(tally.label, [Cell(tally.cases, url + urlencode(tally.asked))]) for tally in division.tallies]
-    return Picture(division.key, f"事故の{division.heading}", label, ["件数"], lines)
+def _counted_by(cases: QuerySet[Incident], field: str, parameter: str, year: int) -> list[Line]:
+    """Return the most frequent first, each with the list of its incidents."""
+    groups = cases.values_list(field, f"{field}__name").annotate(number=Count("pk")).order_by("-number", field)
+    lines = []
+    for key, name, number in groups:
+        url = reverse("incident_list", query={"slips": 1, "year": year, parameter: key or narrowing.UNKNOWN})
+        lines.append(Line(name or "未分類", [Cell(number, url)]))
+    return lines

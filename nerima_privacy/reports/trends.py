@@ -4,11 +4,10 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from django.db.models import Count
+from django.db.models import Count, Q
 
 from disclosures.models import DisclosureRequest
 from incidents.models import Incident, YearlyTable
-from incidents.publication import counts
 from nerima_core.common import charts, fiscal_year
 from nerima_core.common.charts import Columns
 from nerima_core.common.wareki import FIRST_DAY
@@ -101,8 +100,9 @@ def _by_year(years: Sequence[int], declarations: Declarations) -> list[Provenanc
         if year in found:
             found[year] |= {"out_of_purpose_persons": uses, "provision_persons": provisions}
     told = set(YearlyTable.objects.exclude(issued_on=None).values_list("fiscal_year", flat=True))
-    for tally in counts.by_years(Incident.objects.standing(), years[-1]).tallies:
-        year = int(tally.asked["year"])
-        if year in found and (tally.cases or year in told):  # as Facts.incident_count
-            found[year]["incidents"] = tally.cases
+    counts = {str(year): Count("pk", filter=Q(pk__in=Incident.objects.in_fiscal_year(year))) for year in years}
+    by_year = Incident.objects.aggregate(**counts)
+    for year in years:
+        if by_year[str(year)] or year in told:  # as Facts.incident_count
+            found[year]["incidents"] = by_year[str(year)]
     return [declarations.of(year, found[year], has_issued_table=year in told) for year in years]

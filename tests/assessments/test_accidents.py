@@ -5,8 +5,9 @@ from datetime import date, timedelta
 import pytest
 from django.urls import reverse
 
-from incidents.duties.services.duties import NoMyNumber, settle_severity
+from incidents.duties.services.duties import settle_severity
 from nerima_core.common.protection import Level
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from oversight.assessments.models import AssessedWork, Occasion
@@ -103,7 +104,7 @@ def test_a_no_of_the_office_holds_until_the_facts_give_another_ground():
     incident = settled(answered(leak(day, "50名分"), day, mynumber_1="yes"), False)
     answered(edited(incident, "5,000名分"), day, mynumber_1="yes", mynumber_4="yes")
     assert standing(row, day).threshold.level == Level.ALL
-    with pytest.raises(NoMyNumber):
+    with pytest.raises(DomainError, match="特定個人情報を含まない"):
         settled(known(has_my_number=False), True)
 
 

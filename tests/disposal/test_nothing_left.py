@@ -16,9 +16,9 @@ from django.utils import timezone
 
 from incidents.models import Statement, StatementKind
 from incidents.statements import services as statements
-from incidents.statements.notice_keys import IncidentDisposed
 from nerima_core.files.services import raw_content
 from nerima_core.history import verifying
+from nerima_core.history.errors import DomainError
 from nerima_core.history.links import Link
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role, SavedList
@@ -156,7 +156,7 @@ def test_the_name_is_typed_everywhere_and_found_nowhere_afterwards(client, offic
     assert client.get(download).status_code == 409
     incident.status = "open"
     incident.save_as(SYSTEM, action="load_demo")
-    with pytest.raises(IncidentDisposed):
+    with pytest.raises(DomainError, match="廃棄済みのため"):
         notices.drafted(incident, StatementKind.NOTICE)
 
 

@@ -50,7 +50,7 @@ from tests.courses import Course, step, usually
 from tests.dispatches import desk as papers
 from tests.dispatches.sending import WHY, Sending
 from tests.incidents.factories import confirmed, spread
-from tests.incidents.test_statements import TODAY, complete, texts
+from tests.incidents.test_statements import TODAY, complete, redrafted, texts
 from tests.incidents.test_statements import edited as edited_paper
 from tests.incidents.test_steps import CLEAR
 from tests.incidents.test_steps import step as leading_step
@@ -287,7 +287,7 @@ class IncidentSteps(Sending, Course):
 
     @step(statements_of, lambda row: is_draft(row) and row.law, weight=0.5)
     def redraft_section(self, paper):
-        statements.redraft_section(paper, key="data_items", actor=SYSTEM)
+        redrafted(paper, "data_items")
 
     @step(statements_of, is_draft)
     def refresh_statement(self, paper):

@@ -12,7 +12,6 @@ from incidents.account.standing import AccountNotReady, standing_of
 from incidents.audiences.updates import updates_of
 from incidents.cases.services.measures import edit_measure, edit_measures
 from incidents.cases.services.reporting import reopen_incident
-from incidents.cases.stamps import stamp
 from incidents.duties.services.tellings import edit_tellings
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, StatementKind, YearlyTable
@@ -153,7 +152,7 @@ def test_contacts_finished_measures_and_the_commissions_fields_are_no_facts():
     measure = edit_measures(incident, values={"text": "2人で確認する"}, on=TODAY, actor=SYSTEM)
     confirmed(incident, **WORDS)
     called(incident, 2)
-    edit_measure(measure, values={"done_on": TODAY}, on=TODAY, lock=stamp(measure), actor=SYSTEM)
+    edit_measure(measure, values={"done_on": TODAY}, on=TODAY, actor=SYSTEM)
     incident = edited(incident, "2名分", finder="区民", media="紙", remarks="参考")
     assert standing_of(incident).is_ready()
     assert owed(incident) == []

@@ -11,10 +11,11 @@ from incidents.models import Incident, Measure, Statement, StatementKind, Yearly
 from incidents.publication.services.publishing import decide_publication
 from incidents.publication.sheets import as_it_stands
 from incidents.statements.cautions import cautions_of
-from incidents.statements.checks import PartsMissing, finished_page
+from incidents.statements.checks import finished_page
 from nerima_core.common import fiscal_year
 from nerima_core.common.wareki import format_date
 from nerima_core.common.working_days import rolled
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from tests.dispatches import desk as approval
@@ -84,7 +85,7 @@ def test_a_final_report_needs_the_answer_and_its_form_asks_for_it(officer):
     sent(incident, PROMPT, TODAY, "act")
     final = complete(drafted(incident, FINAL, "act", TODAY), answers_harm=False)
     office = approval.office()
-    with refused(PartsMissing, match="漏えい・滅失・毀損"):
+    with refused(DomainError, match="漏えい・滅失・毀損"):
         approval.submitted(final, office)
     desk = DeskUser(officer)
     desk.page = desk.open(reverse("complete_statement", args=[incident.pk, final.pk]))

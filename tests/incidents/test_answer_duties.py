@@ -11,10 +11,10 @@ from django.utils import timezone
 from incidents.cases.services import reporting
 from incidents.cases.step_parts import tab_url
 from incidents.duties import found_heads
-from incidents.duties.services.duties import NotAsked, answer_duties
+from incidents.duties.services.duties import answer_duties
 from incidents.duties.standing import duties_of
 from incidents.models import DutyAnswer, DutyReply, LeakPolicy
-from nerima_core.history.errors import StaleEdit
+from nerima_core.history.errors import DomainError, StaleEdit
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
@@ -240,7 +240,7 @@ def test_an_answer_to_a_head_that_no_longer_held_when_the_day_was_put_right_is_t
 
 def test_what_is_not_asked_is_not_answered():
     for incident in (known("R4.3.31"), known(department_knew_on="")):
-        with pytest.raises(NotAsked):
+        with pytest.raises(DomainError, match="判定できません"):
             answer_duties(incident, answers={"rule43-4": (YES, "")}, lock=incident.lock, on=DAY, actor=SYSTEM)
 
 

@@ -10,8 +10,6 @@ from incidents.cases.services.reporting import cancel_incident
 from incidents.models import Incident, IncidentKind, IncidentStatus, SpreadAnswer
 from incidents.spreading.addressees import Whom
 from incidents.spreading.services.spread_answers import (
-    AlreadyReported,
-    CaseStands,
     NothingFound,
     answer_spread,
     enter_spread_answer,
@@ -167,7 +165,7 @@ def test_what_was_found_becomes_a_case_of_the_department_tied_to_the_answer(aske
 def test_what_was_found_is_reported_once(asked):
     row = answer(asked, "found", "1件")
     report(row)
-    with pytest.raises(AlreadyReported):
+    with pytest.raises(DomainError, match="既に報告されています"):
         report(row)
     assert Incident.objects.count() == 2  # the one asked about, and the one found
 
@@ -193,7 +191,7 @@ def test_only_what_was_found_is_reported_and_nothing_is_left_of_a_refused_report
 def test_an_answer_keeps_its_case_while_the_case_stands(asked):
     row = answer(asked, "found", "1件")
     incident = report(row)
-    with pytest.raises(CaseStands):
+    with pytest.raises(DomainError, match="報告された事故があるため"):
         answer(row)
     cancel_incident(incident, reason="誤り", actor=SYSTEM)
     row = answer(row)

@@ -1,11 +1,10 @@
-"""CP932にない文字: kept as typed, told on the page of the case, and reported when the log goes out in CP932."""
+"""CP932にない文字: kept as typed, told on the form of the case, and reported when the log goes out in CP932."""
 
 from functools import partial
 
 import pytest
 from django.urls import reverse
 
-from incidents.cases.step_parts import tab_url
 from incidents.models import Incident
 from nerima_core.organization.models import Role
 from tests.incidents.factories import reported
@@ -27,8 +26,7 @@ def test_they_are_kept_as_typed_and_the_page_tells_which_a_cp932_file_replaces(o
     typed = boxes(office, url) | {"summary": f"{SUMMARY}（齐）", "cause": "⑴確認不足"}
     assert office.post(url, typed).status_code == 303
     assert Incident.objects.get(pk=case.pk).summary == f"{SUMMARY}（齐）"
-    for page in (tab_url(case, "facts"), url):
-        assert "CP932のCSVでは〓に置き換わる文字：齐、𠮷、⑴（" in office.get(page).content.decode(), page
+    assert "CP932のCSVでは〓に置き換わる文字：齐、𠮷、⑴（" in office.get(url).text
     refused = office.post(url, typed | {"occurred_on": "R6.13"})
     assert refused.status_code == 422
     assert "CP932のCSVでは〓に置き換わる文字：齐、𠮷、⑴（" in refused.content.decode()
@@ -36,7 +34,7 @@ def test_they_are_kept_as_typed_and_the_page_tells_which_a_cp932_file_replaces(o
 
 def test_a_case_that_a_cp932_file_can_hold_says_nothing(office):
     case = reported(summary="一斉送信〜")
-    assert "CP932" not in office.get(tab_url(case, "facts")).content.decode()
+    assert "CP932" not in office.get(reverse("edit_incident", args=[case.pk])).content.decode()
 
 
 def test_the_log_in_cp932_reports_what_it_replaces_before_the_file(office):

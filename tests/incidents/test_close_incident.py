@@ -6,9 +6,10 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from incidents.cases.services.reporting import StillOpen, close_incident, reopen_incident
+from incidents.cases.services.reporting import close_incident, reopen_incident
 from incidents.duties.services.duties import answer_duties, exempt_notice
 from incidents.models import DutyReply, Incident, IncidentStatus
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
@@ -28,7 +29,7 @@ def ready(day="R6.5.10", **values):
 
 
 def refusal(incident, on=LATER):
-    with pytest.raises(StillOpen) as refused:
+    with pytest.raises(DomainError, match="終了するには") as refused:
         close_incident(incident, on=on, actor=SYSTEM)
     assert Incident.objects.get(pk=incident.pk).status == IncidentStatus.OPEN
     return str(refused.value)

@@ -195,17 +195,6 @@ def test_the_desks_preview_of_a_paper_has_the_count_that_is_being_entered(office
     assert [one.text for one in sections if one.key == "persons"] == ["150名分"]
 
 
-def test_the_duty_questions_take_the_missing_count_in_place_of_an_answer(officer):
-    incident = known(figures="", **CLEAR)
-    desk = DeskUser(officer).visit(incident)
-    assert "回答してください" in desk.click("この判定で確定", status=422, persons="90", persons_certainty="about").text
-    denied = exactly("150") | {"reply_rule43-4": "no"}
-    assert "人数または回答を改めて" in desk.click("この判定で確定", status=422, **denied).text
-    assert words(incident) == ""
-    desk.visit(incident).click("この判定で確定", **exactly("150"))
-    assert (words(incident), [head.code for head in duties_of(incident, TODAY).found]) == ("150名分", ["rule43-4"])
-
-
 def test_the_history_tells_a_changed_count_in_one_line(officer):
     desk = DeskUser(officer)
     incident = known(figures="1名分")
@@ -214,15 +203,6 @@ def test_the_history_tells_a_changed_count_in_one_line(officer):
     entries = desk.client.get(incident.get_absolute_url(), {"tab": "history"}).context["entries"]
     told = [(change.label, change.before, change.after) for change in entries[0].changes if "件数" in change.label]
     assert told == [("件数・人数", "1名分", "2名分、1通")]
-
-
-def test_closing_asks_for_the_missing_count_alone(officer):
-    desk = DeskUser(officer)
-    incident = answered(known(figures="", cause="確認不足", noticed_on="R6.5.10", **CLEAR), TODAY)
-    desk.page = desk.open(reverse("edit_incident", args=[incident.pk]) + "?only=closing")
-    assert "対象の人数を入力してください" in desk.click("保存", status=422).text
-    desk.click("保存", persons_certainty="unknown")
-    assert words(incident) == "人数不明"
 
 
 def test_a_table_that_was_issued_without_the_total_is_not_outdated_by_it():

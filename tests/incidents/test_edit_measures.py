@@ -8,12 +8,10 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from incidents.cases.services import reporting
-from incidents.cases.services.measures import edit_measure, edit_measures, remove_measure
+from incidents.cases.services.measures import edit_measures, remove_measure
 from incidents.cases.services.rows import RowGone
-from incidents.cases.stamps import stamp
 from incidents.cases.step_parts import tab_url
 from incidents.models import Measure
-from nerima_core.history.errors import StaleEdit
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
@@ -73,11 +71,11 @@ def test_a_measure_is_done_after_the_case_and_not_in_days_to_come(incident, day,
 
 def test_whoever_saves_second_is_told_and_what_was_taken_out_is_gone(incident, office):
     measure = a_measure(incident)
-    lock = stamp(measure)
-    values = {"text": "二人で確かめる", "by_whom": "", "due_on": None, "done_on": None}
-    edit_measure(measure, values=values, on=TODAY, lock=lock, actor=SYSTEM)
-    with pytest.raises(StaleEdit):
-        edit_measure(measure, values=values, on=TODAY, lock=lock, actor=SYSTEM)
+    url = reverse("edit_measure", args=[incident.pk, measure.pk])
+    first, second = (boxes(office, url) | {"due_on": "R8.3.31"} for _ in range(2))
+    assert office.post(url, first | {"text": "二人で確かめる"}).status_code == 303
+    assert "二人で確かめる" in office.post(url, second | {"text": "三人で確かめる"}).text
+    assert Measure.objects.get().text == "二人で確かめる"
     office.post(reverse("remove_measure", args=[incident.pk, measure.pk]))
     assert measure.history.latest("history_id").action == "remove_measure"
     with pytest.raises(RowGone):

@@ -10,14 +10,13 @@ from django.urls import reverse
 
 from incidents.cases.services import reporting
 from incidents.cases.services.rows import RowGone
-from incidents.cases.stamps import stamp
 from incidents.cases.step_parts import tab_url
 from incidents.duties.services.tellings import TELLING_FIELDS, edit_telling, edit_tellings, remove_telling
 from incidents.models import Telling
 from nerima_core.common.wareki import parse
 from nerima_core.files.forms import Upload
 from nerima_core.files.kinds import FileType
-from nerima_core.history.errors import ReasonRequired, StaleEdit
+from nerima_core.history.errors import ReasonRequired
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
@@ -97,12 +96,12 @@ def test_a_telling_is_put_right_but_its_letter_stays(incident, office):
     telling = a_telling(incident, letter=Upload("謝罪文.pdf", LETTER))
     url = reverse("edit_telling", args=[incident.pk, telling.pk])
     assert "letter" not in office.get(url).context["form"].fields
-    lock = stamp(telling)
+    earlier = boxes(office, url)
     assert office.post(url, boxes(office, url) | {"persons": "35"}).status_code == 303
     telling.refresh_from_db()
     assert (telling.persons, telling.letter.name) == (35, "謝罪文.pdf")
-    with pytest.raises(StaleEdit):
-        edit_telling(telling, values=values(), on=TODAY, lock=lock, actor=SYSTEM)
+    assert office.post(url, earlier | {"note": "電話でも謝罪"}).status_code == 422
+    assert Telling.objects.get().persons == 35
 
 
 def test_a_contact_says_who_made_it_where_a_contractor_is_involved(incident, office):
@@ -117,7 +116,7 @@ def test_a_contact_says_who_made_it_where_a_contractor_is_involved(incident, off
     assert "実施主体：区\n" in office.get(tab_url(outsourced, "tellings")).text
     history = user.open(tab_url(outsourced, "history")).root.xpath("normalize-space(//main)")
     assert ("実施主体" in history, "区直営" in history) == (True, False)
-    without_maker = {"audience": "police", "told_on": "R3.12.3", "seen": 0}
+    without_maker = {"audience": "police", "told_on": "R3.12.3"}
     assert list(office.post(url, without_maker).context["form"].errors) == ["made_by"]
     edit = reverse("edit_telling", args=[outsourced.pk, outsourced.tellings.get().pk])
     assert office.post(edit, boxes(office, edit) | {"made_by": "contractor"}).status_code == 303
@@ -147,7 +146,7 @@ def test_others_and_later_states_are_refused(incident):
     clerk = person(Role.CLERK, incident.department)
     for refused in (
         lambda: a_telling(incident, actor=clerk, audience="police"),
-        lambda: edit_telling(telling, values=values(), on=TODAY, lock=0, actor=clerk),
+        lambda: edit_telling(telling, values=values(), on=TODAY, actor=clerk),
         lambda: remove_telling(telling, reason="誤り", actor=clerk),
     ):
         with pytest.raises(NotPermitted):

@@ -8,7 +8,6 @@ from lxml import html
 
 from incidents.cases.services import reporting
 from incidents.cases.services.rows import RowGone
-from incidents.cases.stamps import stamp
 from incidents.cases.step_parts import tab_url
 from incidents.models import TimelineEvent
 from incidents.statements.completion import event_lines
@@ -90,7 +89,7 @@ def test_a_forgotten_line_goes_where_its_day_belongs_and_behind_those_of_the_sam
 def test_a_papers_line_runs_across_new_year_and_a_corrected_day_takes_its_place(incident):
     assert event_lines("1月5日 指示", incident)[0].day.display(dense=True) == "R4.1.5"
     wrong, *_ = enter(incident, "R3.1.5 指示\nR3.12.1 通知\nR4.1.7 発表")
-    edit_event(wrong, values={"day": parse("R4.1.5")}, lock=stamp(wrong), actor=SYSTEM)
+    edit_event(wrong, values={"day": parse("R4.1.5")}, actor=SYSTEM)
     assert texts(incident) == ["通知", "指示", "発表"]
 
 
@@ -183,7 +182,7 @@ def test_others_and_later_states_are_refused(incident):
     reporting.cancel_incident(incident, reason="誤り", actor=SYSTEM)
     for refused in (
         lambda: edit_timeline(incident, lines=lines, actor=SYSTEM),
-        lambda: edit_event(event, values={}, lock=0, actor=SYSTEM),
+        lambda: edit_event(event, values={}, actor=SYSTEM),
         lambda: move_event(event, up=True, actor=SYSTEM),
         lambda: remove_event(event, actor=SYSTEM),
     ):

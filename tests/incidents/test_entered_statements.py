@@ -105,14 +105,14 @@ def test_a_report_counts_a_letter_with_or_without_its_line_and_not_after_a_new_i
     assert ("追加の内容が未通知の本人（7名）" in row, count) == (True, "本人通知の状況：通知済み9名")
 
 
-def test_a_later_report_has_each_new_value_ticked_and_no_sentence_on_the_rest(people):
+def test_a_later_report_has_each_new_value_and_no_sentence_on_the_rest(people):
     incident = leak()
     sent_off(draft(incident, PROMPT))
     assert "前回の報告からの" not in whole(draft(incident, FINAL))
     edited(Incident.objects.get(), "160名分", finder="受信者")
     final = draft(incident, FINAL)
     assert texts(final)["changes"].splitlines() == ["・件数・人数：160名分（前回：150名分）", "・発見者：受信者"]
-    assert written(people[0], final, change_rows=[f"{incident.pk}-finder"])["changes"] == "・発見者：受信者"
+    assert written(people[0], final, text_changes="・発見者：受信者")["changes"] == "・発見者：受信者"
 
 
 @pytest.mark.parametrize("has_letter", [False, True])

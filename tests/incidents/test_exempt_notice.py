@@ -9,10 +9,10 @@ from django.urls import reverse
 
 from incidents.cases.services.reporting import cancel_incident
 from incidents.cases.step_parts import tab_url
-from incidents.duties.services.duties import NoticeNotOwed, exempt_notice
+from incidents.duties.services.duties import exempt_notice
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, NoticeExemption, StatementKind
-from nerima_core.history.errors import StaleEdit
+from nerima_core.history.errors import DomainError, StaleEdit
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
@@ -68,7 +68,7 @@ def test_a_difficult_notice_needs_its_measure(incident, office):
 
 def test_what_is_not_owed_is_not_excused(office):
     incident = answered(known(), DAY)
-    with pytest.raises(NoticeNotOwed):
+    with pytest.raises(DomainError, match="該当する号がない"):
         exempted(incident)
     assert "本人への通知が必要です" not in office.get(tab_url(incident, "duties")).content.decode()
 

@@ -8,7 +8,7 @@ from incidents.cases.figures import UNITS, Figure, parse, read, unknown
 from incidents.cases.figures import words as in_words
 from incidents.duties.facts import persons_of
 from incidents.models import Certainty, Counted, Quantity
-from incidents.models.quantities import MixedUnits, totals_told
+from incidents.models.quantities import total_persons
 
 
 @pytest.mark.parametrize(
@@ -119,26 +119,15 @@ def test_a_figure_reads_back_as_it_is_written(value, unit, certainty, of_what, i
 def test_an_unknown_number_leaves_a_total_and_the_number_of_persons_open():
     rows = [Quantity(**one._asdict()) for one in parse("3名分、人数不明、名簿件数不明")]
     assert [str(row) for row in rows] == ["3名分", "人数不明", "名簿件数不明"]
-    assert totals_told(rows) == {"名分": "3以上", "名簿件": "不明"}
+    assert total_persons(rows).words == "3名分以上"
     assert (persons_of(rows).least, persons_of(rows).most, persons_of(rows[1:])) == (3, None, None)
-
-
-def test_figures_of_different_units_are_never_added():
-    rows = [
-        Quantity(value=17, unit="名分"),
-        Quantity(value=1, unit="件"),
-        Quantity(value=28, unit="件", of_what="発信履歴"),
-    ]
-    assert totals_told(rows[:1] * 2) == {"名分": "34"}
-    assert totals_told(rows) == {"名分": "17", "件": "1", "発信履歴件": "28"}
 
 
 def test_a_figure_that_counts_persons_twice_is_not_added_to_one_of_persons():
     rows = [Quantity(value=36, unit="名分"), Quantity(value=120, unit="名分", is_gross=True)]
-    assert totals_told(rows) == {"名分": "36", "延べ名分": "120"}
+    assert total_persons(rows).words == "36名分"
 
 
 def test_what_was_handled_is_never_added_to_what_was_affected():
     rows = [Quantity(value=276, unit="名分", counted=Counted.HANDLED), Quantity(value=36, unit="名分")]
-    with pytest.raises(MixedUnits, match="取扱数"):
-        totals_told(rows)
+    assert total_persons(rows).words == "36名分"

@@ -10,7 +10,7 @@ from incidents.cases.services.reporting import close_incident
 from incidents.duties.services.tellings import edit_tellings
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, StatementKind
-from incidents.models.quantities import totals_told
+from incidents.models.quantities import total_persons
 from incidents.publication.services.publishing import decide_publication, publish_incident
 from incidents.timeline.chronicle_reading import Line
 from incidents.timeline.services import edit_timeline
@@ -80,7 +80,7 @@ def standing(officer):
         "follow-ups": [(follow_up.law, follow_up.label) for follow_up in duties.follow_ups],
         "notice": (duties.notice.is_open, astuple(duties.notice.groups)[:6]),
         "tasks": [(group.code, task.verb, task.day) for group in groups(officer, TODAY) for task in group.rows],
-        "figures": list(totals_told(incident.quantities.filter(is_removed=False)).items()),
+        "figures": total_persons(incident.quantities.all()),
     }
 
 

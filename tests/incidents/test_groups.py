@@ -6,7 +6,7 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from incidents.cases.services.reporting import StillOpen, close_incident
+from incidents.cases.services.reporting import close_incident
 from incidents.duties.coverage import Coverage
 from incidents.duties.groups import groups_of
 from incidents.duties.services.duties import exempt_notice
@@ -14,6 +14,7 @@ from incidents.duties.services.tellings import edit_tellings, remove_telling
 from incidents.models import Telling
 from nerima_core.common.wareki import PartialDate
 from nerima_core.dispatches.services.afterwards import correct_dispatch
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from tests.dispatches.desk import dispatch_of
 from tests.incidents.factories import answered, known, sent
@@ -67,7 +68,7 @@ def test_a_second_notice_to_the_same_persons_adds_nobody(office):
     assert post(office, url, persons="60", reach="told", number_checked="on", **left).status_code == 303
     assert numbers(incident) == (60, 0, 0, 60)
     assert "通知済み60人、未通知60人。個人情報の保護" in listed(office, incident)["本人への通知"].note
-    with refused(StillOpen, match="残りの60名分"):
+    with refused(DomainError, match="残りの60名分"):
         close_incident(incident, on=TODAY, actor=SYSTEM)
     assert texts(drafted(incident, FINAL, "act", TODAY))["person_response"].endswith("通知済み60名、未通知60名")
     # A paper's own line corrects what was said at its issue.
@@ -98,7 +99,7 @@ def test_an_exemption_covers_its_number(office):
     assert "対象となる本人は120人" in post(office, url, **given, persons="121").text
     assert post(office, url, **given, persons="10").status_code == 303
     assert numbers(incident) == (0, 0, 10, 110)
-    with refused(StillOpen, match="残りの110名分"):
+    with refused(DomainError, match="残りの110名分"):
         close_incident(incident, on=TODAY, actor=SYSTEM)
     sent(incident, NOTICE, TODAY)
     assert (numbers(incident), duties(incident).open_points) == ((110, 0, 10, 0), [])

@@ -74,7 +74,7 @@ def test_a_table_may_bring_the_codes_of_causes_and_gives_them_to_cases_that_are_
     assert Incident.objects.get().cause_code == code
     assert figures(run([ROW])[0])["same"] == 1  # a table without the column leaves them
     again = known("R3.6.10", cause_code=code)
-    told = [str(one) for one in repeats(again, list(again.departments.all()), SYSTEM)]
+    told = repeats(again, list(again.departments.all()), SYSTEM).lines
     assert told[0] == "送付物の確認不足：24か月で2回目"
 
 

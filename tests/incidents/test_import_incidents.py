@@ -14,8 +14,9 @@ from django.urls import reverse
 
 from incidents.account.standing import standing_of
 from incidents.cases.services.reporting import cancel_incident
+from incidents.duties.coverage import counts_of
 from incidents.models import AccountVersion, Incident, IncidentStatus, Quantity
-from incidents.models.quantities import totals_told
+from incidents.models.quantities import total_persons
 from nerima_core.common.tables.writing import csv_bytes
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
@@ -58,9 +59,9 @@ def test_the_printed_table_with_its_heading_restored_is_the_28_closed_cases_of_t
     assert Counter(case.kind.name for case in cases) == KINDS
     assert Counter(case.actor for case in cases) == {"ward": 16, "contractor": 6, "operator": 6}
     assert {case.status for case in cases} == {IncidentStatus.CLOSED}
-    sums = [totals_told(Quantity.objects.filter(incident__kind__name=name)) for name in KINDS]
-    assert [int(found["名分"]) for found in sums] == [2, 11, 8, 17, 134, 20, 36]
-    assert totals_told(Quantity.objects.all()) == {"名分": "228", "件": "2", "発信履歴件": "28"}
+    sums = [counts_of(Quantity.objects.filter(incident__kind__name=name)) for name in KINDS]
+    assert [found["名分"] for found in sums] == [2, 11, 8, 17, 134, 20, 36]
+    assert counts_of(Quantity.objects.all()) == {"名分": 228, "件": 30}
     text = (settings.BASE_DIR / "fixtures/demo/nerima-incidents.json").read_text(encoding="utf-8")
     sample = json.loads(text.replace("齐", "斉") if form == "cp932" else text)
     names = ("kind", "occurred_on", "actor", "actor_note", "summary", "figures", "cause", "departments")
@@ -232,4 +233,4 @@ def test_a_count_beside_the_items_and_a_day_of_the_same_year(run):
     answer, code = run(f"{header}\n令和6年6月上旬,同年7月2日,誤送付,通知を送付,確認不足,学務課,氏名、住所（3人）")
     assert (code, answer["errors"]) == (0, [])
     case = Incident.objects.get()
-    assert (str(case.noticed_on.start), totals_told(case.quantities.all())) == ("2024-07-02", {"名分": "3"})
+    assert (str(case.noticed_on.start), total_persons(case.quantities.all()).words) == ("2024-07-02", "3名分")

@@ -7,10 +7,11 @@ from django.utils import timezone
 from incidents.cases.services.reporting import cancel_incident
 from incidents.cases.step_parts import tab_url
 from incidents.models import Publication, Statement, StatementKind
-from incidents.publication.services.publishing import PressReleaseIsOut, decide_publication
+from incidents.publication.services.publishing import decide_publication
 from incidents.statements import services
 from incidents.statements.checks import NotJoinable
 from nerima_core.dispatches.services.issues import Particulars
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
@@ -65,7 +66,7 @@ def test_a_release_tells_of_all_its_incidents_and_each_department_reads_it_once_
     assert "後で分かったこと" in office.get(page).content.decode()
     assert "後で分かったこと" not in clerk.get(page).content.decode()
     given = {"publication_ground": "理由", "reason": ""}
-    with pytest.raises(PressReleaseIsOut):
+    with pytest.raises(DomainError, match="プレスリリースで発表しています"):
         decide_publication(second, publication=Publication.WITHHELD, lock=second.lock, on=TODAY, actor=SYSTEM, **given)
 
 

@@ -3,7 +3,7 @@
 import pytest
 from django.urls import reverse
 
-from incidents.cases.services.reporting import StillOpen, cancel_incident, close_incident, reopen_incident
+from incidents.cases.services.reporting import cancel_incident, close_incident, reopen_incident
 from incidents.cases.services.reversals import undo_incident_cancellation
 from incidents.models import Incident, Statement
 from nerima_core.dispatches.services.afterwards import cancel_dispatch, correct_dispatch
@@ -53,7 +53,7 @@ def test_the_outcome_is_reported_before_closing_when_no_head_is_left(office):
     incident = without_a_head(after_its_prompt_report())
     steps = listed(office, incident)
     assert (steps["個人情報保護委員会への速報"].done, "個人情報保護委員会への確報" in steps) == (True, False)
-    with refused(StillOpen, match="確報.*120名分→80名分.*該当しなくなった号（規則第43条第4号）"):
+    with refused(DomainError, match="確報.*120名分→80名分.*該当しなくなった号（規則第43条第4号）"):
         close_incident(incident, on=TODAY, actor=SYSTEM)
     assert "確報" in groups(person(Role.OFFICE), TODAY)[0].rows[0].detail
     assert "act" in dict(

@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from incidents.cases.services.reporting import StillOpen, close_incident, reopen_incident
+from incidents.cases.services.reporting import close_incident, reopen_incident
 from incidents.cases.step_parts import tab_url
 from incidents.duties import owed_laws
 from incidents.duties.asking import likely
@@ -14,6 +14,7 @@ from incidents.models import DutyAnswer, IncidentStatus, Publication, Publicatio
 from incidents.publication import publishing
 from nerima_core.common.leaks import NOTICE_ARTICLES, Law
 from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from tests.home.dashboards import groups
@@ -61,7 +62,7 @@ def test_row_36_one_my_number_under_no_head_is_reported_before_the_incident_is_c
     duties = duties_of(incident, day)
     assert (duties.is_free, duties.deadlines, duties.notice.is_open) == (False, [], False)
     assert owed_laws(incident) == [Law.MY_NUMBER]
-    with pytest.raises(StillOpen, match="特定個人情報の漏えい等報告"):
+    with pytest.raises(DomainError, match="特定個人情報の漏えい等報告"):
         closed(incident, day)
     sent(incident, "leak-report-final", day, law="mynumber")
     assert closed(incident, day).status == IncidentStatus.CLOSED

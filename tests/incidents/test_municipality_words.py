@@ -34,7 +34,7 @@ def test_no_page_or_paper_of_a_city_speaks_of_a_ward():
     ]
     of_case = ("view_incident", "edit_incident", "answer_duties", "exempt_notice", "decide_publication", "open_spread")
     urls = [*papers, *(reverse(name, args=[case.pk]) for name in of_case), reverse("incident_list")]
-    urls += [f"{reverse(name)}?year=2024" for name in ("incident_year", "incident_figures")]
+    urls += [f"{reverse('incident_year')}?year=2024"]
     pages = {url: office.get(url).content.decode() for url in urls}
     assert "札幌市プレスリリース" in pages[papers[0]]
     assert "札幌市長" in pages[papers[2]]

@@ -9,7 +9,6 @@ from incidents.cases.services.reporting import accept_incident
 from incidents.cases.step_parts import tab_url
 from incidents.models import Incident, YearlyTable
 from incidents.publication import yearly
-from incidents.publication.counts import by_years
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_privacy.reports import incident_table
@@ -75,4 +74,3 @@ def test_a_range_is_counted_once_in_the_year_in_which_it_began():
     for text in ("令和3年6月～令和4年12月", "令和3年2月～12月15日"):
         reported(occurred_on=occurrence.parse(text), figures="件数不明")
     assert [Incident.objects.in_fiscal_year(year).count() for year in (2020, 2021, 2022)] == [1, 1, 0]
-    assert [tally.cases for tally in by_years(Incident.objects.all(), 2022).tallies] == [1, 1, 0]

@@ -7,20 +7,19 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from incidents.cases.services.reporting import StillAsked, cancel_incident
+from incidents.cases.services.reporting import cancel_incident
 from incidents.models import Incident, IncidentStatus, Spread, SpreadAnswer, SpreadStatus
-from incidents.spreading.addressees import SharedName, Whom, addressees, sections_on, units_of
+from incidents.spreading.addressees import Whom, addressees, sections_on, units_of
 from incidents.spreading.services import spreading
 from incidents.spreading.services.spread_answers import answer_spread
 from incidents.spreading.services.spreading import (
-    NobodyAsked,
     close_spread,
     move_spread_due,
     remind_spread,
     reopen_spread,
 )
 from incidents.spreading.spread_drafts import draft
-from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.writing import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Department, Role
@@ -93,7 +92,7 @@ def test_a_name_that_two_departments_bear_is_refused_with_their_whole_names_and_
     for organ in ("区長", "教育委員会"):
         DepartmentFactory(name="総務課", parent=DivisionFactory(name="総務部", parent=OrganFactory(name=organ)))
     assert names(Whom(all_departments=True)) == ["区長 総務部 総務課", "教育委員会 総務部 総務課"]
-    with pytest.raises(SharedName, match="「区長 総務部 総務課」、「教育委員会 総務部 総務課」"):
+    with pytest.raises(DomainError, match="「区長 総務部 総務課」、「教育委員会 総務部 総務課」"):
         addressees(Whom(names=["総務課"]), Incident(), TODAY)
     assert addressees(Whom(names=["教育委員会 総務部 総務課"]), Incident(), TODAY)[0].department is not None
 
@@ -114,8 +113,8 @@ def test_what_cannot_go_out_is_refused_and_leaves_nothing():
     office = person(Role.OFFICE)
     cases = [
         ({"due_on": TODAY - timedelta(days=1)}, DuePassed),
-        ({"whom": Whom()}, NobodyAsked),
-        ({"whom": Whom(units={0}, all_partners=True)}, NobodyAsked),
+        ({"whom": Whom()}, DomainError),
+        ({"whom": Whom(units={0}, all_partners=True)}, DomainError),
         ({"text": ""}, ValidationError),
         ({"title": ""}, ValidationError),
     ]
@@ -243,7 +242,7 @@ def test_two_units_of_one_name_are_told_apart_where_they_are_chosen():
 def test_a_case_about_which_others_are_still_asked_is_not_cancelled():
     two_sections()
     asked = spread(on=TODAY)
-    with pytest.raises(StillAsked):
+    with pytest.raises(DomainError, match="回答待ちです"):
         cancel_incident(asked.incident, reason="事故ではない", actor=SYSTEM)
     close_spread(asked, actor=SYSTEM, on=TODAY)
     assert cancel_incident(asked.incident, reason="事故ではない", actor=SYSTEM).status == IncidentStatus.CANCELLED

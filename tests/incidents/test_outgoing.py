@@ -13,6 +13,7 @@ from incidents.statements import checks, services
 from incidents.statements.sheets import code_of
 from nerima_core.common import municipality
 from nerima_core.files.services import content_of
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import OrganHead, Role, Ward
 from nerima_core.organization.services import name_ward
@@ -185,7 +186,7 @@ def test_issuing_shows_the_finished_page_and_is_refused_with_links_while_a_part_
     said = refused.content.decode()
     assert (refused.status_code, f'{edit}#id_number"' in said, f'{edit}#id_text_finder"' in said) == (422, True, True)
     assert office.post(edit, whole | {"number": " ", "lock": statement.lock + 1}).status_code == 303
-    with pytest.raises(checks.PartsMissing, match="文書番号"):
+    with pytest.raises(DomainError, match="文書番号"):
         issued(statement)
     assert office.post(edit, whole | {"seal": "公印", "lock": statement.lock}).status_code == 303
     said = office.get(issue).content.decode()
@@ -200,7 +201,7 @@ def test_a_draft_of_the_earlier_layout_gains_the_new_sections_when_it_is_edited(
     statement = complete(drafted(incident, kind=PROMPT, law="act"))
     new.wording = wording
     new.save_as(SYSTEM, action="load_demo")
-    with pytest.raises(checks.PartsMissing, match="報告種別"):
+    with pytest.raises(DomainError, match="報告種別"):
         issued(statement)
     assert office.post(page("complete_statement", statement), boxes(office, statement)).status_code == 303
     assert list(texts(statement)) == [spec["key"] for spec in wording["sections"]]

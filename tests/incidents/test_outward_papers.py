@@ -15,7 +15,7 @@ from incidents.cases.services.measures import edit_measures
 from incidents.models import Incident, Statement, StatementKind
 from incidents.outward.drafts import former_words
 from incidents.statements import services
-from incidents.statements.checks import PartsMissing, finished_page
+from incidents.statements.checks import finished_page
 from incidents.statements.contacts import contact_on
 from incidents.statements.paper_kind import STATEMENTS
 from incidents.statements.paper_names import LooksLikeName
@@ -283,7 +283,7 @@ def test_only_a_letter_rewords_a_part(officer, kind):
 
 def test_a_letter_cannot_lose_an_item_of_the_law(officer):
     letter = reworded(draft(accounted(), LETTER), secondary_damage="")
-    with refused(PartsMissing, match="二次被害"):
+    with refused(DomainError, match="二次被害"):
         issued(letter, TODAY)
 
 

@@ -12,7 +12,8 @@ from incidents.cases.services.measures import edit_measures
 from incidents.cases.services.reporting import accept_incident, reopen_incident
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, PublicationPolicy
-from incidents.plain.services import NotPlain, OtherPolicy, settle_incident
+from incidents.plain.services import NotPlain, settle_incident
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from tests.ending import end_transaction
@@ -186,7 +187,7 @@ def test_without_a_policy_it_closes_unpublished_and_a_new_policy_is_noticed():
     incident = accept_incident(plain(), actor=SYSTEM)
     with rolled_back():
         PublicationPolicy(basis="公表基準").save_as(SYSTEM, action="load_demo")
-        with pytest.raises(OtherPolicy):
+        with pytest.raises(DomainError, match="公表の基準が変わりました"):
             settled(incident)
     incident = settled(incident)
     assert (incident.status, incident.publication, incident.accounts.get().summary) == ("closed", "", SENTENCE)

@@ -6,7 +6,7 @@ import pytest
 from django.urls import reverse
 
 from incidents.cases.figures import parse
-from incidents.cases.services.reporting import StillOpen, close_incident
+from incidents.cases.services.reporting import close_incident
 from incidents.cases.services.rows import count
 from incidents.cases.step_parts import tab_url
 from incidents.duties.services.duties import exempt_notice
@@ -72,7 +72,7 @@ def test_a_count_that_grows_is_notified_and_reported_again_before_closing(office
     with_all_papers(incident, day)
     assert duties(incident).open_points == []
     incident = changed(incident, after)
-    with refused(StillOpen, match=f"続報.*増加した{left}.*本人への通知.*残りの{left}"):
+    with refused(DomainError, match=f"続報.*増加した{left}.*本人への通知.*残りの{left}"):
         close_incident(incident, on=TODAY, actor=SYSTEM)
     assert not any(one.is_late for one in duties(incident).deadlines)
     confirmed(incident)
@@ -170,7 +170,7 @@ def test_new_facts_are_merged_line_by_line(drafted_text, typed, now, result):
 def test_a_final_report_waits_for_every_head(office):
     incident = answered(leak(), KNOWN, rule43_4="yes", rule43_3="unknown")
     final = complete(drafted(incident, FINAL, "act"))
-    with refused(checks.HeadsUndecided, match="規則第43条第3号"):
+    with refused(DomainError, match="規則第43条第3号"):
         issued(final)
     assert "確報は発出できません" in office.get(page("issue_statement", final)).text
     assert listed(office, incident)["個人情報保護委員会への確報"].button is None

@@ -16,7 +16,7 @@ from incidents.cases.step_parts import tab_url
 from incidents.models import DutyAnswer, Incident, Publication, PublicationPolicy, StatementKind
 from incidents.publication import publishing
 from incidents.publication.services import publishing as services
-from nerima_core.history.errors import ReasonRequired, StaleEdit
+from nerima_core.history.errors import DomainError, ReasonRequired, StaleEdit
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
@@ -84,7 +84,7 @@ def test_another_way_than_the_criteria_needs_its_ground(way, incident):
 def test_where_the_criteria_leave_nothing_to_the_mayor_only_their_heads_are_published_at_once(policy, incident):
     policy.by_decision = False
     policy.save_as(SYSTEM, action="edit_reference")
-    with pytest.raises(services.NoDecisionByHead):
+    with pytest.raises(DomainError, match="直ちに公表できません"):
         decided(incident, Publication.AT_ONCE, publication_ground="区長の判断による")
     falls_under(incident)
     assert decided(incident, Publication.AT_ONCE).publication == Publication.AT_ONCE
@@ -107,12 +107,12 @@ def test_a_case_is_published_on_a_day_after_it_was_known_and_not_in_the_future()
     incident = opened(occurred_on="R6.5.1", department_knew_on="R6.5.10")
     falls_under(incident)
     given = {"on": ON, "actor": SYSTEM}
-    with pytest.raises(services.NotDecided):
+    with pytest.raises(DomainError, match="決まっていません"):
         services.publish_incident(incident, published_on=ON, lock=incident.lock, **given)
     incident = decided(incident, Publication.AT_ONCE)
     with pytest.raises(ValidationError, match="より前です"):
         services.publish_incident(incident, published_on=date(2024, 5, 9), lock=incident.lock, **given)
-    with pytest.raises(services.FutureDay):
+    with pytest.raises(DomainError, match="本日"):
         services.publish_incident(incident, published_on=date(2024, 11, 2), lock=incident.lock, **given)
     assert Incident.objects.get(pk=incident.pk).published_on.is_blank
     incident = services.publish_incident(incident, published_on=date(2024, 5, 12), lock=incident.lock, **given)
@@ -140,7 +140,7 @@ def test_a_batch_is_all_that_wait_at_the_end_of_its_period_or_none():
     opened(occurred_on="R6.5.1")  # not decided
     assert list(publishing.waiting(Incident.objects.all(), FIRST_HALF)) == rows
     given = {"published_on": ON, "on": ON, "actor": SYSTEM}
-    with pytest.raises(services.OtherCases):
+    with pytest.raises(DomainError, match="この画面を開いた後に変わりました"):
         services.publish_batch(FIRST_HALF, incidents=[rows[0].pk], **given)
     keys = [row.pk for row in rows]
     with pytest.raises(ValidationError):
@@ -291,7 +291,7 @@ def test_a_case_that_fell_under_a_head_since_its_decision_is_not_published_with_
     given = {"incidents": [incident.pk], "published_on": ON, "on": ON, "actor": SYSTEM}
     page = office.get(tab_url(incident, "duties")).content.decode()
     assert "現在の基準では「直ちに公表」です。" in page
-    with pytest.raises(services.CriteriaSayAtOnce, match="通知の誤送付"):
+    with pytest.raises(DomainError, match="通知の誤送付"):
         services.publish_batch(FIRST_HALF, **given)
     assert Incident.objects.get(pk=incident.pk).published_on.is_blank
     decided(Incident.objects.get(pk=incident.pk), publication_ground="関係者への影響を考えたため")

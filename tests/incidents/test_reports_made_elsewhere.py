@@ -4,7 +4,6 @@ from datetime import timedelta
 
 import pytest
 from django.urls import reverse
-from lxml import html
 
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, Statement, StatementKind
@@ -17,10 +16,9 @@ from tests.dispatches import desk as approval
 from tests.incidents.factories import sent
 from tests.incidents.pages import boxes, signed_in
 from tests.incidents.test_audiences import FACTS, FINAL, change, submit
-from tests.incidents.test_desk import TODAY, _people, leak, opened, press
+from tests.incidents.test_desk import TODAY, _people, leak, press
 from tests.incidents.test_statements import complete, drafted, issued, texts
 from tests.incidents.test_steps import listed, step
-from tests.upgrade.finishing import words
 from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
@@ -58,7 +56,6 @@ def test_the_office_is_led_from_its_contact_and_the_final_report_is_then_not_the
     incident = leak(**FACTS)
     url = contact(office, incident, "prompt")["Location"]
     assert running() == [("act", "速報"), ("act", "確報")]
-    assert step(office, incident).button.url == url
     assert office.post(url, boxes(office, url)).status_code == 303
     press(office, incident, "保存して確認", number="第1号", text_finder="受信者")
     press(office, incident, "送付済みとして登録")
@@ -76,14 +73,10 @@ def test_a_departments_final_report_counts_once_the_office_enters_it_and_a_chang
     clerk = signed_in(Role.CLERK, incident.department)
     assert contact(clerk, incident, "final")["Location"] == reverse("edit_tellings", args=[incident.pk])
     assert running() == [("act", "確報")]
-    lead = listed(office, incident)["個人情報保護委員会への確報"].button
-    for client, urls in ((office, [lead.url]), (clerk, [])):
-        tab = html.fromstring(client.get(incident.get_absolute_url(), {"tab": "tellings"}).text)
-        assert "報告済みには、まだ数えていません。" in words(tab)
-        assert tab.xpath("//a[.='報告済みの確報を登録']/@href") == urls
-    assert clerk.post(lead.url, boxes(office, lead.url)).status_code == 403
+    (link,) = [link for link in listed(office, incident)["個人情報保護委員会への確報"].links if "既に" in link.label]
+    assert clerk.post(link.url, boxes(office, link.url)).status_code == 403
 
-    report = enter(office, lead.url)
+    report = enter(office, link.url, sent_on=str(EARLIER), means="form")
     assert (report.kind, report.sent_on, running(), lines(incident)) == (FINAL, EARLIER, [], [("final", EARLIER)])
     dispatch = approval.dispatch_of(report)
     assert dispatch.approval == (Approval.OWED if mode == Mode.RECORDED else Approval.REQUESTED)
@@ -115,7 +108,6 @@ def test_a_report_that_was_written_here_takes_over_only_the_contact_of_its_own_d
     contact(office, incident, "prompt", TODAY)
     issued(complete(drafted(incident, PROMPT, law="act", day=TODAY)), TODAY, records_telling=True)
     assert lines(incident) == [("prompt", EARLIER), ("prompt", TODAY)]
-    assert "報告済みの速報を登録" not in words(opened(office, incident))
 
 
 def test_a_call_for_advice_leads_nowhere(people):

@@ -5,9 +5,9 @@ from django.urls import reverse
 from django.utils import timezone
 
 from incidents.cases.services.reporting import accept_incident, cancel_incident
-from incidents.cases.services.reversals import NotUndoable, undo_incident_acceptance, undo_incident_cancellation
+from incidents.cases.services.reversals import undo_incident_acceptance, undo_incident_cancellation
 from incidents.models import Incident, StatementKind
-from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from tests.incidents.factories import known, reported, sent
@@ -26,7 +26,7 @@ def test_an_acceptance_is_undone_until_the_office_has_acted_and_keeps_its_number
     assert undo_incident_acceptance(incident, **WHY).status == "reported"
     assert accept_incident(incident, actor=SYSTEM).receipt_number == incident.receipt_number
     sent(incident, StatementKind.NOTICE, timezone.localdate())
-    with refused(NotUndoable, match="書類の作成"):
+    with refused(DomainError, match="書類の作成"):
         undo_incident_acceptance(incident, **WHY)
 
 

@@ -7,8 +7,8 @@ import pytest
 from incidents.cases.figures import parse
 from incidents.models import Incident, IncidentKind, SpreadAnswer
 from incidents.spreading.addressees import Whom
-from incidents.spreading.services.spread_answers import AlreadyReported, answer_spread, report_found
-from nerima_core.history.errors import StaleEdit
+from incidents.spreading.services.spread_answers import answer_spread, report_found
+from nerima_core.history.errors import DomainError, StaleEdit
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Department
 from tests.incidents.factories import known, spread
@@ -47,5 +47,5 @@ def test_sixteen_clicks_report_what_was_found_once():
             actor=SYSTEM,
         )
 
-    assert {type(result) for result in all_at_once(click)} == {Incident, AlreadyReported}
+    assert {type(result) for result in all_at_once(click)} == {Incident, DomainError}
     assert Incident.objects.count() == 2

@@ -6,6 +6,7 @@ from functools import partial
 
 import pytest
 from django.core.exceptions import ValidationError
+from django.db import transaction
 from django.urls import reverse
 from django.utils import timezone
 
@@ -28,6 +29,7 @@ from incidents.models import (
 )
 from incidents.statements import checks, services
 from incidents.statements.completeness import LEAK_ITEMS
+from incidents.statements.completion import redraft
 from incidents.statements.harm import lacks_harm
 from incidents.statements.recipients import notice_recipients
 from incidents.statements.services import Words
@@ -37,7 +39,7 @@ from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services.afterwards import record_sending
 from nerima_core.dispatches.services.issues import Particulars
 from nerima_core.files.services import content_of
-from nerima_core.history.errors import IssuedIsFrozen, ReasonRequired, StaleEdit
+from nerima_core.history.errors import DomainError, IssuedIsFrozen, ReasonRequired, StaleEdit
 from nerima_core.history.facts import FactsChanged
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
@@ -133,13 +135,17 @@ def issued(statement, on=KNOWN, *, means="", facts_checked=False, is_sent=True, 
     return statement
 
 
+def redrafted(report, *keys):
+    with transaction.atomic():
+        redraft(services.locked_draft(report, SYSTEM, "redraft_section"), keys, SYSTEM)
+
+
 def complete(statement, answers_harm=True):
     """Every item answered, nothing left to be filled in."""
     statement.incident.refresh_from_db()
     if answers_harm and lacks_harm(statement):
         statement.incident.store_as(SYSTEM, action="edit_incident", leakage="yes")
-        for key in texts(statement).keys() & {"overview", "changes"}:
-            services.redraft_section(statement, key=key, actor=SYSTEM)
+        redrafted(statement, "overview", "changes")
     if not statement.law:
         return edited(statement)
     words = {key: text.replace("（記入してください）", "03-0000-0000") for key, text in texts(statement).items()}
@@ -204,7 +210,7 @@ def test_the_prompt_report_has_the_nine_items_in_their_order(incident):
 
 
 def test_a_report_under_the_number_law_is_one_of_its_own(incident):
-    with pytest.raises(checks.NotOwed):
+    with pytest.raises(DomainError, match="該当する号がありません"):
         drafted(incident, StatementKind.PROMPT, "mynumber")
     DutyAnswer(incident=incident, head="mynumber-4", reply="yes", answered_on=KNOWN).save_as(
         SYSTEM, action="edit_incident"
@@ -312,7 +318,7 @@ def test_a_day_with_a_layout_of_other_sections_is_refused_and_drops_none():
     statement = drafted(old, day=date(2013, 1, 17))
     before = texts(statement)
     given = {"title": statement.title, "issuer": statement.issuer, "words": {}, "lock": statement.lock}
-    with pytest.raises(checks.OtherLayout, match="令和4年1月24日の書類は、項目の異なる様式"):
+    with pytest.raises(DomainError, match="令和4年1月24日の書類は、項目の異なる様式"):
         services.edit_statement(statement, paper_day=date(2022, 1, 24), actor=SYSTEM, **given)
     moved = services.edit_statement(statement, paper_day=date(2013, 1, 18), actor=SYSTEM, **given)
     assert (moved.paper_day, texts(moved)) == (date(2013, 1, 18), before)
@@ -321,7 +327,7 @@ def test_a_day_with_a_layout_of_other_sections_is_refused_and_drops_none():
 def test_a_course_of_events_too_long_for_a_section_is_named(incident):
     for _event in range(8):
         event(incident, "令和6年5月10日", "長" * 1500)
-    with pytest.raises(services.SectionRefused, match=r"を作成できません"):
+    with pytest.raises(DomainError, match=r"を作成できません"):
         drafted(incident, StatementKind.PROMPT, "act")
     assert not Statement.objects.exists()
 
@@ -348,7 +354,7 @@ class TestADraftForTheCouncil:
         assert fold(statement.title) in fold(text_of(content_of(statement.file)))
         for step in (
             lambda: edited(statement, overview="あとから"),
-            lambda: services.redraft_section(statement, key="overview", actor=SYSTEM),
+            lambda: services.refresh_statement(statement, on=KNOWN, actor=SYSTEM),
             lambda: issued(statement),
             lambda: services.drop_statement(statement, reason="誤り", actor=SYSTEM),
         ):
@@ -446,10 +452,10 @@ class TestAFinalReport:
 
     def test_a_final_report_with_an_open_item_is_refused(self, final):
         for text in NO_ANSWERS:
-            with rolled_back(text), pytest.raises(checks.PartsMissing, match="原因"):
+            with rolled_back(text), pytest.raises(DomainError, match="原因"):
                 checks.require_fit(with_cause(final, text))
         edited(final, cause="調査中")
-        with refused(checks.PartsMissing, match="原因"):
+        with refused(DomainError, match="原因"):
             issued(final)
 
     def test_a_final_report_may_name_a_gap_with_its_reason_or_say_that_there_is_nothing(self, final):
@@ -481,7 +487,7 @@ class TestAPromptReport:
         answer = DutyAnswer.objects.get(incident=prompt.incident)
         answer.reply, answer.reason = DutyReply.NO, "数え直したため"
         answer.save_as(SYSTEM, action="answer_duties")
-        with pytest.raises(checks.NotOwed):
+        with pytest.raises(DomainError, match="該当する号がありません"):
             issued(prompt)
         prompt.refresh_from_db()
         assert prompt.status == PaperStatus.DRAFT

@@ -8,18 +8,17 @@ from django.utils import timezone
 
 from incidents.cases.step_parts import tab_url
 from incidents.models import Incident, PublicationPolicy, Statement, StatementKind
-from incidents.statements import checks, services
+from incidents.statements import checks
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.web.steps import current
 from tests.incidents.factories import answered, confirmed, edited, known, reported, sent
 from tests.incidents.pages import boxes, signed_in
 from tests.incidents.test_laws_by_body import assembly
-from tests.incidents.test_statements import case, complete, drafted, issued, page, texts
+from tests.incidents.test_statements import case, complete, drafted, issued, page, redrafted, texts
 from tests.printing.papers import fold
 from tests.seeds import seed_layouts
 from tests.wards import shared
-from tests.web.test_exports import exported
 
 pytestmark = pytest.mark.django_db
 
@@ -176,7 +175,7 @@ def test_a_report_asks_for_the_day_of_discovery_as_a_date_and_stores_it_with_the
         refused = office.post(url, given | {"text_discovered": wrong})
         assert list(refused.context["form"].errors) == ["text_discovered"], wrong
     for unknown, said in (("", ""), ("不明（理由：記録なし）", "不明（理由：記録なし）"), ("調査中", "調査中")):
-        services.redraft_section(report, key="discovered", actor=SYSTEM)
+        redrafted(report, "discovered")
         assert office.post(url, boxes(office, url) | {"text_discovered": unknown}).status_code == 303
         assert texts(report)["discovered"] == said
     office.post(url, boxes(office, url) | {"text_discovered": "R6.5.11", "persons": "3", "persons_certainty": "exact"})
@@ -193,9 +192,3 @@ def test_a_reused_document_number_is_warned_of_and_no_telling_is_recorded_unaske
     assert "同じ文書番号" in office.get(page("issue_statement", second)).content.decode()
     second.store_as(SYSTEM, action="edit_statement", number="6練総情第13号")
     assert "同じ文書番号" not in office.get(page("issue_statement", second)).content.decode()
-
-
-def test_the_file_of_the_figures_keeps_its_released_words(office):
-    known()
-    rows = exported(office, f"{reverse('incident_figures')}?year=2024", "csv-utf8")
-    assert ["起こした者", "区直営", "1"] in rows

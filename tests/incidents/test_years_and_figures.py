@@ -1,4 +1,4 @@
-"""年度の表と件数のページ: every figure leads to the cases it counts, and what was issued stays as it was."""
+"""年度の表: what was issued stays as it was."""
 
 from datetime import date
 from urllib.parse import parse_qs, urlsplit
@@ -7,10 +7,10 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
+from lxml import html
 
 from incidents.cases.services.reporting import accept_incident, cancel_incident
-from incidents.models import CauseCode, Incident, YearlyTable
-from incidents.publication import counts
+from incidents.models import Incident, YearlyTable
 from incidents.publication.services.yearly_tables import NotReady, edit_yearly_table
 from nerima_core.common import charts, fiscal_year
 from nerima_core.common.wareki import format_date
@@ -24,11 +24,10 @@ from tests.client import Client
 from tests.home.dashboards import groups
 from tests.incidents.factories import IncidentKindFactory, confirmed, edited, reported
 from tests.incidents.pages import boxes, signed_in
-from tests.organization.factories import DepartmentFactory, DivisionFactory, person
+from tests.organization.factories import DepartmentFactory, person
 from tests.printing.papers import fold, text_of
 from tests.seeds import seed_layouts
 from tests.wards import shared
-from tests.web.test_exports import exported
 
 pytestmark = pytest.mark.django_db
 
@@ -64,26 +63,6 @@ def _office_with_layouts():
 _rows, office = shared(_office_with_layouts)
 
 
-def cells(page, name):
-    """The lines of the pictures and divisions of the page 件数, {label: (cases, url)} of one."""
-    context = page.context
-    found = [one for one in (*context["pictures"], *context["divisions"]) if one["division"].key == name]
-    return {line["label"]: (line["cases"], line["url"]) for line in found[0]["lines"]}
-
-
-def test_two_departments_of_one_name_are_counted_apart_and_each_count_leads_to_its_cases(office):
-    sections = [DepartmentFactory(name="学務課", parent=DivisionFactory(name=name)) for name in ("教育部", "こども部")]
-    for section, times in zip(sections, (1, 2), strict=True):
-        for _time in range(times):
-            reported(section, occurred_on="R6.5.1")
-    found = cells(office.get(f"{reverse('incident_figures')}?year=2024"), "department")
-    assert {label: number for label, (number, _) in found.items()} == {"こども部 学務課": 2, "教育部 学務課": 1}
-    for number, url in found.values():
-        assert len(office.get(url).context["rows"]) == number
-    chips = office.get(found["教育部 学務課"][1]).context["list"]["filters"]
-    assert {chip["label"] for chip in chips} == {"所管：教育部 学務課", "令和6年度に発生"}
-
-
 @pytest.mark.parametrize(
     ("day", "year"),
     [("令和3年", 2021), ("令和3年度", 2021), ("令和3年3月", 2020), ("R3.12.31", 2021), ("平成31年", 2018)],
@@ -92,29 +71,6 @@ def test_a_case_counts_in_one_fiscal_year_and_a_calendar_year_in_that_of_its_nam
     incident = reported(occurred_on=day)
     assert fiscal_year.of_span(incident.occurred_on.start, incident.occurred_on.end) == year
     assert [one for one in range(2017, 2024) if Incident.objects.in_fiscal_year(one).exists()] == [year]
-    trend = counts.by_years(Incident.objects.all(), 2024).tallies
-    assert [one.asked["year"] for one in trend if one.cases] == [str(year)]
-
-
-def test_a_sum_is_no_surer_than_its_parts(office):
-    for figures in ("約100名分", "3名分以上", "発信履歴28件"):
-        reported(figures=figures, occurred_on="R6.5.1")
-    totals = office.get(f"{reverse('incident_year')}?year=2024").context["total"]
-    assert totals["figures"] == ["約103以上", "28"]
-
-
-def test_a_case_without_a_month_is_counted_as_such(office):
-    reported(occurred_on="令和6年度")
-    number, url = cells(office.get(f"{reverse('incident_figures')}?year=2024"), "month")["複数月・月不明"]
-    assert (number, len(office.get(url).context["rows"])) == (1, 1)
-
-
-def test_the_causes_are_counted_by_their_code(office):
-    code = CauseCode(name="BCCの取りちがえ", position=1).save_as(SYSTEM, action="edit_reference")
-    reported(occurred_on="R6.5.1", cause_code=code)
-    reported(occurred_on="R6.5.1")
-    found = cells(office.get(f"{reverse('incident_figures')}?year=2024"), "cause")
-    assert {label: number for label, (number, _) in found.items()} == {"BCCの取りちがえ": 1, "未分類": 1}
 
 
 def test_the_axis_of_a_picture_reaches_every_column_with_whole_steps():
@@ -129,56 +85,27 @@ def test_the_axis_of_a_picture_reaches_every_column_with_whole_steps():
     assert charts.share(0, 0) == 0
 
 
-def test_somebody_without_the_right_sees_neither_page():
-    client = Client()
-    client.force_login(person(Role.IT))
-    assert {client.get(reverse(name)).status_code for name in ("incident_figures", "incident_year")} == {403}
-    assert not Incident.objects.exists()
+def test_only_those_who_see_every_incident_see_the_table():
+    assert {signed_in(role).get(reverse("incident_year")).status_code for role in (Role.IT, Role.CLERK)} == {403}
 
 
 class TestFiveCases:
     _cases, cases = shared(five_cases, scope="class")
 
-    def test_every_count_of_a_year_leads_to_just_the_cases_that_it_counts(self, office):
-        page = office.get(f"{reverse('incident_figures')}?year=2024")
-        assert page.context["total"] == 3
-        names = ("month", "year", "kind", "cause", "actor", "department")
-        found = {name: cells(page, name) for name in names}
-        assert {label: number for label, (number, _) in found["kind"].items()} == {"紛失": 2, "誤送信": 1}
-        assert found["month"]["令和6年5月"][0] == 2
-        assert found["year"]["令和5年度"][0] == 2
-        links = {link for lines in found.values() for link in lines.values()}
-        totals = office.get(f"{reverse('incident_year')}?year=2024").context
-        assert totals["units"] == ["名分", "発信履歴件"]
-        links |= {(line["cases"], line["url"]) for _, lines in totals["divisions"] for line in lines}
-        for cases_there, url in sorted(links):
-            assert len(office.get(url).context["rows"]) == cases_there, url
+    def test_the_table_leads_to_the_list_which_counts_by_kind_and_by_month(self, office):
+        page = html.fromstring(office.get(reverse("incident_year"), {"year": 2024}).text)
+        (url,) = page.xpath("//a[.='事故3件の集計']/@href")
+        assert len(office.get(url).context["rows"]) == 3
+        for query, count in (({"f.発生月": "2024-05"}, 2), ({"f.発生月.empty": "1"}, 1)):
+            assert len(office.get(reverse("incident_list"), query | {"tally": "発生月"}).context["rows"]) == count
 
-    def test_a_department_counts_its_own_and_the_auditor_all(self, cases):
-        clerk = signed_in(Role.CLERK, cases[0].department)
-        url = f"{reverse('incident_figures')}?year=2024"
-        assert clerk.get(url).context["total"] == 2
-        assert signed_in(Role.AUDITOR).get(url).context["total"] == 3
-        assert clerk.get(reverse("incident_year")).status_code == 403
-
-    def test_the_figures_of_a_past_day_know_nothing_of_what_came_after(self, office):
-        page = office.get(f"{reverse('incident_figures')}?year=2024&as_of=R6.6.1")
-        assert page.context["total"] == 2
-        assert all("as_of=R6.6.1" in url for _, url in cells(page, "kind").values())
-
-    def test_figures_ask_the_same_for_many_as_for_few_and_their_file_has_every_line(self):
+    def test_the_table_asks_the_same_for_many_as_for_few(self):
         office = Visitor(person(Role.OFFICE))
-        urls = [f"{reverse(name)}?year=2024" for name in ("incident_figures", "incident_year")]
-        few = [statements(lambda url=url: office.get(url)) for url in urls]
+        url = f"{reverse('incident_year')}?year=2024"
+        few = statements(lambda: office.get(url))
         for number in range(3):
             reported(DepartmentFactory(name=f"第{number}課"), occurred_on="R6.7.1")
-        assert [statements(lambda url=url: office.get(url)) for url in urls] == few
-        assert few[0] <= 10
-        assert few[1] <= 10
-        table = exported(office, urls[0], "csv-utf8")
-        assert table[0] == ["分け方", "区分", "件数"]
-        assert ["種別", "紛失", "5"] in table
-        assert sum(int(row[2]) for row in table[1:] if row[0] == "月別") == 6
+        assert statements(lambda: office.get(url)) == few <= 10
 
     def test_a_bad_filter_of_the_log_narrows_nothing_and_breaks_nothing(self, office):
         for query in (

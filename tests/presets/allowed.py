@@ -131,7 +131,7 @@ OWN_ACTS = {
 PRESETS = {
     "a report's type, its harm, its publication and its changed values follow from what is stored": dict.fromkeys(
         ("complete_statement", "draft_statement", "issue_statement"),
-        "change_rows fact_leakage text_publication text_report_type",
+        "fact_leakage text_publication text_report_type",
     ),
     "it shows what somebody has entered before": {
         "answer_activity": "collected_from has_sensitive item_kinds",

@@ -295,8 +295,7 @@ def test_a_correction_of_the_old_companys_sheet_does_not_reach_the_new_one(ward)
     assert (sheet.subcontracts, sheet.clauses_signed_on.is_blank) == ([], True)
 
 
-@pytest.mark.parametrize("is_suggested", [True, False])
-def test_a_leak_of_last_years_company_names_that_company_everywhere(ward, is_suggested):
+def test_a_leak_of_last_years_company_names_that_company_everywhere(ward):
     sheet = accept(change(ward, partner_name=NEW).proposal)
     ward.travel(JUNE)
     typed = {"title": "消去漏れ", "kind": IncidentKindFactory().pk, "occurred_on": "R8.6.1", "summary": "流出した。"}
@@ -304,12 +303,9 @@ def test_a_leak_of_last_years_company_names_that_company_everywhere(ward, is_sug
     typed |= {"persons": "200", "persons_certainty": "exact"}
     visitor = Visitor(ward.clerk)
     page = visitor.open(reverse("report_incident"))
-    if is_suggested:
-        (typed["outsourcing"],) = [line for line in page.root.xpath("//datalist/option/@value") if OLD in line]
     page = visitor.press(page, page.primary()[0], typed)
-    if not is_suggested:
-        assert (page.status, page.root.xpath("//input[@name='contract_version'][@checked]")) == (422, [])
-        visitor.press(page, page.primary()[0], {"contract_version": str(ward.record.pk)})
+    assert (page.status, page.root.xpath("//input[@name='contract_version'][@checked]")) == (422, [])
+    visitor.press(page, page.primary()[0], {"contract_version": str(ward.record.pk)})
     incident = Incident.objects.get()
 
     def is_listed(record):
@@ -318,13 +314,11 @@ def test_a_leak_of_last_years_company_names_that_company_everywhere(ward, is_sug
         return {incident.title in text(ward.clerk, url) for url in urls}
 
     assert (is_listed(ward.record), is_listed(sheet)) == ({True}, {False})
-    if is_suggested:
-        incident = answered(accept_incident(incident, actor=SYSTEM), JUNE, rule43_4="yes")
-        report = draft_statement(incident, kind=StatementKind.PROMPT, law="act", paper_day=JUNE, actor=SYSTEM)
-        assert OLD in texts(report)["contractor"]
-    else:
-        submit(ward.clerk, reverse("edit_incident", args=[incident.pk]), contract_version=str(sheet.pk))
-        assert (is_listed(ward.record), is_listed(sheet)) == ({False}, {True})
+    incident = answered(accept_incident(incident, actor=SYSTEM), JUNE, rule43_4="yes")
+    report = draft_statement(incident, kind=StatementKind.PROMPT, law="act", paper_day=JUNE, actor=SYSTEM)
+    assert OLD in texts(report)["contractor"]
+    submit(ward.office, reverse("edit_incident", args=[incident.pk]), contract_version=str(sheet.pk))
+    assert (is_listed(ward.record), is_listed(sheet)) == ({False}, {True})
 
 
 @pytest.mark.parametrize(("choice", "left"), [("renew", "unmet-checks"), ("end", "certificate")])

@@ -41,7 +41,7 @@ def page_of(visitor, route, year):
 
 def test_a_year_before_the_start_is_unknown_on_every_page_and_is_never_published_as_none():
     office = Visitor(person(Role.OFFICE))
-    for route in ("annual_report", "incident_year", "incident_figures"):
+    for route in ("annual_report", "incident_year"):
         text = words_of(page_of(office, route, BEFORE).root)
         assert "件数は不明" in text, route
         wrong = ("ミスはない", "事故がないこと", "事故はありません", "本日付けで公表", "不明だった", "ものは0件")

@@ -23,7 +23,6 @@ pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("_ward")]
 # The lists of one row: its model, and the route's arguments.
 OF_A_ROW = {
     "view_disposal": ("disposal.Disposal", lambda row: [row.pk]),
-    "similar_incident_list": ("incidents.Incident", lambda row: [row.pk]),
     "view_spread": ("incidents.Spread", lambda row: [row.incident_id, row.pk]),
     "supervision": ("records.OutsourcingVersion", lambda row: [OUTSOURCING, row.pk]),
     "view_survey": ("records.Survey", lambda row: [row.pk]),

@@ -74,7 +74,6 @@ ELSEWHERE = {
         "proposal_list",
     },
     "tests/incidents/test_incident_list.py": {"incident_list"},
-    "tests/incidents/test_similar_incidents.py": {"similar_incident_list"},
     "tests/incidents/test_spread_pages.py": {"spread_answer_list", "spread_list"},
     "tests/registry/test_misfits.py": {"misfit_list"},
     "tests/safeguards/test_board.py": {

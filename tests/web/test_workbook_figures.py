@@ -21,7 +21,6 @@ CODE_HEADING = re.compile("番号|利用者名")
 FIGURE = re.compile("[0-9,]+[件人名課回円枚日]?分?")
 REPORTS = (
     "request_figures",
-    "incident_figures",
     "annual_report",
     "annual_report_trends",
     "annual_report_pictures",

@@ -12,7 +12,7 @@ _CONTRACT = "outsourcing"
 
 
 def ask_company(form: IncidentForm, incident: Incident | None = None) -> None:
-    """Add the question behind the contract. A suggested line that names the company has answered it."""
+    """Add the question behind the contract."""
     periods = periods_of(_contract_key(form, incident))
     if len(periods) < 2:
         return
@@ -21,17 +21,6 @@ def ask_company(form: IncidentForm, incident: Incident | None = None) -> None:
     form.order_fields([*names[: names.index(_CONTRACT) + 1], COMPANY])
     if incident and (stored := period_of_incident(incident, periods)):
         form.initial[COMPANY] = stored.latest
-    for period in periods:
-        if period.label in form.data.get(_CONTRACT, ""):
-            _take_suggestion(form, period.label, period.versions[0].pk)
-
-
-def _take_suggestion(form: IncidentForm, label: str, version: int) -> None:
-    """Move the company from the line to the question, so that a refused form shows it in one place."""
-    data = form.data.copy()  # type: ignore[attr-defined]
-    data[_CONTRACT] = data[_CONTRACT].replace(label, "")
-    data[COMPANY] = str(version)
-    form.data = data
 
 
 def _contract_key(form: IncidentForm, incident: Incident | None) -> int | None:

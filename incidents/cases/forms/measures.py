@@ -7,7 +7,6 @@ from django.db.models import Q
 from django.utils import timezone
 
 from incidents.cases.services.measures import MEASURE_FIELDS
-from incidents.cases.stamps import stamp
 from incidents.models import Incident, Measure
 from nerima_core.organization.models import Department
 from nerima_core.web.forms import CaseForm, day_box, text_box
@@ -72,12 +71,11 @@ class EditMeasureForm(MeasureForm):
     """再発防止策の編集."""
 
     reason = text_box("変更の理由", 2, required=False)
-    lock = forms.IntegerField(widget=forms.HiddenInput)
 
     @classmethod
     def of(cls, row: Measure) -> dict[str, Any]:
         """What the boxes show."""
-        return {name: getattr(row, name) for name in MEASURE_FIELDS} | {"lock": stamp(row)}
+        return {name: getattr(row, name) for name in MEASURE_FIELDS}
 
 
 class RemoveMeasureForm(CaseForm):

@@ -1,7 +1,7 @@
 """登録されたものを1つ選ぶらん: words of its name in a box, never a list of thousands."""
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from typing import Any
 
 from django import forms
@@ -14,9 +14,8 @@ from django.utils.safestring import SafeString
 from incidents.cases.links import REGISTERS
 from registry.activities.models import Activity
 from registry.file_register.activity_lines import ActivityLinesField, as_lines
-from registry.records.models import OutsourcingVersion, Partner
+from registry.records.models import Partner
 from registry.records.partners.names import partner_named
-from registry.records.partners.periods import company_periods
 
 MOST = 5  # offered at once
 _NUMBERED = re.compile(r".*［(?P<pk>[0-9]{1,18})］")
@@ -103,18 +102,8 @@ class RegisteredField(forms.CharField):
         """Suggest those in force; any other can still be typed."""
         if not self.widget.is_hidden:
             rows = self.register.model._default_manager.as_of(timezone.localdate()).filter(own)
-            self.widget = SuggestingInput(self._suggestions(self.register.newest(pk__in=rows.values("pk"))))
+            self.widget = SuggestingInput(map(self._line, self.register.newest(pk__in=rows.values("pk"))))
             self.help_text = "一覧から選択するか、件名の一部を入力します。委託先と業務は、台帳から設定します。"
-
-    def _suggestions(self, contracts: list[OutsourcingVersion]) -> Iterator[str]:
-        """A contract that has had several companies is offered once for each."""
-        by_contract = company_periods(contract.outsourcing_id for contract in contracts)
-        for contract in contracts:
-            periods = by_contract.get(contract.outsourcing_id, [])
-            if len(periods) > 1:
-                yield from (self._line(contract, period.label) for period in periods)
-            else:
-                yield self._line(contract)
 
     def _found(self, text: str) -> list[Any]:
         if numbered := _NUMBERED.fullmatch(text):
@@ -123,8 +112,8 @@ class RegisteredField(forms.CharField):
         whole = [version for version in found if getattr(version, self.register.named) == text]
         return whole if len(whole) == 1 else found
 
-    def _line(self, version: Any, company: str = "") -> str:
-        return f"{self.register.words(version)}{company}［{self.register.key_of(version)}］"
+    def _line(self, version: Any) -> str:
+        return f"{self.register.words(version)}［{self.register.key_of(version)}］"
 
 
 def registered_fields() -> dict[str, forms.Field]:

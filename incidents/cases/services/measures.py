@@ -10,7 +10,6 @@ from django.db.models import Max
 
 from incidents.cases.alerts import alert_owner
 from incidents.cases.services.rows import RowGone, locked_row
-from incidents.cases.stamps import check_stamp
 from incidents.models import Incident, Measure, Statement
 from incidents.statements.joint_releases import statements_about
 from nerima_core.common.wareki import format_date
@@ -25,7 +24,7 @@ MEASURE_FIELDS = ("text", "department", "by_whom", "due_on", "done_on")
 def edit_measures(incident: Incident, *, values: Mapping[str, Any], on: date, actor: Actor) -> Measure:
     """再発防止策の登録: one more, `values` of MEASURE_FIELDS, at the end. `on`: today.
 
-    The same again (two clicks) gives the first back. Raises ValidationError: done before the case, or on a day to come.
+    Raises ValidationError: done before the case, or on a day to come.
     """
     incident = locked(incident, actor, "edit_measures")
     last = incident.measures.aggregate(last=Max("position"))["last"]
@@ -33,9 +32,6 @@ def edit_measures(incident: Incident, *, values: Mapping[str, Any], on: date, ac
     row.department = row.owner
     _check(row, on)
     row.full_clean()
-    for there in incident.measures.in_use():
-        if all(getattr(there, name) == getattr(row, name) for name in MEASURE_FIELDS):
-            return there
     row.save_as(actor, action="edit_measures")
     if row.owner != incident.department:
         alert_owner(row, on, actor)
@@ -43,12 +39,9 @@ def edit_measures(incident: Incident, *, values: Mapping[str, Any], on: date, ac
 
 
 @transaction.atomic
-def edit_measure(
-    row: Measure, *, values: Mapping[str, Any], on: date, lock: int, actor: Actor, reason: str = ""
-) -> Measure:
-    """再発防止策の編集, also that it is done. Raises StaleEdit, RowGone, ValidationError."""
+def edit_measure(row: Measure, *, values: Mapping[str, Any], on: date, actor: Actor, reason: str = "") -> Measure:
+    """再発防止策の編集, also that it is done. Raises RowGone, ValidationError."""
     row = locked_row(row, actor, "edit_measure")
-    check_stamp(row, lock)
     text, owner, due_on = row.text, row.owner, row.due_on
     for name, value in values.items():
         setattr(row, name, value)

@@ -19,7 +19,6 @@ from incidents.cases.services.measures import edit_measure, edit_measures
 from incidents.cases.services.receipts import save_numbered
 from incidents.cases.services.rows import count, name_departments
 from incidents.cases.sharing import Shared
-from incidents.cases.stamps import stamp
 from incidents.duties.services.tellings import edit_tellings
 from incidents.duties.standing import duties_of
 from incidents.models import Counted, Incident, IncidentStatus, Recipient, SpreadStatus
@@ -44,19 +43,6 @@ EDITABLE = (
     "risks_property", "is_wrongful", "leakage", "loss", "damage", "recovery_note", "finder", "media", "remarks",
     "contract_version", "payment_means", "receivers",
 )  # fmt: skip
-
-
-class StillOpen(DomainError):
-    """足りない事実: a case is not closed while something that its table prints is missing, or the law still asks."""
-
-    def __init__(self, missing: Sequence[str]) -> None:
-        super().__init__(f"終了するには、つぎの項目が必要です：{'、'.join(missing)}")
-
-
-class StillAsked(DomainError):
-    """回答待ちの横展開: others are still asked about the case."""
-
-    default_message = "横展開の照会が回答待ちです。先に照会を締め切ってから、事故を取り消してください。"
 
 
 @transaction.atomic
@@ -158,7 +144,7 @@ def close_incident(
     """事故の終了 with further `measures`, one a line, or the `reason` for none. `due_on`: for those without a day.
 
     With `done_on` those are done and get no 期限; it says nothing of what is done in place of the notice.
-    Raises StillOpen while the cause, a figure or a department is missing, a head of the law is not answered, a report
+    Raises DomainError while the cause, a figure or a department is missing, a head of the law is not answered, a report
     is owed, or the persons are neither told nor is that excused.
     """
     incident = locked(incident, actor, "close_incident")
@@ -170,13 +156,13 @@ def close_incident(
     )
     missing += duties.open_points
     if missing:
-        raise StillOpen(missing)
+        raise DomainError(f"終了するには、つぎの項目が必要です：{'、'.join(missing)}")
     for line in filter(str.strip, measures.splitlines()):
         days = {"done_on": done_on} if done_on else {"due_on": due_on}
         edit_measures(incident, values={"text": line.strip(), **days}, on=on, actor=actor)
     if done_on:
         for row in incident.measures.in_use().filter(due_on=None, done_on=None):
-            edit_measure(row, values={"done_on": done_on}, on=on, lock=stamp(row), actor=actor)
+            edit_measure(row, values={"done_on": done_on}, on=on, actor=actor)
     for row in incident.measures.filter(is_removed=False, due_on=None, done_on=None) if due_on else ():
         row.store_as(actor, action="edit_measure", due_on=due_on)
     incident.owes_updates = any(paper_updates(incident, duties))
@@ -201,12 +187,12 @@ def reopen_incident(incident: Incident, *, reason: str, actor: Actor) -> Inciden
 
 @transaction.atomic
 def cancel_incident(incident: Incident, *, reason: str, actor: Actor, is_duplicate: bool = False) -> Incident:
-    """事故の取消: it was none; the row stays with its reason. Raises ReasonRequired, StillAsked."""
+    """事故の取消: it was none; the row stays with its reason. Raises ReasonRequired, DomainError."""
     incident = locked(incident, actor, "cancel_incident")
     if not reason.strip():
         raise ReasonRequired(rules.RULES["cancel_incident"].label)
     if incident.spreads.filter(status=SpreadStatus.OPEN).exists():
-        raise StillAsked
+        raise DomainError("横展開の照会が回答待ちです。先に照会を締め切ってから、事故を取り消してください。")
     incident.status, incident.cancel_reason, incident.ended_on = IncidentStatus.CANCELLED, reason, timezone.localdate()
     # What was told of a duplicate stays true.
     incident.owes_updates = not is_duplicate and any(cancellation_updates(incident))

@@ -10,16 +10,12 @@ from nerima_core.history.writing import Actor
 from nerima_core.organization.locks import locked
 
 
-class NotUndoable(DomainError):
-    """Something rests on the step."""
-
-
 @transaction.atomic
 def undo_incident_acceptance(incident: Incident, *, reason: str, actor: Actor) -> Incident:
-    """受付の取消し: the case is its department's again. Raises NotUndoable, ReasonRequired."""
+    """受付の取消し: the case is its department's again. Raises DomainError, ReasonRequired."""
     incident = locked(incident, actor, "undo_incident_acceptance")
     if incident.filed_on is None:
-        raise NotUndoable("一覧表から取り込んだ事故には、取り消す受付がありません。")
+        raise DomainError("一覧表から取り込んだ事故には、取り消す受付がありません。")
     taken = {
         "書類の作成": statements_about(incident).standing().exists(),
         "横展開の照会": incident.spreads.exists(),
@@ -27,7 +23,7 @@ def undo_incident_acceptance(incident: Incident, *, reason: str, actor: Actor) -
         "公表方法の決定": incident.publication,
     }
     if steps := "、".join(label for label, is_taken in taken.items() if is_taken):
-        raise NotUndoable(
+        raise DomainError(
             f"受付後の対応（{steps}）があるため、受付は取り消せません。誤りは、事故の編集で訂正してください。"
         )
     return incident.store_as(actor, action="undo_incident_acceptance", reason=reason, status=IncidentStatus.REPORTED)
@@ -35,10 +31,10 @@ def undo_incident_acceptance(incident: Incident, *, reason: str, actor: Actor) -
 
 @transaction.atomic
 def undo_incident_cancellation(incident: Incident, *, reason: str, actor: Actor) -> Incident:
-    """取り消した事故の復元, in the state that it had. Raises NotUndoable, ReasonRequired."""
+    """取り消した事故の復元, in the state that it had. Raises DomainError, ReasonRequired."""
     incident = locked(incident, actor, "undo_incident_cancellation")
     if disposed_incidents().filter(document=incident.pk).exists():
-        raise NotUndoable("この事故の書類は廃棄済みのため、復元できません。改めて報告してください。")
+        raise DomainError("この事故の書類は廃棄済みのため、復元できません。改めて報告してください。")
     before = incident.history.exclude(status=IncidentStatus.CANCELLED).order_by("history_id").last()
     incident.status, incident.cancel_reason = before.status if before else IncidentStatus.OPEN, ""
     return incident.store_as(actor, action="undo_incident_cancellation", reason=reason, ended_on=None)

@@ -7,12 +7,11 @@ from typing import Any, cast
 from django.db.models import QuerySet
 from django.http import HttpRequest
 from django.utils import timezone
-from django.utils.functional import cached_property
 
-from incidents.cases import count_history, history_lines, lacking
+from incidents.cases import count_history, history_lines
 from incidents.cases.first_hour import first_hour
 from incidents.cases.forms.cancellation import CancelIncidentForm
-from incidents.cases.forms.case import EditIncidentForm, LackingFactsForm, ReportIncidentForm
+from incidents.cases.forms.case import EditIncidentForm, ReportIncidentForm
 from incidents.cases.links import linked
 from incidents.cases.promises import promises_of
 from incidents.cases.services import duplicates, reversals
@@ -21,7 +20,6 @@ from incidents.cases.services.relations import linkable_incidents
 from incidents.cases.step_parts import tab_url
 from incidents.cases.steps import Progress
 from incidents.cases.views.answering import INCIDENTS, IncidentFormView
-from incidents.cases.views.characters import characters_panel
 from incidents.cases.views.measures import measures_panel
 from incidents.duties.standing import duties_of
 from incidents.duties.views.duties import duties_panel
@@ -70,7 +68,7 @@ def _counts_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
 # What each panel of a tab shows beside the case itself: its part of the template's context.
 Panel = Callable[[HttpRequest, Incident], dict[str, Any]]
 PANELS: Mapping[str, Sequence[Panel]] = {
-    "facts": (_counts_panel, characters_panel, measures_panel, lambda request, incident: {"links": linked(incident)}),
+    "facts": (_counts_panel, measures_panel, lambda request, incident: {"links": linked(incident)}),
     "duties": (duties_panel, publication_panel),
     "timeline": (timeline_panel,),
     "tellings": (tellings_panel,),
@@ -168,23 +166,8 @@ class EditIncidentView(IncidentFormView):
     heading = "事故の編集"
     template_name = "incidents/edit_incident.html"
 
-    @cached_property
-    def asked(self) -> list[str]:
-        """The fields that the closing lacks, with `?only=closing`; none for the whole form."""
-        if self.url_query.get("only") != lacking.CLOSING:
-            return []
-        return list(lacking.for_closing(self.object, duties_of(self.object, self.today)))
-
-    @property
-    def title(self) -> str:
-        return "不足項目の入力" if self.asked else self.heading
-
-    def get_form_class(self) -> type[EditIncidentForm]:
-        return LackingFactsForm if self.asked else EditIncidentForm
-
     def form_options(self) -> dict[str, Any]:
-        options = {"for_office": Role.OFFICE in self.user.roles_today, "incident": self.object}
-        return options | ({"asked": self.asked} if self.asked else {})
+        return {"for_office": Role.OFFICE in self.user.roles_today, "incident": self.object}
 
 
 class AcceptIncidentView(ActionView):

@@ -4,7 +4,9 @@ from typing import Any
 
 from django.db.models import BigIntegerField, Case, OuterRef, Q, Subquery, Sum, Value, When
 from django.db.models.functions import Coalesce, Replace
+from django.db.models.lookups import Exact
 
+from incidents.cases.narrowing import month_of
 from incidents.models import Incident, IncidentDepartment, Quantity
 from incidents.models.quantities import PERSONS, Counted
 from nerima_core.common.fields import StartTransform
@@ -22,6 +24,7 @@ OCCURRED = Case(
     default="occurred_on__start",
     output_field=_DAY,
 )
+_MONTH = Case(When(Exact(month_of("start"), month_of("end")), then=month_of("start")), default=Value(""))
 # One department a case, so that its counts add up: the first of a joint report.
 _SHARES = IncidentDepartment.objects.filter(incident=OuterRef("pk"), is_removed=False, department__isnull=False)
 DEPARTMENT = Coalesce(
@@ -38,6 +41,7 @@ EXTRA = [
         group="個人情報",
     ),
     extra_column("年度", OCCURRED, Kind.YEAR),
+    extra_column("発生月", _MONTH, Kind.CHOICE),
     extra_column("筆頭の所管課", full_name_of(DEPARTMENT), Kind.CHOICE),
     extra_column("原因の分類", "cause_code__name", Kind.CHOICE, group="内容"),
     extra_column("相手方", "partner__name", Kind.CHOICE, group="内容"),

@@ -28,7 +28,7 @@ from nerima_core.web.filters import SearchFilter
 from nerima_core.web.lists import ListView
 
 # What the list leads to, for whoever may.
-_PAGES = ("incident_figures", "incident_year", "publish_batch")
+_PAGES = ("incident_year", "publish_batch")
 _SHARES = SHARES.values_list("incident_id", "name", named=True)
 _COUNTS = COUNTS.values_list("incident_id", *Figure._fields, named=True)
 _AT_ONCE = 2000  # cases whose parts one statement reads

@@ -5,10 +5,9 @@ from typing import Any
 
 from django.forms.boundfield import BoundField
 
-from incidents.cases.forms.counts import CountForm
-from incidents.duties.facts import fact_for, facts_behind, persons_of, suggest
+from incidents.duties.facts import fact_for, facts_behind, suggest
 from incidents.duties.standing import Duties
-from incidents.models import DutyReply, Incident, Quantity
+from incidents.models import DutyReply, Incident
 from nerima_core.common import explicit_answers
 from nerima_core.common.leaks import Head, Law
 from nerima_core.web.forms import RowForm
@@ -22,7 +21,7 @@ _FACT_QUESTIONS = {
 }
 
 
-class DutyQuestionsForm(RowForm, CountForm):
+class DutyQuestionsForm(RowForm):
     """A fact is asked once, however many heads rest on it. A head is asked only where no fact can settle it."""
 
     def __init__(self, *args: Any, incident: Incident, duties: Duties, **kwargs: Any) -> None:
@@ -53,39 +52,14 @@ class DutyQuestionsForm(RowForm, CountForm):
             if not own_fact and suggestion.reply == DutyReply.UNKNOWN:
                 name = f"reply_{head.code}"
                 self.asked_heads[name] = head
-                if head.more_than and not self.count_names and persons_of(quantities) is None:
-                    self.ask_counts(quantities)
                 self._ask(name, question.words, suggestion.why if head.more_than else head.article)
 
     def _ask(self, name: str, label: str, hint: str) -> None:
         is_needed = not self._follows_my_number(name) or self.data.get("has_my_number") == DutyReply.YES
-        if self._is_by_number(name) and self.has_new_counts:
-            is_needed = False  # `clean` knows whether the count answers it
         field = explicit_answers.question(label, _CHOICES, required=is_needed, help_text=hint)
         field.error_messages["required"] = f"「{label}」に回答してください。不明な場合は「確認中」を選択します。"
         self.fields[name] = field
         self.needed = self.needed | {name}
-
-    def _is_by_number(self, name: str) -> bool:
-        return name in self.asked_heads and self.asked_heads[name].more_than is not None
-
-    def clean(self) -> dict[str, Any]:
-        """A count that was entered here answers the heads that it settles. The others still need their answer."""
-        given = super().clean()
-        if not self.has_new_counts or self.errors:
-            return given
-        incident = copy(self.incident)
-        incident.has_my_number = True
-        quantities = [Quantity(**figure._asdict()) for figure in given["quantities"]]
-        for name in filter(self._is_by_number, self.asked_heads):
-            if self._follows_my_number(name) and given.get("has_my_number") != DutyReply.YES:
-                continue
-            reply, why = suggest(self.asked_heads[name], incident, quantities)
-            if reply == DutyReply.UNKNOWN and not given[name]:
-                self.add_error(name, self.fields[name].error_messages["required"])
-            elif reply != DutyReply.UNKNOWN and given[name] not in ("", DutyReply.UNKNOWN, reply):
-                self.add_error(name, f"{why}人数または回答を改めてください。")
-        return given
 
     def _follows_my_number(self, name: str) -> bool:
         head = self.asked_heads.get(name)
@@ -108,8 +82,7 @@ class DutyQuestionsForm(RowForm, CountForm):
             was_shown = facts.get("has_my_number") or not self._follows_my_number(name)
             if given[name] and was_shown:
                 replies[head.code] = DutyReply(given[name])
-        counts = {"figures": given["quantities"], "handled": given["handled"]} if self.has_new_counts else {}
-        return {"facts": facts, "replies": replies, "lock": given["lock"], **counts}
+        return {"facts": facts, "replies": replies, "lock": given["lock"]}
 
 
 def _doubted_facts(incident: Incident, duties: Duties) -> list[str]:

@@ -6,7 +6,6 @@ from django import forms
 
 from incidents.cases.actors import possible_makers
 from incidents.cases.forms.facts import day_box
-from incidents.cases.stamps import stamp
 from incidents.duties.services.tellings import TELLING_FIELDS
 from incidents.keeping import LETTER
 from incidents.models import ActorKind, Audience, Incident, Means, Reach, Telling
@@ -59,7 +58,6 @@ class EditTellingForm(CaseForm):
     )
     asked = text_box("依頼事項", 2, required=False, help_text="例：パスワードの変更")
     note = text_box("内容", required=False)
-    lock = forms.IntegerField(widget=forms.HiddenInput)
 
     def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -77,7 +75,7 @@ class EditTellingForm(CaseForm):
         """What the boxes show."""
         commission = row.report_kind or (_OTHER_WORD if row.is_commission else "")
         shown = {name: getattr(row, name) for name in (*TELLING_FIELDS, "reach", "made_by")}
-        return shown | {"commission": commission, "lock": stamp(row)}
+        return shown | {"commission": commission}
 
     def _values(self) -> dict[str, Any]:
         values = {name: self.cleaned_data[name] for name in (*TELLING_FIELDS, "reach")}
@@ -88,16 +86,13 @@ class EditTellingForm(CaseForm):
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
-        return {"values": self._values(), "lock": self.cleaned_data["lock"]}
+        return {"values": self._values()}
 
 
 class TellingForm(EditTellingForm):
     """報告・通知先の登録."""
 
     optional_notes = {"persons": "不達のときは必須", "reach": "本人の人数を入力するときは必須"}
-
-    lock = None  # type: ignore[assignment]
-    seen = forms.IntegerField(widget=forms.HiddenInput, min_value=0, max_value=MOST_PERSONS)
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -116,5 +111,4 @@ class TellingForm(EditTellingForm):
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
-        given = self.cleaned_data
-        return {"values": self._values(), "letter": given["letter"], "seen": given["seen"]}
+        return super().arguments() | {"letter": self.cleaned_data["letter"]}

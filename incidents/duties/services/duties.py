@@ -18,28 +18,6 @@ from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
 
 
-class NotAsked(DomainError):
-    """問われていない号: the day of knowing is missing, or the law did not hold then."""
-
-    def __init__(self, why: str) -> None:
-        super().__init__(f"報告義務は判定できません。{why}")
-
-
-class NoticeNotOwed(DomainError):
-    """通知の義務なし: what is not owed needs no exception."""
-
-    default_message = "報告義務に該当する号がないため、本人への通知の例外は記録できません。"
-
-
-class NoMyNumber(DomainError):
-    """A 重大事故 is one of 特定個人情報."""
-
-    default_message = (
-        "特定個人情報を含まない事故は、重大事故に該当しません。"
-        "含む場合は、先に事故の「特定個人情報」を修正してください。"
-    )
-
-
 @transaction.atomic
 def answer_duties(
     incident: Incident,
@@ -54,7 +32,7 @@ def answer_duties(
 
     What was answered before stays in the history. The same answer with the same reason is none anew: one that the facts
     have left since stays so. `reportable`: the later day from which the deadlines count, and why.
-    Raises StaleEdit, NotAsked, ValidationError (「非該当」 without a reason, a day that cannot be that one).
+    Raises StaleEdit, DomainError, ValidationError (「非該当」 without a reason, a day that cannot be that one).
     """
     incident = locked(incident, actor, "answer_duties")
     incident.check_lock(lock)
@@ -124,12 +102,13 @@ def _count_from(incident: Incident, day: date | None, reason: str, on: date) -> 
 
 
 def _suggestions(incident: Incident, answers: Mapping[str, tuple[DutyReply, str]], on: date) -> dict[str, DutyReply]:
-    """By head what the facts say to it on the day. Raises NotAsked where one of `answers` is not asked for."""
+    """By head what the facts say to it on the day. Raises DomainError where one of `answers` is not asked for."""
     duties = duties_of(incident, on)
     asked = {question.head.code: question.suggestion.reply for question in duties.answerable}
     if not answers.keys() <= asked.keys():
         words = "" if duties.is_known else duties.knowing.words
-        raise NotAsked(words or "".join(part.not_asked for part in duties.laws))
+        why = words or "".join(part.not_asked for part in duties.laws)
+        raise DomainError(f"報告義務は判定できません。{why}")
     return asked
 
 
@@ -149,7 +128,7 @@ def exempt_notice(
     """本人に通知しない場合: the ground and what is done in its place; without a ground it is taken back.
 
     `persons`: how many it covers; None for all who are not yet told. `due_on`, `done_on`: of the measure. Raises
-    StaleEdit, NoticeNotOwed, ValidationError (a difficult notice without a measure, more persons than are left).
+    StaleEdit, DomainError, ValidationError (a difficult notice without a measure, more persons than are left).
     """
     incident = locked(incident, actor, "exempt_notice")
     incident.check_lock(lock)
@@ -157,7 +136,7 @@ def exempt_notice(
     if not (exemption or incident.notice_exemption):
         return incident  # nothing was decided, so no day of a decision is recorded
     if exemption and not notice.articles:
-        raise NoticeNotOwed
+        raise DomainError("報告義務に該当する号がないため、本人への通知の例外は記録できません。")
     if why := notice.groups.why_not(EXCUSED, persons):
         raise ValidationError({"persons": why})
     incident.notice_exemption, incident.substitute_measure = exemption, measure if exemption else ""
@@ -178,13 +157,16 @@ def exempt_notice(
 
 @transaction.atomic
 def settle_severity(incident: Incident, *, is_serious: bool, reason: str, lock: int, actor: Actor) -> Incident:
-    """Record whether the incident is a 重大事故. Raises StaleEdit, ReasonRequired, NoMyNumber."""
+    """Record whether the incident is a 重大事故. Raises StaleEdit, ReasonRequired, DomainError."""
     incident = locked(incident, actor, "settle_severity")
     incident.check_lock(lock)
     if not reason.strip():
         raise ReasonRequired(rules.RULES["settle_severity"].label)
     if is_serious and incident.has_my_number is False:
-        raise NoMyNumber
+        raise DomainError(
+            "特定個人情報を含まない事故は、重大事故に該当しません。"
+            "含む場合は、先に事故の「特定個人情報」を修正してください。"
+        )
     replies = dict(incident.duty_answers.values_list("head", "reply"))
     found = by_the_facts(incident, incident.quantities.filter(is_removed=False), replies)
     incident.is_serious, incident.serious_reason = is_serious, reason

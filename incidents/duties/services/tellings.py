@@ -10,21 +10,18 @@ from django.db import transaction
 from incidents.audiences.messages import COMMISSION
 from incidents.audiences.services import record_telling
 from incidents.cases.services.rows import locked_row
-from incidents.cases.stamps import check_stamp
 from incidents.duties.standing import duties_of
 from incidents.keeping import LETTER
 from incidents.models import ActorKind, Audience, Incident, Means, Reach, Statement, Telling
 from nerima_core.dispatches.models import Dispatch
 from nerima_core.files.forms import Upload
 from nerima_core.files.services import store
-from nerima_core.files.storage import digest_of
 from nerima_core.history.errors import ReasonRequired
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
 
 TELLING_FIELDS = ("audience", "name", "told_on", "by_whom", "means", "persons", "asked", "note")
-COMMISSION_FIELDS = ("is_commission", "report_kind")
 
 
 @transaction.atomic
@@ -35,21 +32,16 @@ def edit_tellings(
     on: date,
     actor: Actor,
     letter: Upload | None = None,
-    seen: int = 0,
 ) -> Telling:
     """報告・通知先の登録: `values` of TELLING_FIELDS; `letter`: the PDF that went out, kept as it is. `on`: today.
 
-    `values` may name `made_by`, and a `reach`, without which nobody counts as told. The same again (two
-    clicks) gives the first back, unless the user has `seen` the rows up to its key. Raises ValidationError (told before
-    there was anything to tell, or on a day to come; more persons than the group has), FileRefused.
+    `values` may name `made_by`, and a `reach`, without which nobody counts as told. Raises ValidationError (told
+    before there was anything to tell, or on a day to come; more persons than the group has), FileRefused.
     """
     incident = locked(incident, actor, "edit_tellings")
     row = Telling(incident=incident, **values)
     _check(row, on)
     row.full_clean()
-    for there in incident.tellings.in_use().filter(pk__gt=seen).select_related("letter"):
-        if _is_same(there, row, letter):
-            return there
     _require_room(row, on)
     if letter is not None:
         row.letter = store(letter.name, letter.content, actor=actor, purpose=LETTER)
@@ -59,10 +51,9 @@ def edit_tellings(
 
 
 @transaction.atomic
-def edit_telling(row: Telling, *, values: Mapping[str, Any], on: date, lock: int, actor: Actor) -> Telling:
-    """報告・通知先の編集: all but the letter. Raises StaleEdit, RowGone, ValidationError."""
+def edit_telling(row: Telling, *, values: Mapping[str, Any], on: date, actor: Actor) -> Telling:
+    """報告・通知先の編集: all but the letter. Raises RowGone, ValidationError."""
     row = locked_row(row, actor, "edit_telling")
-    check_stamp(row, lock)
     if values.get("reach") == Reach.UNDELIVERED != row.reach:
         raise ValidationError({"reach": "不達は、通知した行を残したまま、新しい行として追加してください。"})
     reach, persons = row.reach, row.persons or 0
@@ -109,14 +100,6 @@ def _require_room(row: Telling, on: date, own: int = 0) -> None:
     for groups in (then, now.groups) if row.reach == Reach.OWED and now.is_open else (then,):
         if why := groups.why_not(row.reach, row.persons, own):
             raise ValidationError({"persons": why})
-
-
-def _is_same(there: Telling, row: Telling, letter: Upload | None) -> bool:
-    """Whether a telling that stands says the same, with the same letter."""
-    digest = there.letter.digest if there.letter else None
-    same_letter = digest == (digest_of(letter.content) if letter else None)
-    names = (*TELLING_FIELDS, *COMMISSION_FIELDS, "reach", "made_by")
-    return same_letter and all(getattr(there, name) == getattr(row, name) for name in names)
 
 
 def _check_commission(row: Telling) -> None:

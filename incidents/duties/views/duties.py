@@ -5,7 +5,6 @@ from typing import Any
 from django.http import HttpRequest
 from django.utils import timezone
 
-from incidents.cases.services.counts import count_and_settle_duties
 from incidents.cases.views.answering import IncidentFormView
 from incidents.duties.forms.duties import AnswerDutiesForm, ExemptNoticeForm, SettleSeverityForm
 from incidents.duties.forms.questions import DutyQuestionsForm
@@ -48,8 +47,7 @@ class AnswerDutiesView(IncidentFormView):
 
     def perform(self, form: AnswerDutiesForm | DutyQuestionsForm) -> Incident:
         if isinstance(form, DutyQuestionsForm):
-            settle = count_and_settle_duties if form.has_new_counts else services.settle_duties
-            return settle(self.object, on=self.today, actor=self.user, **form.arguments())
+            return services.settle_duties(self.object, on=self.today, actor=self.user, **form.arguments())
         return services.answer_duties(self.object, on=self.today, actor=self.user, **form.arguments())
 
     def get_success_message(self, result: Incident) -> str:

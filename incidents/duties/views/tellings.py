@@ -4,6 +4,7 @@ from typing import Any
 
 from django.contrib import messages
 from django.http import HttpRequest
+from django.urls import reverse
 from django.utils import timezone
 
 from incidents.cases.views.answering import IncidentFormView, PartFormView
@@ -11,9 +12,10 @@ from incidents.duties.forms.tellings import EditTellingForm, TellingForm
 from incidents.duties.services import tellings as services
 from incidents.duties.standing import duties_of
 from incidents.models import Audience, Incident, IncidentStatus, Telling
-from incidents.statements.report_contacts import interim_report_lines, leads_of
+from incidents.statements.report_contacts import KINDS, interim_report_lines, owed_laws_of, report_contacts
 from nerima_core.common.municipality import localize
 from nerima_core.common.views import as_of
+from nerima_core.dispatches.forms import ISSUING, LEFT
 from nerima_core.organization import rules
 from nerima_core.web.forms import ReasonForm
 
@@ -24,27 +26,27 @@ def tellings_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
     rows = incident.tellings.as_of(as_of(request).day) if asked else incident.tellings.in_use()
     tellings = list(rows.select_related("letter"))
     if any(row.report_kind for row in tellings):
-        leads = {lead.contact: lead for lead in leads_of(incident, duties_of(incident, timezone.localdate()))}
         interim = interim_report_lines(incident)
         for row in tellings:
-            row.lead = leads.get(row)
             row.report_name = "続報" if row.pk in interim else row.get_report_kind_display()
-    return {"tellings": tellings, "may_enter_report": rules.may_on(request.user, "draft_statement", incident)}
+    return {"tellings": tellings}
 
 
 def _way_to_enter(request: HttpRequest, contact: Telling | None) -> str:
     """Say that a contact does not meet the report that it names. Return where the user enters that, if they may."""
-    if contact is None or not contact.report_kind:
+    if contact is None or not report_contacts().filter(pk=contact.pk).exists():
         return ""
     incident = Incident.objects.get(pk=contact.incident_id)
-    for lead in leads_of(incident, duties_of(incident, timezone.localdate())):
-        if lead.contact != contact:
-            continue
-        if rules.may_on(request.user, "draft_statement", incident):
-            messages.warning(request, "まだ報告済みには数えていません。続けて、報告済みの書類として登録してください。")
-            return lead.url
+    kind = KINDS[contact.report_kind]
+    laws = owed_laws_of(incident, duties_of(incident, timezone.localdate()), kind)
+    if not laws:
+        return ""
+    if not rules.may_on(request.user, "draft_statement", incident):
         messages.warning(request, localize("情報公開課が確認して登録するまで、報告済みには数えません。"))
-    return ""
+        return ""
+    messages.warning(request, "まだ報告済みには数えていません。続けて、報告済みの書類として登録してください。")
+    query = {ISSUING: LEFT, "kind": kind, "contact": contact.pk, "law": "" if laws[1:] else laws[0]}
+    return reverse("draft_statement", args=[incident.pk], query=query)
 
 
 class EditTellingsView(IncidentFormView):
@@ -56,8 +58,7 @@ class EditTellingsView(IncidentFormView):
     template_name = "incidents/edit_tellings.html"
 
     def get_initial(self) -> dict[str, Any]:
-        last = self.object.tellings.order_by("pk").last()  # the form's `of` is for a 知らせ, not for the case
-        return {"audience": self.request.GET.get("audience"), "seen": last.pk if last else 0}
+        return {"audience": self.request.GET.get("audience")}  # the form's `of` is for a contact, not for the case
 
     def get_explanation(self) -> str:
         if self.object.status == IncidentStatus.CANCELLED:

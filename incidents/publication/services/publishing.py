@@ -45,50 +45,10 @@ class GroundRequired(DomainError):
     default_message = "公表基準と異なる方法とする場合や公表しない場合は、理由を入力してください。"
 
 
-class NoDecisionByHead(DomainError):
-    """区長の判断によらない: the criteria in force publish nothing at once but for their heads."""
-
-    default_message = "現在の公表基準では、直ちに公表する号に該当しない事故は、直ちに公表できません。"
-
-
 class AlreadyPublished(DomainError):
     """公表済み: what everybody has read is not taken back by another decision, nor published twice."""
 
     default_message = "既に公表した事故です。公表方法は変更できません。公表内容と公表日は、理由を入力して訂正できます。"
-
-
-class PressReleaseIsOut(DomainError):
-    """発表済み: what the press was told of is not kept back any more."""
-
-    def __init__(self, issued_on: date) -> None:
-        super().__init__(
-            f"この事故は、{format_date(issued_on)}にプレスリリースで発表しています。「公表しない」にはできません。"
-            "保留もできません。"
-        )
-
-
-class NotDecided(DomainError):
-    """公表方法の未決定: published is only what was decided to be."""
-
-    def __init__(self, way: Publication) -> None:
-        super().__init__(f"公表方法が「{way.label}」に決まっていません。")
-
-
-class FutureDay(DomainError):
-    """先の日: what is written down has happened."""
-
-    def __init__(self, on: date) -> None:
-        super().__init__(f"公表日は、本日（{format_date(on)}）までの日にしてください。")
-
-
-class CriteriaSayAtOnce(DomainError):
-    """直ちに公表する事故: what became known since the decision puts it under a head that is published at once."""
-
-    def __init__(self, incidents: Collection[Incident]) -> None:
-        super().__init__(
-            f"公表基準では、直ちに公表する事故があります（{'、'.join(map(str, incidents))}）。"
-            "公表方法を変更するか、一括公表とする理由を入力してください。"
-        )
 
 
 class NotJudged(DomainError):
@@ -99,12 +59,6 @@ class NotJudged(DomainError):
             f"報告義務を判定していない事故があります（{'、'.join(map(str, incidents))}）。"
             "事故の内容では、直ちに公表する号に該当します。先に報告義務を判定してください。"
         )
-
-
-class OtherCases(DomainError):
-    """まとめて公表する事故の変更: the list is not the one that was shown."""
-
-    default_message = "まとめて公表する事故が、この画面を開いた後に変わりました。一覧を確認して、再度公表してください。"
 
 
 @transaction.atomic
@@ -123,8 +77,8 @@ def decide_publication(
     """公表方法の決定 under the criteria of the day `on`.
 
     Of a published case it publishes a correction, with a reason: the present account, and the day (`published_on`;
-    None: as it is). Raises GroundRequired, NotJudged, PressReleaseIsOut, NoDecisionByHead, AccountNotReady,
-    AlreadyPublished, FutureDay, ReasonRequired, StaleEdit.
+    None: as it is). Raises GroundRequired, NotJudged, DomainError, AccountNotReady,
+    AlreadyPublished, ReasonRequired, StaleEdit.
 
     With `held_until`, a withheld publication comes up again on that day. Any other decision ends such a hold.
     """
@@ -202,7 +156,7 @@ def outdated_papers(incident: Incident) -> QuerySet[Statement]:
 
 @transaction.atomic
 def publish_incident(incident: Incident, *, published_on: date, lock: int, on: date, actor: Actor) -> Incident:
-    """事故の公表 at once, on the day `published_on`. Raises NotDecided, AlreadyPublished, FutureDay, StaleEdit.
+    """事故の公表 at once, on the day `published_on`. Raises DomainError, AlreadyPublished, StaleEdit.
 
     Raises AccountNotReady, ValidationError for a day before the case was known.
     """
@@ -211,7 +165,7 @@ def publish_incident(incident: Incident, *, published_on: date, lock: int, on: d
     if is_published(incident):
         raise AlreadyPublished
     if incident.publication != Publication.AT_ONCE:
-        raise NotDecided(Publication.AT_ONCE)
+        raise DomainError(f"公表方法が「{Publication.AT_ONCE.label}」に決まっていません。")
     return _publish(incident, published_on, on, actor, "publish_incident")
 
 
@@ -244,19 +198,24 @@ def publish_batch(
 ) -> list[Incident]:
     """一括公表 of all cases that wait at the end of the period: exactly `incidents`, all or none.
 
-    Raises OtherCases, NotJudged, CriteriaSayAtOnce, FutureDay, AccountNotReady, ValidationError (a day before a
+    Raises DomainError, NotJudged, AccountNotReady, ValidationError (a day before a
     case was known).
     """
     rules.require_action(actor, "publish_batch")
     rows = waiting(rules.permitted(Incident.objects.select_for_update(), actor, "publish_batch"), period)
     found = list(rows)
     if {row.pk for row in found} != set(incidents) or not found:
-        raise OtherCases
+        raise DomainError(
+            "まとめて公表する事故が、この画面を開いた後に変わりました。一覧を確認して、再度公表してください。"
+        )
     policy = policy_on(on)
     if waiting_for := [row for row in found if unjudged(row, policy)]:
         raise NotJudged(waiting_for)
     if at_once := [row for row in found if overtaken(row, policy)]:
-        raise CriteriaSayAtOnce(at_once)
+        raise DomainError(
+            f"公表基準では、直ちに公表する事故があります（{'、'.join(map(str, at_once))}）。"
+            "公表方法を変更するか、一括公表とする理由を入力してください。"
+        )
     for row in found:
         row.lock += 1
     return [_publish(row, published_on, on, actor, "publish_batch") for row in found]
@@ -265,7 +224,10 @@ def publish_batch(
 def _check_way(incident: Incident, way: str, ground: str, on: date) -> None:
     releases = statements_about(incident).issued().filter(kind=StatementKind.PRESS_RELEASE)
     if way == Publication.WITHHELD and (release := releases.order_by("issued_on").first()):
-        raise PressReleaseIsOut(release.issued_on)
+        raise DomainError(
+            f"この事故は、{format_date(release.issued_on)}にプレスリリースで発表しています。"
+            "「公表しない」にはできません。保留もできません。"
+        )
     policy = policy_on(on)
     if way == Publication.BATCH and unjudged(incident, policy):
         raise NotJudged([incident])
@@ -274,7 +236,7 @@ def _check_way(incident: Incident, way: str, ground: str, on: date) -> None:
     if not is_told and not ground.strip():
         raise GroundRequired
     if way == Publication.AT_ONCE and not is_told and policy is not None and not policy.by_decision:
-        raise NoDecisionByHead
+        raise DomainError("現在の公表基準では、直ちに公表する号に該当しない事故は、直ちに公表できません。")
 
 
 def _publish(incident: Incident, day: date, on: date, actor: Actor, action: str) -> Incident:
@@ -285,5 +247,5 @@ def _publish(incident: Incident, day: date, on: date, actor: Actor, action: str)
 
 def _set_day(incident: Incident, day: date, on: date) -> None:
     if day > on:
-        raise FutureDay(on)
+        raise DomainError(f"公表日は、本日（{format_date(on)}）までの日にしてください。")
     incident.published_on = PartialDate.of(day)

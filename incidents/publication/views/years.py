@@ -1,8 +1,7 @@
-"""事故の年度の表: the table of a year as paper, what it counts, and its publication."""
+"""事故の年度の表: the table of a year as paper, and its publication."""
 
 from datetime import date
 from typing import Any
-from urllib.parse import urlencode
 
 from django.db.models import Model
 from django.http import Http404, HttpRequest, HttpResponse
@@ -28,7 +27,7 @@ from nerima_core.web.word import word_response
 
 @require_GET
 def incident_year(request: HttpRequest) -> HttpResponse:
-    """年度の表: as it was issued, else as the facts are now; every count leads to the cases that it counts."""
+    """年度の表: as it was issued, else as the facts are now."""
     today = timezone.localdate()
     years = year_choices(request.GET.get("year", ""), today)
     year = next(year for year, _, chosen in years if chosen)
@@ -41,7 +40,6 @@ def incident_year(request: HttpRequest) -> HttpResponse:
     formers = issues[1:] if table.printed else issues
     former = next((one for one in formers if str(one.history_id) == request.GET.get("issue")), None)
     told = former.printed if former else table.printed or now
-    units = list(yearly.totals_told(count for line in lines for count in line.quantities))
     context = {
         "table": table,
         "label": fiscal_year.label(year),
@@ -50,12 +48,7 @@ def incident_year(request: HttpRequest) -> HttpResponse:
         "changes": [] if former else sheet.changed_rows(told["rows"], now["rows"]),
         "formers": formers,
         "former": former,
-        "units": units,
-        "divisions": [
-            ("種別", [_line(group, units, year, "kind") for group in yearly.by_kind(lines)]),
-            ("発生元", [_line(group, units, year, "actor") for group in yearly.by_actor(lines)]),
-        ],
-        "total": {"cases": len(lines), "url": _log(year=year), "figures": _all_figures(lines, units)},
+        "count": len(lines),
         "may": may,
         "unknown": services.UNKNOWN_YEAR if not table.issued_on and yearly.is_unknown(year) else "",
         "obstacles": services.obstacles(year, today, lines) if may else [],
@@ -134,22 +127,3 @@ def _real(year: int) -> int:
 
 def _page(year: int) -> str:
     return f"{reverse('incident_year')}?year={year}"
-
-
-def _log(**narrowed: Any) -> str:
-    return f"{reverse('incident_list')}?{urlencode(narrowed)}&slips=1"
-
-
-def _line(group: yearly.Group, units: list[str], year: int, name: str) -> dict[str, Any]:
-    figures = [group.figures.get(unit, "") for unit in units]
-    return {
-        "label": group.label,
-        "cases": group.cases,
-        "url": _log(year=year, **{name: group.key}),
-        "figures": figures,
-    }
-
-
-def _all_figures(lines: list[yearly.Line], units: list[str]) -> list[str]:
-    found = yearly.totals_told(one for line in lines for one in line.quantities)
-    return [found[unit] for unit in units]

@@ -16,31 +16,17 @@ from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 
 
-class CaseStands(DomainError):
-    """報告済の事故: an answer that led to a case stays 「あり」 while the case stands."""
-
-    default_message = (
-        "この回答から報告された事故があるため、「あり」以外には変更できません。先に事故を取り消してください。"
-    )
-
-
 class NothingFound(DomainError):
     """「あり」でない回答: only what was found is reported."""
 
     default_message = "事故を報告できるのは、「あり」と回答した場合に限ります。"
 
 
-class AlreadyReported(DomainError):
-    """報告済: the answer has its case."""
-
-    default_message = "この回答の事故は、既に報告されています。"
-
-
 @transaction.atomic
 def answer_spread(answer: SpreadAnswer, *, reply: str, note: str, lock: int, actor: Actor, on: date) -> SpreadAnswer:
     """横展開への回答 by the department that was asked, or by the one that took over from it; again to put it right.
 
-    Raises StaleEdit, CaseStands, ValidationError (あり without a word).
+    Raises StaleEdit, DomainError, ValidationError (あり without a word).
     """
     answer = _locked(answer, actor, "answer_spread")
     return _write(answer, reply, note, on if reply else None, lock, actor, "answer_spread")
@@ -52,7 +38,7 @@ def enter_spread_answer(
 ) -> SpreadAnswer:
     """回答の入力 by the office, of a school, a partner, or anybody; an empty `reply` takes an answer back.
 
-    `answered_on`: when it came (None: today). Raises StaleEdit, CaseStands, ValidationError.
+    `answered_on`: when it came (None: today). Raises StaleEdit, DomainError, ValidationError.
     """
     answer = _locked(answer, actor, "enter_spread_answer")
     day = (answered_on or on) if reply else None
@@ -67,13 +53,13 @@ def enter_spread_answer(
 def report_found(answer: SpreadAnswer, *, actor: Actor, **report: Any) -> Incident:
     """見つかった事故の報告: a new case of the department, tied to the answer; `report` as `report_incident` takes it.
 
-    Raises NothingFound, AlreadyReported, ValidationError.
+    Raises NothingFound, DomainError, ValidationError.
     """
     answer = _locked(answer, actor, "report_found")
     if answer.reply != SpreadReply.FOUND:
         raise NothingFound
     if answer.has_case:
-        raise AlreadyReported
+        raise DomainError("この回答の事故は、既に報告されています。")
     incident = report_incident(actor=actor, **report)
     answer.store_as(actor, action="report_found", found=incident)
     return incident
@@ -95,7 +81,9 @@ def _write(
 ) -> SpreadAnswer:
     answer.check_lock(lock)
     if reply != SpreadReply.FOUND and answer.has_case:
-        raise CaseStands
+        raise DomainError(
+            "この回答から報告された事故があるため、「あり」以外には変更できません。先に事故を取り消してください。"
+        )
     if reply != SpreadReply.FOUND:
         answer.found = None  # a cancelled case; the trail knows it
     return answer.store_as(actor, action=action, reply=reply, note=note, answered_on=day)

@@ -23,25 +23,19 @@ from registry.records.surveys.services.campaigns import (
 )
 
 
-class NobodyAsked(DomainError):
-    """照会先なし: nothing was chosen or typed, or no department and no partner is there."""
-
-    default_message = "照会先がありません。課、相手方を選択するか、照会先の名称を入力してください。"
-
-
 @transaction.atomic
 def open_spread(
     incident: Incident, *, title: str, text: str, due_on: date, whom: Whom, actor: Actor, on: date
 ) -> Spread:
     """横展開の照会: a row for each that is asked; the people of departments are told that something waits, not what.
 
-    Raises DuePassed, NobodyAsked, SharedName, NamesStaff, ValidationError.
+    Raises DuePassed, DomainError, NamesStaff, ValidationError.
     """
     incident = locked(incident, actor, "open_spread")
     asked = addressees(whom, incident, on)
     require_due(due_on, on)
     if not asked:
-        raise NobodyAsked
+        raise DomainError("照会先がありません。課、相手方を選択するか、照会先の名称を入力してください。")
     require_no_staff_names([("「件名」", title), ("「本文」", text)])
     spread = Spread(incident=incident, title=title, text=text, opened_on=on, due_on=due_on, token=uuid4())
     spread.store_as(actor, action="open_spread")

@@ -41,7 +41,7 @@ OFFICE_HEAD_READS = frozenset(
         "print_address", "appeal_report_pdf", "print_erasure",
         "complaint_list", "view_complaint", "read_complaint", "look_at_complainant",
         "visit_finding_list", "view_visitfinding",
-        "incident_list", "view_incident", "similar_incident_list", "incident_figures", "incident_year",
+        "incident_list", "view_incident", "incident_year",
         "print_incident_year", "export_incident_year", "view_statement", "print_statement", "export_statement",
         "copy_statement", "spread_list", "view_spread", "view_spreadanswer",
         "annual_report", "annual_report_trends", "annual_report_pictures", "print_annual_report",

@@ -32,7 +32,6 @@ INCIDENTS: dict[str, Rule] = {
     "view_incident": Rule("事故の閲覧", _SEE),
     # Each step checks its own permission; a head only approves there.
     "advance_incident": Rule("事故の対応の手順", {Role.HEAD: own(), **_office()}, only=EDITS),
-    "similar_incident_list": Rule("類似の事故の一覧", _SEE),
     "report_incident": Rule(
         "事故の報告",
         {Role.CLERK: own(), Role.HEAD: own(), Role.OFFICE: ward(), Role.SYSTEM: ward()},
@@ -77,7 +76,6 @@ INCIDENTS: dict[str, Rule] = {
     "close_incident": Rule("事故の終了", _office(OPEN), reverse="reopen_incident"),
     "settle_incident": Rule("事故の確認と終了", _office(REPORTED, OPEN), reverse="reopen_incident"),
     "reopen_incident": Rule("事故の終了の取消し", _office(CLOSED), needs_reason=True, reverse="close_incident"),
-    "incident_figures": Rule("事故の件数", _SEE),
     # The table is the ward's: its numbers run over all departments.
     "incident_year": Rule("事故の年度別一覧", _SEE_ALL),
     "print_incident_year": Rule("事故の年度別一覧の印刷", _SEE_ALL),

@@ -201,7 +201,6 @@ urlpatterns = [
     *in_menu(
         "precedent_list",
         path("precedents/", precedents.PrecedentListView.as_view(), name="precedent_list"),
-        path("proposals/<int:pk>/similar/", precedents.similar_consultations, name="similar_consultations"),
     ),
     *in_menu(
         "followup_list",

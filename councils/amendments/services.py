@@ -21,12 +21,6 @@ EDITABLE = (
 )  # fmt: skip
 
 
-class NothingChanges(DomainError):
-    """変わるところのない改正."""
-
-    default_message = "現行と改正案が同じです。改正する条文を確認してください。"
-
-
 @transaction.atomic
 def create_amendment(
     body: Body, *, values: Mapping[str, Any], old: str, new: str, shorten: bool, actor: Actor,
@@ -34,7 +28,7 @@ def create_amendment(
 ) -> Amendment:  # fmt: skip
     """条例改正の登録: `values` of EDITABLE, the texts of both sides.
 
-    Raises NothingChanges, ValidationError.
+    Raises DomainError, ValidationError.
     """
     rules.require_action(actor, "create_amendment")
     row = Amendment(body=body, token=uuid4(), source_note=source_note, shortens=shorten, **values)
@@ -47,7 +41,7 @@ def create_amendment(
 def edit_amendment(
     row: Amendment, *, values: Mapping[str, Any], old: str, new: str, shorten: bool, lock: int, actor: Actor
 ) -> Amendment:
-    """条例改正の編集; the 新旧対照表 is made anew. Raises StaleEdit, NothingChanges, ValidationError."""
+    """条例改正の編集; the 新旧対照表 is made anew. Raises StaleEdit, DomainError, ValidationError."""
     row = locked(row, actor, "edit_amendment", ["body"])
     row.check_lock(lock)
     for name in EDITABLE:
@@ -113,7 +107,7 @@ def texts_of(row: Amendment) -> tuple[str, str]:
 def _compare(row: Amendment, old: str, new: str, actor: Actor, action: str) -> None:
     pairs = align(old, new)
     if all(before == after for before, after in pairs):
-        raise NothingChanges
+        raise DomainError("現行と改正案が同じです。改正する条文を確認してください。")
     there = list(row.provisions.filter(is_removed=False))
     if [(one.old_text, one.new_text) for one in there] == pairs:
         return

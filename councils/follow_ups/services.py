@@ -18,19 +18,6 @@ from nerima_core.organization.models import Department
 _RELATED = ["meeting__body", "department", "utterance"]
 
 
-class DueBeforeMeeting(DomainError):
-    """期限の誤り: nothing is due before it was asked for."""
-
-    def __init__(self, meeting: Meeting) -> None:
-        super().__init__(f"期限は、会議の日（{format_date(meeting.held_on)}）より後の日にしてください。")
-
-
-class PassageNotSaid(DomainError):
-    """発言にない箇所: the passage is quoted as it was said."""
-
-    default_message = "「発言の箇所」が、発言の中にありません。発言のとおりに入力してください。"
-
-
 class ToldTooEarly(DomainError):
     """前の会議での報告."""
 
@@ -55,7 +42,7 @@ def create_followup(
 ) -> FollowUp:
     """要対応事項の登録; the item is that of the utterance where there is one.
 
-    Raises DueBeforeMeeting, PassageNotSaid, ValidationError.
+    Raises DomainError, ValidationError.
     """
     rules.require(actor, "create_followup", meeting)
     _check(meeting, utterance, passage, due_on)
@@ -88,7 +75,7 @@ def edit_followup(
     lock: int,
     actor: Actor,
 ) -> FollowUp:
-    """要対応事項の編集. Raises StaleEdit, DueBeforeMeeting, PassageNotSaid, ValidationError."""
+    """要対応事項の編集. Raises StaleEdit, DomainError, ValidationError."""
     row = locked(row, actor, "edit_followup", _RELATED)
     row.check_lock(lock)
     _check(row.meeting, row.utterance, passage, due_on)
@@ -150,9 +137,9 @@ def reopen_followup(row: FollowUp, *, reason: str, actor: Actor) -> FollowUp:
 
 def _check(meeting: Meeting, utterance: Utterance | None, passage: str, due_on: date | None) -> None:
     if due_on is not None and due_on <= meeting.held_on:
-        raise DueBeforeMeeting(meeting)
+        raise DomainError(f"期限は、会議の日（{format_date(meeting.held_on)}）より後の日にしてください。")
     if utterance is not None and passage and _one_way(passage) not in _one_way(utterance.text):
-        raise PassageNotSaid
+        raise DomainError("「発言の箇所」が、発言の中にありません。発言のとおりに入力してください。")
 
 
 def _one_way(text: str) -> str:

@@ -26,12 +26,6 @@ from nerima_core.printing.press import Press
 KIND = "council-packet"
 
 
-class PaperGone(DomainError):
-    """取りやめた資料: between the order and the work, somebody took it off the meeting."""
-
-    default_message = "配布する資料は、既に削除されています。資料を選択し直してください。"
-
-
 def register_work() -> None:
     """Called once, while the application starts."""
     jobs.register(KIND, work, name="資料の配布", repeatable=True, cancellable=True, interactive=_is_interactive)
@@ -92,7 +86,7 @@ def work(
     is_sent: bool = True,
     examines: bool = False,
 ) -> None:
-    """The job: what is laid before the meeting at this moment becomes a 配布. Raises PaperGone and as printing does."""
+    """The job: what is laid before the meeting at this moment becomes a 配布. Raises DomainError."""
     row = Meeting.objects.select_related("body", "term").get(pk=meeting)
     today = timezone.localdate()
     one, source = None, ""
@@ -116,7 +110,7 @@ def work(
     else:
         one = next((each for each in papers_of(row) if each.pk == paper), None)
         if one is None:
-            raise PaperGone
+            raise DomainError("配布する資料は、既に削除されています。資料を選択し直してください。")
         content = print_paper(one, today, allow_missing)
         step(1, 1)
     with jobs.completing(job, progress):

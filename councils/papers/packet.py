@@ -52,20 +52,6 @@ class _Run:
     marked: set[int | None] = field(default_factory=set)
 
 
-class UnprintablePaper(DomainError):
-    """印刷できない資料: its own pages cannot be laid out; named, because the others can."""
-
-    def __init__(self, label: str) -> None:
-        super().__init__(f"{label}を印刷できません。本文を見直すか、PDFにして登録してください。")
-
-
-class BrokenPaper(DomainError):
-    """壊れた資料: a PDF that cannot be bound; named, so that it can be put right."""
-
-    def __init__(self, paper: MeetingPaper) -> None:
-        super().__init__(f"{paper.label}「{paper.title}」のPDFを読み込めません。差し替えてください。")
-
-
 def print_packet(
     meeting: Meeting,
     today: date,
@@ -77,8 +63,7 @@ def print_packet(
 ) -> bytes:
     """資料一式の印刷; `member`: the copy of one member; `step` is told after each paper.
 
-    With a `press` its papers are laid out side by side. Raises MissingGlyphs, NoLayout, ContentChanged, BrokenPaper,
-    UnprintablePaper.
+    With a `press` its papers are laid out side by side. Raises MissingGlyphs, NoLayout, ContentChanged, DomainError.
     """
     run = _Run(today, allow_missing, press.render if press else render)
     with as_held(meeting) as held:
@@ -169,7 +154,7 @@ def _wait_for(section: Section) -> None:
         for part in section.parts:
             part.pdf  # noqa: B018  it is there from now on
     except BrokenProcessPool as death:
-        raise UnprintablePaper(section.bookmark) from death
+        raise DomainError(f"{section.bookmark}を印刷できません。本文を見直すか、PDFにして登録してください。") from death
 
 
 def _section(paper: MeetingPaper, run: _Run, records: list[RecordVersion]) -> Section:
@@ -181,7 +166,7 @@ def _section(paper: MeetingPaper, run: _Run, records: list[RecordVersion]) -> Se
             if part.is_foreign:
                 pikepdf.open(BytesIO(part.pdf)).close()
     except pikepdf.PdfError as refusal:
-        raise BrokenPaper(paper) from refusal
+        raise DomainError(f"{paper.label}「{paper.title}」のPDFを読み込めません。差し替えてください。") from refusal
     parts += _records(records, paper.item, run)
     notes = [ON_DESK] if paper.on_desk else []
     if paper.is_requested or (paper.paper is None and not paper.is_ready):

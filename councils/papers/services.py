@@ -24,13 +24,6 @@ from nerima_core.printing.binding import pages_of
 from registry.records.models import Paper
 
 
-class PaperOfFile(DomainError):
-    """案件の資料: its words are written with the file, not here."""
-
-    def __init__(self, paper: MeetingPaper) -> None:
-        super().__init__(f"{paper.label}は案件の資料です。本文は、案件のページで修正してください。")
-
-
 class NotDistributable(DomainError):
     """配布できない資料: what is still missing or a draft, named."""
 
@@ -113,13 +106,13 @@ def edit_paper(
 ) -> MeetingPaper:
     """会議資料の編集; `content`: the PDF that takes the place of the one that was there.
 
-    Raises StaleEdit, PaperOfFile (words or a PDF for a file's paper), FileRefused, ValidationError (a number twice).
+    Raises StaleEdit, DomainError (words or a PDF for a file's paper), FileRefused, ValidationError (a number twice).
     """
     lock_meeting(row.meeting)
     row = locked(row, actor, "edit_meeting_paper", ["meeting", "item"])
     row.check_lock(lock)
     if (row.paper_id or row.is_from_filing) and (text or content is not None):
-        raise PaperOfFile(row)
+        raise DomainError(f"{row.label}は案件の資料です。本文は、案件のページで修正してください。")
     row.number, row.branch, row.title, row.on_desk, row.is_ready = number, branch, title, on_desk, is_ready
     row.text, row.dated, row.senders = text, dated, senders
     row.file = _stored(file_name, content, actor) or row.file

@@ -13,13 +13,6 @@ from registry.records.models import Proposal
 CLOSED = "非公開の議題を含むため、閲覧できません。必要な場合は、審議会事務局にお問い合わせください。"
 
 
-class BackInDepartment(DomainError):
-    default_message = (
-        "所管課が修正中の案件、または取り下げられた案件を含むため、印刷できません。"
-        "会議で配布した資料は、審議会事務局にお問い合わせください。"
-    )
-
-
 def require_readable(meeting: Meeting, paper: MeetingPaper | None, user: User) -> None:
     """Raise DomainError if the item of `paper` is closed to `user`; without a paper, if any of the agenda is."""
     hidden = confidentiality.hidden_items(user).filter(meeting=meeting)
@@ -28,11 +21,14 @@ def require_readable(meeting: Meeting, paper: MeetingPaper | None, user: User) -
 
 
 def require_visible(proposals: QuerySet[Proposal], user: User) -> None:
-    """Raise BackInDepartment for a proposal that `user` may not open, and that is no longer before the council.
+    """Raise DomainError for a proposal that `user` may not open, and that is no longer before the council.
 
     Those who distribute the papers have them anyway.
     """
     if not rules.may(user, "distribute_papers"):
         taken_back = proposals.exclude(status__in=BEFORE_THE_COUNCIL)
         if taken_back.exclude(pk__in=rules.permitted(Proposal.objects.all(), user, "view_proposal")).exists():
-            raise BackInDepartment
+            raise DomainError(
+                "所管課が修正中の案件、または取り下げられた案件を含むため、印刷できません。"
+                "会議で配布した資料は、審議会事務局にお問い合わせください。"
+            )

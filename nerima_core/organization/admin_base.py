@@ -69,7 +69,7 @@ class _WithLimits(LastDayForm, ConfirmingForm):
         try:
             require_confirmed(effects_of(self.instance, self.table.effects), self.cleaned_data["confirmed"])
         except Unconfirmed as question:
-            self.ask(question)
+            question.ask_in(self)
         except ValidationError as refusal:
             self.add_error(None, refusal)
 

@@ -28,6 +28,12 @@ class Unconfirmed(DomainError):
         self.key = hashlib.sha256(words.encode()).hexdigest()[:16]
         super().__init__(f"この変更は、登録済みの{words}にも反映されます。よろしければ、チェックを入れてください。")
 
+    def ask_in(self, form: forms.BaseForm) -> None:
+        """Show the box of a `ConfirmingForm`, with the question beside it."""
+        form.fields[CONFIRMED].required = True
+        form.fields[CONFIRMED].widget = forms.CheckboxSelectMultiple(choices=[(self.key, "確認した")])
+        form.add_error(CONFIRMED, str(self))
+
 
 def effects_of(row: Model, effects: Effects) -> list[str]:
     """Ask before `row` is saved. Raises ValidationError."""
@@ -44,12 +50,6 @@ class ConfirmingForm(forms.ModelForm):
     """Its box stays hidden until there is something to confirm."""
 
     confirmed = forms.CharField(label="登録済みの記録への反映", required=False, widget=forms.HiddenInput)
-
-    def ask(self, question: Unconfirmed) -> None:
-        choices = [(question.key, "確認した")]
-        self.fields[CONFIRMED].required = True
-        self.fields[CONFIRMED].widget = forms.CheckboxSelectMultiple(choices=choices)
-        self.add_error(CONFIRMED, str(question))
 
 
 def changed_fields(stored: Model, row: Model) -> set[str]:

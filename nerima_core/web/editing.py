@@ -25,6 +25,7 @@ from nerima_core.history import conflicts, overwrites, page_tokens
 from nerima_core.history.actions import Effect
 from nerima_core.history.errors import DomainError, StaleEdit, StalePage
 from nerima_core.history.unchanged import held_rows
+from nerima_core.organization.edit_effects import Unconfirmed
 from nerima_core.organization.permissions import RULES
 from nerima_core.organization.permissions.grants import EDITS
 from nerima_core.organization.permissions.saves import effect_of
@@ -291,6 +292,8 @@ class FormStep(ServiceStep, FormMixin):
                 yield
             except StalePage as stale:
                 self.stale = stale
+            except Unconfirmed as question:
+                question.ask_in(form)
             except overwrites.LostUpdate as conflict:
                 # The form was built from the rows as they are now. A field that opens empty says nothing of them.
                 differences = conflicts.refuse_form(form, conflict, conflicts.reopened(form, form.initial))

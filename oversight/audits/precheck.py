@@ -122,53 +122,6 @@ def _fault(misfit: Misfit) -> Fault:
     return Fault(misfit.title, misfit.words + reason, misfit.url)
 
 
-def files_without_entry(departments: Iterable[int], day: date) -> QuerySet:
-    """イ: files held by the department that the law wants something of; `duties.judged` says what."""
-    held = PersonalFileVersion.objects.as_of(day).filter(department__in=departments, status=ActivityStatus.REGISTERED)
-    return duties.with_facts(held.select_related("department"), day).filter(
-        duties.open_duty(day), entry_register__isnull=True
-    )
-
-
-def outsourcings_past_their_term(departments: Iterable[int], since: date, day: date) -> QuerySet:
-    """ウ: the record ran out and nobody said that the work ended."""
-    return _owned(run_out(OUTSOURCING, since, day), departments)
-
-
-def contractors_without_record(departments: Iterable[int], since: date, day: date) -> QuerySet:
-    """ウ: incidents of the year whose 委託事業者 has no record of the department, at no time."""
-    cases = Incident.objects.as_of(day).filter(department__in=departments, occurred_on__end__gte=since.isoformat())
-    known = OutsourcingVersion.objects.filter(partner=OuterRef("partner"), valid_from__isnull=False)
-    recorded = Exists(known.filter(OutsourcingVersion.owned_by(departments)))
-    named = cases.filter(actor=ActorKind.CONTRACTOR, partner__isnull=False).exclude(recorded)
-    return named.select_related("partner").order_by("occurred_on", "pk")
-
-
-def uses_past_their_period(departments: Iterable[int], since: date, day: date) -> QuerySet:
-    """エ: the 期間 is over, and neither a change nor an end was filed."""
-    return _owned(run_out(OUT_OF_PURPOSE, since, day), departments)
-
-
-def provisions_without_document(departments: Iterable[int], day: date) -> QuerySet:
-    """オ: in force without a 根拠文書, a 諮問番号 or a criterion that would stand for one."""
-    bare = Q(ground_documents=[], consultation_number="", criterion=None)
-    return _owned(ProvisionVersion.objects.as_of(day), departments).filter(bare)
-
-
-def unanswered_surveys(departments: Iterable[int], since: date, day: date) -> QuerySet:
-    """カ: sheets that ask about a use or provision without consent, due in the year and not submitted by the day."""
-    asked = SurveyRow.objects.filter(sheet=OuterRef("pk"), in_scope=True, by_consent=False)
-    due = SurveySheet.objects.filter(survey__due_on__gte=since, survey__due_on__lt=day, department__in=departments)
-    submitted = Q(status=SheetStatus.SUBMITTED, submitted_on__lte=day)
-    return due.filter(Exists(asked)).exclude(submitted).select_related("survey").order_by("survey__due_on", "pk")
-
-
-def linkages_untold(departments: Iterable[int], day: date) -> QuerySet:
-    """キ: in force, but neither decided by the council nor reported to it by the day."""
-    untold = Q(status__in=WAITING) | Q(status=Status.REPORTED, reported_on__gt=day)
-    return _owned(LinkageVersion.objects.as_of(day), departments).filter(untold)
-
-
 # Each gives the rows, with a `department`, that prove a training between two days. A higher app adds its own.
 TRAINING_RECORDS: list[Callable[[date, date], QuerySet]] = [Training.objects.held_between]
 
@@ -186,18 +139,24 @@ def _owned(rows: QuerySet, departments: Iterable[int]) -> QuerySet:
 
 
 def _files(about: About) -> Iterator[Fault]:
-    law = regime.files_on(about.day)
-    for row in files_without_entry(about.departments, about.day) if law else ():
+    law, held = regime.files_on(about.day), PersonalFileVersion.objects.as_of(about.day)
+    held = held.filter(department__in=about.departments, status=ActivityStatus.REGISTERED).select_related("department")
+    unlisted = duties.with_facts(held, about.day).filter(duties.open_duty(about.day), entry_register__isnull=True)
+    for row in unlisted if law else ():
         if duties.judged(row, day=about.day)[0].outcome is Outcome.REQUIRED:
             words = f"本人の数が{law.minimum_persons:,}人以上ですが、個人情報ファイル簿にありません。"
             yield Fault(str(row), words, reverse("view_personalfile", args=[row.file_id]))
 
 
 def _outsourcings(about: About) -> Iterator[Fault]:
-    for row in outsourcings_past_their_term(about.departments, about.since, about.day):
+    for row in _owned(run_out(OUTSOURCING, about.since, about.day), about.departments):
         words = f"委託の期間が{format_date(row.last_day)}に終了しましたが、継続も終了も記録されていません。"
         yield Fault(row.subject or str(row), words, row.get_absolute_url())
-    cases = contractors_without_record(about.departments, about.since, about.day)
+    known = OutsourcingVersion.objects.filter(partner=OuterRef("partner"), valid_from__isnull=False)
+    recorded = Exists(known.filter(OutsourcingVersion.owned_by(about.departments)))
+    cases = Incident.objects.as_of(about.day).filter(~recorded, actor=ActorKind.CONTRACTOR, partner__isnull=False)
+    cases = cases.filter(department__in=about.departments, occurred_on__end__gte=about.since.isoformat())
+    cases = cases.select_related("partner").order_by("occurred_on", "pk")
     urls = about.urls(cases, "view_incident")
     for case in cases:
         words = "事故の記録に委託事業者として記載されていますが、外部委託記録票がありません。"
@@ -214,18 +173,23 @@ def _inspections(about: About) -> Iterator[Fault]:
 
 
 def _uses(about: About) -> Iterator[Fault]:
-    for row in uses_past_their_period(about.departments, about.since, about.day):
+    for row in _owned(run_out(OUT_OF_PURPOSE, about.since, about.day), about.departments):
         words = f"利用の期間が{format_date(row.last_day)}に終了しましたが、継続も終了も記録されていません。"
         yield Fault(str(row), words, row.get_absolute_url())
 
 
 def _provisions(about: About) -> Iterator[Fault]:
-    for row in provisions_without_document(about.departments, about.day):
+    bare = Q(ground_documents=[], consultation_number="", criterion=None)
+    for row in _owned(ProvisionVersion.objects.as_of(about.day), about.departments).filter(bare):
         yield Fault(str(row), "提供の根拠を示す文書が、記録票にありません。", row.get_absolute_url())
 
 
 def _surveys(about: About) -> Iterator[Fault]:
-    rows = unanswered_surveys(about.departments, about.since, about.day)
+    """Only the sheets that ask about a use or provision without consent."""
+    asked = SurveyRow.objects.filter(sheet=OuterRef("pk"), in_scope=True, by_consent=False)
+    rows = SurveySheet.objects.filter(Exists(asked), department__in=about.departments)
+    rows = rows.filter(survey__due_on__gte=about.since, survey__due_on__lt=about.day).select_related("survey")
+    rows = rows.exclude(status=SheetStatus.SUBMITTED, submitted_on__lte=about.day).order_by("survey__due_on", "pk")
     urls = about.urls(rows, "view_surveysheet")
     for row in rows:
         words = f"回答期限（{format_date(row.survey.due_on)}）を過ぎていますが、提出されていません。"
@@ -233,7 +197,8 @@ def _surveys(about: About) -> Iterator[Fault]:
 
 
 def _linkages(about: About) -> Iterator[Fault]:
-    for row in linkages_untold(about.departments, about.day):
+    untold = Q(status__in=WAITING) | Q(status=Status.REPORTED, reported_on__gt=about.day)
+    for row in _owned(LinkageVersion.objects.as_of(about.day), about.departments).filter(untold):
         yield Fault(str(row), "結合していますが、審議会の決定も報告もありません。", row.get_absolute_url())
 
 

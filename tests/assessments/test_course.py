@@ -7,20 +7,18 @@ from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 
 from nerima_core.common.protection import Level
-from nerima_core.history.errors import ReasonRequired, StaleEdit
+from nerima_core.history.errors import DomainError, ReasonRequired, StaleEdit
 from nerima_core.history.writing import SYSTEM
 from oversight.assessments.models import Assessment, AssessmentStatus, Occasion
 from oversight.assessments.reading import reviewed_in
 from oversight.assessments.services.assessing import (
-    CannotJudge,
     StepsMissing,
-    WorkHasEnded,
     drop_assessment,
     publish_assessment,
 )
 from oversight.assessments.services.past import correct_assessment, take_over_assessment
 from oversight.assessments.services.rows import NotRunning
-from oversight.assessments.services.works import HasAssessments, StillAssessed, end_assessed_work, remove_assessed_work
+from oversight.assessments.services.works import end_assessed_work, remove_assessed_work
 from tests.assessments.factories import (
     TODAY,
     assessed,
@@ -102,7 +100,7 @@ def test_priority_items_are_reviewed_where_the_ward_says_so():
 
 
 def test_a_judgement_needs_the_figures_and_binds():
-    with pytest.raises(CannotJudge, match="対象人数と取扱者数"):
+    with pytest.raises(DomainError, match="対象人数と取扱者数"):
         started(work())
     row = work(persons=100_000)
     with pytest.raises(ValidationError, match="しきい値判断の結果は、基礎項目評価および重点項目評価です"):
@@ -189,13 +187,13 @@ def test_a_work_ends_after_its_assessment_and_is_then_assessed_no_more():
     row = work(persons=1_000)
     running = started(row)
     end = {"ended_on": TODAY, "end_notified_on": None, "unpublished_on": None}
-    with pytest.raises(StillAssessed):
+    with pytest.raises(DomainError, match="実施中の評価があります"):
         end_assessed_work(row, values=end, lock=0, on=TODAY, actor=SYSTEM)
-    with pytest.raises(HasAssessments):
+    with pytest.raises(DomainError, match="この事務には評価の記録があるため"):
         remove_assessed_work(row, reason="誤って登録", actor=SYSTEM)
     drop_assessment(running, reason="事務をやめるため", actor=SYSTEM)
     with pytest.raises(ValidationError, match="事務の終了後3年間は公表します"):
         end_assessed_work(row, values=end | {"unpublished_on": TODAY}, lock=0, on=TODAY, actor=SYSTEM)
     end_assessed_work(row, values=end, lock=0, on=TODAY, actor=SYSTEM)
-    with pytest.raises(WorkHasEnded):
+    with pytest.raises(DomainError, match="この事務は終了しているため"):
         started(row)

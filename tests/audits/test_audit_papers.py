@@ -11,13 +11,12 @@ from incidents.statements.staff_names import NamesStaff
 from nerima_core.dispatches.errors import NoLongerDraft
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services.issues import Particulars
-from nerima_core.history.errors import IssuedIsFrozen
+from nerima_core.history.errors import DomainError, IssuedIsFrozen
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from oversight.audits.models import AuditPaper
 from oversight.audits.services.findings import add_finding
 from oversight.audits.services.papers import (
-    NothingAudited,
     draft_audit_paper,
     drop_audit_paper,
     edit_audit_paper,
@@ -137,5 +136,5 @@ class TestAfterAnAudit:
 
 
 def test_a_year_without_an_audit_has_no_paper():
-    with pytest.raises(NothingAudited, match="令和6年度"):
+    with pytest.raises(DomainError, match="令和6年度"):
         drafted()

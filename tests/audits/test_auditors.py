@@ -6,11 +6,12 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role, Succession
 from oversight.audits.independence import OwnDepartment
 from oversight.audits.models import Auditor
-from oversight.audits.services.planning import GoneAuditor, NoCharge, name_auditor, remove_auditor
+from oversight.audits.services.planning import name_auditor, remove_auditor
 from oversight.audits.services.results import settle_audit
 from tests.audits.factories import TODAY, AuditItemFactory, answered, planned
 from tests.client import Client
@@ -76,7 +77,7 @@ def test_two_clicks_name_one_auditor():
 
 
 def test_somebody_without_a_charge_is_no_auditor():
-    with pytest.raises(NoCharge):
+    with pytest.raises(DomainError, match="監査の日にどの課の担当でもありません"):
         named(planned(), user=UserFactory())
 
 
@@ -105,7 +106,7 @@ def test_an_auditor_taken_out_twice_is_told_so():
     audit = planned()
     auditor = audit.auditors.get()
     remove_auditor(auditor, actor=SYSTEM)
-    with pytest.raises(GoneAuditor):
+    with pytest.raises(DomainError, match="別の画面で取り消されています"):
         remove_auditor(auditor, actor=SYSTEM)
 
 

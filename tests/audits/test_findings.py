@@ -16,8 +16,6 @@ from nerima_core.organization.models import Role
 from oversight.audits.independence import OwnDepartment, OwnReport
 from oversight.audits.models import AuditFinding, FindingStatus, Reply
 from oversight.audits.services.findings import (
-    ResultOpen,
-    ResultStands,
     add_finding,
     confirm_improvement,
     edit_finding,
@@ -81,7 +79,7 @@ class TestAFinding:
         ]
 
     def test_what_was_told_is_not_reworded(self, finding):
-        with pytest.raises(ResultStands):
+        with pytest.raises(DomainError, match="指摘事項を編集できません"):
             edit_finding(finding, item=None, text="別の文", due_on=None, lock=finding.lock, actor=SYSTEM, on=TODAY)
 
     def test_an_improvement_that_cannot_be_is_refused_by_name(self, finding):
@@ -164,7 +162,7 @@ class TestWithdrawing:
 
 def test_nothing_is_put_right_before_the_result_is_settled():
     finding = add_finding(planned(), item=None, text="施錠", due_on=None, actor=SYSTEM, on=TODAY)
-    with pytest.raises(ResultOpen):
+    with pytest.raises(DomainError, match="監査の結果が確定してから"):
         reported(finding)
 
 

@@ -13,7 +13,7 @@ from councils.agenda.services import agenda as services
 from councils.agenda.services.agenda import add_block, add_item, arrange_agenda, give_number, put_on_agenda
 from councils.models import BlockKind, MeetingStatus, Restart, Subject
 from councils.papers.services import add_paper
-from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
@@ -199,7 +199,7 @@ def test_without_a_number_there_is_nothing_to_correct(meeting):
 def test_a_block_is_renamed_and_only_an_empty_one_is_taken_off(meeting):
     first = agenda.read(meeting)[0].block
     assert services.edit_block(first, heading="報告（事故）", actor=SYSTEM).heading == "報告（事故）"
-    with pytest.raises(services.BlockNotEmpty):
+    with pytest.raises(DomainError, match="には議題があります"):
         services.remove_block(first, actor=SYSTEM)
     services.remove_agenda_item(item_of(meeting, "保育園"), actor=SYSTEM)
     services.remove_block(first, actor=SYSTEM)
@@ -243,9 +243,9 @@ def test_a_file_under_the_criteria_comes_as_their_application_and_waits_no_longe
         "報告",
     )
     assert not candidates(BlockKind.REPORT).exists()
-    with pytest.raises(services.AlreadyOnAgenda):
+    with pytest.raises(DomainError, match="の次第に既にあります"):
         put_on_agenda(meeting, told, kind=BlockKind.REPORT, actor=SYSTEM)
-    with pytest.raises(services.NothingToBring):
+    with pytest.raises(DomainError, match="を待つ記録票がありません"):
         put_on_agenda(meeting, told, kind=BlockKind.CONSULTATION, actor=SYSTEM)
 
 
@@ -261,7 +261,7 @@ def test_a_file_of_both_routes_stands_in_both_blocks_and_waits_again_when_taken_
 
 
 def test_a_withdrawn_file_does_not_come_onto_the_agenda():
-    with pytest.raises(services.NothingToBring, match="取下げ"):
+    with pytest.raises(DomainError, match="取下げ"):
         put_on_agenda(meeting_of(TermFactory()), withdrawn(LINKAGE), kind=BlockKind.CONSULTATION, actor=SYSTEM)
 
 

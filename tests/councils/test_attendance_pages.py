@@ -11,6 +11,7 @@ from councils.meetings.quorum import quorum_needed
 from councils.meetings.services import meetings as services
 from councils.meetings.services.attendance import OutsideAppointment, OutsideMeeting, call_members, record_presence
 from councils.models import Answer, BodyRule, MeetingStatus
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from tests.councils.factories import AppointmentFactory, TermFactory, meeting_of
@@ -155,7 +156,7 @@ def test_an_open_meeting_is_not_moved_to_a_day_to_come_and_nobody_came_to_one_th
     (row,) = call_members(meeting, actor=SYSTEM)
     record_presence(row, came=True, actor=SYSTEM)
     assert edit(meeting, held_on=tomorrow).attendances.get().came is None
-    with pytest.raises(services.HasBegun, match="将来の日"):
+    with pytest.raises(DomainError, match="将来の日"):
         edit(sitting(members=1, present=0), held_on=tomorrow)
 
 

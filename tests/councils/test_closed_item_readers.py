@@ -113,13 +113,11 @@ def test_the_result_and_the_reason_for_closing_are_read_only_by_those_who_read_t
     record_outcome(item, result=Result.CONDITIONAL, conditions=condition, actor=SYSTEM)
     adjourned(meeting)
     label = item.outcome.label
-    similar = records.submitted(department=other, partner_name="見本乙株式会社")
     writing.rebuild()
     precedents = reverse("precedent_list")
     places = [
         (reverse("meeting_results", args=[meeting.pk]), [GROUND, label, condition]),
         (reverse("view_agenda", args=[meeting.pk]), [GROUND]),
-        (reverse("similar_consultations", args=[similar.pk]), [label, condition]),
         (f"{precedents}?export=csv-utf8", [item.outcome.result_words]),
         (f"{precedents}?result={Result.CONDITIONAL}", ["#item-"]),
     ]

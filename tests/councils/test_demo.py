@@ -7,7 +7,6 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from councils.agenda.precedents import SAME_KIND, similar_to
 from councils.amendments.comparing import compared
 from councils.minutes.importing.minutes import parse
 from councils.models import (
@@ -21,17 +20,14 @@ from councils.models import (
     Minutes,
     MinutesStatus,
     Outcome,
-    Result,
     Term,
 )
 from councils.papers.packet import print_packet
-from nerima_core.organization.models import Role
 from nerima_core.printing import output, sheets
 from registry.records.states import Status
 from tests.councils.packets import outline_of
 from tests.councils.test_import_minutes import SOURCE
 from tests.councils.test_precedents import found, signed_in, titles
-from tests.organization.factories import person
 from tests.printing.papers import fold, fonts_of, pages_of, text_of
 from tests.wards import standing_ward
 
@@ -153,21 +149,6 @@ def test_kinds_results_and_years_narrow_the_list():
     assert len(titles(found(client, "?result=by_majority"))) == 2
     assert len(titles(found(client, "?year=2012"))) == 6
     assert titles(found(client, "?year=2013")) == []
-
-
-def test_a_file_finds_the_consultations_of_its_kind_and_business_with_the_questions_asked_then():
-    item = Minutes.objects.get().meeting.items.get(consultation__number=10)
-    (first, *_) = similar_to(item.proposal, person(Role.CLERK))
-    assert first.item.consultation.number == 9
-    assert SAME_KIND in first.reasons
-    assert first.outcome.result == Result.BY_MAJORITY
-    assert any("守秘義務" in said.text for said in first.questions)
-
-
-def test_what_was_said_about_two_consultations_together_belongs_to_both():
-    item = Minutes.objects.get().meeting.items.get(consultation__number=9)
-    (other, *_) = [one for one in similar_to(item.proposal, person(Role.CLERK)) if one.item.consultation.number == 10]
-    assert other.questions
 
 
 def marked(html):

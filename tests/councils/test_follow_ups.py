@@ -6,8 +6,6 @@ import pytest
 from django.urls import reverse
 
 from councils.follow_ups.services import (
-    DueBeforeMeeting,
-    PassageNotSaid,
     ToldTooEarly,
     answer_followup,
     create_followup,
@@ -17,6 +15,7 @@ from councils.meetings.services.outcomes import record_outcome
 from councils.minutes.services.minutes import begin_minutes
 from councils.minutes.services.utterances import add_utterance
 from councils.models import FollowUp, FollowUpKind, FollowUpStatus, Result
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization import rules
 from nerima_core.organization.models import Role
@@ -111,11 +110,11 @@ def test_it_is_told_at_a_later_meeting_only_and_after_its_answer(meeting):
 
 
 def test_a_due_day_before_the_meeting_and_a_passage_that_was_not_said_are_refused(meeting):
-    with pytest.raises(DueBeforeMeeting):
+    with pytest.raises(DomainError, match="より後の日にしてください"):
         promised(meeting, due_on=meeting.held_on)
     minutes = begin_minutes(meeting, actor=SYSTEM)
     said = add_utterance(minutes, speaker="税務課長", text="検討します。", actor=SYSTEM)
-    with pytest.raises(PassageNotSaid):
+    with pytest.raises(DomainError, match="発言の中にありません"):
         promised(meeting, utterance=said, passage="約束します。")
 
 

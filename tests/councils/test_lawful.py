@@ -6,11 +6,12 @@ import pytest
 from django.urls import reverse
 
 from councils.agenda.lawful import OnlyReported
-from councils.agenda.services.agenda import NothingToBring, add_block, add_item, give_number, put_on_agenda
+from councils.agenda.services.agenda import add_block, add_item, give_number, put_on_agenda
 from councils.meetings.services.meetings import EDITABLE, edit_meeting
 from councils.meetings.services.outcomes import record_outcome
 from councils.meetings.waiting import proposal_key
 from councils.models import BlockKind, Result, Subject
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from tests.councils.factories import TermFactory, internal_meeting, meeting_of
@@ -73,7 +74,7 @@ def test_a_file_that_can_no_longer_be_asked_about_is_reported_and_takes_effect(c
 
 def test_a_file_that_an_internal_meeting_will_be_asked_about_is_not_reported_to_the_council(term):
     internal_meeting()
-    with pytest.raises(NothingToBring):
+    with pytest.raises(DomainError, match="を待つ記録票がありません"):
         put_on_agenda(meeting_of(term, held_on=FIRST), accepted(), kind=BlockKind.REPORT, actor=SYSTEM)
 
 

@@ -5,21 +5,20 @@ from datetime import time, timedelta
 import pytest
 from django.urls import reverse
 
-from councils.agenda.services.agenda import HasItsNumber, give_number, put_on_agenda
+from councils.agenda.services.agenda import give_number, put_on_agenda
 from councils.meetings.quorum import members_present
 from councils.meetings.services import meetings as meeting_services
 from councils.meetings.services import outcomes
 from councils.meetings.services.attendance import record_presence
 from councils.meetings.services.outcomes import (
-    FileNotWaiting,
     NoQuorum,
-    NoVoteOnReports,
     OutsideMeeting,
     VoteDoesNotFit,
     settle_items,
     undo_outcome,
 )
 from councils.models import BlockKind, Outcome, Result
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from tests.councils.sittings import consulted, sitting, told
@@ -111,13 +110,12 @@ def test_a_tie_approves_nothing(meeting, proposal):
         settle_items(meeting, [item], result=Result.APPROVED, in_favour=3, against=3, **HANDS)
 
 
-def test_the_quorum_is_needed_both_in_the_room_and_in_the_number_typed(meeting):
+def test_the_quorum_is_needed_in_the_room_at_the_time_of_the_vote(meeting):
     timed(meeting, starts_at=time(10))
     left(meeting, 4, time(10, 40))
-    for at, present in ((time(11), 7), (time(10, 30), 3)):
-        with refused(NoQuorum):
-            outcomes.take_vote(meeting, taken_at=at, present=present, **HANDS)
-    assert outcomes.take_vote(meeting, taken_at=time(10, 30), present=4, **HANDS).present == 4
+    with refused(NoQuorum):
+        outcomes.take_vote(meeting, taken_at=time(11), **HANDS)
+    assert outcomes.take_vote(meeting, taken_at=time(10, 30), **HANDS).present == 7
 
 
 def test_all_but_the_chair_are_all(meeting, proposal):
@@ -128,7 +126,7 @@ def test_all_but_the_chair_are_all(meeting, proposal):
 
 def test_counts_typed_for_a_report_are_refused_and_not_dropped(meeting):
     item = told(meeting)
-    with pytest.raises(NoVoteOnReports):
+    with pytest.raises(DomainError, match="には採決がありません"):
         settle_items(meeting, [item], result=Result.REPORTED, in_favour=3, against=4, **HANDS)
 
 
@@ -139,7 +137,7 @@ def test_an_outcome_does_not_contradict_its_file(meeting, proposal):
     second = consulted(later, proposal)
     undo_outcome(Outcome.objects.get(), reason="誤り", actor=SYSTEM)
     settle_items(meeting, [first], result=Result.REJECTED, method="none", actor=SYSTEM)
-    with pytest.raises(FileNotWaiting):
+    with pytest.raises(DomainError, match="審議会の結果を待っていません"):
         settle_items(later, [second], result=Result.APPROVED, method="none", actor=SYSTEM)
 
 
@@ -147,7 +145,7 @@ def test_a_file_that_goes_on_keeps_its_number_and_another_one_is_refused(meeting
     settle_items(meeting, [consulted(meeting, proposal, number=2)], result="continued", method="none", actor=SYSTEM)
     later = sitting(held_on=meeting.held_on + timedelta(days=1), term=meeting.term, members=0)
     item = put_on_agenda(later, proposal, kind=BlockKind.CONSULTATION, actor=SYSTEM)
-    with pytest.raises(HasItsNumber, match="既に諮問第2号"):
+    with pytest.raises(DomainError, match="既に諮問第2号"):
         give_number(item, number=5, actor=SYSTEM)
     assert give_number(item, actor=SYSTEM).number == 2
 

@@ -8,13 +8,9 @@ from django.utils import timezone
 
 from councils.meetings.services.attendance import record_presence
 from councils.meetings.services.outcomes import (
-    AlreadyHasOutcome,
     NoQuorum,
     NothingChosen,
     NotWithdrawn,
-    NotYetHeld,
-    NumberNotGiven,
-    ResultDoesNotFit,
     begin_items,
     record_outcome,
     settle_items,
@@ -22,6 +18,7 @@ from councils.meetings.services.outcomes import (
     undo_outcome,
 )
 from councils.models import Extent, Method, Outcome, Result, Vote
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
@@ -80,7 +77,7 @@ def test_two_consultations_are_voted_on_together(meeting, proposal):
 def test_of_two_voted_on_together_neither_is_decided_when_one_cannot_be(meeting, proposal):
     first, second = proposal, accepted(OUTSOURCING)
     items = [consulted(meeting, first), told(meeting, proposal=None)]
-    with pytest.raises(ResultDoesNotFit):
+    with pytest.raises(DomainError, match="にはできません"):
         approve(meeting, *items)
     assert state(first) == Status.SCHEDULED
     assert not Outcome.objects.exists()
@@ -162,10 +159,10 @@ def test_a_withdrawn_matter_must_have_been_withdrawn(meeting, proposal):
 
 def test_nothing_is_decided_before_the_day_of_the_meeting():
     meeting = sitting(members=1, held_on=timezone.localdate() + timedelta(days=1))
-    with pytest.raises(NotYetHeld):
+    with pytest.raises(DomainError, match="結果を記録できません"):
         approve(meeting, told(meeting), result=Result.REPORTED)
     held = sitting(members=1)
-    with pytest.raises(NotYetHeld):
+    with pytest.raises(DomainError, match="結果を記録できません"):
         record_outcome(told(held), result=Result.REPORTED, decided_on=held.held_on - timedelta(days=1), actor=SYSTEM)
 
 
@@ -173,14 +170,14 @@ def test_a_consultation_without_a_number_is_not_decided(meeting, proposal):
     item = consulted(meeting, proposal)
     item.consultation = None
     item.save_as(SYSTEM, action="add_agenda_item")
-    with pytest.raises(NumberNotGiven):
+    with pytest.raises(DomainError, match="に諮問番号がありません"):
         approve(meeting, item)
 
 
 def test_an_outcome_is_entered_once_and_corrected_with_a_reason(meeting, proposal):
     item = consulted(meeting, proposal, number=8)
     (outcome,) = approve(meeting, item)
-    with pytest.raises(AlreadyHasOutcome):
+    with pytest.raises(DomainError, match="既に記録されています"):
         approve(meeting, item)
     undo_outcome(outcome, reason="採決の記入もれ", actor=SYSTEM)
     assert state(proposal) == Status.SCHEDULED

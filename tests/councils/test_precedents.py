@@ -5,7 +5,6 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
-from councils.agenda.precedents import SAME_KIND, SAME_PARTNER, similar_to
 from councils.agenda.views.precedents import GROUNDS
 from councils.meetings.services.outcomes import settle_items
 from councils.minutes.services.minutes import begin_minutes, send_minutes, settle_minutes
@@ -13,7 +12,7 @@ from councils.minutes.services.utterances import add_utterance
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.search import writing
-from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
+from registry.records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING
 from tests.client import Client
 from tests.councils.sittings import consulted, sitting
 from tests.organization.factories import DepartmentFactory, person
@@ -51,20 +50,6 @@ def test_what_is_still_being_written_is_not_found(meeting, outsourcing):
     settle_minutes(send_minutes(minutes, actor=SYSTEM), actor=SYSTEM)
     writing.rebuild()
     assert titles(found(client, "?q=ユニコーン")) == [item.title]
-
-
-def test_one_partner_counts_more_than_one_kind(meeting, outsourcing):
-    like, other = outsourcing, accepted(OUTSOURCING)
-    (record,) = other.records()
-    record.partner_name = "ほかの事業者"
-    record.save_as(SYSTEM, action="edit_record")
-    for proposal in (other, like):
-        item = consulted(meeting, proposal)
-        settle_items(meeting, [item], result="approved", method="none", actor=SYSTEM)
-    similar = similar_to(accepted(OUTSOURCING), person(Role.CLERK))
-    assert [one.item.proposal for one in similar] == [like, other]
-    assert [one.reasons for one in similar] == [[SAME_PARTNER, SAME_KIND], [SAME_KIND]]
-    assert similar_to(accepted(LINKAGE), person(Role.CLERK)) == []
 
 
 def statements(client):

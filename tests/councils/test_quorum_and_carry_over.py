@@ -12,13 +12,14 @@ from councils.agenda.services.carry_overs import add_carried_items, carried_over
 from councils.agenda.tasks import CarriedItems
 from councils.meetings.discrepancies import discrepancies
 from councils.meetings.services import meetings
-from councils.meetings.services.attendance import NobodyAttends, call_members, record_presence
+from councils.meetings.services.attendance import call_members, record_presence
 from councils.meetings.services.convening import preview_convocation
 from councils.meetings.services.meeting_undos import reopen_meeting, undo_cancellation
 from councils.meetings.services.outcomes import MovedOn, NoQuorum, TimeNeeded, begin_items, settle_items, undo_outcome
 from councils.minutes.services.minutes import begin_minutes, publish_minutes, send_minutes, settle_minutes
 from councils.models import BlockKind, Meeting, Outcome, Result, Vote
 from councils.papers.services import add_paper, attach
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.sheets.kinds import OUT_OF_PURPOSE
@@ -128,7 +129,7 @@ def test_without_quorum_an_item_is_put_off_but_not_voted_on(ward):
 
 def test_a_meeting_without_quorum_ends_as_such_and_can_be_taken_up_again(ward, client):
     meeting, item, secretary = ward
-    with refused(meetings.HadQuorum):
+    with refused(DomainError, match="定足数を欠いていないため"):
         meetings.abandon_meeting(meeting, actor=SYSTEM)
     two_leave(meeting)
     client.force_login(secretary)
@@ -178,7 +179,7 @@ def test_a_written_meeting_goes_from_its_notice_to_its_public_minutes(ward, clie
     assert all(words in notice for words in ("書面開催", "令和4年3月8日（火）", "書面回答書", "□　賛成"))
     assert "出席" not in notice
     first, second, _ = call_members(meeting, actor=SYSTEM)
-    with refused(NobodyAttends):
+    with refused(DomainError, match="出席を記録できません"):
         record_presence(first, came=True, actor=SYSTEM)
 
     def reply(day):

@@ -274,7 +274,6 @@ def minutes():
         Page("followup_list", "shingikai"),
         Page("amendment_list", "shingikai"),
         Page("precedent_list", "shingikai", query="?q=守秘義務"),
-        Page("similar_consultations", "zeimu-tanto", [published.meeting.items.get(consultation__number=9).proposal_id]),
         Page("choose_meeting", "shingikai", [published.meeting.items.get(consultation__number=9).proposal_id]),
         Page("create_amendment", "shingikai"),
         *[Page(f"{name}_amendment", "shingikai", [enacted.pk]) for name in ("view", "file")],

@@ -121,8 +121,6 @@ def plant_in_councils(own, asked):
     say(closed_minutes, "closed_meeting")
     settled(closed_minutes)
     say(begin_minutes(sitting(members=0, term=meeting.term), actor=SYSTEM), "unsettled_speech")
-    similar = records.submitted(department=asked, partner_name="見本乙株式会社")
-    return [reverse("similar_consultations", args=[similar.pk])]
 
 
 def plant_in_audits(own, asked, auditor):
@@ -258,14 +256,14 @@ def test_each_closed_text_is_read_by_those_whom_the_table_names_and_by_nobody_el
     people = {name: person(Role(name), other) for name in COLUMNS if name in Role.values and name != "office"}
     people |= {"office": person(Role.OFFICE, office), "office_head": person(Role.HEAD, office)}
     people |= {"own": person(Role.CLERK, own), "asked": person(Role.CLERK, asked), "resident": None}
-    unlinked = plant_in_councils(own, asked)
+    plant_in_councils(own, asked)
     plant_in_audits(own, asked, people["auditor"])
     plant_elsewhere(own)
     end_transaction()
     readers = {name: Reader(people[name]) for name in COLUMNS}
 
     guide = Reader(with_every_role(office))
-    crawled = crawl(guide, [*unlinked, *starting_urls()])
+    crawled = crawl(guide, starting_urls())
     files = {"print_minutes", "export_minutes", "print_council_letter", "print_audit", "download_file"}
     assert files <= {name for name, _ in crawled.values()}
     wrong = [

@@ -51,47 +51,11 @@ class Misplaced(DomainError):
         super().__init__(f"「{title}」は、{BlockKind(kind).label}の区分に置けません。別の区分を選択してください。")
 
 
-class BlockNotEmpty(DomainError):
-    """議題のある区分: its items would vanish with it."""
-
-    def __init__(self, block: AgendaBlock) -> None:
-        super().__init__(f"区分「{block}」には議題があります。先に、議題を他の区分へ移動してください。")
-
-
 class ItemSettled(DomainError):
     """結果のある議題: what came of it stands in the record of the meeting."""
 
     def __init__(self, item: AgendaItem) -> None:
         super().__init__(f"「{item}」は、結果が記録済みです。先に結果を訂正してください。")
-
-
-class NothingToBring(DomainError):
-    """付議できない案件: not accepted, or without a record that goes this way."""
-
-    def __init__(self, proposal: Proposal, kind: str) -> None:
-        super().__init__(
-            f"案件「{proposal}」（{proposal.get_status_display()}）には、{BlockKind(kind).label}を待つ記録票がありません。"
-            "案件のページで、状態と手続区分を確認してください。"
-        )
-
-
-class AlreadyOnAgenda(DomainError):
-    """付議済: the file waits on an agenda already."""
-
-    def __init__(self, item: AgendaItem) -> None:
-        super().__init__(
-            f"案件「{item.proposal}」は、{item.meeting}の次第に既にあります。"
-            "別の会議で扱うときは、その会議で持ち越してください。"
-        )
-
-
-class HasItsNumber(DomainError):
-    """番号あり: the file was put to the council under its number before."""
-
-    def __init__(self, item: AgendaItem, consultation: Consultation) -> None:
-        super().__init__(
-            f"「{item}」の案件は、既に{consultation}です（{format_date(consultation.given_on)}付番）。番号は空欄のまま付番してください。"
-        )
 
 
 class NoNumberYet(DomainError):
@@ -123,11 +87,11 @@ def edit_block(block: AgendaBlock, *, heading: str, actor: Actor) -> AgendaBlock
 
 @transaction.atomic
 def remove_block(block: AgendaBlock, *, actor: Actor) -> AgendaBlock:
-    """区分の取りやめ; raises BlockNotEmpty while it holds items."""
+    """区分の取りやめ; raises DomainError while it holds items."""
     lock_meeting(block.meeting)
     rules.require(actor, "edit_agenda_block", block.meeting)
     if block.items.filter(is_removed=False).exists():
-        raise BlockNotEmpty(block)
+        raise DomainError(f"区分「{block}」には議題があります。先に、議題を他の区分へ移動してください。")
     block.is_removed = True
     return block.save_as(actor, action="edit_agenda_block")
 
@@ -178,7 +142,7 @@ def put_on_agenda(meeting: Meeting, proposal: Proposal, *, kind: str, actor: Act
 
     A file with records of both routes may stand in a block of each; what can no longer be asked is reported.
     One whose point is still open comes back as that 諮問.
-    Raises OnlyReported, NothingToBring, AlreadyOnAgenda.
+    Raises OnlyReported, DomainError.
     """
     rules.require(actor, "put_on_agenda", meeting)
     proposal = Proposal.objects.select_for_update().get(pk=proposal.pk)
@@ -187,11 +151,17 @@ def put_on_agenda(meeting: Meeting, proposal: Proposal, *, kind: str, actor: Act
     if kind == BlockKind.REPORT and asked_too_late(meeting).filter(pk=proposal.pk).exists():
         report_instead(proposal, actor=actor)
     if kind not in ROUTES or not waiting(kind).filter(pk=proposal.pk).exists():
-        raise NothingToBring(proposal, kind)
+        raise DomainError(
+            f"案件「{proposal}」（{proposal.get_status_display()}）には、{BlockKind(kind).label}を待つ記録票がありません。"
+            "案件のページで、状態と手続区分を確認してください。"
+        )
     if (there := standing(kind).filter(proposal=proposal).select_related("meeting__body").first()) is not None:
-        raise AlreadyOnAgenda(there)
+        raise DomainError(
+            f"案件「{there.proposal}」は、{there.meeting}の次第に既にあります。"
+            "別の会議で扱うときは、その会議で持ち越してください。"
+        )
     asked = open_point(meeting, proposal) if kind == BlockKind.REPORT else None
-    block = _last_block(meeting, BlockKind.CONSULTATION if asked else kind, actor)
+    block = last_block(meeting, BlockKind.CONSULTATION if asked else kind, actor)
     item = _add_item(
         block,
         actor,
@@ -313,7 +283,7 @@ def give_number(item: AgendaItem, *, actor: Actor, number: int | None = None, gr
     """諮問番号: given once, within what the body's rule counts in; `number`, else the next one.
 
     A 諮問 that goes on at a later meeting keeps its number. `ground`: why the law lets it be asked, from 2023-04-01 on
-    (else `choose_ground` follows). Raises HasItsNumber, ValidationError for a number in use.
+    (else `choose_ground` follows). Raises DomainError, ValidationError for a number in use.
     """
     meeting = item.meeting
     rules.require(actor, "number_consultation", meeting)
@@ -324,7 +294,9 @@ def give_number(item: AgendaItem, *, actor: Actor, number: int | None = None, gr
     if item.proposal and not item.point:
         earlier = Consultation.objects.filter(proposal=item.proposal).first()
     if earlier is not None and number not in (None, earlier.number):
-        raise HasItsNumber(item, earlier)
+        raise DomainError(
+            f"「{item}」の案件は、既に{earlier}です（{format_date(earlier.given_on)}付番）。番号は空欄のまま付番してください。"
+        )
     consultation = earlier or _new_consultation(item, number, ground or ground_of(meeting, item.subject), actor)
     item.store_as(actor, action="number_consultation", consultation=consultation)
     if earlier is not None:
@@ -361,7 +333,7 @@ def fits(item: AgendaItem, kind: str) -> bool:
 def move_to_kind(item: AgendaItem, kind: str, *, actor: Actor, action: str, reason: str = "") -> None:
     """Store the item behind the last one of that kind. A block that it leaves empty goes, or it would be printed."""
     left = item.block
-    block = _last_block(item.meeting, kind, actor)
+    block = last_block(item.meeting, kind, actor)
     item.store_as(actor, action=action, reason=reason, block=block, position=_behind(block.items.all()))
     if not left.items.filter(is_removed=False).exists():
         left.store_as(actor, action=action, reason=reason, is_removed=True)
@@ -386,7 +358,7 @@ def _retitle_paper(item: AgendaItem, title: str, actor: Actor, action: str) -> N
         paper.store_as(actor, action=action, title=title)
 
 
-def _last_block(meeting: Meeting, kind: str, actor: Actor) -> AgendaBlock:
+def last_block(meeting: Meeting, kind: str, actor: Actor) -> AgendaBlock:
     return meeting.blocks.filter(kind=kind, is_removed=False).last() or add_block(meeting, kind=kind, actor=actor)
 
 

@@ -8,7 +8,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
 from django.db.models.lookups import Exact
 
 from councils.agenda.matters import OFFERED
-from councils.agenda.services.agenda import add_block, add_item
+from councils.agenda.services.agenda import add_item, last_block
 from councils.letters.services.meeting_papers import join_papers, letter_papers
 from councils.meetings.locks import locked_meeting
 from councils.models import AgendaItem, Meeting, MeetingStatus, Result
@@ -70,8 +70,7 @@ def add_carried_items(meeting: Meeting, *, actor: Actor, only: Collection[int] |
         sources = sources.filter(pk__in=only)
     for source in sources:
         old = source.carried_to.filter(_CANCELLED).order_by("pk").last() or source  # as it was last prepared
-        block = meeting.blocks.filter(kind=old.block.kind, is_removed=False).last()
-        block = block or add_block(meeting, kind=old.block.kind, actor=actor)
+        block = last_block(meeting, old.block.kind, actor)
         item = add_item(block, actor=actor, **{name: getattr(old, name) for name in _COPIED})
         item.carried_from, item.consultation = source, old.consultation
         added.append(item.store_as(actor, action=action))

@@ -6,7 +6,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from councils.agenda.matters import Matter, open_items
-from councils.agenda.services.agenda import add_block, add_item, give_number
+from councils.agenda.services.agenda import add_item, give_number, last_block
 from councils.letters.services.meeting_papers import join_papers
 from councils.meetings.locks import locked_meeting
 from councils.meetings.notifications import tell_secretariat
@@ -36,8 +36,7 @@ def bring_matter(
         return there
     matter.require_fitting(meeting)
     if block is None or block.kind != matter.block:
-        block = meeting.blocks.filter(kind=matter.block, is_removed=False).last()
-        block = block or add_block(meeting, kind=matter.block, actor=actor)
+        block = last_block(meeting, matter.block, actor)
     item = add_item(block, actor=actor, subject=matter.subject, **matter.item() | (typed or {}))
     link = {"matter_kind": matter.code, "matter_row": matter.row.pk}
     earlier = Consultation.objects.filter(body=meeting.body, items__in=AgendaItem.objects.filter(**link)).first()

@@ -1,21 +1,15 @@
-"""審議会の先例のページ: what the council was asked, decided and said; and what is like a file."""
+"""審議会の先例のページ: what the council was asked, decided and said."""
 
 from typing import Any
 
 from django.db.models import Q, TextField
 from django.db.models.functions import Cast
-from django.http import HttpResponse
-from django.shortcuts import render
 from django.template.loader import render_to_string
-from django.views.decorators.http import require_GET
 
-from councils.agenda.precedents import similar_to
 from councils.minutes import confidentiality
 from councils.models import AgendaItem, MeetingStatus, Result, Subject
 from councils.search import BEFORE_THE_COUNCIL, KIND
 from nerima_core.common.paging import ListPage
-from nerima_core.organization import rules
-from nerima_core.organization.http import SignedInRequest
 from nerima_core.search import marking
 from nerima_core.search.places import Audience
 from nerima_core.search.queries import documents_of, matches, matches_drafts
@@ -24,7 +18,7 @@ from nerima_core.web.columns import DATE, Column, Kind, extra_column
 from nerima_core.web.filters import Choices, SearchFilter, SelectFilter, YearParameter
 from nerima_core.web.lists import ListView
 from nerima_core.web.routes import link_to
-from registry.records.models import Ground, Proposal
+from registry.records.models import Ground
 from registry.records.models.grounds import CURRENT_GROUNDS
 from registry.records.models.parts import WithPartner
 from registry.records.sheets.kinds import KINDS
@@ -147,10 +141,3 @@ class PrecedentListView(ListView):
 
     def filter_result(self, rows: Any, result: str) -> Any:
         return rows.filter(outcome__result=result, outcome__is_undone=False, is_readable=True)
-
-
-@require_GET
-def similar_consultations(request: SignedInRequest, pk: int) -> HttpResponse:
-    """類似の諮問 of a file."""
-    proposal = rules.find(Proposal.objects.select_related("department"), request.user, "view_proposal", pk=pk)
-    return render(request, "councils/similar.html", {"proposal": proposal, "found": similar_to(proposal, request.user)})

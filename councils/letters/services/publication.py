@@ -7,9 +7,8 @@ from django.db import transaction
 from councils.letters import obstacles
 from councils.models import CouncilLetter, OpinionPublication
 from nerima_core.files.gate.services import require_cleared
-from nerima_core.history.errors import DomainError, ReasonRequired
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
-from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
 
 
@@ -32,8 +31,6 @@ def withhold_opinion(letter: CouncilLetter, *, reason: str, actor: Actor) -> Opi
     letter = locked(letter, actor, "withhold_opinion")
     if not letter.is_opinion:
         raise DomainError(obstacles.to_publication(letter))
-    if not reason.strip():
-        raise ReasonRequired(rules.RULES["withhold_opinion"].label)
     return _publication_of(letter).store_as(actor, action="withhold_opinion", reason=reason, withheld_reason=reason)
 
 

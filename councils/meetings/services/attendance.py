@@ -32,21 +32,6 @@ from nerima_core.organization import rules
 _UNFINISHED = (MeetingStatus.PREPARING, MeetingStatus.CONVENED, MeetingStatus.OPEN)
 
 
-class NotYetThere(DomainError):
-    """会議の日の前の出席."""
-
-    def __init__(self, meeting: Meeting) -> None:
-        super().__init__(
-            f"開催日（{format_date(meeting.held_on)}）より前には、出席を記録できません。予定は「回答」に入力してください。"
-        )
-
-
-class NobodyAttends(DomainError):
-    """A written meeting has replies."""
-
-    default_message = "書面開催の会議には、出席を記録できません。「出欠」のページで、書面の回答を記録してください。"
-
-
 class OutsideAppointment(DomainError):
     """委嘱期間の外: nobody sits in a meeting without a seat on that day."""
 
@@ -132,14 +117,18 @@ def record_presence(
     """出席の記入: `came` (None: not known yet), and when; replaces what was entered before.
 
     Each stretch is (arrived, left); None: from the opening, to the close.
-    Raises NotYetThere (before the meeting's day), OutsideAppointment, OutsideMeeting, ValidationError.
+    Raises DomainError (before the meeting's day), OutsideAppointment, OutsideMeeting, ValidationError.
     """
     meeting = attendance.meeting
     rules.require(actor, "record_presence", meeting)
     if came is not None and meeting.is_written:
-        raise NobodyAttends
+        raise DomainError(
+            "書面開催の会議には、出席を記録できません。「出欠」のページで、書面の回答を記録してください。"
+        )
     if came is not None and timezone.localdate() < meeting.held_on:
-        raise NotYetThere(meeting)
+        raise DomainError(
+            f"開催日（{format_date(meeting.held_on)}）より前には、出席を記録できません。予定は「回答」に入力してください。"
+        )
     if came and not Appointment.objects.as_of(meeting.held_on).filter(pk=attendance.appointment_id).exists():
         raise OutsideAppointment(attendance, meeting)
     require_within(attendance, stretches if came else (), meeting)
@@ -183,18 +172,12 @@ def record_presences(meeting: Meeting, entries: Sequence[Entry], *, actor: Actor
     return len(changed)
 
 
-class EmptyRosterError(DomainError):
-    """Nobody is appointed on the day."""
-
-    default_message = "開催日に委嘱されている委員がいません。「委員」で委嘱を登録してください。"
-
-
 @transaction.atomic
 def record_all_present(meeting: Meeting, *, actor: Actor) -> list[Attendance]:
     """全員出席: everybody on the roster of whom nothing is recorded yet; returns those members.
 
     Who answered 欠席 is absent; who answered 遅れて出席 stays unrecorded, since nobody knows the time yet.
-    Raises EmptyRosterError, AmbiguousTermError, NotYetThere.
+    Raises DomainError, AmbiguousTermError.
     """
     meeting = locked_meeting(meeting, actor, "record_all_present")
     if not meeting.attendances.exists():
@@ -204,7 +187,7 @@ def record_all_present(meeting: Meeting, *, actor: Actor) -> list[Attendance]:
             call_members(meeting, actor=actor)
     seated = list(meeting.attendances.seated().select_related("appointment__member"))
     if not seated:
-        raise EmptyRosterError
+        raise DomainError("開催日に委嘱されている委員がいません。「委員」で委嘱を登録してください。")
     rows = [row for row in seated if row.came is None]
     for row in rows:
         if row.answer != Answer.LATE:

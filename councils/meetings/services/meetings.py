@@ -37,33 +37,12 @@ EDITABLE = (
 )  # fmt: skip
 
 
-class OutcomesRecorded(DomainError):
-    """結果のある会議の日: what was decided carries the day on paper."""
-
-    def __init__(self, meeting: Meeting) -> None:
-        super().__init__(
-            f"{meeting}には記録された結果があるため、開催日を変更できません。"
-            "続きを別の日に行うときは、残りの議題を持ち越して閉会してください。"
-            "日の誤りであれば、「当日」の「訂正」で結果を取り消し、変更後に記録し直します。議題と資料は残ります。"
-        )
-
-
 class NotYetOpen(DomainError):
     """会議の日の前."""
 
     def __init__(self, meeting: Meeting) -> None:
         super().__init__(
             f"開催日（{format_date(meeting.held_on)}）より前には、開会できません。繰り上げるときは、開催日を変更してください。"
-        )
-
-
-class HasBegun(DomainError):
-    """開かれた会議の日: who was there cannot have been there on a day that is still to come."""
-
-    def __init__(self, meeting: Meeting, day: date) -> None:
-        super().__init__(
-            f"{meeting}は既に開会したため、将来の日（{format_date(day)}）に変更できません。"
-            "延期するときは、先に「開会の取消し」を行ってください。議題と資料は残ります。"
         )
 
 
@@ -89,21 +68,6 @@ class ItemsOpen(DomainError):
 
 class QuorumInDoubt(DomainError):
     """The attendance was changed after a result, and no longer bears it."""
-
-
-class HadQuorum(DomainError):
-    """流会 is for a meeting without its quorum."""
-
-    default_message = "定足数を欠いていないため、流会にはできません。先に出欠を記録するか、閉会または中止してください。"
-
-
-class FormIsFixed(DomainError):
-    """In writing or in person, once members have taken part in one way."""
-
-    default_message = (
-        "結果、出席または書面の回答が記録されているため、開催方法を変更できません。"
-        "記録が誤りであれば、先に「当日」で結果を訂正し、「出欠」を未入力に戻してください。"
-    )
 
 
 @transaction.atomic
@@ -155,7 +119,7 @@ def edit_meeting(meeting: Meeting, *, values: Mapping[str, Any], lock: int, acto
 
     When a meeting that is still ahead moves, the members are asked again and the departments are told.
 
-    Raises StaleEdit, OutcomesRecorded (the day of a meeting that has decided), HasBegun (a day ahead for one that was
+    Raises StaleEdit, DomainError (the day of a meeting that has decided, or a day ahead for one that was
     opened), OnlyReported (a day from which its 諮問 are none any more), OutsideAppointment, OutsideMeeting (who came
     does not fit the day or the times), NoBodyRule, TermNeeded, ValidationError.
     """
@@ -195,7 +159,10 @@ def _set_form(meeting: Meeting, replies_due_on: date | None) -> None:
     if meeting.is_written != (replies_due_on is not None):
         took_part = meeting.attendances.filter(Q(came=True) | Q(replied_on__isnull=False))
         if took_part.exists() or Outcome.objects.filter(item__meeting=meeting, is_undone=False).exists():
-            raise FormIsFixed
+            raise DomainError(
+                "結果、出席または書面の回答が記録されているため、開催方法を変更できません。"
+                "記録が誤りであれば、先に「当日」で結果を訂正し、「出欠」を未入力に戻してください。"
+            )
         meeting.place = meeting.place.removeprefix(WRITTEN)
     meeting.replies_due_on = replies_due_on
     if meeting.is_written:
@@ -289,14 +256,16 @@ def close_meeting(
 def abandon_meeting(meeting: Meeting, *, actor: Actor) -> Meeting:
     """流会: it ends for want of its quorum. What was settled before stands, and the rest is carried over.
 
-    Raises NotYetOpen, HadQuorum, QuorumInDoubt.
+    Raises NotYetOpen, DomainError, QuorumInDoubt.
     """
     action = "abandon_meeting"
     meeting = locked_meeting(meeting, actor, action)
     if not can_open_on(meeting, timezone.localdate()):
         raise NotYetOpen(meeting)
     if not lacks_quorum(meeting):
-        raise HadQuorum
+        raise DomainError(
+            "定足数を欠いていないため、流会にはできません。先に出欠を記録するか、閉会または中止してください。"
+        )
     if items := discrepancies.without_quorum(meeting):
         raise QuorumInDoubt(discrepancies.quorum_words(items))
     outcomes.carry_over(meeting, phrase=f"流会のため{outcomes.CARRIED}", actor=actor, action=action)
@@ -358,9 +327,16 @@ def _require_before_close(meeting: Meeting) -> None:
 
 def _require_movable(meeting: Meeting, day: date) -> None:
     if Outcome.objects.filter(item__meeting=meeting, is_undone=False).exists():
-        raise OutcomesRecorded(meeting)
+        raise DomainError(
+            f"{meeting}には記録された結果があるため、開催日を変更できません。"
+            "続きを別の日に行うときは、残りの議題を持ち越して閉会してください。"
+            "日の誤りであれば、「当日」の「訂正」で結果を取り消し、変更後に記録し直します。議題と資料は残ります。"
+        )
     if meeting.status in (MeetingStatus.OPEN, MeetingStatus.CLOSED) and day > timezone.localdate():
-        raise HasBegun(meeting, day)
+        raise DomainError(
+            f"{meeting}は既に開会したため、将来の日（{format_date(day)}）に変更できません。"
+            "延期するときは、先に「開会の取消し」を行ってください。議題と資料は残ります。"
+        )
 
 
 def save_meeting(meeting: Meeting, actor: Actor, action: str, reason: str = "") -> Meeting:

@@ -31,15 +31,6 @@ _RECOUNT = "人数か賛成の程度を修正してください。"
 CARRIED = "次回へ持越し"
 
 
-class NotYetHeld(DomainError):
-    """会議の日の前: nothing is decided before the meeting takes place."""
-
-    def __init__(self, meeting: Meeting) -> None:
-        super().__init__(
-            f"会議の日（{format_date(meeting.held_on)}）より前には、結果を記録できません。開催日を確認してください。"
-        )
-
-
 class NoQuorum(DomainError):
     """定足数不足: too few members were there."""
 
@@ -67,30 +58,6 @@ class MovedOn(DomainError):
         )
 
 
-class ResultDoesNotFit(DomainError):
-    """結果の種類の誤り: a report is not approved, a 諮問 not merely taken note of."""
-
-    def __init__(self, item: AgendaItem, result: str) -> None:
-        super().__init__(
-            f"「{item}」は{item.block.get_kind_display()}の議題のため、結果を「{Result(result).label}」にはできません。"
-            "別の結果を選択するか、この議題の選択を外してください。"
-        )
-
-
-class AlreadyHasOutcome(DomainError):
-    """結果あり: the item has its outcome; a wrong one is corrected with a reason first."""
-
-    def __init__(self, item: AgendaItem) -> None:
-        super().__init__(f"「{item}」の結果は、既に記録されています。誤りがある場合は、結果を訂正してください。")
-
-
-class NumberNotGiven(DomainError):
-    """諮問番号なし: a 諮問 is decided under its number."""
-
-    def __init__(self, item: AgendaItem) -> None:
-        super().__init__(f"「{item}」に諮問番号がありません。次第で付番してください。")
-
-
 class NothingChosen(DomainError):
     """議題の選択なし."""
 
@@ -107,27 +74,8 @@ class OutsideMeeting(DomainError):
         )
 
 
-class NoVoteOnReports(DomainError):
-    """報告の採決: a report is heard, and a withdrawn matter not put; what was counted would be lost."""
-
-    def __init__(self, result: str) -> None:
-        super().__init__(
-            f"「{Result(result).label}」には採決がありません。採決の方法、程度、賛成・反対の数を削除してください。"
-        )
-
-
 class VoteDoesNotFit(DomainError):
     """採決と結果のくいちがい: the words and the figures of a vote say different things."""
-
-
-class FileNotWaiting(DomainError):
-    """審議会を待っていない案件: the outcome would contradict what the file says."""
-
-    def __init__(self, proposal: Proposal) -> None:
-        super().__init__(
-            f"案件「{proposal}」は、審議会の結果を待っていません（{proposal.get_status_display()}）。"
-            "案件のページで、記録済みの結果を確認してください。"
-        )
 
 
 class NotWithdrawn(DomainError):
@@ -166,17 +114,16 @@ def take_vote(
     extent: str = "",
     in_favour: int | None = None,
     against: int | None = None,
-    present: int | None = None,
     taken_at: time | None = None,
 ) -> Vote:
-    """採決: counts as far as somebody counted; `present`, else those who were in the room at `taken_at`.
+    """採決: counts as far as somebody counted; present are those who were in the room at `taken_at`.
 
     Raises OutsideMeeting, NoQuorum, TimeNeeded, VoteDoesNotFit, ValidationError (more votes than members present,
     反対 beside 全員一致).
     """
     rules.require(actor, "record_outcome", meeting)
     taken_at = _moment(meeting, taken_at)
-    _require_quorum(meeting, taken_at, present)
+    _require_quorum(meeting, taken_at)
     if method == Method.WRITTEN and not meeting.is_written:
         raise VoteDoesNotFit("書面による採決は、書面開催の会議に限り記録できます。採決の方法を選択し直してください。")
     vote = Vote(
@@ -185,7 +132,7 @@ def take_vote(
         extent=extent,
         in_favour=in_favour,
         against=against,
-        present=members_present(meeting, taken_at) if present is None else present,
+        present=members_present(meeting, taken_at),
         taken_at=taken_at,
     )
     vote.full_clean()
@@ -212,22 +159,26 @@ def record_outcome(
 
     `phrase`: the words for the 要録, else those of the result; `decided_on`: the day of the meeting, else that day;
     `at`: when, of an outcome without a vote; `settled_before`: taken over from a 要録, whose file may say what it says.
-    Raises NotYetHeld, NoQuorum, ResultDoesNotFit, AlreadyHasOutcome, NumberNotGiven, NotWithdrawn, FileNotWaiting,
-    VoteDoesNotFit, ValidationError, and what the file's own step refuses.
+    Raises DomainError, ValidationError, and what the file's own step refuses.
     """
     item = AgendaItem.objects.select_for_update(of=("self",)).select_related("meeting", "block").get(pk=item.pk)
     meeting = item.meeting
     rules.require(actor, "record_outcome", meeting)
     day = decided_on or meeting.held_on
     if timezone.localdate() < meeting.held_on or day < meeting.held_on:
-        raise NotYetHeld(meeting)
+        raise DomainError(
+            f"会議の日（{format_date(meeting.held_on)}）より前には、結果を記録できません。開催日を確認してください。"
+        )
     kind = BlockKind(item.block.kind)
     if item.proposal_id and item.reports_filing and not item.point:
         kind = BlockKind.REPORT
     if result not in FITTING[kind]:
-        raise ResultDoesNotFit(item, result)
+        raise DomainError(
+            f"「{item}」は{item.block.get_kind_display()}の議題のため、結果を「{Result(result).label}」にはできません。"
+            "別の結果を選択するか、この議題の選択を外してください。"
+        )
     if has_outcome(item):
-        raise AlreadyHasOutcome(item)
+        raise DomainError(f"「{item}」の結果は、既に記録されています。誤りがある場合は、結果を訂正してください。")
     if conditions.strip() and result not in (Result.CONDITIONAL, Result.REPORTED):
         raise VoteDoesNotFit(
             "付された条件は、結果が「条件付承認」または「報告（了承）」の場合に限り入力できます。結果を選択し直してください。"
@@ -260,7 +211,7 @@ def record_outcome(
 
 
 def carry_over(meeting: Meeting, *, phrase: str, actor: Actor, action: str) -> None:
-    """Put off every item without an outcome; part of the step that ends the meeting. Raises FileNotWaiting."""
+    """Put off every item without an outcome; part of the step that ends the meeting. Raises DomainError."""
     items = meeting.items.filter(is_removed=False).exclude(outcome__is_undone=False)
     for item in items.select_related("block", "proposal"):
         is_gone = item.proposal is not None and item.proposal.status == Status.WITHDRAWN
@@ -288,7 +239,7 @@ def settle_items(
     """一括の採決: one vote and the same outcome for several items (諮問第9号および第10号); all of them or none.
 
     Without `taken_at` see `_moment`. 継続審議 needs neither quorum nor time, unless votes were counted.
-    Raises NothingChosen, NoVoteOnReports and what `take_vote` and `record_outcome` raise.
+    Raises NothingChosen, DomainError and what `take_vote` and `record_outcome` raise.
     """
     if not items:
         raise NothingChosen
@@ -296,7 +247,9 @@ def settle_items(
     is_counted = method == Method.HANDS or bool(extent) or in_favour is not None or against is not None
     if result in (Result.REPORTED, Result.WITHDRAWN):
         if is_counted:
-            raise NoVoteOnReports(result)
+            raise DomainError(
+                f"「{Result(result).label}」には採決がありません。採決の方法、程度、賛成・反対の数を削除してください。"
+            )
     elif result != Result.CONTINUED or is_counted or _could_be_put(meeting, taken_at, items):
         vote = take_vote(
             meeting,
@@ -406,10 +359,10 @@ def _could_be_put(meeting: Meeting, typed: time | None, items: Sequence[AgendaIt
         return False
 
 
-def _require_quorum(meeting: Meeting, at: time | None, counted: int | None = None) -> None:
+def _require_quorum(meeting: Meeting, at: time | None) -> None:
     present, needed = members_present(meeting, at), quorum_needed(meeting) or 0
-    if (fewest := present if counted is None else min(present, counted)) < needed:
-        raise NoQuorum(fewest, needed, is_written=meeting.is_written)
+    if present < needed:
+        raise NoQuorum(present, needed, is_written=meeting.is_written)
 
 
 def _require_within(meeting: Meeting, at: time | None) -> None:
@@ -471,7 +424,7 @@ def _carry_out(outcome: Outcome, actor: Actor, *, settled_before: bool) -> bool:
     """What the outcome means for the file; False for none, or one settled before the meeting was entered here."""
     item, result, route = outcome.item, outcome.result, route_of(outcome.item)
     if item.lacks_number and result not in NO_DECISION:
-        raise NumberNotGiven(item)
+        raise DomainError(f"「{item}」に諮問番号がありません。次第で付番してください。")
     if item.proposal is None:
         return False
     proposal = lock_proposal(item.proposal)
@@ -483,7 +436,10 @@ def _carry_out(outcome: Outcome, actor: Actor, *, settled_before: bool) -> bool:
         return False
     if not _has(proposal, route, WAITING):
         if not settled_before and not _says_so(proposal, outcome):
-            raise FileNotWaiting(proposal)
+            raise DomainError(
+                f"案件「{proposal}」は、審議会の結果を待っていません（{proposal.get_status_display()}）。"
+                "案件のページで、記録済みの結果を確認してください。"
+            )
         return False
     _move(outcome, proposal, actor)
     return True

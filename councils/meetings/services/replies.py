@@ -12,26 +12,22 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 
 
-class ReplyRefused(DomainError):
-    """The message names the member and the fault."""
-
-
 @transaction.atomic
 def record_replies(
     meeting: Meeting, *, replies: Mapping[int, tuple[date | None, str]], lock: int, actor: Actor
 ) -> Meeting:
-    """`replies`: day and text by the key of the attendance; no day for no reply. Raises StaleEdit, ReplyRefused."""
+    """`replies`: day and text by the key of the attendance; no day for no reply. Raises StaleEdit, DomainError."""
     action = "record_replies"
     meeting = locked_meeting(meeting, actor, action)
     if not meeting.is_written:
-        raise ReplyRefused("書面開催の会議ではありません。「会議を編集」で書面開催に変更してください。")
+        raise DomainError("書面開催の会議ではありません。「会議を編集」で書面開催に変更してください。")
     meeting.check_lock(lock)
     for row in meeting.attendances.filter(pk__in=replies).select_related("appointment__member"):
         day, text = replies[row.pk]
         if day is None and text:
-            raise ReplyRefused(f"{row}の回答日を入力してください。")
+            raise DomainError(f"{row}の回答日を入力してください。")
         if day is not None and day > timezone.localdate():
-            raise ReplyRefused(f"{row}の回答日が、本日より後の日になっています。届いた日を入力してください。")
+            raise DomainError(f"{row}の回答日が、本日より後の日になっています。届いた日を入力してください。")
         if (day, text) != (row.replied_on, row.reply):
             row.store_as(actor, action=action, replied_on=day, reply=text)
     return meeting.save_as(actor, action=action)

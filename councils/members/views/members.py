@@ -1,7 +1,5 @@
 """委員のページ: who sits in the bodies on a day, in which office, and one member over all terms."""
 
-from collections.abc import Iterator
-from contextlib import contextmanager
 from datetime import date, timedelta
 from typing import Any
 
@@ -29,7 +27,6 @@ from nerima_core.common.paging import page_of
 from nerima_core.common.templatetags.wording import wareki_dense
 from nerima_core.common.text import row_number
 from nerima_core.organization import rules
-from nerima_core.organization.edit_effects import ConfirmingForm, Unconfirmed
 from nerima_core.web.columns import Column
 from nerima_core.web.editing import ActionView, ServiceView
 from nerima_core.web.filters import LinkFilter
@@ -212,14 +209,6 @@ class EditAppointmentView(SeatFormView):
     form_class = EditAppointmentForm
     service = services.edit_appointment
     heading = "{object}の委嘱"
-
-    @contextmanager
-    def refusals_in(self, form: Any) -> Iterator[None]:
-        with super().refusals_in(form):
-            try:
-                yield
-            except Unconfirmed as question:
-                ConfirmingForm.ask(form, question)
 
 
 class HoldOfficeView(SeatFormView):

@@ -1,7 +1,5 @@
 """マスタ管理: the index, and the pages of every registered master."""
 
-from collections.abc import Iterator
-from contextlib import contextmanager
 from copy import copy
 from typing import Any
 
@@ -24,7 +22,7 @@ from nerima_core.common.views import go_to, return_url
 from nerima_core.history import changes, conflicts
 from nerima_core.history.errors import StaleEdit
 from nerima_core.organization import rules
-from nerima_core.organization.edit_effects import CONFIRMED, Unconfirmed
+from nerima_core.organization.edit_effects import CONFIRMED
 from nerima_core.organization.models import AccessChange
 from nerima_core.web.base import PageMixin
 from nerima_core.web.columns import Column
@@ -160,14 +158,6 @@ class EditMasterView(MasterMixin, ServiceFormView):
         self.row, values = form.instance, form.cleaned_data
         said = {"lock": values["lock"], "reason": values.get(REASON, ""), "confirmed": values[CONFIRMED]}
         return self.call_service(master=self.master, values=values, **said)
-
-    @contextmanager
-    def refusals_in(self, form: Any) -> Iterator[None]:
-        with super().refusals_in(form):
-            try:
-                yield
-            except Unconfirmed as question:
-                form.ask(question)
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return {"links": self.master.links(self.object) if self.master.links and self.object else ()}

@@ -268,7 +268,6 @@ FOLLOW_UPS = {
 
 PRECEDENTS = {
     "precedent_list": Rule("審議会の先例", _READ),
-    "similar_consultations": Rule("類似の諮問", _READ),
 }
 
 AMENDMENTS = {

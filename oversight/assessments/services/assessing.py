@@ -26,19 +26,6 @@ HEARING_FIELDS = ("heard_from", "heard_until", "short_hearing_reason", "heard_op
 REVIEW_FIELDS = ("reviewed_on", "review_body", "review_opinions", "printed_name", "printed_departments")
 
 
-class WorkHasEnded(DomainError):
-    """終わった事務: nothing is assessed any more."""
-
-    default_message = "この事務は終了しているため、評価を開始できません。"
-
-
-class CannotJudge(DomainError):
-    """しきい値判断ができない: a figure is missing."""
-
-    def __init__(self, missing: Sequence[str]) -> None:
-        super().__init__(f"しきい値判断の日の{'と'.join(missing)}がありません。先に人数を入力してください。")
-
-
 class StepsMissing(DomainError):
     """済んでいない手順: a step is taken after those before it."""
 
@@ -62,12 +49,12 @@ def start_assessment(
 ) -> Assessment:
     """評価の開始 with the しきい値判断 of `judged_on`: what follows from the figures of that day is kept in words.
 
-    `level`: more than that (None: just that). Raises WorkHasEnded, CannotJudge, ValidationError: less than the duty,
+    `level`: more than that (None: just that). Raises DomainError, ValidationError: less than the duty,
     an occasion that does not fit, days to come or in the wrong order, another assessment that runs.
     """
     work = locked(work, actor, "start_assessment")
     if work.ended_on is not None and work.ended_on <= on:
-        raise WorkHasEnded
+        raise DomainError("この事務は終了しているため、評価を開始できません。")
     rows = AssessedWork.objects.filter(pk=work.pk)
     ((then,), (now,)) = standings(rows, judged_on), standings(rows, on)
     newest, threshold = now.newest, then.threshold
@@ -75,7 +62,7 @@ def start_assessment(
     if occasion == Occasion.CORRECTION and newest is not None:
         chosen, judgement = newest.level, ""
     elif threshold.level is None:
-        raise CannotJudge(threshold.missing)
+        raise DomainError(f"しきい値判断の日の{'と'.join(threshold.missing)}がありません。先に人数を入力してください。")
     else:
         chosen, judgement = _chosen(level, threshold.level), threshold.words
     row = Assessment(

@@ -15,12 +15,6 @@ from oversight.assessments.services.hand_overs import handing_on
 from oversight.assessments.services.rows import RowGone, locked, require_past, take_back
 
 
-class SheetOfDropped(DomainError):
-    """取りやめた評価: it gets no further 評価書."""
-
-    default_message = "この評価は取りやめられているため、評価書を添付できません。"
-
-
 @transaction.atomic
 def attach_assessment_sheet(
     assessment: Assessment, *, level: int, dated_on: date, note: str, file: Upload, on: date, actor: Actor
@@ -29,7 +23,7 @@ def attach_assessment_sheet(
     work = locked(assessment.work, actor, "attach_assessment_sheet")
     assessment = work.assessments.get(pk=assessment.pk)
     if assessment.status == AssessmentStatus.DROPPED:
-        raise SheetOfDropped
+        raise DomainError("この評価は取りやめられているため、評価書を添付できません。")
     same = {"level": level, "dated_on": dated_on, "note": note, "file__digest": digest_of(file.content)}
     if (there := assessment.sheets.standing().filter(**same).first()) is not None:
         return there

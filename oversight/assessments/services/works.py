@@ -25,20 +25,6 @@ PLAN_FIELDS = ("number", "legal_basis", "systems", "network_use")  # may be give
 END_FIELDS = ("ended_on", "end_notified_on", "unpublished_on")
 
 
-class StillAssessed(DomainError):
-    """実施中の評価: a 事務 neither ends nor goes while it is being assessed."""
-
-    default_message = "実施中の評価があります。先に評価書を公表するか、取りやめてください。"
-
-
-class HasAssessments(DomainError):
-    """評価ずみの事務: what was assessed is ended, not taken back."""
-
-    default_message = (
-        "この事務には評価の記録があるため、取り消せません。事務を終了した場合は、「事務の終了」で登録してください。"
-    )
-
-
 @transaction.atomic
 def register_assessed_work(
     *,
@@ -87,11 +73,11 @@ def edit_assessed_work(
 def end_assessed_work(
     work: AssessedWork, *, values: Mapping[str, date | None], lock: int, on: date, actor: Actor
 ) -> AssessedWork:
-    """事務の終わり: `values` of END_FIELDS. Raises StillAssessed, StaleEdit, ValidationError."""
+    """事務の終わり: `values` of END_FIELDS. Raises DomainError, StaleEdit, ValidationError."""
     work = locked(work, actor, "end_assessed_work")
     work.check_lock(lock)
     if values["ended_on"] is not None and work.assessments.running().exists():
-        raise StillAssessed
+        raise DomainError("実施中の評価があります。先に評価書を公表するか、取りやめてください。")
     set_values(work, values)
     require_past(work, {name: values[name] for name in ("end_notified_on", "unpublished_on")}, on)
     _require_published(work)
@@ -100,10 +86,12 @@ def end_assessed_work(
 
 @transaction.atomic
 def remove_assessed_work(work: AssessedWork, *, reason: str, actor: Actor) -> AssessedWork:
-    """事務の取消し: it was registered by mistake. Raises HasAssessments, ReasonRequired."""
+    """事務の取消し: it was registered by mistake. Raises DomainError, ReasonRequired."""
     work = locked(work, actor, "remove_assessed_work")
     if work.assessments.standing().exists():
-        raise HasAssessments
+        raise DomainError(
+            "この事務には評価の記録があるため、取り消せません。事務を終了した場合は、「事務の終了」で登録してください。"
+        )
     return take_back(work, actor, "remove_assessed_work", reason)
 
 

@@ -86,10 +86,6 @@ class TrainingForm(CaseForm):
         return given
 
 
-class RecordTrainingForm(TrainingForm):
-    """研修の記録."""
-
-
 class EditTrainingForm(TrainingForm, LockedForm):
     """研修の記録の編集."""
 

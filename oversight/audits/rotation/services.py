@@ -6,7 +6,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from nerima_core.common import fiscal_year
-from nerima_core.history.errors import DomainError, ReasonRequired
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from nerima_core.organization import locks, rules
 from nerima_core.organization.models import Department, Ward
@@ -50,7 +50,7 @@ def assign_turn(
     rotation: AuditRotation, *, department: Department, year: int | None, lock: int, reason: str, actor: Actor
 ) -> AuditTurn:
     """割当年度の変更; None leaves the 課 out. Raises DomainError, StaleEdit, ReasonRequired, ValidationError."""
-    rotation = _locked(rotation, actor, "assign_turn", reason)
+    rotation = locks.locked(rotation, actor, "assign_turn")
     if rotation.is_cancelled:
         raise DomainError("この中期監査計画は取り消されています。取消しを戻してから変更してください。")
     if year is not None and year not in rotation.span:
@@ -63,7 +63,7 @@ def assign_turn(
 @transaction.atomic
 def cancel_rotation(rotation: AuditRotation, *, reason: str, actor: Actor) -> AuditRotation:
     """中期監査計画の取消し: no 課 is due by it any more; audits stay. Raises DomainError, ReasonRequired."""
-    rotation = _locked(rotation, actor, "cancel_rotation", reason)
+    rotation = locks.locked(rotation, actor, "cancel_rotation")
     if rotation.is_cancelled:
         raise DomainError("この中期監査計画は、取消し済みです。")
     rotation.is_cancelled = True
@@ -73,19 +73,12 @@ def cancel_rotation(rotation: AuditRotation, *, reason: str, actor: Actor) -> Au
 @transaction.atomic
 def restore_rotation(rotation: AuditRotation, *, reason: str, actor: Actor) -> AuditRotation:
     """The undo of `cancel_rotation`. Raises DomainError, ReasonRequired."""
-    rotation = _locked(rotation, actor, "restore_rotation", reason)
+    rotation = locks.locked(rotation, actor, "restore_rotation")
     if not rotation.is_cancelled:
         raise DomainError("この中期監査計画は、取り消されていません。")
     _require_free_years(rotation)
     rotation.is_cancelled = False
     return rotation.save_as(actor, action="restore_rotation", reason=reason)
-
-
-def _locked(rotation: AuditRotation, actor: Actor, action: str, reason: str) -> AuditRotation:
-    rotation = locks.locked(rotation, actor, action)
-    if not reason.strip():
-        raise ReasonRequired(rules.RULES[action].label)
-    return rotation
 
 
 def _require_free_years(rotation: AuditRotation) -> None:

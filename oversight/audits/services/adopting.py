@@ -19,36 +19,23 @@ from nerima_core.organization.models import Role
 LABEL = "履歴の追認"
 
 
-class NothingToAdopt(DomainError):
-    """No link of that key waits for an adoption."""
-
-    def __init__(self, key: str) -> None:
-        super().__init__(f"鍵 {key} で署名された、追認の必要な履歴はありません。一覧の鍵の名前を指定してください。")
-
-
-class AlteredLinks(DomainError):
-    """More is wrong with the links than their signatures."""
-
-    default_message = (
-        "署名以外にも異常があるため、追認できません。verify_history の結果を監査の担当に連絡してください。"
-    )
-
-
 @transaction.atomic
 def adopt_links(key: str, *, reason: str, at: datetime) -> int:
     """Append a link that vouches for those that `key` signed, and notify 監査 and the office; returns their number.
 
-    Raises WrongKeys, ReasonRequired, NothingToAdopt, AlteredLinks.
+    Raises WrongKeys, ReasonRequired, DomainError.
     """
     keys.require_fitting()
     if not reason.strip():
         raise ReasonRequired(LABEL)
     if key not in {signer.key for signer in keys.foreign_signers()}:
-        raise NothingToAdopt(key)
+        raise DomainError(f"鍵 {key} で署名された、追認の必要な履歴はありません。一覧の鍵の名前を指定してください。")
     links = list(Link.objects.filter(key=key).order_by("sequence"))
     is_altered = any(link.digest != chain.digest_of(link.previous, link.content) for link in links)
     if is_altered or any(fault.what != BROKEN for fault in check(links)):
-        raise AlteredLinks
+        raise DomainError(
+            "署名以外にも異常があるため、追認できません。verify_history の結果を監査の担当に連絡してください。"
+        )
     number = (Link.objects.filter(table=adoptions.TABLE).aggregate(last=Max("row"))["last"] or 0) + 1
     summary = f"鍵 {key} で署名された履歴{len(links):,}件を追認しました。理由：{reason.strip()}"
     # The names of a history row, so that the auditor's list of changes shows it as any other.

@@ -1,7 +1,6 @@
 """指摘事項: written by whoever audits, put right by the department, followed up until it is done."""
 
 from datetime import date
-from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -9,10 +8,9 @@ from django.db import transaction
 from nerima_core.common.wareki import format_date
 from nerima_core.files import services as files
 from nerima_core.files.forms import Upload
-from nerima_core.history.errors import DomainError, ReasonRequired
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from nerima_core.notices.services import tell
-from nerima_core.organization import rules
 from nerima_core.organization.charge_holders import holders
 from nerima_core.organization.models import Role, User
 from oversight.audits.independence import OwnReport, awaits_colleague, is_own_audit, require_other_actor
@@ -21,18 +19,6 @@ from oversight.audits.models import Audit, AuditAnswer, AuditFinding, AuditItem,
 from oversight.audits.services.results import Said
 from oversight.audits.services.rows import locked_finding, locked_for_auditor
 from registry.records.surveys.services.campaigns import tell_department
-
-
-class ResultStands(DomainError):
-    """確定した結果: what was told to the department is not reworded."""
-
-    default_message = "監査の結果の確定後は、指摘事項を編集できません。先に確定を取り消してください。"
-
-
-class ResultOpen(DomainError):
-    """確定前の指摘事項: it was not told to the department yet."""
-
-    default_message = "監査の結果が確定してから、改善を報告してください。"
 
 
 @transaction.atomic
@@ -58,10 +44,10 @@ def edit_finding(
     actor: Actor,
     on: date,
 ) -> AuditFinding:
-    """指摘事項の編集, until the result is settled. Raises ResultStands, OwnDepartment, StaleEdit, ValidationError."""
+    """指摘事項の編集, until the result is settled. Raises DomainError, OwnDepartment, StaleEdit, ValidationError."""
     row = _for_auditor(finding, actor, "edit_finding", on)
     if row.audit.status != AuditStatus.PLANNED:
-        raise ResultStands
+        raise DomainError("監査の結果の確定後は、指摘事項を編集できません。先に確定を取り消してください。")
     row.check_lock(lock)
     return row.store_as(actor, action="edit_finding", item=item, text=text, due_on=due_on)
 
@@ -75,7 +61,6 @@ def withdraw_finding(
     Raises DomainError (such an answer without `said`), OwnDepartment, ReasonRequired, ValidationError.
     """
     row = _for_auditor(finding, actor, "withdraw_finding", on)
-    _require_reason("withdraw_finding", reason)
     if said is not None:
         _answer_again(row, said, reason, actor)
     elif answer_resting_on(row) is not None:
@@ -116,7 +101,6 @@ def _answer_again(finding: AuditFinding, said: Said, reason: str, actor: Actor) 
 def move_finding_due(finding: AuditFinding, *, due_on: date, reason: str, actor: Actor, on: date) -> AuditFinding:
     """改善の期限の変更, told to the department. Raises OwnDepartment, ReasonRequired, ValidationError."""
     row = _for_auditor(finding, actor, "move_finding_due", on)
-    _require_reason("move_finding_due", reason)
     if due_on < on:
         raise ValidationError({"due_on": "改善の期限は、本日以後の日にしてください。"})
     row.store_as(actor, action="move_finding_due", reason=reason, due_on=due_on)
@@ -139,11 +123,11 @@ def report_improvement(
 ) -> AuditFinding:
     """改善の報告: what was done, when, and what shows it; without a new `proof` the one that was sent before stays.
 
-    Raises ResultOpen, StaleEdit, FileRefused, ValidationError (a day to come, or before the audit).
+    Raises DomainError, StaleEdit, FileRefused, ValidationError (a day to come, or before the audit).
     """
     row = locked_finding(finding, actor, "report_improvement")
     if row.audit.status != AuditStatus.SETTLED:
-        raise ResultOpen
+        raise DomainError("監査の結果が確定してから、改善を報告してください。")
     row.check_lock(lock)
     if improved_on > on:
         raise ValidationError(
@@ -189,7 +173,6 @@ def undo_improvement_confirmation(finding: AuditFinding, *, reason: str, actor: 
 def return_improvement(finding: AuditFinding, *, reason: str, actor: Actor, on: date) -> AuditFinding:
     """改善の報告の差戻し: the department is told that more is needed. Raises OwnDepartment, ReasonRequired."""
     row = _for_auditor(finding, actor, "return_improvement", on)
-    _require_reason("return_improvement", reason)
     row.status, row.return_reason, row.improved_on = FindingStatus.OPEN, reason, None
     return row.store_as(actor, action="return_improvement", reason=reason)
 
@@ -198,8 +181,3 @@ def _for_auditor(finding: AuditFinding, actor: Actor, action: str, on: date) -> 
     row = locked_finding(finding, actor, action)
     require_other_actor(actor, row.audit.department, on)
     return row
-
-
-def _require_reason(action: str, reason: Any) -> None:
-    if not reason.strip():
-        raise ReasonRequired(rules.RULES[action].label)

@@ -31,23 +31,16 @@ from oversight.audits.models import Audit, AuditItem, AuditPaper
 from oversight.audits.sheets import CODE
 
 
-class NothingAudited(DomainError):
-    """監査のない年度: there is nothing to tell the council of."""
-
-    def __init__(self, year: int) -> None:
-        super().__init__(f"{years.label(year)}には、監査の計画がありません。")
-
-
 @transaction.atomic
 def draft_audit_paper(*, fiscal_year: int, paper_day: date, actor: Actor) -> AuditPaper:
     """監査の資料の下書き, in the layout of `paper_day`.
 
-    Raises NothingAudited, NoLayout.
+    Raises DomainError, NoLayout.
     """
     rules.require_action(actor, "draft_audit_paper")
     given = {"fiscal_year": fiscal_year, "paper_day": paper_day}
     if not Audit.objects.in_fiscal_year(fiscal_year).exists():
-        raise NothingAudited(fiscal_year)
+        raise DomainError(f"{years.label(fiscal_year)}には、監査の計画がありません。")
     paper = AuditPaper(**given, token=uuid4())
     layout = sheets.layout_for(sheets.get(CODE), paper, today=paper_day)
     paper.title, paper.issuer = layout.title, _issuer(actor)

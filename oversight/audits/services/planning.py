@@ -7,26 +7,13 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from nerima_core.common.wareki import format_date
-from nerima_core.history.errors import DomainError, ReasonRequired
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department, User
 from oversight.audits.independence import departments_of, require_other_department
 from oversight.audits.models import Audit, Auditor, AuditStatus
 from oversight.audits.services.rows import locked
-
-
-class NoCharge(DomainError):
-    """担当のない利用者: somebody who belongs nowhere on the day."""
-
-    def __init__(self, user: User) -> None:
-        super().__init__(f"「{user}」は、監査の日にどの課の担当でもありません。")
-
-
-class GoneAuditor(DomainError):
-    """取り消された監査員: somebody took the name out meanwhile."""
-
-    default_message = "この監査員は、別の画面で取り消されています。"
 
 
 @transaction.atomic
@@ -74,7 +61,7 @@ def name_auditor(
 ) -> Auditor:
     """監査員の指名: a person with an account, one of a department without, or an expert from outside (neither).
 
-    The same again gives the first one back. Raises OwnDepartment, NoCharge.
+    The same again gives the first one back. Raises OwnDepartment, DomainError.
     """
     audit = locked(audit, actor, "name_auditor")
     day = audit.day or on
@@ -82,7 +69,7 @@ def name_auditor(
     if user is not None:
         places = departments_of(user, day)
         if not places:
-            raise NoCharge(user)
+            raise DomainError(f"「{user}」は、監査の日にどの課の担当でもありません。")
         department, name = Department.objects.get(pk=places[0]), user.name
     require_other_department(name, places, audit.department, day)
     if there := audit.auditors.in_use().filter(name=name, department=department).first():
@@ -93,11 +80,11 @@ def name_auditor(
 
 @transaction.atomic
 def remove_auditor(auditor: Auditor, *, actor: Actor) -> Auditor:
-    """監査員の取消し: it stays in the trail. Raises GoneAuditor."""
+    """監査員の取消し: it stays in the trail. Raises DomainError."""
     audit = locked(auditor.audit, actor, "remove_auditor")
     row = audit.auditors.in_use().filter(pk=auditor.pk).first()
     if row is None:
-        raise GoneAuditor
+        raise DomainError("この監査員は、別の画面で取り消されています。")
     row.is_removed = True
     return row.save_as(actor, action="remove_auditor")
 
@@ -106,6 +93,4 @@ def remove_auditor(auditor: Auditor, *, actor: Actor) -> Auditor:
 def drop_audit(audit: Audit, *, reason: str, actor: Actor) -> Audit:
     """監査の取りやめ: it leaves the plan and stays with its reason. Raises ReasonRequired."""
     audit = locked(audit, actor, "drop_audit")
-    if not reason.strip():
-        raise ReasonRequired(rules.RULES["drop_audit"].label)
     return audit.store_as(actor, action="drop_audit", reason=reason, status=AuditStatus.DROPPED, drop_reason=reason)

@@ -9,10 +9,9 @@ from django.db import transaction
 
 from nerima_core.common.wareki import format_date
 from nerima_core.files import services as files
-from nerima_core.history.errors import DomainError, ReasonRequired
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from nerima_core.notices.services import tell
-from nerima_core.organization import rules
 from nerima_core.organization.charge_holders import SECTION_STAFF, holders
 from oversight.audits.independence import departments_of, require_other_department
 from oversight.audits.keeping import EVIDENCE
@@ -114,7 +113,7 @@ def settle_audit(audit: Audit, *, actor: Actor, on: date) -> Audit:
     Raises OwnDepartment (the actor's, or an auditor's who moved there meanwhile), NotSettled.
     """
     audit = locked_for_auditor(audit, actor, "settle_audit", on)
-    if missing := missing_for_result(audit):
+    if missing := gaps_of(audit).messages:
         raise NotSettled(missing)
     require_independent_team(audit)
     audit.store_as(actor, action="settle_audit", status=AuditStatus.SETTLED)
@@ -129,8 +128,6 @@ def settle_audit(audit: Audit, *, actor: Actor, on: date) -> Audit:
 def reopen_audit(audit: Audit, *, reason: str, actor: Actor, on: date) -> Audit:
     """監査の結果の確定の取消し: the result can be put right. Raises OwnDepartment, ReasonRequired."""
     audit = locked_for_auditor(audit, actor, "reopen_audit", on)
-    if not reason.strip():
-        raise ReasonRequired(rules.RULES["reopen_audit"].label)
     return audit.store_as(actor, action="reopen_audit", reason=reason, status=AuditStatus.PLANNED)
 
 
@@ -139,11 +136,6 @@ def require_independent_team(audit: Audit) -> None:
     for auditor in audit.auditors.in_use().select_related("user"):
         places = departments_of(auditor.user, audit.held_on) if auditor.user else [auditor.department_id]
         require_other_department(auditor.name, places, audit.department, audit.held_on)
-
-
-def missing_for_result(audit: Audit) -> list[str]:
-    """What an audit lacks before its result can be settled, in sentences."""
-    return gaps_of(audit).messages
 
 
 def gaps_of(audit: Audit) -> Gaps:

@@ -11,19 +11,13 @@ from django.db import transaction
 from nerima_core.common.wareki import format_date
 from nerima_core.files import services as files
 from nerima_core.files.forms import Upload
-from nerima_core.history.errors import DomainError, ReasonRequired
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from nerima_core.organization import locks, rules
 from oversight.audits.keeping import MATERIAL
 from oversight.audits.models import Training
 
 FIELDS = ("title", "kind", "held_on", "department", "partner", "attended", "invited", "content", "measure")
-
-
-class TrainingCancelled(DomainError):
-    """取り消された研修: its record stays as it was."""
-
-    default_message = "この研修の記録は、取り消されています。"
 
 
 @transaction.atomic
@@ -54,8 +48,6 @@ def edit_training(
 def cancel_training(training: Training, *, reason: str, actor: Actor) -> Training:
     """研修の記録の取消し: it stays, and counts no more. Raises ReasonRequired."""
     row = _locked(training, actor, "cancel_training")
-    if not reason.strip():
-        raise ReasonRequired(rules.RULES["cancel_training"].label)
     return row.store_as(actor, action="cancel_training", reason=reason, cancel_reason=reason)
 
 
@@ -74,5 +66,5 @@ def _write(row: Training, material: Upload | None, actor: Actor, action: str, on
 def _locked(training: Training, actor: Actor, action: str) -> Training:
     row = locks.locked(training, actor, action)
     if row.cancel_reason:
-        raise TrainingCancelled
+        raise DomainError("この研修の記録は、取り消されています。")
     return row

@@ -14,7 +14,7 @@ from nerima_core.web.editing import ServiceFormView
 from nerima_core.web.filters import LinkFilter, YearParameter
 from nerima_core.web.forms import ReasonForm
 from nerima_core.web.lists import ListView
-from oversight.audits.forms.trainings import EditTrainingForm, RecordTrainingForm
+from oversight.audits.forms.trainings import EditTrainingForm, TrainingForm
 from oversight.audits.independence import same_work
 from oversight.audits.models import Training, TrainingKind
 from oversight.audits.services import trainings as services
@@ -67,7 +67,7 @@ class TrainingFormView(ServiceFormView):
 
 
 class RecordTrainingView(TrainingFormView):
-    form_class = RecordTrainingForm
+    form_class = TrainingForm
     form_takes = {"actor": "user"}
     service = services.record_training
     creates = True

@@ -66,7 +66,7 @@ class DutyQuestionsForm(RowForm):
         return head is not None and head.law == Law.MY_NUMBER and self.incident.has_my_number is None
 
     def first_questions(self) -> list[BoundField]:
-        return [field for field in self.first_fields if not self._follows_my_number(field.name)]
+        return [field for field in self.visible_fields() if not self._follows_my_number(field.name)]
 
     def my_number_questions(self) -> list[BoundField]:
         return [field for field in self.visible_fields() if self._follows_my_number(field.name)]

@@ -1,6 +1,6 @@
-"""墨塗り: burning in and comparing against pdftoppm, with size and memory.
+"""墨塗り: burning in and comparing against pdftoppm, with size and memory, and reading a scan against the bare OCR.
 
-Whole processes on both sides, start-up included. Ours calls `burn`.
+Whole processes on both sides, start-up included. Each calls one of the functions below.
 """
 
 import tempfile
@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from nerima_core.files.blackout import copies, originals
+from nerima_core.files.blackout import copies, originals, texts
 from nerima_core.files.blackout.geometry import Box
 from nerima_core.files.kinds import MEGABYTE
 from nerima_privacy.bench.processes import MANAGE, Usage, usage
@@ -17,9 +17,10 @@ from nerima_privacy.bench.timing import MEGABYTES, Line, line
 if TYPE_CHECKING:
     from nerima_privacy.bench.rows import BenchWard
 
-TO_PDFTOPPM, TO_FEW_PAGES = 2.0, 1.1
+TO_PDFTOPPM, TO_FEW_PAGES, TO_OCR = 2.0, 1.1, 1.3
 CHECK_TO_PDFTOPPM = 1.0
 MOST_MEGABYTES = 5
+SCANS = 3
 BOXES = [Box(80, top, 240, top + 12) for top in range(100, 700, 60)]
 
 
@@ -33,7 +34,7 @@ def burn_lines(ward: "BenchWard") -> Iterator[Line]:
         source, copy, used = Path(folder) / "source.pdf", Path(folder) / "copy.pdf", {}
         for pages in (few, many):
             source.write_bytes(document(pages))
-            used[pages] = _run_burn(source, copy)
+            used[pages] = _run("burn", source, copy)
         quiet = [word for word in PDFTOPPM if word != "-progress"]
         floor = [usage([*quiet, "-gray", str(source), f"{folder}/page"]).milliseconds]
         check, size = usage([*MANAGE, "redaction_check", str(copy)]), copy.stat().st_size / MEGABYTE
@@ -47,9 +48,46 @@ def burn_lines(ward: "BenchWard") -> Iterator[Line]:
     )
 
 
+def reading_lines(ward: "BenchWard") -> Iterator[Line]:
+    """With the extra `suggest` only. The bare OCR has the same models and settings, and is given its pictures."""
+    from nerima_privacy.bench.redaction import document
+
+    if not texts.has_ocr():
+        return
+    count = 1 if ward.most_rounds == 1 else SCANS
+    with tempfile.TemporaryDirectory(prefix="bench-") as folder:
+        scan, pictures = Path(folder) / "scan.pdf", [Path(folder) / f"{number}.png" for number in range(count)]
+        scan.write_bytes(burnt(document(count), []))
+        for path, png in zip(
+            pictures, originals.pictures(scan.read_bytes(), range(1, count + 1), dpi=200), strict=True
+        ):
+            path.write_bytes(png)
+        ours, floor = _run("read", scan), _run("bare_ocr", *pictures)
+    times = [ours.milliseconds / count], [floor.milliseconds / count]
+    yield line("スキャンした1ページの読み取り／素のOCR", *times, target=TO_OCR)
+
+
 def burn(source: Path, copy: Path) -> None:
     """All pages of the file."""
     copy.write_bytes(burnt(source.read_bytes(), BOXES))
+
+
+def read(scan: Path) -> None:
+    """All pages of the file."""
+    content = scan.read_bytes()
+    pages = texts.read_pages(content, range(1, len(originals.page_sizes(content)) + 1))
+    if not all(page.characters for page in pages):
+        raise RuntimeError("a page of the bench's scan was not read")
+
+
+def bare_ocr(*pictures: Path) -> None:
+    """RapidOCR's own call, finding lines at the same scale."""
+    from nerima_core.files.blackout import ocr
+
+    engine = ocr.engine()
+    engine.cfg.Det.limit_side_len = 1280
+    for path in pictures:
+        engine(path)
 
 
 def burnt(content: bytes, boxes: list[Box]) -> bytes:
@@ -60,7 +98,9 @@ def burnt(content: bytes, boxes: list[Box]) -> bytes:
     return copies.burn([copies.Sheet(original, number, 0, boxes) for number in numbers])
 
 
-def _run_burn(*paths: Path) -> Usage:
+def _run(function: str, *paths: Path) -> Usage:
     names = list(map(str, paths))
-    call = f"from pathlib import Path; from nerima_privacy.bench import blackout; blackout.burn(*map(Path, {names}))"
+    call = (
+        f"from pathlib import Path; from nerima_privacy.bench import blackout; blackout.{function}(*map(Path, {names}))"
+    )
     return usage([*MANAGE, "shell", "--no-imports", "--command", call])

@@ -12,13 +12,14 @@ from django.conf import settings
 from django.db import connection
 from django.urls import reverse
 
+from nerima_privacy.bench import councils
 from nerima_privacy.bench.processes import MANAGE, Usage, usage
 from nerima_privacy.bench.rows import BenchWard
 from nerima_privacy.bench.timing import MEGABYTES, Line, line, milliseconds
 from nerima_privacy.bench.visitors import Visitor
 
 FEW = 500
-ROUNDS = 15
+ROUNDS, IMPORT_ROUNDS = 15, 3
 TO_FEW, MEMORY_TO_FEW = 2.0, 1.5
 _MOST_MOVED = 10_000  # rows a register; more would take an hour
 
@@ -40,6 +41,7 @@ def sample(ward: BenchWard, rows: int, *, of_run: int) -> Sample:
     # A day that nobody has asked for is grouped anew, as today is after a change.
     days = (f"{reverse('flow_map')}?as_of=2025-01-{day:02}" for day in range(1, 32))
     times["情報の流れ（変更後の初回）"] = _warm(lambda: office.get(next(days)), rounds)
+    times["会議要録の取込み"] = [councils.import_time() for _ in range(min(IMPORT_ROUNDS, rounds))]
     return Sample(rows, times, _move() if connection.vendor == "sqlite" and of_run <= _MOST_MOVED else None)
 
 

@@ -15,9 +15,11 @@ from django.http import HttpRequest, HttpResponse
 from django.template import engines
 from django.urls import include, path
 
+from incidents.models import Incident
 from nerima_core.common.paging import PER_PAGE
 from nerima_core.history.writing import SYSTEM
 from nerima_privacy.bench.rows import ACTION
+from oversight.safeguards.models import Designation
 from registry.activities.models import ActivityVersion
 from registry.records.models import LinkageVersion, OutOfPurposeUseVersion, OutsourcingVersion, Proposal
 
@@ -39,6 +41,8 @@ COLUMNS: dict[type, list[str]] = {
     OutOfPurposeUseVersion: [*_RECORD_COLUMNS, "providing_department_name", "providing_activity_name", "valid_from"],
     OutsourcingVersion: [*_RECORD_COLUMNS, "subject", "partner_name", "valid_from"],
     ActivityVersion: ["name", "activity__number", "department__name", "item_kinds", "registered_on", "status"],
+    Incident: ["title", "kind__name", "occurred_on", "department__name", "actor", "status"],
+    Designation: ["name", "number", "post", "work_name", "department__name", "valid_from"],
 }
 ORDER: dict[type, list[Any]] = {
     Proposal: ["-pk"],
@@ -46,10 +50,13 @@ ORDER: dict[type, list[Any]] = {
     OutOfPurposeUseVersion: ["activity__number", "pk"],
     OutsourcingVersion: ["activity__number", "pk"],
     ActivityVersion: [F("activity__number").asc(nulls_last=True), "pk"],
+    Incident: ["-occurred_on__start", "-pk"],
+    Designation: ["pk"],
 }
 # The texts that the plain admin looks into; the other registers are not searched there.
 SEARCHED: dict[type, list[str]] = {
     ActivityVersion: ["name", "purpose", "items"],
+    Incident: ["title", "summary", "cause"],
 }
 
 _TABLE = """<!doctype html><html lang="ja"><head><meta charset="utf-8"><title>{{ title }}</title></head><body>

@@ -6,18 +6,25 @@ from django.conf import settings
 from django.test import override_settings
 
 from nerima_privacy.bench import (
+    answers,
     blackout,
+    councils,
+    desk,
     growth,
     imports,
     incidents,
     pages,
     prints,
+    redaction,
+    reports,
     requests,
     roles,
     rows,
+    safeguards,
     saves,
     searches,
     site,
+    trail,
 )  # fmt: skip
 from nerima_privacy.bench.database import settle, words_indexed_afterwards
 from nerima_privacy.bench.timing import Line
@@ -31,19 +38,44 @@ def lines(row_count: int, most_rounds: int) -> Iterator[Line]:
     limits = {sort: limit and 1_000_000 for sort, limit in settings.REQUESTS_A_MINUTE.items()}
     with override_settings(ROOT_URLCONF="nerima_privacy.bench.peers", ALLOWED_HOSTS=[HOST], REQUESTS_A_MINUTE=limits):
         ward = rows.load(most_rounds)
-        few_in_save = saves.save_statements(ward)
+        few, few_in_save = pages.page_statements(ward), saves.save_statements(ward)
+        few_in_search = searches.search_statements(ward)
+        few_of_incidents, few_of_requests = incidents.incident_statements(ward), requests.request_statements(ward)
+        few_of_a_report = reports.report_statements()
         yield from _grow(ward, row_count)
-        many_in_save = saves.save_statements(ward)
+        many_in_search = searches.search_statements(ward)
+        many, many_in_save = pages.page_statements(ward), saves.save_statements(ward)
         yield from prints.print_lines(ward)
+        yield from prints.kept_lines(ward)
         yield prints.batch_line(ward)
+        yield prints.records_line(ward)
+        yield prints.first_print_line(ward)
+        yield answers.answer_line(ward, HOST)
         yield from pages.list_lines(ward)
+        yield from pages.filtered_lines(ward)
         yield from roles.role_lines(ward)
         yield from searches.search_lines(ward)
+        yield from pages.paper_preview_lines(ward)
         yield saves.save_line(ward)
         yield saves.save_page_line(ward)
         yield from imports.import_lines(ward, row_count)
+        yield from councils.council_lines(ward)
+        yield from incidents.incident_lines(ward)
+        yield from requests.request_lines(ward)
+        yield from reports.report_lines(ward)
+        yield from redaction.flatten_lines(ward)
         yield from blackout.burn_lines(ward)
+        yield from blackout.reading_lines(ward)
+        yield from trail.trail_lines(ward)
+        yield from pages.list_statement_lines(ward)
+        yield from pages.page_statement_lines(few, many)
+        yield from incidents.incident_statement_lines(few_of_incidents, incidents.incident_statements(ward))
+        yield requests.request_statement_line(few_of_requests, requests.request_statements(ward))
+        yield from desk.desk_lines(ward)
+        yield reports.report_statement_line(few_of_a_report, reports.report_statements())
+        yield searches.search_statement_line(few_in_search, many_in_search)
         yield saves.save_statement_line(few_in_save, many_in_save)
+        yield from safeguards.board_lines(ward, row_count)
         if row_count <= growth.FEW:  # beyond, it would take longer than all the rest: `--site` measures it
             yield from site.site_lines(is_whole=most_rounds > 1)
 

@@ -9,7 +9,7 @@ from django.urls import reverse
 
 from nerima_core.search import queries
 from nerima_privacy.bench.rows import BenchWard
-from nerima_privacy.bench.timing import Line, timed
+from nerima_privacy.bench.timing import Line, counted, statements, timed
 from nerima_privacy.bench.visitors import UnexpectedAnswer, Visitor, of_django
 from registry.activities.models import ActivityVersion
 
@@ -21,6 +21,7 @@ MANY = 50_000
 TO_LIST = {"sqlite": 1.5, "postgresql": 3.0}
 TO_ADMIN = {"sqlite": 1 / 15, "postgresql": 1 / 25}
 TO_SCAN, ONE_TO_SCAN, WITH_FEW = 1 / 15, 0.5, 1.5
+MOST_ON_A_SEARCH = 8
 
 
 def search_lines(ward: BenchWard) -> Iterator[Line]:
@@ -49,6 +50,18 @@ def require_hits(ward: BenchWard, word: str, kind: str) -> None:
     """A search that finds nothing is quick for another reason."""
     if not queries.find(word, actor=ward.office, kinds=[kind]).total:
         raise UnexpectedAnswer(f"{kind}: nothing is found for {word}")
+
+
+def search_statements(ward: BenchWard) -> int:
+    """Statements of the search page over one register, so that as many kinds are shown with few rows as with many."""
+    url = f"{reverse('search')}?{urlencode({'q': WORDS[0], 'kind': 'activity'})}"
+    office = Visitor(ward.office)
+    return statements(lambda: office.get(url))
+
+
+def search_statement_line(few: int, many: int) -> Line:
+    """With all rows (value) and with the demo ward's own (floor)."""
+    return counted("検索の画面", many, few, most=MOST_ON_A_SEARCH)
 
 
 def _getter(visitor: Visitor, page: str, word: str = "") -> Callable[[], object]:

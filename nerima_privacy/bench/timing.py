@@ -14,6 +14,7 @@ WARM_UP = 3
 WARM, ENOUGH = 500, 10_000  # milliseconds after which a pair is called no more: to warm it up, to measure it
 STATEMENTS = "statements"
 MEGABYTES = "MB"
+AT_ONCE = 300  # milliseconds
 # What a shared machine alone moves a ratio by: 15 % are usual.
 NOISE = 1.25
 
@@ -87,6 +88,13 @@ def timed_after(
         values.append(milliseconds(ours))
         floors.append(milliseconds(floor))
     return line(name, values, floors, target=target)
+
+
+def within(name: str, call: Callable[[], object], *, rounds: int) -> Line:
+    """`call` against what a person still takes for at once, on any machine."""
+    for _ in range(min(WARM_UP, rounds)):
+        call()
+    return line(f"{name}／{AT_ONCE}ミリ秒", [milliseconds(call) for _ in range(rounds)], [AT_ONCE], target=1.0)
 
 
 def in_turn(

@@ -1,5 +1,6 @@
 """見る人: browsers of the run, one for each person, and one that knows only Django's own middleware."""
 
+import json
 from collections.abc import Callable
 from functools import partial
 from typing import Any
@@ -33,6 +34,11 @@ class Visitor:
     def get(self, url: str) -> HttpResponse:
         """The page, 200."""
         return _expect(self.client.get(url, secure=True), 200)
+
+    def require_rows(self, url: str) -> None:
+        """A filtered list that finds nothing is quick for another reason; an unknown filter gives 400."""
+        if not json.loads(self.get(f"{url}&format=json").content)["rows"]:
+            raise UnexpectedAnswer(f"{url}: nothing is found")
 
     def getter(self, url: str) -> Callable[[], HttpResponse]:
         """`get` as a call to measure."""

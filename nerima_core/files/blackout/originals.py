@@ -43,16 +43,10 @@ def page_sizes(content: bytes, *, name: str = NAME) -> list[Size]:
     return sizes
 
 
-def picture(content: bytes, number: int, *, turn: int = 0, dpi: int = 110) -> bytes:
-    """A PNG of page `number` (from 1), turned clockwise."""
-    (png,) = from_source(content, partial(_pngs, numbers=[number], turn=turn, dpi=dpi), count=1)
-    return png
-
-
 def pictures(content: bytes, numbers: Iterable[int], *, dpi: int = 110) -> Iterator[bytes]:
     """A PNG of each of these pages, from one process."""
     pages = list(numbers)
-    return from_source(content, partial(_pngs, numbers=pages, turn=0, dpi=dpi), count=len(pages))
+    return from_source(content, partial(_pngs, numbers=pages, dpi=dpi), count=len(pages))
 
 
 def from_source(
@@ -87,10 +81,10 @@ def from_source(
         raise TooSlow(name) from None
 
 
-def _pngs(source: "Source", numbers: list[int], turn: int, dpi: int) -> Iterator[bytes]:
-    from nerima_core.files.blackout.sources import is_grey, turn_picture
+def _pngs(source: "Source", numbers: list[int], dpi: int) -> Iterator[bytes]:
+    from nerima_core.files.blackout.sources import is_grey
 
     for page in source.draw(numbers, dpi, colour=True):
         out = BytesIO()
-        turn_picture(page.getchannel("G") if is_grey(page) else page, turn).save(out, "PNG", compress_level=3)
+        (page.getchannel("G") if is_grey(page) else page).save(out, "PNG", compress_level=3)
         yield out.getvalue()

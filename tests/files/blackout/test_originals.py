@@ -21,6 +21,11 @@ def marked(size=(400, 200), mode="L"):
     return picture.convert(mode)
 
 
+def png_of(content, number):
+    (png,) = originals.pictures(content, [number])
+    return png
+
+
 def dark_corners(png):
     picture = Image.open(BytesIO(png)).convert("L")
     x, y = picture.width - 3, picture.height - 3
@@ -42,8 +47,7 @@ def test_a_picture_is_shown_as_its_orientation_says(kind):
         marked(), kind, exif=exif, dpi=(200, 100), **({"compression": "tiff_lzw"} if kind == "TIFF" else {})
     )
     assert originals.page_sizes(content) == [Size(144, 144)]
-    assert dark_corners(originals.picture(content, 1)) == ["top right"]
-    assert dark_corners(originals.picture(content, 1, turn=90)) == ["bottom right"]
+    assert dark_corners(png_of(content, 1)) == ["top right"]
 
 
 def test_a_fax_has_its_pages_with_square_dots_and_a_photograph_the_length_of_a4():
@@ -59,7 +63,7 @@ def test_every_kind_of_colour_is_drawn(mode):
     picture = (
         marked(mode="I").point(lambda value: value * 200 + 5000).convert(mode) if mode == "I;16" else marked(mode=mode)
     )
-    assert dark_corners(originals.picture(saved(picture, "TIFF", dpi=(200, 200)), 1)) == ["top left"]
+    assert dark_corners(png_of(saved(picture, "TIFF", dpi=(200, 200)), 1)) == ["top left"]
 
 
 def encrypted(**passwords):
@@ -114,12 +118,12 @@ def test_a_pdf_that_opens_without_a_password_is_taken_whatever_it_restricts(revi
     assert len(originals.page_sizes(content)) == 1
     (page,) = read_pages(content, [1], ocr=False)
     assert (page.how, "見本" in "".join(one.text for one in page.characters)) == ("text", True)
-    assert Image.open(BytesIO(originals.picture(content, 1))).convert("L").getextrema()[0] < 100
+    assert Image.open(BytesIO(png_of(content, 1))).convert("L").getextrema()[0] < 100
 
 
 def test_a_page_that_is_not_there_is_refused():
     with pytest.raises(FileRefused, match="2ページはありません"):
-        originals.picture(pdf(), 2)
+        png_of(pdf(), 2)
 
 
 def test_work_beyond_the_limits_of_time_and_memory_is_refused():

@@ -105,11 +105,3 @@ def step_lines(version: PersonalFileVersion) -> list[Line]:
     """What stands beside a step: the four items that identify a file, and what is kept out of the register."""
     department = Line("所管課", version.department.full_name)
     return [department, *old_lines(version), *lines_beside(version)]
-
-
-def filing_lines(version: PersonalFileVersion) -> list[Line]:
-    """For whoever approves or registers a row of `duties.with_facts`: all that is filled in."""
-    found = [Line(str(_field(name).verbose_name), shown(name, getattr(version, name))) for name in EDITABLE]
-    found += custom_lines(version)
-    first = [Line("ファイルを利用する業務", _businesses(version)), Line("本人の数", version.count_text or "")]
-    return [Line("所管課", version.department.full_name), *first, *(line for line in found if line.text)]

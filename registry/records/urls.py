@@ -61,7 +61,6 @@ urlpatterns = [
         path("proposals/<int:pk>/checks/", checks.proposal_checks, name="proposal_checks"),
         path("proposals/<int:pk>/checks/<slug:rule>/answer/", checks.answer_check, name="answer_check"),
         path("proposals/<int:pk>/checks/<slug:rule>/take-back/", checks.take_back_answer, name="take_back_answer"),
-        path("proposals/<int:pk>/copy/", proposals.CopyProposalView.as_view(), name="copy_proposal"),
         path("proposals/<int:pk>/edit/", proposals.EditProposalView.as_view(), name="edit_proposal"),
         path("proposals/<int:pk>/number/", filing.NumberProposalView.as_view(), name="number_proposal"),
         path(

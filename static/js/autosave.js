@@ -62,7 +62,6 @@ const post = async (form) => {
   if (busy.get(form) === "again") return; // more was typed meanwhile: that is not saved yet
   markSaved(form);
   say(savedNow());
-  form.dispatchEvent(new Event("autosaved")); // for aids.js
 };
 
 const save = async (form) => {

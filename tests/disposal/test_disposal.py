@@ -32,7 +32,6 @@ from registry.disposal.services.extending import AlreadyDecided, extend_retentio
 from registry.disposal.sheets import values as sheet_values
 from registry.records.models import Attachment
 from registry.records.papers.services.paper_parts import edit_attachment
-from registry.records.proposals.services.copying import copy_proposal
 from registry.records.proposals.services.documents import add_retention, number_proposal
 from registry.records.proposals.services.steps import withdraw_proposal
 from registry.records.states import Status
@@ -359,7 +358,7 @@ def test_what_is_decided_is_gone_for_good_and_the_trail_is_whole(clerk, head, fi
         decide(disposal, head)
 
 
-def test_what_a_copied_file_still_attaches_outlasts_the_first_one(clerk, head, five):
+def test_what_a_later_file_still_attaches_outlasts_the_first_one(clerk, head, five):
     seed_layouts(SYSTEM)
     proposal = draft(department=section("税務課"), linked_until="令和8年3月31日")
     (row,) = paper_draft(proposal, texts=TEXTS | {"attachments": "・仕様書"}).attachments.in_use()
@@ -370,7 +369,8 @@ def test_what_a_copied_file_still_attaches_outlasts_the_first_one(clerk, head, f
     proposal = carry_on(proposal, Status.DECIDED)
     number_proposal(proposal, document_number="", retention=five, lock=proposal.lock, actor=SYSTEM)
     user = person(Role.CLERK, proposal.department)
-    copied = copy_proposal(proposal, title="つぎの契約", department=proposal.department, as_change=False, actor=user)
+    copied = draft(department=proposal.department, partner_name="別の会社")
+    paper_draft(copied, texts=TEXTS | {"attachments": "※以下資料は、前回と同一のため省略する。\n・仕様書"})
     decide(confirmed_list(ON, clerk), head)
     assert content_of(StoredFile.objects.get()) == CONTENTS[0]
     copied = withdraw_proposal(copied, reason="中止のため", actor=user)

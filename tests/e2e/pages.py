@@ -688,7 +688,7 @@ def supervised(record):
 
 
 def endings():
-    """終了 and 前回の案件から: what follows on a record in force and on an earlier file."""
+    """終了: what follows on a record in force."""
     decided = LinkageVersion.objects.get(status="decided")
     clerk, business = person("hoiku-tanto"), decided.activity.versions.get(valid_from__isnull=False)
     filed = record_ends.end_record(decided, title="終了", ends_on=date(2099, 3, 31), reason="委託の終了", actor=clerk)
@@ -698,7 +698,6 @@ def endings():
         Page("edit_end", "hoiku-tanto", [LINKAGE, end.pk]),
         Page("view_proposal", "hoiku-tanto", [filed.pk]),
         Page("end_activity_records", "kokai-tanto", [business.pk]),
-        Page("copy_proposal", "hoiku-tanto", [decided.proposal_id]),
     ]
 
 

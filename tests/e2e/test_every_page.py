@@ -152,10 +152,9 @@ def test_axe_finds_pale_text_though_the_same_words_have_passed_in_other_paint(wa
 @pytest.mark.parametrize(
     ("part", "route", "query", "comes", "stays"),
     [
-        (pages.papers, "edit_paper", "?aids=alone", "#aids-index h2", "a[href$='/policies/']"),
         (pages.in_force, "view_proposal", "?number=1", "[role=status] > .chip >> nth=1", "dt:text-is('注記')"),
     ],
-    ids=["editor", "proposal"],
+    ids=["proposal"],
 )
 def test_the_checks_that_come_after_the_page_move_nothing_below_them(ward, part, route, query, comes, stays):
     """The sweep above measures before they come, unless the machine is busy."""

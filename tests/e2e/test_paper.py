@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from registry.records.models import Paper, ProtectiveMeasure
+from registry.records.models import Paper
 from tests.e2e.drafts import collection_draft, outsourcing_change
 from tests.e2e.filing import field, save
 from tests.e2e.keyboard import with_the_pointer
@@ -54,11 +54,8 @@ def test_a_clerk_pastes_from_word_and_the_sheet_the_rows_and_the_print_follow(wa
     with_the_pointer(box(editor, "outline"))
     expect(editor.locator("#id_text_outline")).to_be_focused()
     save(editor)
-    expect(editor.get_by_text("保護措置の種別（3件）")).to_be_visible()
     ward.settle()
     paper = Paper.objects.latest("pk")
-    rows = [(row.side, row.number) for row in ProtectiveMeasure.objects.filter(paper=paper).in_use()]
-    assert rows == [("ward", "(1)"), ("ward", "(2)"), ("partner", "(1)")]
     printed = editor.request.get(f"/papers/{paper.pk}/paper.pdf?number=資料１").body()
     assert "(2)USBメモリは、使用後にデータを削除する。" in fold(text_of(printed))
     assert "資料1" in fold(text_of(printed))

@@ -62,7 +62,6 @@ def pages():
         (clerk, url("create_activity"), Activity, *changed("name", persons="100人", keeping="none")),
         (clerk, url("create_personal_file"), PersonalFile, *changed("name", persons="100人")),
         (clerk, url("create_proposal"), Proposal, *changed("title")),
-        (clerk, url("copy_proposal", own), Proposal, *changed("title")),
         (clerk, url("add_record", own), Linkage, {"kind": "linkage"}, {"activities": True}),
         (clerk, url("create_paper", own), Paper, {"layout": "paper-linkage"}, {"layout": "paper-outsourcing"}),
         (clerk, question_url(record, cell="purpose"), Proposal, *changed("purpose", starts_on=later)),
@@ -145,7 +144,6 @@ def test_a_first_page_that_back_has_loaded_anew_says_that_the_draft_is_there(cle
         (reverse("create_activity"), Activity, ACTIVITY),
         (reverse("create_personal_file"), PersonalFile, {"name": "見本", "persons": "100人"}),
         (reverse("create_proposal"), Proposal, {"title": "見本"}),
-        (reverse("copy_proposal", args=[decided(department=activity.department).pk]), Proposal, {"title": "見本"}),
         (interview(), Proposal, answers),
     ]:
         with rolled_back(url):

@@ -176,14 +176,6 @@ def test_the_file_links_to_its_checks_and_asks_for_their_number(client, clerk, p
     assert f"{open_now - 1}件 注意" in client.get(f"{url}?number=1").text
 
 
-def test_items_with_a_mark_or_in_one_list_alone_are_listed(client, clerk):
-    proposal = draft(provided_items="氏名、住所、備考", received_items="きょうだい名")
-    client.force_login(person(Role.CLERK, proposal.department))
-    page = page_of(client, proposal).text
-    assert "自由記載" in page
-    assert "本人以外の者" in page
-
-
 def test_more_papers_ask_no_more(client, clerk, paper):
     url = reverse("proposal_checks", args=[paper.proposal.pk])
     few = statements(lambda: client.get(url))

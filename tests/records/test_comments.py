@@ -10,7 +10,7 @@ from nerima_core.organization.models import Role
 from nerima_core.organization.permissions import RULES
 from nerima_privacy.bench.timing import statements
 from registry.records.models import Proposal, ReviewComment
-from registry.records.proposals.services import drafting, settling, steps
+from registry.records.proposals.services import settling, steps
 from registry.records.register.services import record_ends
 from registry.records.review.commenting import places_of
 from registry.records.review.services import comments
@@ -88,16 +88,13 @@ class TestOnASubmittedFile:
         assert WORDS in told
         assert ("この目的はおかしい。" in told, told.count(RULES["comment_on_proposal"].label)) == (False, 1)
 
-    def test_a_tick_waits_for_its_text_to_be_saved(self, file):
+    def test_an_editor_shows_the_comments_on_its_part(self, file):
         office = person(Role.OFFICE)
         comment(file, office, field="title", part=file)
         file = steps.return_proposal(file, reason=REASON, actor=office)
-        client, address = signed_in(person(Role.CLERK, file.department)), reverse("edit_proposal", args=[file.pk])
-        typed = typed_of(client.get(address).context["form"])
-        drafting.edit_proposal(file, title="ほかの人の件名", filing_reason="", lock=file.lock, actor=SYSTEM)
-        answer = f"answer_{ReviewComment.objects.get().pk}"
-        assert client.post(address, typed | {answer: "on"}).status_code == 422
-        assert ReviewComment.objects.get().state == "open"
+        assert (
+            WORDS in signed_in(person(Role.CLERK, file.department)).get(reverse("edit_proposal", args=[file.pk])).text
+        )
 
 
 def test_only_those_who_review_the_file_comment_on_it():

@@ -7,12 +7,13 @@ from nerima_core.history.errors import DomainError, StaleEdit
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
-from registry.records.models import MeasureKind, Paper, PaperAttachment, PaperSection
+from registry.records.models import Paper, PaperAttachment, PaperSection
 from registry.records.papers.services import paper_parts, papers
 from registry.records.papers.services.paper_parts import Answer
 from registry.records.papers.services.papers import PaperEntry
 from registry.records.proposals.services import drafting
 from registry.records.proposals.services.authorship import others_wrote
+from registry.records.review.checks.loading import read_file
 from tests.organization.factories import person
 from tests.records.factories import draft, in_each_state, section
 from tests.records.paper_factories import TEXTS, layout, paper_draft, texts_of
@@ -29,10 +30,6 @@ def clerk_of(paper):
 def edited(paper, actor=SYSTEM, lock=None, **entry):
     given = PaperEntry(**{"title": paper.title, **entry})
     return papers.edit_paper(paper, layout=layout(paper.layout_code), entry=given, lock=lock or paper.lock, actor=actor)
-
-
-def measures_of(paper):
-    return [(row.side, row.number, row.wording) for row in paper.measures.in_use()]
 
 
 def test_a_new_paper_begins_with_what_the_layout_and_the_file_know():
@@ -58,25 +55,8 @@ class TestAWrittenPaper:
         edited(paper, texts=TEXTS | {"start": "令和4年7月"})
         assert (PaperSection.history.count(), Paper.history.count()) == (before[0] + 1, before[1] + 1)
 
-    def test_measures_are_read_from_the_text_with_side_number_and_kind(self, paper):
-        assert measures_of(paper) == [
-            ("ward", "(1)", "専用回線で接続する。"),
-            ("partner", "(1)", "操作ログを取得する。"),
-        ]
-        assert [row.category for row in paper.measures.in_use()] == [MeasureKind.ROUTE, MeasureKind.LOG]
-
-    def test_a_measure_keeps_the_kind_that_a_person_gave_it_when_it_moves(self, paper):
-        first = paper.measures.in_use().first()
-        paper = edited(paper, texts=TEXTS, categories={first.pk: MeasureKind.CONTRACT})
-        text = TEXTS["protection"].replace("(1) 専用回線", "(1) 鍵を掛ける。\n(2) 専用回線", 1)
-        edited(paper, texts={"protection": text})
-        kept = paper.measures.in_use().get(wording="専用回線で接続する。")
-        assert (kept.pk, kept.number, kept.category) == (first.pk, "(2)", MeasureKind.CONTRACT)
-
-    def test_a_measure_taken_out_of_the_text_stays_in_the_trail(self, paper):
-        paper = edited(paper, texts={"protection": "【区が講じる保護措置】"})
-        assert measures_of(paper) == []
-        assert paper.measures.count() == 2
+    def test_the_checks_read_the_partner_s_measures_from_the_text(self, paper):
+        assert read_file(paper.proposal).papers[0].partner_measures == ["操作ログを取得する。"]
 
     def test_a_copy_shows_what_differs_from_the_paper_it_began_with(self, paper):
         old = paper

@@ -8,7 +8,7 @@ from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from nerima_core.printing import sheets
 from nerima_privacy.bench.forms import as_sent
-from registry.records.models import Paper, PaperSection, ProtectiveMeasure
+from registry.records.models import Paper, PaperSection
 from registry.records.papers.composing import compose
 from registry.records.papers.services import papers
 from registry.records.papers.services.paper_errata import correct_paper
@@ -181,8 +181,7 @@ class TestAPaperOfADecidedFile:
         with pytest.raises(NotASlip, match="個人情報の保護"):
             mend_paper(paper, actor=office, protection=right)
         mend_paper(paper, actor=office, protection=right, evidence=EVIDENCE)
-        wordings = ProtectiveMeasure.objects.filter(paper=paper, is_removed=False).values_list("wording", flat=True)
-        assert [words for words in wordings if "操作" in words] == ["操作の記録を取得する。"]
+        assert texts_of(paper)["protection"] == right
 
     def test_the_lines_of_what_is_attached_are_not_corrected_here(self, paper):
         with pytest.raises(NothingToCorrect):
@@ -204,8 +203,6 @@ class TestAPaperOfADecidedFile:
         assert "閉域網で接続する" in texts_of(copy)["protection"]
         assert "操作の記録を取得する" in texts_of(copy)["protection"]
         assert changed_sections(Paper.objects.get(pk=copy.pk)) == ["partner", "protection"]
-        measures = ProtectiveMeasure.objects.filter(paper=copy, is_removed=False).values_list("wording", flat=True)
-        assert "操作の記録を取得する。" in measures
 
     @pytest.mark.both_engines
     def test_a_copy_rewritten_just_there_is_left_alone_and_named(self, paper):

@@ -18,6 +18,7 @@ from nerima_core.organization.models import Department, Role
 from nerima_core.organization.permissions import RECORDS, Scope
 from nerima_core.organization.rules import NotPermitted
 from registry.records.contracts.services import contracts, supervision
+from registry.records.filings.services import reply_to_comment
 from registry.records.importing.services import completing
 from registry.records.models import Checklist, Proposal
 from registry.records.papers.services import clauses, paper_errata, paper_parts, papers, policies, supplements
@@ -25,7 +26,6 @@ from registry.records.papers.services.papers import PaperEntry
 from registry.records.planning.services import linking
 from registry.records.proposals.services import (
     conditions,
-    copying,
     documents,
     drafting,
     late_reasons,
@@ -127,7 +127,6 @@ BESIDE = {
         ("answer_check take_back_answer", {"担当": {"draft"}, "課長": {"draft", "awaiting_head"}}),
         ("comment_on_proposal", {"課長": {"awaiting_head"}, "情報公開課": {"submitted"}}),
         ("keep_templates", {}),  # the system alone
-        ("copy_proposal", dict.fromkeys(WRITERS, Status.values)),
         ("number_proposal", {**dict.fromkeys(WRITERS, Status.values), "情報公開課": SENT}),
         ("start_registration", dict.fromkeys(WRITERS, OPEN | CONCLUDED)),
         ("link_activity", dict.fromkeys(WITH_OFFICE, OPEN | CONCLUDED)),
@@ -397,8 +396,7 @@ def test_papers_attachments_and_checklists_are_written_with_the_draft_of_their_d
 
 
 def answer_comments(proposal, *, actor):
-    with comments.answering_comments(proposal, answers={0: True}, actor=actor):
-        pass
+    reply_to_comment(proposal, comment=0, reply=REASON, actor=actor)
 
 
 def attempts_beside(proposal):
@@ -414,7 +412,6 @@ def attempts_beside(proposal):
         partial(checks.take_back_answer, proposal, rule="K5", **stale),
         partial(comments.comment_on_proposal, proposal, part=record, places=[], texts={}),
         partial(templates.keep_templates, record, templates={}),
-        partial(copying.copy_proposal, proposal, title="", department=department, as_change=False),
         partial(documents.number_proposal, proposal, document_number="", retention=None, **stale),
         partial(linking.start_registration, proposal, department=department, values=ACTIVITY),
         partial(linking.link_activity, proposal, sheet="", activity=""),

@@ -63,9 +63,9 @@ def test_a_business_and_a_partner_may_both_be_new(client, department):
     assert preset.context["kind"].code == "provision"
     url = result(**NEW, kind="provision", partner_name="見本協会")
     assert reverse("create_activity") in client.get(url).text
-    client.post(url, START | {"registers_partner": "on"})
+    client.post(url, START)
     (record,) = Proposal.objects.get().records()
-    assert (record.activity, record.activity_name, record.partner.name) == (None, NEW["activity_name"], "見本協会")
+    assert (record.activity, record.activity_name, record.partner_name) == (None, NEW["activity_name"], "見本協会")
 
 
 def test_a_result_page_loaded_again_creates_no_second_proposal(client, department):

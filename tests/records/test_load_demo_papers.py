@@ -6,7 +6,7 @@ from django.core.management import call_command
 from nerima_core.organization import demo
 from nerima_core.organization.models import Department
 from registry.activities.models import ActivityVersion
-from registry.records.models import Attachment, Checklist, Criterion, Paper, Partner, Proposal, ProtectiveMeasure
+from registry.records.models import Attachment, Checklist, Criterion, Paper, Partner, Proposal
 from tests.printing.papers import fold, text_of
 from tests.records.papers import NERIMA, SHINJUKU
 from tests.records.test_demo_sources import objects_of
@@ -44,12 +44,6 @@ def test_every_paper_prints_through_the_command_what_its_source_says(ward, tmp_p
 
 
 def the_rows_say_what_the_texts_say():
-    collection = ProtectiveMeasure.objects.filter(paper__title__contains="国民健康保険料")
-    by_side = [(row.side, row.number) for row in collection]
-    assert by_side == [*(("ward", f"({n})") for n in range(1, 5)), *(("partner", f"({n})") for n in range(1, 6))]
-    nursery = ProtectiveMeasure.objects.filter(paper__title__startswith="認可保育所")
-    assert [row.side for row in nursery] == ["ward"] * 2 + ["partner"] * 4
-    assert {row.number for row in nursery} == {""}
     special = Attachment.objects.get(name="個人情報の保護および管理に関する特記事項")
     assert [row.is_omitted for row in special.papers.order_by("pk")] == [False, True]
     policies = Attachment.objects.filter(is_third_party=True)

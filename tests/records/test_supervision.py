@@ -45,6 +45,10 @@ DAY = date(2023, 5, 1)
 LOG = {"kind": "log_check", "on": DAY, "count": None, "by_whom": "収納課の係長", "text": "不審な操作はない。"}
 
 
+def entries_since(record, day):
+    return list(supervision.entries_of(record).in_use().filter(on__gte=day))
+
+
 @pytest.fixture
 def clerk(linkage):
     return person(Role.CLERK, linkage.proposal.department)
@@ -125,7 +129,7 @@ class TestOfADecidedLinkage:
         with pytest.raises(ReasonRequired):
             correct(entry, clerk, reason=" ", text="理由なし")
         correct(SupervisionEntry.objects.get(), clerk, is_struck=True)
-        assert supervision.since(linkage, date(2022, 1, 1)) == []
+        assert entries_since(linkage, date(2022, 1, 1)) == []
 
     def test_as_of_a_day_there_is_what_had_happened_by_then(self, linkage, clerk):
         add(linkage, clerk, on=DAY)
@@ -137,8 +141,8 @@ class TestOfADecidedLinkage:
         change = the_record(carry_on(change_of(linkage, changed_on="令和5年10月1日"), "decided"))
         second = add(change, clerk, on=date(2023, 11, 1))
         add(the_record(decided(OUTSOURCING)), person(Role.OFFICE), on=DAY)
-        assert supervision.since(change, DAY) == supervision.since(linkage, DAY) == [second, first]
-        assert supervision.since(linkage, DAY + timedelta(days=1)) == [second]
+        assert entries_since(change, DAY) == entries_since(linkage, DAY) == [second, first]
+        assert entries_since(linkage, DAY + timedelta(days=1)) == [second]
 
     def test_a_change_shows_what_happened_since_the_decision_about_what_it_changes(self, linkage, clerk):
         assert supervision.decided_on(linkage) == date(2022, 2, 1)
@@ -220,7 +224,7 @@ def test_the_other_kinds_of_records_are_not_supervised(kind):
     record = the_record(proposal_in("reported", kind))
     with pytest.raises(NotSupervised):
         add(record, person(Role.OFFICE))
-    assert supervision.since(record, date(2000, 1, 1)) == []
+    assert entries_since(record, date(2000, 1, 1)) == []
 
 
 def test_of_an_ended_record_only_what_happened_while_it_ran_is_written():

@@ -244,7 +244,6 @@ RECORDS = {
         reverse="withdraw_proposal",
     ),
     "edit_end": Rule("終了の編集", _WRITE, only=EDITS),
-    "copy_proposal": Rule("前回の案件からの起案", {Role.CLERK: own(), Role.HEAD: own()}, reverse="withdraw_proposal"),
     "correct_record": Rule(
         "正誤（決定後の訂正）", {Role.OFFICE: ward(*SETTLED, *WAITING)}, needs_reason=True, only=EDITS
     ),

@@ -13,7 +13,6 @@ from django.utils import timezone
 
 from nerima_core.common.wareki import format_date
 from nerima_core.history.writing import Actor, Write
-from nerima_core.organization import modules
 from nerima_core.organization.models import Department
 from registry.activities.coming import TIMELINES, Plan
 from registry.activities.corrections import ACTIVITIES
@@ -24,7 +23,7 @@ from registry.activities.procedure.registers import Register
 from registry.activities.procedure.steps import store
 from registry.activities.signals import row_rewriting
 from registry.activities.transfers.services import forget_move, move_revived
-from registry.file_register import duties, reading
+from registry.file_register import duties
 from registry.file_register.models import FileActivity, PersonalFileVersion
 from registry.file_register.services import steps
 from registry.file_register.services.counting import inherit_counts
@@ -66,16 +65,6 @@ class Files(Register):
 
     def publish(self, version: Any, actor: Actor) -> None:
         record_due(locked_file(version.file), actor=actor)
-
-    def summary(self, version: Any) -> dict[str, Any]:
-        today = timezone.localdate()
-        facts = duties.as_filed(version, today)
-        return {
-            "lines": reading.filing_lines(facts),
-            "differences": reading.differences(version.replaces, version) if version.replaces else [],
-            "lacks_activity": modules.is_on("activities") and not version.activities,
-            "decision": duties.judged(facts, day=today)[0],
-        }
 
     def parts(self, version: Any) -> Any:
         return set(version.activities)

@@ -134,7 +134,7 @@ class MeasureKind(models.TextChoices):
 
 
 class ProtectiveMeasure(TrackedModel):
-    """保護措置: one measure as its paper words it; read from the section, so that paper and row never differ."""
+    """保護措置: what releases up to 1.0.0 read from a paper's section. The trail holds these rows; none is added."""
 
     paper = models.ForeignKey(Paper, models.PROTECT, related_name="measures", verbose_name="資料")
     position = models.PositiveSmallIntegerField("順", default=0)

@@ -235,9 +235,3 @@ class StartProposalForm(WardForm):
     """The proposal that the answers call for."""
 
     title = forms.CharField(label="件名", max_length=200)
-    registers_partner = forms.BooleanField(label="この相手方を台帳に登録する", required=False, initial=True)
-
-    def __init__(self, *args: Any, has_new_partner: bool, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        if not has_new_partner:
-            del self.fields["registers_partner"]

@@ -146,15 +146,6 @@ def row_tables(record: Model) -> list[RowTable]:
     ]
 
 
-@dataclass(frozen=True)
-class RecordLine:
-    """One record in a short list."""
-
-    kind: str
-    words: str
-    url: str
-
-
 def _answerable(user: User, records: Iterable[RecordVersion]) -> set[int]:
     """The uses that `user` may confirm; one query for the whole file."""
     uses = [record.pk for record in records if _asks_provider(record)]

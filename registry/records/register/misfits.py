@@ -32,7 +32,7 @@ from registry.records.models.grounds import SensitiveData
 from registry.records.models.parts import ChangeKind
 from registry.records.models.record_versions import end_in_effect
 from registry.records.partners.names import PartnerBook, partner_key
-from registry.records.partners.naming import may_be_named
+from registry.records.partners.open_partners import may_be_named
 from registry.records.planning.recipient_lists import is_listed, is_made_once
 from registry.records.register.facts import RECENT
 from registry.records.register.lapses import LapsedRecords

@@ -13,7 +13,6 @@ from registry.records.papers.forms.papers import paper_form
 from registry.records.papers.sheets import PAPER
 from registry.records.proposals.forms.proposals import EditProposalForm
 from registry.records.register.forms.record_ends import EditEndForm
-from registry.records.review.forms.comments import offer_answers
 from registry.records.review.services.comments import Part, Place
 from registry.records.sheets.forms.by_kind import FORMS
 from registry.records.sheets.kinds import kind_of
@@ -38,12 +37,13 @@ def _editor_form(part: Part) -> BaseForm:
     return FORMS[kind_of(part).code](instance=part)
 
 
-def offer_comments(form: BaseForm, part: Part) -> None:
-    """What the reviews said of `part`, each with its tick, beside the fields of its editor's `form`."""
+def comments_on(part: Part) -> list[ReviewComment]:
+    """Return what the reviews said of a part of a returned proposal, for its editor."""
     proposal = part if isinstance(part, Proposal) else part.proposal
-    if proposal.return_reason:  # else there are none to see to, and nothing is asked
-        told = proposal.comments.filter(state__in=[CommentState.OPEN, CommentState.DONE]).select_related("written_by")
-        offer_answers(form, [one for one in told if one.is_about(part)])
+    if not proposal.return_reason:
+        return []
+    told = proposal.comments.filter(state__in=[CommentState.OPEN, CommentState.DONE]).select_related("written_by")
+    return [comment for comment in told if comment.is_about(part)]
 
 
 def reason_lines(comments: Iterable[ReviewComment]) -> str:

@@ -27,7 +27,7 @@ from registry.records.interview.cells import cell_of
 from registry.records.proposals.services import drafting, settling, steps
 from registry.records.register.services import amending
 from registry.records.register.services.reversals import filled_in, undo_contract
-from registry.records.review.services.comments import Place, answering_comments, comment_on_proposal
+from registry.records.review.services.comments import Place, comment_on_proposal
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
 from registry.records.states import Route
 from tests.audits.sheet_history.pages import HistoryPage, history_of
@@ -227,8 +227,9 @@ def test_a_reply_and_a_comment_that_the_same_save_settled_on_another_sheet(ward)
         comment_on_proposal(proposal, part=part, places=places, texts={name: text}, actor=ward.office)
     steps.return_proposal(proposal, reason="コメントのとおり", actor=ward.office)
     settled, kept = proposal.comments.all()
-    with request_id("first"), answering_comments(proposal, answers={settled.pk: True}, actor=ward.clerk):
+    with request_id("first"):
         edit(record, ward.clerk, purpose="改めた目的")
+        settled.store_as(ward.clerk, action="answer_comments", state="done")
     with request_id("second"):
         edit(record, ward.clerk, responsible="別の課長")
     reply_to_comment(proposal, comment=kept.pk, reply="連絡に使用", actor=ward.colleague)

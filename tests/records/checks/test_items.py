@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from registry.records.review.checks.items import Mark, missing, read_items, split_items
+from registry.records.review.checks.items import missing, read_items, split_items
 
 NAMES = [
     "氏名",
@@ -97,21 +97,6 @@ def test_the_same_as_sent_is_the_list_once_more(same):
 
 def test_a_heading_without_a_direction_is_no_item():
     assert texts(read_items("【保護者に係る情報項目】\n氏名").all) == ["氏名"]
-
-
-@pytest.mark.parametrize(
-    ("item", "marks"),
-    [
-        ("アレルギー情報", [Mark.SENSITIVE]),
-        ("必要となるデータ（在外選挙人登録、犯罪歴等）", [Mark.SENSITIVE]),
-        ("備考", [Mark.FREE_TEXT]),
-        ("在園中のきょうだい名", [Mark.THIRD_PERSON]),
-        ("保護者氏名", []),
-    ],
-)
-def test_an_item_bears_its_marks(item, marks):
-    (found,) = split_items(item)
-    assert found.marks == marks
 
 
 def test_a_bracket_says_what_is_written_into_free_text():

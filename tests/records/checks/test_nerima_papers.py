@@ -5,7 +5,6 @@ from collections.abc import Iterator
 import pytest
 from pytest_django import DjangoDbBlocker
 
-from registry.records.review.checks.comparing import comparisons
 from tests.records.checks.expectations import (
     EXPECTED,
     checks_of,
@@ -30,15 +29,6 @@ def test_a_paper_is_asked_what_the_council_asked(key):
     checks = checks_of("nerima", key)
     is_asked_what_the_council_asked(checks, key)
     names_the_same_items_and_partner_on_paper_and_sheet(checks)
-
-
-def test_brothers_and_sisters_and_free_text_are_marked():
-    sent, received = comparisons(checks_of("nerima", "nurseries").reading)
-    assert [len(one.rows) for one in (sent, received)] == [30, 30]
-    marked = {row.text: [mark.value for mark in row.marks] for row in received.noticed}
-    assert marked["在園中のきょうだい名"] == ["本人以外の者"]
-    assert marked["備考"] == marked["日誌(連絡帳記載内容)"] == ["自由記載"]
-    assert "登降園時刻" not in marked
 
 
 def test_the_criterion_stands_in_the_paper_in_its_own_words():

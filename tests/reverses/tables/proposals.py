@@ -9,7 +9,7 @@ from registry.activities.services import withdraw_activity
 from registry.records.papers.services import papers, supplements
 from registry.records.planning.procedures import Plan
 from registry.records.planning.services import linking, planning
-from registry.records.proposals.services import conditions, copying, drafting, scheduling, settling, steps, undoing
+from registry.records.proposals.services import conditions, drafting, scheduling, settling, steps, undoing
 from registry.records.register.services import reversals
 from registry.records.review.services import checks
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
@@ -163,16 +163,6 @@ PAIRS = [
         withdraw_result,
         logged_as={"find_procedures": "create_proposal"},
         stays=WITHDRAWN_PROPOSAL | withdrawn_first_version("Outsourcing"),
-    ),
-    Pair(
-        "copy_proposal",
-        decided,
-        lambda w: copying.copy_proposal(
-            w.proposal, title="見本の複写", department=w.department, as_change=False, actor=w.clerk
-        ),
-        withdraw_result,
-        stays=WITHDRAWN_PROPOSAL | withdrawn_first_version("Linkage"),
-        logged_as={"copy_proposal": "create_proposal"},
     ),
     Pair(
         "add_record",

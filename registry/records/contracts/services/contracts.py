@@ -15,7 +15,7 @@ from nerima_core.organization import rules
 from registry.records.contracts.subcontract_consents import open_consents
 from registry.records.importing.services.completing import NothingFilledIn
 from registry.records.models import OutsourcingVersion, RecordVersion
-from registry.records.partners import naming
+from registry.records.partners import open_partners
 from registry.records.proposals.services.locks import locked_record
 from registry.records.register.services.errata import carry_into_change, columns_of
 from registry.records.sheets.kinds.base import is_empty
@@ -55,7 +55,7 @@ def open_fields(record: RecordVersion, names: Iterable[str] = (*SIGNING, *ENDING
 
 def open_at_signing(record: RecordVersion) -> list[str]:
     """Return the names of all that 契約内容の登録 still asks for."""
-    names = list(naming.FIELDS) if naming.may_be_named(record) else []
+    names = list(open_partners.FIELDS) if open_partners.may_be_named(record) else []
     if isinstance(record, OutsourcingVersion):
         names += [*open_fields(record, SIGNING), *open_consents(record)]
     return names
@@ -77,13 +77,13 @@ def record_contract(
 ) -> OutsourcingVersion:
     """Fill in a 未定 partner and empty fields. Raises NoContract, StaleEdit, NothingFilledIn, ValidationError."""
     record = locked_record(record, actor, ACTION)
-    if not (has_contract(record) or naming.may_be_named(record)):
+    if not (has_contract(record) or open_partners.may_be_named(record)):
         raise NoContract
     record.check_lock(lock)
-    name = values.get("partner_name") if naming.may_be_named(record) else ""
+    name = values.get("partner_name") if open_partners.may_be_named(record) else ""
     if name:
         write = Write(actor, ACTION, rules.RULES[ACTION].label)
-        naming.name_partner(record, name, values.get("partner_address", ""), write)
+        open_partners.name_partner(record, name, values.get("partner_address", ""), write)
     is_filled = has_contract(record) and _fill_in(record, values, actor)
     if not (name or is_filled):
         raise NothingFilledIn

@@ -114,11 +114,6 @@ def company_entries(record: RecordVersion, periods: Sequence[CompanyPeriod]) -> 
     return entries.filter(pk__in=[key for key, version, day in facts if period_of_fact(periods, version, day) is own])
 
 
-def since(record: RecordVersion, day: date) -> list[SupervisionEntry]:
-    """The entries of what `record` is a version of, from `day` on, newest first; one statement."""
-    return list(entries_of(record).in_use().filter(on__gte=day))
-
-
 def decided_on(record: RecordVersion) -> date | None:
     """The day of the decision about a version: the council's, else that of the report, else its first day in force."""
     council = (record.change_council_date if kind_of(record).change_bracket and record.is_change else None) or (

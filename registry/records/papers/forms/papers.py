@@ -12,7 +12,7 @@ from nerima_core.common.validators import long_text
 from nerima_core.common.wareki import format_date
 from nerima_core.organization.models import User
 from nerima_core.printing.models import SheetLayout
-from registry.records.models import MeasureKind, Paper, ProtectiveMeasure
+from registry.records.models import Paper
 from registry.records.papers.composing import heading_of, number_of
 from registry.records.papers.copying import papers_to_copy
 from registry.records.papers.services.papers import PaperEntry
@@ -64,18 +64,17 @@ class CreatePaperForm(WardForm):
 
 @dataclass(frozen=True)
 class SectionRow:
-    """One section in the editor: its fields, and the measures that were read from it."""
+    """One section in the editor with its fields."""
 
     key: str
     heading: str
     text: BoundField
     choice: BoundField | None
     old: BoundField | None
-    measures: list[tuple[ProtectiveMeasure, BoundField]]
 
 
 class PaperForm(WardForm):
-    """資料の編集. `texts` and `old_texts`: those of the sections as they stand; `measures`: the rows read from them."""
+    """資料の編集. `texts` and `old_texts`: those of the sections as they stand."""
 
     title = forms.CharField(
         label="標題",
@@ -106,11 +105,10 @@ class PaperForm(WardForm):
         layout: SheetLayout,
         texts: Mapping[str, str],
         old_texts: Mapping[str, str],
-        measures: list[ProtectiveMeasure],
         **kwargs: Any,
     ) -> None:
         super().__init__(*args, **kwargs)
-        self.paper, self.wording, self.measures = paper, layout.wording, measures
+        self.paper, self.wording = paper, layout.wording
         for name in ("title", "marks_changes", "baseline_name", "lock"):
             self.fields[name].initial = getattr(paper, name)
         if self.wording.get("fixed_title"):
@@ -122,12 +120,6 @@ class PaperForm(WardForm):
             key = section["key"]
             self.optional_notes[f"text_{key}"] = "該当がない場合は空欄" if section.get("optional") else ""
             self._add_section(position, section, texts.get(key, ""), old_texts.get(key, ""))
-        for measure in measures:
-            label = f"{measure.get_side_display()} {measure.number}".strip() + " の種別"
-            # Not required: a measure may have come or gone since the page was opened.
-            self.fields[f"kind_{measure.pk}"] = forms.ChoiceField(
-                label=label, choices=MeasureKind.choices, initial=measure.category, required=False
-            )
 
     def _add_section(self, position: int, section: Mapping[str, Any], text: str, old: str) -> None:
         key = section["key"]
@@ -164,11 +156,9 @@ class PaperForm(WardForm):
         )
 
     def rows(self) -> list[SectionRow]:
-        """The sections in the order of the paper, with the headings that it chose; measures stand with the last."""
+        """The sections in the order of the paper, with the headings that it chose."""
         found = []
-        measured = [section["key"] for section in self.wording["sections"] if section.get("part") == "measures"]
         for key in [section["key"] for section in self.wording["sections"]]:
-            shown = self.measures if measured and key == measured[-1] else []
             found.append(
                 SectionRow(
                     key,
@@ -176,7 +166,6 @@ class PaperForm(WardForm):
                     self[f"text_{key}"],
                     self[f"choice_{key}"] if f"choice_{key}" in self.fields else None,
                     self[f"old_{key}"] if f"old_{key}" in self.fields else None,
-                    [(measure, self[f"kind_{measure.pk}"]) for measure in shown],
                 )
             )
         return found
@@ -191,7 +180,6 @@ class PaperForm(WardForm):
             marks_changes=given["marks_changes"],
             baseline_name=given.get("baseline_name", ""),
             old_texts=self._starting("old_"),
-            categories={int(pk): kind for pk, kind in self._starting("kind_").items() if kind},
         )
 
     def _starting(self, prefix: str) -> dict[str, Any]:
@@ -208,5 +196,4 @@ def paper_form(paper: Paper, layout: SheetLayout, data: Any) -> PaperForm:
         layout=layout,
         texts={section.key: section.text for section in sections},
         old_texts={section.key: section.baseline_text for section in sections},
-        measures=list(paper.measures.in_use()),
     )

@@ -1,49 +1,19 @@
-"""資料から読む行: 保護措置 and 添付資料, kept in step with the text of their paper."""
+"""資料から読む行: 添付資料, kept in step with the text of their paper."""
 
 from collections.abc import Iterable, Mapping
 from difflib import SequenceMatcher
 from typing import Any
 
 from nerima_core.history.writing import Write
-from registry.records.models import Attachment, Paper, PaperAttachment, ProtectiveMeasure
+from registry.records.models import Attachment, Paper, PaperAttachment
 from registry.records.papers.extracting import (
     FoundAttachment,
-    FoundMeasure,
     attachments,
     figures,
-    guessed_kind,
-    measures,
 )
 
 # How like two names of an attachment are when a line was reworded and not another one written.
 ALIKE = 0.6
-
-
-def keep_measures(
-    paper: Paper,
-    sections: Iterable[tuple[Mapping[str, Any], str]],
-    categories: Mapping[int, str],
-    write: Write,
-) -> bool:
-    """Write the measures that the sections' texts hold; one that is still there keeps the kind a person gave it.
-
-    Part of edit_paper or correct_paper, which has asked the table. Answers whether anything was written.
-    """
-    standing = list(paper.measures.in_use())
-    found = [measure for section, text in sections for measure in measures(section, text)]
-    rows = _matched(standing, found)
-    written = False
-    for position, measure in enumerate(found, start=1):
-        row = rows.get(position - 1) or ProtectiveMeasure(paper=paper, category=guessed_kind(measure.wording))
-        category = categories.get(row.pk, row.category)
-        after = (position, measure.side, measure.number, measure.wording, category)
-        if row.pk is None or after != (row.position, row.side, row.number, row.wording, row.category):
-            row.position, row.side, row.number, row.wording, row.category = after
-            written = _write(row, write)
-    for row in [row for row in standing if row not in rows.values()]:
-        row.is_removed = True
-        written = _write(row, write)
-    return written
 
 
 def keep_attachments(paper: Paper, text: str, texts: Iterable[str], write: Write) -> bool:
@@ -141,18 +111,6 @@ def _attachment(paper: Paper, found: FoundAttachment, write: Write) -> Attachmen
         return known
     attachment = Attachment(proposal=paper.proposal, name=found.name)
     return attachment.store_as(write.actor, action=write.action, reason=write.reason)
-
-
-def _matched(standing: list[ProtectiveMeasure], found: list[FoundMeasure]) -> dict[int, ProtectiveMeasure]:
-    """The row of each measure found, by its place: first those of the same words, then those of the same number."""
-    rows: dict[int, ProtectiveMeasure] = {}
-    for same in (lambda row, one: row.wording == one.wording, lambda row, one: row.number == one.number != ""):
-        for at, measure in enumerate(found):
-            left = [row for row in standing if row.side == measure.side and row not in rows.values()]
-            match = next((row for row in left if same(row, measure)), None)
-            if at not in rows and match is not None:
-                rows[at] = match
-    return rows
 
 
 def _write(row: Any, write: Write) -> bool:

@@ -19,7 +19,7 @@ from nerima_core.printing.prose.cleaning import clean
 from registry.records.models import Attachment, Checklist, Paper, PaperSection, Proposal
 from registry.records.papers.layouts import checklists_of, first_texts, sections_of, with_current_defaults
 from registry.records.papers.measure_texts import measure_texts
-from registry.records.papers.services.paper_rows import keep_attachments, keep_measures
+from registry.records.papers.services.paper_rows import keep_attachments
 from registry.records.papers.sheet_facts import text_from_sheets
 from registry.records.papers.sheets import PAPER
 from registry.records.proposals.services.locks import lock_proposal
@@ -38,8 +38,6 @@ class PaperEntry:
     marks_changes: bool = False
     baseline_name: str = ""
     old_texts: Mapping[str, str] = field(default_factory=dict)
-    # 保護措置の種別 that the person corrected, by the measure's number in the database.
-    categories: Mapping[int, str] = field(default_factory=dict)
 
 
 @transaction.atomic
@@ -54,7 +52,7 @@ def create_paper(
 ) -> Paper:
     """資料の追加: with the layout's first words, or with the texts of an earlier paper, whose changes it then shows.
 
-    Measures and attachments are read from the texts when somebody saves them.
+    Attachments are read from the texts when somebody saves them.
     """
     proposal = locked(proposal, actor, "create_paper")
     paper = Paper(proposal=proposal, made_on=made_on, token=uuid4(), source_note=source_note)
@@ -107,7 +105,7 @@ def _first_attachments(key: str, texts: Mapping[str, str], proposal: Proposal) -
 
 @transaction.atomic
 def edit_paper(paper: Paper, *, layout: SheetLayout, entry: PaperEntry, lock: int, actor: Actor) -> Paper:
-    """資料の編集: save what was typed, cleaned; then 保護措置 and 添付資料 as the texts say.
+    """資料の編集: save what was typed, cleaned; then 添付資料 as the texts say.
 
     What would stay as it is is not written. Raises StaleEdit when somebody saved in between, ValidationError.
     """
@@ -120,7 +118,7 @@ def edit_paper(paper: Paper, *, layout: SheetLayout, entry: PaperEntry, lock: in
     paper.heading_choices = {key: number for key, number in entry.choices.items() if number}
     paper.marks_changes, paper.baseline_name = entry.marks_changes, entry.baseline_name.strip()
     written = _write_sections(paper, entry.texts, entry.old_texts, actor, "edit_paper")
-    written |= keep_rows(paper, layout=layout, categories=entry.categories, write=Write(actor, "edit_paper", ""))
+    written |= keep_rows(paper, layout=layout, write=Write(actor, "edit_paper", ""))
     if written or _fields(paper) != before:
         paper.lock += 1
         paper.store_as(actor, action="edit_paper")
@@ -166,17 +164,9 @@ def _write_sections(
     return written
 
 
-def keep_rows(
-    paper: Paper,
-    *,
-    write: Write,
-    layout: SheetLayout | None = None,
-    categories: Mapping[int, str] | None = None,
-) -> bool:
-    """保護措置 and 添付資料 as the texts say; part of a step that has asked the table and locked the paper."""
+def keep_rows(paper: Paper, *, write: Write, layout: SheetLayout | None = None) -> bool:
+    """添付資料 as the texts say; part of a step that has asked the table and locked the paper."""
     wording = (layout or sheets.layout_for(sheets.get(PAPER), paper, today=timezone.localdate())).wording
     texts = dict(PaperSection.objects.filter(paper=paper).values_list("key", "text"))
-    measures = [(section, texts.get(section["key"], "")) for section in sections_of(wording, "measures")]
     attached = [texts.get(section["key"], "") for section in sections_of(wording, "attachments")]
-    changed = keep_measures(paper, measures, categories or {}, write)
-    return keep_attachments(paper, "\n".join(attached), texts.values(), write) or changed
+    return keep_attachments(paper, "\n".join(attached), texts.values(), write)

@@ -36,11 +36,7 @@ from registry.records.papers.sheets import PAPER, paper_values
 from registry.records.proposals.views.base import ProposalFormView, chosen_url
 from registry.records.register.errata import Erratum, paper_errata
 from registry.records.register.forms.errata import CorrectPaperForm
-from registry.records.review.aids import Aids, paper_aids
-from registry.records.review.commenting import offer_comments
-from registry.records.review.forms.comments import answers_to, take_answers
-from registry.records.review.services.comments import answering_comments
-from registry.records.review.views.aids import ALONE, WHOLE, answer_aid_button, asked, is_aid_button, render_aids
+from registry.records.review.commenting import comments_on
 from registry.records.sheets import buffering
 from registry.records.sheets.views.closing import answer_closed
 from registry.records.states import SETTLED, Status
@@ -128,8 +124,6 @@ def edit_paper(request: HttpRequest, pk: int) -> HttpResponse:
         paper = rules.find(_PAPERS, request.user, "edit_paper", pk=pk)
     except rules.NotPermitted as refusal:
         if request.method != "POST":
-            if asked(request) == ALONE:  # handed on since the editor was opened; the next autosave says so
-                return HttpResponse(status=204)
             raise
         return _closed(request, pk, refusal)
     return _save_paper(request, paper) if request.method == "POST" else _show_editor(request, paper)
@@ -139,35 +133,26 @@ def _show_editor(request: HttpRequest, paper: Paper) -> HttpResponse:
     buffer = buffering.find(request.user, paper)
     layout = _layout(paper)
     form = paper_form(paper, layout, buffering.as_form_data(buffer) if buffer else None)
-    offer_comments(form, paper)
-    if asked(request) == ALONE:
-        return render_aids(request, paper_aids(form, paper), paper.proposal)
-    aids = paper_aids(form, paper) if asked(request) == WHOLE else Aids(form)
-    context = _context(paper, layout, form) | {"buffer": buffer, "differences": [], "aids": aids}
+    context = _context(paper, layout, form) | {"buffer": buffer, "differences": []}
     return render(request, "records/edit_paper.html", context)
 
 
 def _save_paper(request: HttpRequest, paper: Paper) -> HttpResponse:
     layout = _layout(paper)
     form = paper_form(paper, layout, request.POST)
-    offer_comments(form, paper)
-    if is_aid_button(request):
-        return answer_aid_button(request, paper, form.fields)
     stale: list[Difference] = []
     if form.is_valid():
-        answers = take_answers(form)
         try:
-            with answering_comments(paper.proposal, answers=answers, actor=request.user):
-                services.edit_paper(
-                    paper, layout=layout, entry=form.entry(), lock=form.cleaned_data["lock"], actor=request.user
-                )
+            services.edit_paper(
+                paper, layout=layout, entry=form.entry(), lock=form.cleaned_data["lock"], actor=request.user
+            )
         except StaleEdit as refusal:
             stale = _refuse(form, refusal)
         else:
             buffering.forget(request.user, paper)
             messages.success(request, "資料を保存しました。")
             return go_to(request, chosen_url(request, paper.proposal) or reverse("edit_paper", args=[paper.pk]))
-    context = _context(paper, layout, form) | {"buffer": None, "differences": stale, "aids": paper_aids(form, paper)}
+    context = _context(paper, layout, form) | {"buffer": None, "differences": stale}
     return answer_form(request, "records/edit_paper.html", context, invalid=True)
 
 
@@ -204,7 +189,6 @@ def autosave_paper(request: HttpRequest, pk: int) -> HttpResponse:
         return HttpResponse(f"{CLOSED}{refusal}", status=409, content_type="text/plain; charset=utf-8")
     layout = _layout(paper)
     form = paper_form(paper, layout, request.POST)
-    offer_comments(form, paper)
     buffering.keep(request.user, paper, request.POST, names=form.fields, at=timezone.now())
     return render(request, "records/_autosaved.html", _preview_context(paper, layout, form))
 
@@ -261,8 +245,8 @@ def _context(paper: Paper, layout: SheetLayout, form: PaperForm) -> dict[str, An
         "proposal": paper.proposal,
         "layout": layout,
         "form": form,
-        "title_answers": answers_to(form, "title"),
-        "rows": [(row, row.key in missing or row.text.errors, answers_to(form, row.text.name)) for row in rows],
+        "comments": comments_on(paper),
+        "rows": [(row, row.key in missing or row.text.errors) for row in rows],
         "attachments": (lines := _lines(paper)),
         "shared": {line.pk for line in lines if line.is_shared},
         "repealed": citing_repealed(layout, {row.key: str(row.text.value() or "") for row in rows}),

@@ -8,10 +8,9 @@ from django.utils import timezone
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from registry.activities.models import ActivityVersion
-from registry.records.contracts.services.partners import create_partner
 from registry.records.interview import stored
 from registry.records.interview.script import questions, questions_for
-from registry.records.models import OutsourcingVersion, Proposal
+from registry.records.models import Proposal
 from registry.records.models.grounds import NumberData
 from registry.records.partners.names import partner_named
 from registry.records.planning.procedures import UNKNOWN, Plan, further_procedures
@@ -27,12 +26,6 @@ class NoRecordNeeded(DomainError):
     default_message = "記録票が必要な事項が選択されていないため、案件は作成しません。回答を修正してください。"
 
 
-def has_new_partner(plan: Plan) -> bool:
-    """Whether the plan names a partner that the register lacks; 未定 is no name."""
-    is_named = bool(plan.partner_name) and not OutsourcingVersion(partner_name=plan.partner_name).partner_is_open
-    return is_named and partner_named(plan.partner_name) is None
-
-
 def similar_drafts(plan: Plan) -> list[Proposal]:
     """The department's drafts that have a sheet of the plan's first kind for the same business."""
     if not plan.kinds:
@@ -44,7 +37,7 @@ def similar_drafts(plan: Plan) -> list[Proposal]:
 
 
 @transaction.atomic
-def start_proposal(plan: Plan, *, title: str, actor: Actor, registers_partner: bool = False) -> Proposal:
+def start_proposal(plan: Plan, *, title: str, actor: Actor) -> Proposal:
     """One draft with a sheet of each kind, filled in with what the answers and the registers say.
 
     Raises NoRecordNeeded.
@@ -56,8 +49,6 @@ def start_proposal(plan: Plan, *, title: str, actor: Actor, registers_partner: b
     if codes := [code for code in found if code in Proposal.CODE_LISTS["further_procedures"]]:
         proposal.further_procedures = codes
         proposal.save_as(actor, action="create_proposal")
-    if registers_partner and has_new_partner(plan):
-        create_partner(values={"name": plan.partner_name}, actor=actor)
     known = _known(plan) | {"subject": contract_title(title)}
     for kind in plan.kinds:
         values = _of_kind(kind, known) | {"answers": _answers(plan, kind)}

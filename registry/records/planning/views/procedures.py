@@ -41,7 +41,7 @@ def find_procedures(request: HttpRequest) -> HttpResponse:
 def _result(request: HttpRequest, questions: QuestionsForm) -> HttpResponse:
     plan = questions.plan()
     data = request.POST if request.method == "POST" else None
-    form = StartProposalForm(data, initial={"title": plan.title}, has_new_partner=planning.has_new_partner(plan))
+    form = StartProposalForm(data, initial={"title": plan.title})
     if form.is_valid():
         start = partial(planning.start_proposal, plan, actor=cast(User, request.user), **form.cleaned_data)
         with refusals_in(form):

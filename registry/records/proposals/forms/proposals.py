@@ -32,32 +32,6 @@ class CreateProposalForm(WardForm):
         self.fields["department"].queryset = rules.permitted(sections, actor, "create_proposal")
 
 
-class CopyProposalForm(CreateProposalForm):
-    """前回の案件からの起案: which records become changes, and why."""
-
-    as_change = forms.TypedChoiceField(
-        label="記録票の複写方法",
-        choices=[
-            ("new", "新規の記録として複写（日付と契約は空欄になります）"),
-            ("change", "有効な記録の変更として複写（効力のない記録票は新規の記録になります）"),
-        ],
-        coerce=lambda value: value == "change",
-        initial="new",
-        widget=forms.RadioSelect(attrs={"class": "boxes-v"}),
-    )
-    reason = text_box("変更の理由", required=False)
-
-    field_order = ["title", "department", "as_change", "reason"]
-    optional_notes = {"reason": "変更として複写する場合のみ"}
-
-    def clean(self) -> dict[str, Any]:
-        """A change says why."""
-        given = self.cleaned_data
-        if given.get("as_change") and not given.get("reason", "").strip() and "reason" not in self.errors:
-            self.add_error("reason", "変更の理由を入力してください。")
-        return given
-
-
 class EditProposalForm(RowForm):
     """案件の件名と起案の理由の編集."""
 

@@ -13,9 +13,7 @@ from nerima_core.organization import rules
 from nerima_core.web.editing import ServiceFormView
 from registry.records.models import Proposal
 from registry.records.register.superseded import current_version
-from registry.records.review.commenting import offer_comments
-from registry.records.review.forms.comments import take_answers
-from registry.records.review.services.comments import answering_comments
+from registry.records.review.commenting import comments_on
 from registry.records.sheets.kinds import RecordKind
 from registry.records.sheets.views.closing import answer_closed
 
@@ -91,16 +89,7 @@ class DraftFormView(ServiceFormView):
 
 
 class CommentedFormView(ServiceFormView):
-    """A form that shows a reviewer's comments at its fields, and saves the answers together with the row."""
+    """A form that shows a reviewer's comments on its row."""
 
-    def get_form(self, form_class: Any = None) -> Any:
-        """With a field for each answer."""
-        form = super().get_form(form_class)
-        offer_comments(form, self.object)
-        return form
-
-    def perform(self, form: Any) -> Any:
-        """Both or neither."""
-        proposal = getattr(self.object, "proposal", self.object)
-        with answering_comments(proposal, answers=take_answers(form), actor=self.user):
-            return super().perform(form)
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        return super().get_context_data(comments=comments_on(self.object), **kwargs)

@@ -27,7 +27,6 @@ from registry.records.planning.registrations import unlinked
 from registry.records.proposals import mentions
 from registry.records.proposals.forms.proposals import (
     AddRecordsForm,
-    CopyProposalForm,
     CreateProposalForm,
     EditProposalForm,
 )
@@ -35,16 +34,13 @@ from registry.records.proposals.late_filings import late_filing
 from registry.records.proposals.presenting import cards, trail_subjects
 from registry.records.proposals.progress import Progress, open_actions
 from registry.records.proposals.self_approvals import self_approver, self_approver_of, submission, writer_of
-from registry.records.proposals.services import copying, drafting
+from registry.records.proposals.services import drafting
 from registry.records.proposals.views.base import PROPOSALS, CommentedFormView, DraftFormView, ProposalFormView
 from registry.records.review.inquiring import of_file
 from registry.records.review.services.completeness import missing_fields
 from registry.records.review.services.inquiries import sides_of
 from registry.records.sheets import buffering
 from registry.records.sheets.kinds import kind_of
-
-# How many earlier files the page of a new one offers to begin from; the others are found in their list.
-EARLIER = 5
 
 
 def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
@@ -83,7 +79,6 @@ def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
         "may_number": "number_proposal" in rights,
         "rights": rights,
         "may_ask": "ask_inquiry" in rights and (not proposal.transferred_to_id or sides_of(request.user, proposal)),
-        "may_copy": is_own and rules.may(request.user, "copy_proposal"),
     }
     return render(request, "records/proposal.html", context)
 
@@ -139,28 +134,6 @@ class CreateProposalView(ServiceFormView):
 
     def get_next_url(self, result: Any) -> Any:
         return reverse("add_record", args=[result.pk])
-
-    def page_context(self, form: Any) -> dict[str, Any]:
-        return {"earlier": copying.files_to_copy(self.user)[:EARLIER]}
-
-
-class CopyProposalView(ProposalFormView):
-    form_class = CopyProposalForm
-    form_takes = {"actor": "user"}
-    service = copying.copy_proposal
-    creates = True
-    draft_name = "title"
-    submit_label = "複写"
-    template_name = "records/copy_proposal.html"
-    success_message = "前回の案件を複写して、下書きを作成しました。"
-    opens_result = True
-
-    def get_initial(self) -> dict[str, Any]:
-        return {"title": self.object.title, "department": self.object.department}
-
-    def page_context(self, form: Any) -> dict[str, Any]:
-        records = [record for record in self.object.records() if not record.is_end]
-        return {"records": records, "papers": list(self.object.papers.in_use())}
 
 
 class EditProposalView(CommentedFormView, DraftFormView):

@@ -16,7 +16,6 @@ from nerima_core.web.obstacles import Obstacle
 from nerima_core.web.paper_approvals import PaperApprovalMixin
 from nerima_core.web.steps import Link
 from registry.activities.cells.filing import Filing
-from registry.activities.cells.forms import ReviewForm
 from registry.activities.cells.lines import PlacedComment, SheetLine
 from registry.activities.cells.views import ReviewView
 from registry.activities.duplicates import near_duplicates
@@ -41,12 +40,12 @@ from registry.records.proposals.services.errors import WrittenByAnother
 from registry.records.proposals.views.step_base import StepView
 from registry.records.register.facts import require_current
 from registry.records.register.services.revisions import is_untouched
-from registry.records.review.aids import takes_clauses
 from registry.records.review.checks.places import places
 from registry.records.review.checks.running import Checks, check_file
 from registry.records.review.services.comments import Part, Place, comment_on_proposal
 from registry.records.review.services.completeness import missing_fields, require_complete
 from registry.records.sheets import buffering
+from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, kind_of
 from registry.records.states import Status
 
 
@@ -151,7 +150,7 @@ class HandOnView(FilingView):
             "record": record,
             "renewal": holding_batch(self.proposal, self.records),
             "is_untouched": record and is_untouched(record),
-            "takes_clauses": record and takes_clauses(record) and not record.is_end,
+            "takes_clauses": record and kind_of(record) in (OUTSOURCING, LINKAGE) and not record.is_end,
             "unsaved": elsewhere,
             "unsaved_text": unsaved_text(self.user, record) if record and elsewhere != unsaved else None,
             "deadline": deadline_of(self.records, Deadlines(self.today)),
@@ -182,7 +181,6 @@ class SubmitProposalView(PaperApprovalMixin, HandOnView):
 
 class ProposalReviewView(FilingView, ReviewView):
     review_route = "review_proposal"
-    late_form_class = ReviewForm
 
     def save_comment(self, line: SheetLine, own: PlacedComment | None, text: str) -> None:
         shown = self.filing.shown

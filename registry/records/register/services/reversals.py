@@ -17,7 +17,7 @@ from registry.records.importing.services.completing import COUNCIL_FIELDS, carry
 from registry.records.importing.services.migrating import require_essentials
 from registry.records.models import Confirmation, EndingAnswer, OutOfPurposeUseVersion, PeriodEnd
 from registry.records.pairs.sheets import paired_sheet
-from registry.records.partners.naming import FIELDS as NAMING
+from registry.records.partners.open_partners import FIELDS as NAMING
 from registry.records.partners.periods import first_day_of
 from registry.records.proposals.services.locks import lock_record, locked_record
 from registry.records.proposals.services.titles import follow_sheets

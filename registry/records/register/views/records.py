@@ -29,7 +29,7 @@ from registry.records.importing.services.completing import missing_labels
 from registry.records.misfits import ChangedFacts
 from registry.records.models import OutsourcingVersion, RecordVersion
 from registry.records.pairs.sheets import tabs_of
-from registry.records.partners.naming import may_be_named
+from registry.records.partners.open_partners import may_be_named
 from registry.records.partners.questions import partner_answer
 from registry.records.proposals import mentions
 from registry.records.proposals.late_filings import late_filing

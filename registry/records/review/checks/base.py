@@ -76,8 +76,6 @@ class Rule:
     level: Level = Level.WARNING
     # What the parts of a finding are.
     parts_label: str = UNWRITTEN
-    # Whether it costs queries of its own.
-    reads_register: bool = False
     # Whether there is anything to examine. Without, the rule has neither found anything nor been passed.
     examines: Callable[[Reading], bool] = lambda reading: True
 

@@ -17,7 +17,7 @@ from registry.records.models.parts import WithPeriod
 from registry.records.proposals.late_filings import MARK, late_filing
 from registry.records.proposals.services.criteria import require_open
 from registry.records.review.checks.base import Finding, Level, Passage, Rule, Spot
-from registry.records.review.checks.comparing import comparisons
+from registry.records.review.checks.comparing import differences
 from registry.records.review.checks.fields import field_of_problem, start_field
 from registry.records.review.checks.items import read_items
 from registry.records.review.checks.reading import Facet, Reading, folded
@@ -225,7 +225,7 @@ def _squeezed(text: str) -> str:
 
 
 def _items_agree(reading: Reading) -> Finding | None:
-    found = [(one, line) for one in comparisons(reading) for line in one.lines]
+    found = [(one, one.line) for one in differences(reading)]
     spots = (
         Spot(
             record,
@@ -284,7 +284,7 @@ RULES = (
     Rule(
         "F2", "記載の矛盾", "記載内容に矛盾があります。",
         _because("期間、業務、根拠は、互いに整合している必要があります。", SHEET), _contradictory, level=_STOP,
-        reads_register=True, examines=_has_whole_sheet,
+        examines=_has_whole_sheet,
     ),
     Rule(
         "F3", "期間の重複入力", "期間と「以降継続」はどちらか一方のみ入力してください。",
@@ -299,12 +299,12 @@ RULES = (
     Rule(
         "F5", "記録票の注意", "記録票に注意事項があります。",
         _because("根拠文書の日付、未定の相手方など、審議の際に質問される事項です。", SHEET),
-        _remarked, about=(Facet.PERIOD, Facet.PARTNER, Facet.GROUNDS), reads_register=True,
+        _remarked, about=(Facet.PERIOD, Facet.PARTNER, Facet.GROUNDS),
     ),
     Rule(
         "F6", "業務登録", "業務登録を確認してください。",
         (Passage("個人情報を取り扱う業務について、条例に定める手続を行っている", "個人情報保護に関する監査　項目ア"),),
-        _registered, about=(Facet.PERIOD,), reads_register=True,
+        _registered, about=(Facet.PERIOD,),
     ),
     Rule(
         "F7", "根拠と相手方", "根拠「ほかの行政機関等に提供」は、相手方が行政機関等の場合に限られます。",

@@ -4,10 +4,9 @@ import re
 import unicodedata
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
-from enum import Enum
 
 from nerima_core.printing.prose.reading import Kind, read, words
-from registry.records.review.checks.words import FREE_TEXT, SENSITIVE, THIRD_PERSONS, is_no_item
+from registry.records.review.checks.words import FREE_TEXT, SENSITIVE, is_no_item
 
 # 「送信する項目と同じ。」, 「送信する項目に同じ」: the list of the other direction once more.
 _SAME = re.compile(r"^(?:送信|提供)する(?:項目|管理個人情報|個人情報)[とに](?:同じ|同様)")
@@ -19,14 +18,6 @@ _NESTED = 5
 _INNERMOST = re.compile(r"\([^()]*\)")
 _WITHIN = re.compile(r"・|及び|および|並びに|ならびに|又は|または")
 _TRAILING = re.compile(r"(?:等|など|[。.])+$")
-
-
-class Mark(Enum):
-    """印: what a reader of the list should notice."""
-
-    SENSITIVE = "配慮を要する項目"
-    FREE_TEXT = "自由記載"
-    THIRD_PERSON = "本人以外の者"
 
 
 @dataclass(frozen=True)
@@ -57,14 +48,6 @@ class Item:
         """Whether anything may be written under it."""
         plain = _without_brackets(_folded(self.text))
         return any(word in plain for word in FREE_TEXT) or plain == "その他"
-
-    @property
-    def marks(self) -> list[Mark]:
-        """What to notice about it."""
-        folded = _folded(self.text)
-        third = any(word in folded for word in THIRD_PERSONS)
-        found = {Mark.SENSITIVE: self.sensitive_words, Mark.FREE_TEXT: self.is_free_text, Mark.THIRD_PERSON: third}
-        return [mark for mark, holds in found.items() if holds]
 
 
 @dataclass

@@ -1,7 +1,6 @@
 """点検の読取りの元: the rows of a file's papers, put together for the rules."""
 
 from collections.abc import Iterable, Mapping
-from dataclasses import replace
 from datetime import date
 from typing import Any
 
@@ -9,11 +8,10 @@ from django.db.models import F
 from django.utils import timezone
 
 from nerima_core.printing.models import SheetLayout
-from registry.records.models import Checklist, Paper, Proposal, RecordVersion, Side
+from registry.records.models import Checklist, Paper, Proposal, RecordVersion
 from registry.records.papers import clauses
 from registry.records.papers.composing import heading_of
-from registry.records.papers.extracting import attachments, measures
-from registry.records.papers.layouts import Wording, sections_of
+from registry.records.papers.extracting import partner_measures
 from registry.records.review.checks.reading import PaperReading, Reading
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 
@@ -23,9 +21,7 @@ _KINDS = {"paper-linkage": LINKAGE, "paper-outsourcing": OUTSOURCING, "paper-cri
 
 def read_file(proposal: Proposal, records: list[RecordVersion] | None = None) -> Reading:
     """The file as it stands; a fixed number of queries, however many papers it has."""
-    rows = proposal.papers.in_use().prefetch_related(
-        "sections", "measures", "attachments__attachment", "checklists__answers"
-    )
+    rows = proposal.papers.in_use().prefetch_related("sections", "attachments__attachment", "checklists__answers")
     papers = list(rows)
     codes = {paper.layout_code for paper in papers}
     codes |= {checklist.layout_code for paper in papers for checklist in paper.checklists.all()}
@@ -33,18 +29,6 @@ def read_file(proposal: Proposal, records: list[RecordVersion] | None = None) ->
     day = proposal.form_date or timezone.localdate()
     read = [_read_paper(paper, _Wordings(layouts, paper.made_on or day)) for paper in papers]
     return Reading(proposal, records or proposal.records(), read, clauses.attached_to(proposal))
-
-
-def with_typed_paper(reading: Reading, paper: Paper, wording: Wording, texts: Mapping[str, str]) -> Reading:
-    """`reading` as it would be once `texts` were saved in the sections of `paper`."""
-    found = [one for part in sections_of(wording, "measures") for one in measures(part, texts[part["key"]])]
-    named = [one.name for part in sections_of(wording, "attachments") for one in attachments(texts[part["key"]])]
-    of_partner = [one.wording for one in found if one.side == Side.PARTNER]
-    papers = [
-        replace(one, sections=dict(texts), partner_measures=of_partner, attached=named) if one.paper == paper else one
-        for one in reading.papers
-    ]
-    return replace(reading, papers=papers)
 
 
 class _Wordings:
@@ -68,17 +52,18 @@ def _holds(layout: SheetLayout, day: date) -> bool:
 
 
 def _read_paper(paper: Paper, wordings: _Wordings) -> PaperReading:
-    standing = [measure for measure in paper.measures.all() if not measure.is_removed]
+    texts = {section.key: section.text for section in paper.sections.all()}
+    of_measures = [section for section in wordings.sections(paper.layout_code) if section.get("part") == "measures"]
     attached = [row.attachment for row in paper.attachments.all() if not row.is_removed]
     return PaperReading(
         paper=paper,
         kind=next((kind.code for family, kind in _KINDS.items() if paper.layout_code.startswith(family)), ""),
-        sections={section.key: section.text for section in paper.sections.all()},
+        sections=texts,
         headings={
             one["key"]: (heading_of(one, paper.heading_choices) or "本文").replace("\n", "")
             for one in wordings.sections(paper.layout_code)
         },
-        partner_measures=[measure.wording for measure in standing if measure.side == Side.PARTNER],
+        partner_measures=[line for part in of_measures for line in partner_measures(part, texts.get(part["key"], ""))],
         attached=[attachment.name for attachment in attached],
         # A partner's policy is about everything that the partner does; it promises nothing for this file.
         own_attachments="\n".join(one.text for one in attached if not one.is_third_party),

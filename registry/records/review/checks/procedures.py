@@ -91,6 +91,6 @@ def _missing_sheets(reading: Reading) -> Finding | None:
 RULES = (
     Rule(
         CODE, "必要な記録票", "{記録票}", (), _missing_sheets, frozenset(_SAID_IN),
-        about=(Facet.PARTNER, Facet.FORM), reads_register=True,
+        about=(Facet.PARTNER, Facet.FORM),
     ),
 )  # fmt: skip

@@ -18,22 +18,6 @@ SENSITIVE = (
 # 自由記載: under such a heading anything may be written; a bracket behind it says what is (「日誌（連絡帳記載内容）」).
 FREE_TEXT = ("備考", "日誌", "自由記載", "自由記述", "所見", "メモ")
 
-# 本人以外の者: items about somebody beside the person that the sheet is about (保育: 在園中のきょうだい名).
-# 保護者 is none of them: for a child the parent acts.
-THIRD_PERSONS = (
-    "きょうだい",
-    "兄弟",
-    "姉妹",
-    "家族",
-    "親族",
-    "父母",
-    "配偶者",
-    "同居",
-    "世帯員",
-    "緊急連絡先",
-    "友人",
-    "知人",
-)
 
 # A list that says only this names no item; the short spellings are also looked for by the database.
 NO_ITEMS = ("", "なし", "なし。", "無し", "無", "特になし", "該当なし", "（なし）", "ありません", "-", "－", "―", "ー")

@@ -1,7 +1,6 @@
-"""コメント: reviewers write on single fields, the end of the review tells them, the department answers with a tick."""
+"""コメント: reviewers write on single fields, and the end of the review tells them."""
 
-from collections.abc import Iterable, Iterator, Mapping
-from contextlib import contextmanager
+from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
 from django.db import transaction
@@ -55,19 +54,3 @@ def end_review(proposal: Proposal, status: Status, *, actor: Actor, action: str,
         return []
     fresh = proposal.comments.filter(state=CommentState.UNDER_REVIEW)
     return cells.end_review(fresh, Write(actor, action, reason), is_returned=status == Status.DRAFT)
-
-
-@contextmanager
-def answering_comments(proposal: Proposal, *, answers: Mapping[int, bool], actor: Actor) -> Iterator[None]:
-    """対応済: what the block saves, and after it the ticks of the department at comments (by pk); both or neither."""
-    if not answers:
-        yield
-        return
-    with transaction.atomic():
-        yield
-        proposal = locked(proposal, actor, "answer_comments")
-        for comment in proposal.comments.filter(pk__in=answers, state__in=[CommentState.OPEN, CommentState.DONE]):
-            state = CommentState.DONE if answers[comment.pk] else CommentState.OPEN
-            if comment.state != state:
-                comment.state = state
-                comment.save_as(actor, action="answer_comments")

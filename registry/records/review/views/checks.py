@@ -18,7 +18,6 @@ from nerima_core.web.refusals import refusals_as_message, refusals_in
 from registry.records.models import Proposal
 from registry.records.proposals.views.base import PROPOSALS
 from registry.records.review.checks import RULES
-from registry.records.review.checks.comparing import comparisons
 from registry.records.review.checks.places import Place, places
 from registry.records.review.checks.running import Checked, check_file
 from registry.records.review.forms.checks import AnswerCheckForm
@@ -77,8 +76,7 @@ def _context(user: User, proposal: Proposal, typed: dict[str, AnswerCheckForm] |
     checks = check_file(proposal)
     open_now = rules.allowed(user, ("answer_check", "edit_proposal"), proposal)
     cards = [_card(one, checks.reading, open_now, typed or {}) for one in checks.found]
-    lists = comparisons(checks.reading)
-    context = {"proposal": proposal, "checks": checks, "cards": cards, "lists": lists}
+    context = {"proposal": proposal, "checks": checks, "cards": cards}
     return context | {"refused": (typed or {}).values(), "may_edit": "edit_proposal" in open_now}
 
 

@@ -1,6 +1,4 @@
-"""A sheet and a paper's editor say beside each field what to write there, and offer what similar records say."""
-
-import re
+"""A finding names the field that settles it."""
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
@@ -22,7 +20,6 @@ from tests.records.factories import (
     edited,
     the_record,
 )
-from tests.records.paper_factories import TEXTS, paper_draft
 from tests.wards import shared
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
@@ -48,22 +45,6 @@ def address(name, record):
 def after(client, url, data=None):
     """The page that a POST leads to."""
     return client.get(client.post(url, data)["Location"])
-
-
-def beside(page, name):
-    """What stands in the place of a field's notes."""
-    return re.search(rf'id="notes_{name}" data-aid>\s*(<ul.*?</ul>)?', page.text, re.S)[1] or ""
-
-
-def test_a_paper_s_checks_stand_at_their_fields_and_follow_what_is_typed(client, clerk, record):
-    paper = paper_draft(draft(department=record.proposal.department))
-    editor = reverse("edit_paper", args=[paper.pk])
-    assert "保存期間と消去" in beside(client.get(editor, {"aids": "alone"}), "text_protection")
-    typed = {f"text_{key}": text for key, text in TEXTS.items()}
-    typed["text_protection"] += "\n(2) 30日で消去する。"
-    page = after(client, editor, typed | {"lock": paper.lock, "aids": ""})
-    assert "保存期間と消去" not in beside(page, "text_protection")
-    assert "人数または件数" in beside(page, "text_outline")
 
 
 @pytest.mark.parametrize(

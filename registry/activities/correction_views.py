@@ -1,7 +1,6 @@
 """業務登録の訂正と取消し: the pages."""
 
 from copy import copy
-from dataclasses import replace
 from typing import Any, cast
 
 from django.forms import BaseForm
@@ -10,17 +9,14 @@ from nerima_core.history import conflicts
 from nerima_core.history.conflicts import Difference
 from nerima_core.history.errors import StaleEdit
 from registry.activities import corrections, reading
-from registry.activities.corrections import ACTIVITIES
 from registry.activities.custom_fields.forms import custom_conflicts
 from registry.activities.forms import EditActivityForm, LockForm
-from registry.activities.misfits.leftovers import hung_on
 from registry.activities.models import ActivityVersion
 from registry.activities.paper_views import EditCollectingFormsView
 from registry.activities.procedure import views
 from registry.activities.procedure.forms import correction_reason
-from registry.activities.procedure.remainders import Scope
 from registry.activities.services import EDITABLE
-from registry.activities.views import ActivityStepView, VersionFormView
+from registry.activities.views import VersionFormView
 
 
 class CorrectActivityForm(EditActivityForm):
@@ -53,30 +49,3 @@ class CorrectActivityView(views.CorrectView, VersionFormView):
 class CorrectCollectingFormsView(views.CorrectView, EditCollectingFormsView):
     form_class = CorrectCollectingFormsForm
     service: Any = corrections.correct_collecting_forms
-
-
-class CorrectActivityDayView(views.CorrectDayView, ActivityStepView):
-    service = corrections.correct_activity_day
-
-
-class UndoActivityRegistrationView(views.UndoRegistrationView, ActivityStepView):
-    register = ACTIVITIES
-    service = corrections.undo_activity_registration
-
-
-class CorrectActivityAbolitionView(views.CorrectAbolitionView, ActivityStepView):
-    register = ACTIVITIES
-    service = corrections.correct_activity_abolition
-
-
-class UndoActivityAbolitionView(views.UndoAbolitionView, ActivityStepView):
-    register = ACTIVITIES
-    service = corrections.undo_activity_abolition
-
-    def get_scope(self) -> Scope:
-        scope = super().get_scope()
-        return replace(scope, near=[row for _, row in hung_on(self.object.activity_id, scope.ended_on or self.today)])
-
-
-class UndoActivityWithdrawalView(views.UndoWithdrawalView, ActivityStepView):
-    service = corrections.undo_activity_withdrawal

@@ -18,7 +18,7 @@ from registry.activities.coming import CARRY, Content, Plan, version_on
 from registry.activities.misfits import leftovers
 from registry.activities.models import ActivityTransfer, ActivityVersion, CollectingForm
 from registry.activities.moving import retitled
-from registry.activities.procedure import corrections, withdrawals
+from registry.activities.procedure import corrections
 from registry.activities.procedure.effects import Effect
 from registry.activities.procedure.registers import Register
 from registry.activities.procedure.steps import store
@@ -104,7 +104,11 @@ class Activities(Register):
 
     def follow_correction(self, plan: Plan, write: Write) -> None:
         if plan.is_end:
-            activity_revived.send(None, activity=plan.version.activity_id, write=write)
+            self.follow_corrected_end(plan.version, plan.day, write)
+
+    def follow_corrected_end(self, last: ActivityVersion, ended: date, write: Write) -> ActivityVersion:
+        activity_revived.send(None, activity=last.activity_id, write=write)
+        return last
 
     def before_new_start(self, version: Any, on: date) -> None:
         """A change that began with a transfer or a reorganisation starts earlier under the department before."""
@@ -173,46 +177,3 @@ def correct_collecting_forms(
     ]
     write = Write(actor, "correct_collecting_forms", reason)
     return corrections.correct(ACTIVITIES, version, write, values={}, lock=lock, parts=lines)
-
-
-@transaction.atomic
-def correct_activity_day(
-    version: ActivityVersion, *, on: date, reason: str, actor: Actor, registered_on: date | None = None
-) -> ActivityVersion:
-    """業務登録の効力発生日の訂正."""
-    write = Write(actor, ACTIVITIES.correct_day, reason)
-    return corrections.correct_day(ACTIVITIES, version, write, on=on, registered_on=registered_on)
-
-
-@transaction.atomic
-def undo_activity_registration(version: ActivityVersion, *, reason: str, actor: Actor) -> ActivityVersion:
-    """業務の登録の取消し, of the first one or of a change. The business keeps its number."""
-    return corrections.undo_registration(ACTIVITIES, version, Write(actor, ACTIVITIES.undo_registration, reason))
-
-
-@transaction.atomic
-def correct_activity_abolition(
-    version: ActivityVersion, *, on: date, reason: str, actor: Actor, abolition_reason: str
-) -> ActivityVersion:
-    """業務の廃止の訂正."""
-    write = Write(actor, ACTIVITIES.correct_abolition, reason)
-    last = corrections.correct_abolition(ACTIVITIES, version, write, on=on, abolition_reason=abolition_reason)
-    activity_revived.send(None, activity=last.activity_id, write=write)
-    return last
-
-
-@transaction.atomic
-def undo_activity_abolition(
-    version: ActivityVersion, *, reason: str, actor: Actor, alone: bool = False
-) -> ActivityVersion:
-    """業務の廃止の取消し; unless `alone`, also of the 終了 that were filed in bulk for it."""
-    write = Write(actor, ACTIVITIES.undo_abolition, reason)
-    last = corrections.undo_abolition(ACTIVITIES, version, write, alone=alone)
-    activity_revived.send(None, activity=last.activity_id, write=write)
-    return last
-
-
-@transaction.atomic
-def undo_activity_withdrawal(version: ActivityVersion, *, reason: str, actor: Actor) -> ActivityVersion:
-    """業務登録の取下げの取消し."""
-    return withdrawals.undo_withdrawal(ACTIVITIES, version, Write(actor, ACTIVITIES.undo_withdrawal, reason))

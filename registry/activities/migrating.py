@@ -99,14 +99,14 @@ def form_faults(lines: Iterable[tuple[str, str, str]]) -> list[str]:
 
 
 @transaction.atomic
-def migrate_activities(lives: Sequence[Life], *, actor: Actor, reason: str, action: str = ACTION) -> None:
+def migrate_activities(lives: Sequence[Life], *, actor: Actor, reason: str) -> None:
     """業務登録の移行: write `lives`, new entries, all or none; their `newest` are the versions that stand.
 
     `values` are those of a version, department included; `extras` may hold `number` in any spelling, and `forms`.
     Raises NotPermitted, ReasonRequired, ValidationError naming every entry that cannot stand.
     """
     rules.require_action(actor, ACTION)
-    writer = ActivityWriter(action)
+    writer = ActivityWriter(ACTION)
     faults = []
     for place, life in enumerate(lives, 1):
         words = [message for messages in _read_number(life).values() for message in messages]

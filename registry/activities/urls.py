@@ -3,7 +3,9 @@
 from django.urls import path
 
 from nerima_core.web.menu import in_menu
-from registry.activities import correction_views, list_views, paper_views, scan_views, views
+from registry.activities import correction_views, list_views, paper_views, reading, scan_views, views
+from registry.activities.corrections import ACTIVITIES
+from registry.activities.procedure.views import step_urls
 from registry.activities.purpose_notices import views as notice_views
 from registry.activities.transfers import views as transfer_views
 
@@ -21,7 +23,7 @@ urlpatterns = in_menu(
         views.RequestActivityAbolitionView.as_view(),
         name="request_activity_abolition",
     ),
-    path("versions/<int:pk>/withdraw/", views.WithdrawActivityView.as_view(), name="withdraw_activity"),
+    *step_urls(ACTIVITIES, queryset=views.VERSION_ROWS, template_name="registry/step.html", read_lines=reading.lines),
     path("versions/<int:pk>/abolish/", views.AbolishActivityView.as_view(), name="abolish_activity"),
     path("versions/<int:pk>/forms/", paper_views.EditCollectingFormsView.as_view(), name="edit_collecting_forms"),
     path("versions/<int:pk>/scans/new/", scan_views.AttachActivityScanView.as_view(), name="attach_activity_scan"),
@@ -32,29 +34,6 @@ urlpatterns = in_menu(
         "versions/<int:pk>/correct-forms/",
         correction_views.CorrectCollectingFormsView.as_view(),
         name="correct_collecting_forms",
-    ),
-    path(
-        "versions/<int:pk>/correct-day/", correction_views.CorrectActivityDayView.as_view(), name="correct_activity_day"
-    ),
-    path(
-        "versions/<int:pk>/undo-withdrawal/",
-        correction_views.UndoActivityWithdrawalView.as_view(),
-        name="undo_activity_withdrawal",
-    ),
-    path(
-        "versions/<int:pk>/undo-registration/",
-        correction_views.UndoActivityRegistrationView.as_view(),
-        name="undo_activity_registration",
-    ),
-    path(
-        "versions/<int:pk>/correct-abolition/",
-        correction_views.CorrectActivityAbolitionView.as_view(),
-        name="correct_activity_abolition",
-    ),
-    path(
-        "versions/<int:pk>/undo-abolition/",
-        correction_views.UndoActivityAbolitionView.as_view(),
-        name="undo_activity_abolition",
     ),
     path("versions/<int:pk>/transfer/", transfer_views.TransferActivityView.as_view(), name="transfer_activity"),
     path(

@@ -38,7 +38,7 @@ def view_activity(request: HttpRequest, pk: int) -> HttpResponse:
     return render(request, "registry/activity.html", context)
 
 
-_VERSIONS = ActivityVersion.objects.with_first_registered_on().select_related(
+VERSION_ROWS = ActivityVersion.objects.with_first_registered_on().select_related(
     "activity", "department__parent", "replaces"
 )
 
@@ -46,7 +46,7 @@ _VERSIONS = ActivityVersion.objects.with_first_registered_on().select_related(
 class VersionFormView(ServiceFormView):
     """A form about one version of a business."""
 
-    queryset = _VERSIONS
+    queryset = VERSION_ROWS
     context_object_name = "version"
 
     def get_back_url(self) -> str:
@@ -63,10 +63,6 @@ class ActivityStepView(VersionFormView):
         subject = of_activity(self.object.activity, self.object.name)
         impact = impact_paper.notice_for(self.user, subject, self.today) if self.shows_impact else ""
         return {"lines": reading.lines(self.object), "impact": impact}
-
-
-class WithdrawActivityView(steps.WithdrawView, ActivityStepView):
-    pass
 
 
 def ending_context(user: User, version: ActivityVersion, on: date, today: date) -> dict[str, Any]:

@@ -13,7 +13,6 @@ from registry.activities.procedure.forms import correction_reason
 from registry.file_register import reading, services
 from registry.file_register.forms import EditPersonalFileForm
 from registry.file_register.models import PersonalFileVersion
-from registry.file_register.services.corrections import FILES
 from registry.file_register.step_views import VersionStepView
 
 
@@ -39,26 +38,3 @@ class CorrectPersonalFileView(views.CorrectView, VersionStepView):
     def compare(self, form: BaseForm, conflict: StaleEdit) -> list[Difference]:
         conflicts.refuse(form, conflict)
         return reading.conflicts(form, cast(PersonalFileVersion, conflict.current))
-
-
-class CorrectFileDayView(views.CorrectDayView, VersionStepView):
-    service = services.correct_file_day
-
-
-class UndoFileRegistrationView(views.UndoRegistrationView, VersionStepView):
-    register = FILES
-    service = services.undo_file_registration
-
-
-class CorrectFileAbolitionView(views.CorrectAbolitionView, VersionStepView):
-    register = FILES
-    service = services.correct_file_abolition
-
-
-class UndoFileAbolitionView(views.UndoAbolitionView, VersionStepView):
-    register = FILES
-    service = services.undo_file_abolition
-
-
-class UndoFileWithdrawalView(views.UndoWithdrawalView, VersionStepView):
-    service = services.undo_file_withdrawal

@@ -105,14 +105,14 @@ def count_faults(lines: Sequence[CountLine]) -> list[str]:
 
 
 @transaction.atomic
-def migrate_files(lives: Sequence[Life], *, actor: Actor, reason: str, action: str = ACTION) -> None:
+def migrate_files(lives: Sequence[Life], *, actor: Actor, reason: str) -> None:
     """個人情報ファイルの移行: write `lives`, new entries, all or none; their `newest` are the versions that stand.
 
     `values` are those of a version, department included; `extras` may hold `activities` (keys of businesses) and
     `counts`. Raises NotPermitted, ReasonRequired, ValidationError naming every entry that cannot stand.
     """
     rules.require_action(actor, ACTION)
-    writer = FileWriter(action)
+    writer = FileWriter(ACTION)
     faults = [
         f"{place}件目：{message}"
         for place, life in enumerate(lives, 1)

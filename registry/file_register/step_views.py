@@ -44,7 +44,7 @@ class VersionStepView(ServiceFormView):
         version = self.subject
         touched = of_file(version.file, version.name, self.today)
         impact = impact_paper.notice_for(self.user, touched, self.today) if self.shows_impact else ""
-        return {"version": version, "beside": reading.step_lines(version), "impact": impact}
+        return {"version": version, "lines": reading.step_lines(version), "impact": impact}
 
 
 class FileStepView(VersionStepView):
@@ -63,10 +63,6 @@ class FileStepView(VersionStepView):
 
     def get_object(self) -> Any:
         return self.file
-
-
-class WithdrawPersonalFileView(steps.WithdrawView, VersionStepView):
-    pass
 
 
 class LinkFileActivityView(VersionStepView):

@@ -3,7 +3,9 @@
 from django.urls import path
 
 from nerima_core.web.menu import in_menu
-from registry.file_register import correction_views, publication_views, scan_views, step_views, views
+from registry.activities.procedure.views import step_urls
+from registry.file_register import correction_views, publication_views, reading, scan_views, step_views, views
+from registry.file_register.services.corrections import FILES
 
 urlpatterns = in_menu(
     "personal_file_list",
@@ -31,31 +33,12 @@ urlpatterns = in_menu(
         step_views.RequestFileAbolitionView.as_view(),
         name="request_file_abolition",
     ),
-    path("versions/<int:pk>/withdraw/", step_views.WithdrawPersonalFileView.as_view(), name="withdraw_personal_file"),
+    *step_urls(
+        FILES, queryset=views.VERSION_ROWS, template_name="file_register/step.html", read_lines=reading.step_lines
+    ),
     path("versions/<int:pk>/rename/", step_views.RenameFileSectionView.as_view(), name="rename_file_section"),
     path("versions/<int:pk>/abolish/", step_views.AbolishPersonalFileView.as_view(), name="abolish_personal_file"),
     path(
         "versions/<int:pk>/correct/", correction_views.CorrectPersonalFileView.as_view(), name="correct_personal_file"
-    ),
-    path("versions/<int:pk>/correct-day/", correction_views.CorrectFileDayView.as_view(), name="correct_file_day"),
-    path(
-        "versions/<int:pk>/undo-withdrawal/",
-        correction_views.UndoFileWithdrawalView.as_view(),
-        name="undo_file_withdrawal",
-    ),
-    path(
-        "versions/<int:pk>/undo-registration/",
-        correction_views.UndoFileRegistrationView.as_view(),
-        name="undo_file_registration",
-    ),
-    path(
-        "versions/<int:pk>/correct-abolition/",
-        correction_views.CorrectFileAbolitionView.as_view(),
-        name="correct_file_abolition",
-    ),
-    path(
-        "versions/<int:pk>/undo-abolition/",
-        correction_views.UndoFileAbolitionView.as_view(),
-        name="undo_file_abolition",
     ),
 )

@@ -11,10 +11,11 @@ from nerima_core.organization.models import Role
 from registry.activities.coming import Plan
 from registry.activities.plans.services import accept_plan_change
 from registry.activities.procedure import filings
+from registry.activities.procedure.corrections import undo_registration
 from registry.file_register import duties
 from registry.file_register.duties import DutyKind
 from registry.file_register.interview.services import answer_cell, change_cell
-from registry.file_register.services import count_personal_file, undo_file_registration
+from registry.file_register.services import count_personal_file
 from tests.file_register.factories import registered_file
 from tests.file_register.test_interview import change, send
 from tests.organization.factories import person
@@ -88,7 +89,7 @@ def test_a_count_moves_and_lapses_with_its_change(file, today):
     version = registered(drafted(file, day, persons="2,400人"))
     accept_plan_change(request_plan_change(Plan(version, day), on=later, reason="延期", actor=office), actor=office)
     assert [standing(file, on)[0] for on in (day, later)] == ["600人", "2,400人"]
-    undo_file_registration(version, reason="誤りのため", actor=office)
+    undo_registration(version, reason="誤りのため", actor=office)
     assert standing(file, later) == ("600人", None)
 
 

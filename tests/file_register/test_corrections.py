@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
+from registry.activities.procedure.corrections import correct_abolition, correct_day, undo_abolition, undo_registration
 from registry.activities.procedure.effects import BuiltUpon
 from registry.file_register import duties, services
 from registry.file_register.duties import DutyKind
@@ -66,7 +67,7 @@ def test_a_correction_of_what_is_not_public_brings_no_duty(version):
 def test_a_published_change_that_is_undone_and_edited_stays_as_published_until_corrected(version):
     change = changed_file(version, LATER, name="変更後")
     services.correct_file_entry(version.file, on=LATER, actor=SYSTEM)
-    services.undo_file_registration(change, **WHY)
+    undo_registration(change, **WHY)
     draft = services.return_personal_file(change, reason="再検討", actor=person(Role.OFFICE))
     services.edit_personal_file(draft, values={"name": "下書きの名称"}, lock=draft.lock, actor=SYSTEM)
     assert (said(version), duty(version)) == (["誤字のファイル", "変更後"], DutyKind.CORRECT)
@@ -74,9 +75,9 @@ def test_a_published_change_that_is_undone_and_edited_stays_as_published_until_c
 
 def test_a_published_file_is_neither_unregistered_nor_begun_after_its_publication(version):
     with refused(BuiltUpon, "先に消除を記録"):
-        services.undo_file_registration(version, **WHY)
+        undo_registration(version, **WHY)
     with refused(ValidationError, "先に公表日を訂正"):
-        services.correct_file_day(version, on=LATER, **WHY)
+        correct_day(version, on=LATER, **WHY)
 
 
 def test_an_undone_abolition_publishes_again_what_was_struck_out_because_of_it(version):
@@ -88,15 +89,15 @@ def test_an_undone_abolition_publishes_again_what_was_struck_out_because_of_it(v
         with rolled_back((removed_on, alone)):
             services.abolish_personal_file(version, on=LATER, **WHY)
             services.remove_file_entry(version.file, on=removed_on, **WHY)
-            services.undo_file_abolition(version, alone=alone, **WHY)
+            undo_abolition(version, alone=alone, **WHY)
             assert duty(version) == expected
 
 
 def test_an_undone_abolition_publishes_again_also_after_its_day_was_corrected(version):
     services.abolish_personal_file(version, on=LATER, **WHY)
     services.remove_file_entry(version.file, on=LATER, **WHY)
-    services.correct_file_abolition(version, on=LATER.replace(year=LATER.year + 1), abolition_reason="終了", **WHY)
-    services.undo_file_abolition(version, **WHY)
+    correct_abolition(version, on=LATER.replace(year=LATER.year + 1), abolition_reason="終了", **WHY)
+    undo_abolition(version, **WHY)
     assert duty(version) is None
 
 

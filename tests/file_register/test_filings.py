@@ -15,10 +15,12 @@ from nerima_core.organization.models import Role, User
 from nerima_core.organization.paper_approvals import SKIPPED, PaperApproval, PaperApprovalMissing
 from nerima_core.organization.rules import NotPermitted
 from nerima_core.organization.services import choose_modules
-from registry.activities import corrections, links
+from registry.activities import links
 from registry.activities import services as activities
 from registry.activities.numbering import next_number
 from registry.activities.procedure import filings
+from registry.activities.procedure.corrections import correct_day, undo_registration
+from registry.activities.procedure.withdrawals import undo_withdrawal
 from registry.file_register import services as files
 from registry.file_register.models import PersonalFileVersion
 from tests.dispatches.desk import browser
@@ -113,7 +115,7 @@ def test_is_returned_withdrawn_and_revived_as_one_but_a_draft_file_is_dropped_al
     to_the_office(w)
     files.withdraw_personal_file(w.file, actor=w.clerk, **REASON)
     assert states(w.activity, w.file) == ["withdrawn"] * 2
-    files.undo_file_withdrawal(w.file, actor=w.clerk, **REASON)
+    undo_withdrawal(w.file, actor=w.clerk, **REASON)
     assert states(w.activity, w.file, dropped) == ["submitted", "submitted", "withdrawn"]
 
 
@@ -127,12 +129,12 @@ def test_no_file_takes_effect_before_its_activity(w):
     files.submit_personal_file(late, actor=SYSTEM)
     for too_early in (
         lambda: filings.register(late, on=on - timedelta(1), actor=w.office),
-        lambda: files.correct_file_day(w.file, on=on - timedelta(1), actor=w.office, **REASON),
-        lambda: corrections.correct_activity_day(w.activity, on=on + timedelta(1), actor=w.office, **REASON),
+        lambda: correct_day(w.file, on=on - timedelta(1), actor=w.office, **REASON),
+        lambda: correct_day(w.activity, on=on + timedelta(1), actor=w.office, **REASON),
     ):
         with refused(ValidationError):
             too_early()
-    corrections.undo_activity_registration(w.activity, actor=w.office, **REASON)
+    undo_registration(w.activity, actor=w.office, **REASON)
     assert states(w.activity, w.file) == ["submitted"] * 2
 
 

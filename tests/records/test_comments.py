@@ -144,9 +144,9 @@ def test_papers_and_the_files_own_fields_are_commented_on_and_answered_where_the
         address = reverse(page, args=[part.pk])
         answer = client.get(address)
         assert f"{field}を直してください。" in answer.text
-        ticks = {name: "on" for name in answer.context["form"].fields if name.startswith("answer_")}
-        assert client.post(address, typed_of(answer.context["form"]) | ticks).status_code == 303
-    assert set(ReviewComment.objects.values_list("state", flat=True)) == {"done"}
+        assert client.post(address, typed_of(answer.context["form"]) | {field: "直した文"}).status_code == 303
+    assert client.get(reverse("request_approval", args=[file.pk])).context["filing"].open == []
+    assert "未対応のコメント" not in client.get(file.get_absolute_url()).text
 
 
 class TestOnWhatFollowsADecision:
@@ -160,11 +160,11 @@ class TestOnWhatFollowsADecision:
         steps.send_back_proposal(file, reason=REASON, actor=head)
         address = reverse("edit_end", args=[LINKAGE, the_record(file).pk])
         client = signed_in(clerk)
-        form = client.get(address).context["form"]
-        answer = next(name for name in form.fields if name.startswith("answer_"))
-        assert list(form.fields).index(answer) == list(form.fields).index("ends_on") + 1
-        assert client.post(address, typed_of(form) | {answer: "on"}).status_code == 303
-        assert ReviewComment.objects.get().state == "done"
+        page = client.get(address)
+        assert "最後に使う日です。" in page.text
+        assert "未対応のコメントが1件" in client.get(file.get_absolute_url()).text
+        assert client.post(address, typed_of(page.context["form"]) | {"ends_on": "R20.3.31"}).status_code == 303
+        assert client.get(reverse("request_approval", args=[file.pk])).context["filing"].open == []
 
 
 def test_the_pages_ask_as_much_for_many_comments_as_for_one():

@@ -19,8 +19,8 @@ from nerima_core.history.writing import SYSTEM
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department, Role
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
-from registry.activities import corrections
 from registry.activities.models import ActivityVersion
+from registry.activities.procedure.corrections import correct_abolition, undo_abolition
 from registry.activities.services import abolish_activity, register_activity, revise_activity
 from registry.activities.signals import activity_moved
 from registry.activities.transfers.services import complete_due_transfers, transfer_activity, undo_activity_transfer
@@ -221,11 +221,11 @@ def test_a_transfer_that_an_abolition_held_back_takes_effect_with_its_undo_or_co
     now = timezone.now
     monkeypatch.setattr(timezone, "now", lambda: now() + 2 * DAY)
     if is_undone:
-        corrections.undo_activity_abolition(ward.version, **WHY)
+        undo_abolition(ward.version, **WHY)
     else:
-        corrections.correct_activity_abolition(ward.version, on=TODAY + 9 * DAY, abolition_reason=REASON, **WHY)
+        correct_abolition(ward.version, on=TODAY + 9 * DAY, abolition_reason=REASON, **WHY)
         with refused(ValidationError, "先に移管を取り消して"):
-            corrections.correct_activity_abolition(ward.version, on=TODAY, abolition_reason=REASON, **WHY)
+            correct_abolition(ward.version, on=TODAY, abolition_reason=REASON, **WHY)
     assert who_may(ward, "end_record", fresh(record)) == ["taker"]
 
 
@@ -245,12 +245,12 @@ def test_a_files_abolition_is_corrected_past_a_transfer_and_back_which_can_still
     version = registered_file(ward.old, activities=[ward.version.activity])
     files.abolish_personal_file(version, on=TODAY - DAY, **WHY)
     transfer = move(ward)
-    moved = files.correct_file_abolition(version, on=TODAY + DAY, abolition_reason=REASON, **WHY)
+    moved = correct_abolition(version, on=TODAY + DAY, abolition_reason=REASON, **WHY)
     with rolled_back():
         draft = files.revise_personal_file(moved, reason=REASON, actor=person(Role.CLERK, ward.new))
-        files.correct_file_abolition(moved, on=TODAY - DAY, abolition_reason=REASON, **WHY)
+        correct_abolition(moved, on=TODAY - DAY, abolition_reason=REASON, **WHY)
         assert fresh(draft).replaces == version
-    back = files.correct_file_abolition(moved, on=TODAY - DAY, abolition_reason=REASON, **WHY)
+    back = correct_abolition(moved, on=TODAY - DAY, abolition_reason=REASON, **WHY)
     assert (moved.department, back, back.valid_to, back.department) == (ward.new, version, TODAY - DAY, ward.old)
     undo_activity_transfer(transfer, **WHY)
     assert [one.valid_to for one in version.file.versions.filter(status="registered")] == [TODAY - DAY]

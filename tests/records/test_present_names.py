@@ -10,7 +10,7 @@ from nerima_core.history.errors import StaleEdit
 from nerima_core.history.writing import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
-from registry.activities.corrections import undo_activity_registration
+from registry.activities.procedure.corrections import undo_registration
 from registry.activities.services import register_activity
 from registry.records.contracts.services import partners, successions
 from registry.records.models import Partner
@@ -149,7 +149,7 @@ def test_whoever_was_told_of_a_new_name_is_told_of_its_undo(ward):
     values = {"providing_number": "0701-02", "providing_activity_name": business.name, "period_to": "2099-03-31"}
     user = person(Role.CLERK, made.reported(providing_department=business.department, **values).department)
     change = register_activity(submitted_change_of(business, name="車両課税に関する業務"), on=DAY, actor=office)
-    undo_activity_registration(change, reason=REASON, actor=office)
+    undo_registration(change, reason=REASON, actor=office)
     assert "名称の変更が取り消されました" in notices(user)[-1]
 
 

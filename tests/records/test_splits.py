@@ -18,6 +18,7 @@ from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from nerima_privacy.reports.holdings import holdings
 from registry.activities.models import ActivityVersion, CollectingForm
 from registry.activities.procedure import filings
+from registry.activities.procedure.corrections import undo_abolition
 from registry.activities.purpose_notices.services import edit_purpose_notice
 from registry.activities.services import register_activity, request_activity_abolition
 from registry.activities.transfers.holders import split_heirs_of_each
@@ -240,7 +241,7 @@ def test_a_file_that_gets_its_activity_after_the_split_follows_at_once(ward, way
     elif way == "correction":
         file_services.correct_personal_file(ward.loose, values={}, activities=[activity], lock=ward.loose.lock, **WHY)
     else:
-        file_services.undo_file_abolition(ward.loose, **WHY)
+        undo_abolition(ward.loose, **WHY)
     assert (now(ward.loose).department, now(ward.loose).activities) == (first, [activity])
 
 

@@ -29,6 +29,7 @@ from registry.activities.copies import queries, views
 from registry.activities.copies.jobs import finish_without_job
 from registry.activities.copies.services import carry_out, start_job, undo_entry_update, update_entries
 from registry.activities.models import ActivityVersion, EntryUpdate
+from registry.activities.procedure.corrections import undo_registration
 from registry.activities.procedure.effects import BuiltUpon
 from registry.activities.transfers.services import complete_due_transfers, transfer_activity
 from registry.file_register import services as files
@@ -373,7 +374,7 @@ def test_it_publishes_no_other_change_and_stands_in_the_way_of_no_undo(ward):
     move_counter()
     update(ward)
     assert (said(ward.first), [task.title for task in tasks(ward.office, "file_duties")]) == (ward.first, ["収納簿"])
-    files.undo_file_registration(change, reason="誤り", actor=ward.office)
+    undo_registration(change, reason="誤り", actor=ward.office)
     assert (held(ward.first), waiting()) == (ward.first, {"窓口の変更": ["収納簿"]})
 
 

@@ -14,9 +14,9 @@ from nerima_core.exchange.lives import COPIED, Life
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from nerima_core.organization.services import succeed
-from registry.activities.corrections import undo_activity_registration
 from registry.activities.migrating import migrate_activities
 from registry.activities.models import Activity, ActivityVersion, CollectingForm
+from registry.activities.procedure.corrections import undo_registration
 from registry.activities.statistics import registration_status
 from tests.organization.factories import DepartmentFactory
 from tests.registry.factories import abolished_activity, activity_draft, registered_activity, submitted_change_of
@@ -161,7 +161,7 @@ def test_a_file_older_than_the_register_is_refused(department):
 
 def test_the_number_of_an_undone_registration_is_refused_at_its_cell(department):
     version = registered_activity(department, number_as_printed="1309-14")
-    undo_activity_registration(version, reason="誤り", actor=SYSTEM)
+    undo_registration(version, reason="誤り", actor=SYSTEM)
     assert "登録を取り消した業務" in messages(NAMED)["業務登録番号"]
 
 

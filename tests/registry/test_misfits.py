@@ -18,14 +18,10 @@ from nerima_privacy.bench.timing import statements
 from nerima_privacy.home.inbox import inbox_of
 from oversight.assessments.services.works import end_assessed_work
 from oversight.audits.precheck import precheck
-from registry.activities.corrections import (
-    correct_activity,
-    correct_activity_abolition,
-    correct_activity_day,
-    undo_activity_abolition,
-)
+from registry.activities.corrections import correct_activity
 from registry.activities.misfits.services import MisfitChanged, undo_dismissal
 from registry.activities.models import Dismissal
+from registry.activities.procedure.corrections import correct_abolition, correct_day, undo_abolition
 from registry.activities.services import abolish_activity, register_activity, withdraw_activity
 from registry.activities.transfers.services import transfer_activity
 from registry.file_register.services import abolish_personal_file
@@ -167,9 +163,7 @@ def test_a_migrated_file_joins_the_one_task_unless_its_activity_was_abolished_si
     ward.file.save_as(SYSTEM, action="register_personal_file")
     version, listed = abolish(ward), f"{reverse('misfit_list')}?state=migrated&task=own"
     assert set(tasks(ward.office)) == urls(ward.work, ward.proposal) | {listed}
-    correct_activity_abolition(
-        version, on=timezone.localdate(), abolition_reason=REASON, reason=REASON, actor=ward.office
-    )
+    correct_abolition(version, on=timezone.localdate(), abolition_reason=REASON, reason=REASON, actor=ward.office)
     assert set(tasks(ward.office)) == urls(ward.work, ward.proposal, ward.file)
 
 
@@ -181,7 +175,7 @@ def test_the_department_is_told_of_a_files_abolition(ward):
 def test_who_uses_an_activity_is_told_when_its_new_name_or_the_day_of_that_is_corrected(ward):
     by = {"reason": REASON, "actor": ward.office}
     change = register_activity(submitted_change_of(ward.version, name="徴修の業務"), on=ABOLISHED, actor=SYSTEM)
-    change = correct_activity_day(change, on=date(2024, 5, 1), **by)
+    change = correct_day(change, on=date(2024, 5, 1), **by)
     change = correct_activity(change, values={"name": "徴収の業務"}, lock=change.lock, **by)
     change.refresh_from_db()
     correct_activity(change, values={"purpose": "徴収のため"}, lock=change.lock, **by)
@@ -249,14 +243,14 @@ def test_the_leftovers_are_tasks_marks_and_faults_until_the_abolition_is_undone(
     assert checked(ward, "activities", day=ABOLISHED - timedelta(days=1)).faults == []
     hidden = [fault.title for fault in checked(ward, "activities", ward.stranger).faults if not fault.url]
     assert sorted(hidden) == ["案件", "特定個人情報保護評価"]
-    undo_activity_abolition(version, reason=REASON, actor=ward.office)
+    undo_abolition(version, reason=REASON, actor=ward.office)
     assert tasks(ward.clerk) == tasks(ward.user) == marks(ward.clerk, ward.work) == {}
 
 
 def test_whoever_was_told_of_the_abolition_is_told_of_its_undo_even_after_ending_the_use(ward):
     version = abolish(ward)
     notified(end(ward.use, ABOLISHED - timedelta(days=1)))
-    undo_activity_abolition(version, reason=REASON, actor=ward.office)
+    undo_abolition(version, reason=REASON, actor=ward.office)
     for words in ("の廃止が登録されました", "の廃止が取り消されました"):
         assert [told(user, words) for user in (ward.clerk, ward.user, ward.stranger)] == [1, 1, 0]
 
@@ -312,7 +306,7 @@ def test_a_dismissal_has_a_reason_is_undone_and_lapses_with_its_fact(ward):
     client.post(dismiss, seen)
     actions = Dismissal.objects.get().history.order_by("history_id").values_list("action", flat=True)
     assert list(actions) == ["dismiss_misfit", "undo_dismissal", "dismiss_misfit"]
-    correct_activity_abolition(
+    correct_abolition(
         version, on=ABOLISHED + timedelta(days=1), abolition_reason=REASON, reason=REASON, actor=ward.office
     )
     assert page in tasks(ward.clerk)

@@ -20,11 +20,11 @@ from registry.activities.coming import timeline_of
 from registry.activities.copies import queries as copies
 from registry.activities.copies.jobs import finish_without_job
 from registry.activities.copies.services import update_entries
-from registry.activities.corrections import undo_activity_abolition, undo_activity_registration
 from registry.activities.misfits import queries
 from registry.activities.models import ActivityVersion, PlanChange
 from registry.activities.plans import services as plans
 from registry.activities.procedure import filings
+from registry.activities.procedure.corrections import undo_abolition, undo_registration
 from registry.file_register import services as file_services
 from registry.records.misfits import MissingCertificates
 from registry.records.proposals.services import settling, steps, undoing
@@ -118,9 +118,9 @@ def end(ward, row, day, route=Route.NOTIFICATION):
 
 def undo(ward, row):
     if isinstance(row, ActivityVersion):
-        return undo_activity_registration(row, reason=WHY, actor=ward.office)
+        return undo_registration(row, reason=WHY, actor=ward.office)
     if hasattr(row, "file"):
-        return file_services.undo_file_registration(row, reason=WHY, actor=ward.office)
+        return undo_registration(row, reason=WHY, actor=ward.office)
     return undoing.undo_acceptance(row.proposal, reason=WHY, actor=ward.office)
 
 
@@ -478,7 +478,7 @@ def test_an_activity_ends_with_its_sheets_in_one_filing_and_goes_on_with_them(wa
     ]
     going_on = [ward.version, ward.file, renewed, linkage]
     with rolled_back():
-        undo_activity_abolition(ward.version, reason=WHY, actor=ward.office)
+        undo_abolition(ward.version, reason=WHY, actor=ward.office)
         assert [on(APRIL, row) for row in rows[2:]] == going_on[2:]
     asked = replan(ward, ward.version, APRIL, None)
     assert ([on(APRIL, row) for row in rows], len(on(APRIL, common).activities)) == (going_on, 2)

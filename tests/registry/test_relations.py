@@ -13,13 +13,14 @@ from nerima_core.common.wareki import format_date
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_privacy.bench.timing import statements
-from registry.activities.corrections import correct_activity, correct_activity_day, undo_activity_registration
+from registry.activities.corrections import correct_activity
 from registry.activities.misfits import queries
 from registry.activities.misfits.relations import Relation, foreseen
 from registry.activities.misfits.rules import all_rules
 from registry.activities.misfits.services import dismiss_misfit
 from registry.activities.models import ActivityVersion
 from registry.activities.procedure import filings
+from registry.activities.procedure.corrections import correct_day, undo_registration
 from registry.activities.services import register_activity
 from registry.file_register.services import register_personal_file, revise_personal_file, submit_personal_file
 from registry.records.proposals.services import steps
@@ -300,7 +301,7 @@ def test_among_fires_only_for_what_the_source_had_and_dropped(ward, own, then, d
 
 def test_a_correction_drops_an_item_too_and_an_undone_change_does_not(ward):
     accept(sheet(ward, OUTSOURCING, items="電話番号、口座番号"))
-    undo_activity_registration(accept(submitted_change_of(ward.version, items="口座番号")), **BY)
+    undo_registration(accept(submitted_change_of(ward.version, items="口座番号")), **BY)
     assert misfits(ward.clerk) == []
     ward.version.refresh_from_db()
     correct_activity(ward.version, values={"items": FEWER}, lock=ward.version.lock, **BY)
@@ -310,7 +311,7 @@ def test_a_correction_drops_an_item_too_and_an_undone_change_does_not(ward):
 def test_a_start_that_is_put_off_is_told_to_both_until_the_activity_has_begun(ward):
     record = accept(sheet(ward, OUTSOURCING, ward.coming, starts=ahead(60)))
     assert tasks(ward.clerk) == {}
-    correct_activity_day(ward.coming, on=ahead(120), **BY)
+    correct_day(ward.coming, on=ahead(120), **BY)
     for day in (ahead(0), ahead(119)):
         assert set(tasks(ward.clerk, day)) == set(tasks(ward.office, day)) == {url_of(record)}
     assert tasks(ward.clerk, ahead(120)) == {}

@@ -10,7 +10,7 @@ from lxml import html
 from nerima_core.common.wareki import PartialDate
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
-from registry.activities import corrections
+from registry.activities.procedure.corrections import undo_abolition
 from registry.activities.procedure.remainders import Scope, remainders
 from registry.activities.services import abolish_activity
 from registry.activities.transfers.services import transfer_activity
@@ -80,7 +80,7 @@ def test_a_file_that_was_abolished_with_its_activity_is_named_before_the_undo_an
     assert all(words in text for words in ("収納のファイル", "個人情報ファイルの廃止", "個人情報ファイル簿からの消除"))
     assert url_of(ward.file) not in tasks(ward.office)
 
-    corrections.undo_activity_abolition(ward.version, **WHY)
+    undo_abolition(ward.version, **WHY)
     assert "廃止されたままです" in tasks(ward.office)[url_of(ward.file)].detail
     assert undo in marks(ward.office, ward.file)["undone-abolition"]
     assert listed(ward.office, "undo_file_abolition", ward.file.pk) == ("", set())  # the entry comes back by itself
@@ -94,9 +94,9 @@ def test_a_file_that_was_abolished_first_counts_only_if_it_ended_on_the_same_day
             files.abolish_personal_file(ward.file, on=on, **WHY)
             abolish_activity(ward.version, on=ON, **WHY)
             assert bool(listed(ward.office, "undo_activity_abolition", ward.version.pk)[1]) == counts
-            corrections.undo_activity_abolition(ward.version, **WHY)
+            undo_abolition(ward.version, **WHY)
             assert (url_of(ward.file) in tasks(ward.office)) == counts
-    corrections.undo_activity_abolition(abolish_activity(ward.version, on=ON, **WHY), **WHY)
+    undo_abolition(abolish_activity(ward.version, on=ON, **WHY), **WHY)
     files.abolish_personal_file(ward.file, on=ON, **WHY)
     assert tasks(ward.office) == {}
 

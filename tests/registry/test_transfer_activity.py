@@ -16,9 +16,9 @@ from nerima_core.organization import rules
 from nerima_core.organization.models import Role
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from nerima_privacy.reports.holdings import holdings
-from registry.activities import corrections, services, statistics
-from registry.activities.corrections import correct_activity_abolition, undo_activity_registration
+from registry.activities import services, statistics
 from registry.activities.models import ActivityTransfer
+from registry.activities.procedure.corrections import correct_abolition, undo_abolition, undo_registration
 from registry.activities.procedure.effects import BuiltUpon
 from registry.activities.services import abolish_activity, register_activity
 from registry.activities.transfers.services import NotTransferable, transfer_activity, undo_activity_transfer
@@ -181,8 +181,8 @@ def test_without_a_worker_the_first_request_that_can_write_completes_it(ward, si
 
 def test_a_file_that_was_abolished_before_the_day_follows_when_it_lasts_again(ward):
     for revive in (
-        lambda: files.undo_file_abolition(ward.file, **WHY),
-        lambda: files.correct_file_abolition(ward.file, on=LATER, abolition_reason="終了", **WHY),
+        lambda: undo_abolition(ward.file, **WHY),
+        lambda: correct_abolition(ward.file, on=LATER, abolition_reason="終了", **WHY),
     ):
         with rolled_back():
             files.abolish_personal_file(ward.file, on=PAST, **WHY)
@@ -199,7 +199,7 @@ def test_a_transfer_ahead_lapses_with_an_abolition_and_returns_with_its_undo(war
     before = course(ward)
     services.abolish_activity(ward.business, on=SOON, **WHY)
     assert not ActivityTransfer.objects.due(LATER)
-    corrections.undo_activity_abolition(ward.business, **WHY)
+    undo_abolition(ward.business, **WHY)
     assert (course(ward), ActivityTransfer.objects.due(LATER).count()) == (before, 1)
 
 
@@ -285,14 +285,14 @@ def test_a_change_whose_registration_is_undone_returns_to_the_department_that_su
     transfer_day = transfer(ward, AHEAD, to=ward.old).on
     change = register_activity(change, on=transfer_day, actor=SYSTEM)
     assert change.department == ward.old
-    change = undo_activity_registration(change, **WHY)
+    change = undo_registration(change, **WHY)
     assert (change.department, change.responsible) == (ward.new, ward.new.head_title)
 
 
 def test_an_abolition_is_corrected_to_a_day_before_a_coming_transfer(ward):
     transfer(ward, AHEAD)
     last = abolish_activity(ward.business, on=LATER, **WHY)
-    correct_activity_abolition(last, on=SOON, abolition_reason="終了", **WHY)
+    correct_abolition(last, on=SOON, abolition_reason="終了", **WHY)
     assert [(name, end) for name, _, _, end in course(ward)] == [("収納課", SOON)]
 
 

@@ -12,6 +12,7 @@ from nerima_core.organization.models import Role
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from registry.activities import corrections, services
 from registry.activities.collecting import FormEntry
+from registry.activities.procedure.corrections import correct_day, undo_abolition, undo_registration
 from registry.activities.procedure.effects import BuiltUpon
 from registry.records.planning.services import linking
 from registry.records.register.services.record_ends import end_activity_records
@@ -52,8 +53,8 @@ def register(version, on):
 
 
 def test_the_number_outlasts_every_undo_and_correction(business):
-    corrections.undo_activity_abolition(services.abolish_activity(business, on=ENDED, **WHY), **WHY)
-    business = register(corrections.undo_activity_registration(business, **WHY), ENDED)
+    undo_abolition(services.abolish_activity(business, on=ENDED, **WHY), **WHY)
+    business = register(undo_registration(business, **WHY), ENDED)
     assert business.activity.number == NUMBER
     told = [line.split()[1] for line in history_of(business, person(Role.AUDITOR)).steps]
     assert told[:5] == ["登録", "業務の登録の取消し", "業務の廃止の取消し", "業務の廃止", "登録"]
@@ -74,18 +75,18 @@ def test_each_undo_brings_back_the_reorganisation_that_its_step_had_touched(busi
     before = course(business)
     for on in (SOON, MOVE):
         with rolled_back(on):
-            corrections.undo_activity_abolition(services.abolish_activity(business, on=on, **WHY), **WHY)
+            undo_abolition(services.abolish_activity(business, on=on, **WHY), **WHY)
             assert course(business) == before
-            corrections.undo_activity_registration(register(submitted_change_of(business, name="誤り"), on), **WHY)
+            undo_registration(register(submitted_change_of(business, name="誤り"), on), **WHY)
             assert course(business) == before
-    register(corrections.undo_activity_registration(business, **WHY), STARTS)
+    register(undo_registration(business, **WHY), STARTS)
     assert course(business) == before
 
 
 def test_a_change_that_began_with_a_reorganisation_is_split_at_it_when_its_day_is_corrected(business):
     split(business)
     change = register(submitted_change_of(business, name="新"), MOVE)
-    corrections.correct_activity_day(change, on=SOON, **WHY)
+    correct_day(change, on=SOON, **WHY)
     old = business.department.name
     assert course(business) == [
         (business.name, old, STARTS, SOON),
@@ -123,7 +124,7 @@ def test_sheets_that_waited_for_the_registration_wait_again(department):
     for _ in range(2):
         services.register_activity(version, on=STARTS, actor=office)
         assert records.the_record(proposal).activity_number == NUMBER
-        corrections.undo_activity_registration(version, **WHY)
+        undo_registration(version, **WHY)
         sheet = records.the_record(proposal)
         assert (sheet.activity, sheet.activity_number) == (None, "")
 
@@ -137,7 +138,7 @@ def test_a_first_registration_is_not_undone_under_what_names_the_business(busine
         with rolled_back(words):
             build()
             with refused(BuiltUpon, words):
-                corrections.undo_activity_registration(business, **WHY)
+                undo_registration(business, **WHY)
 
 
 @pytest.fixture
@@ -159,7 +160,7 @@ def test_records_that_were_ended_in_bulk_go_on_after_the_abolition_is_undone(bus
                 records.accepted_under_the_act(proposal, route)
                 assert type(record).objects.get(pk=record.pk).valid_to == ENDED
             services.abolish_activity(business, on=ENDED, **WHY)
-            corrections.undo_activity_abolition(business, **WHY)
+            undo_abolition(business, **WHY)
             assert type(record).objects.get(pk=record.pk).valid_to is None
             end = records.the_record(proposal)
             assert (end.status, end.proposal.status) == (Status.WITHDRAWN, Status.WITHDRAWN)
@@ -170,7 +171,7 @@ def test_an_end_that_is_before_the_council_holds_the_undo_back_unless_it_shall_s
     records.carry_on(records.accepted_under_the_act(proposal), Status.SCHEDULED)
     services.abolish_activity(business, on=ENDED, **WHY)
     with refused(BuiltUpon, "審議会に付議されています"):
-        corrections.undo_activity_abolition(business, **WHY)
-    assert corrections.undo_activity_abolition(business, alone=True, **WHY).valid_to is None
+        undo_abolition(business, **WHY)
+    assert undo_abolition(business, alone=True, **WHY).valid_to is None
     record.refresh_from_db()
     assert record.valid_to == ENDED

@@ -170,8 +170,7 @@ class Entry:
             values = {of_linkage if KINDS[self.code] is LINKAGE else "continues_from": format_date(day)}
             correct_record(last, values=values, reason=WHY, evidence="決裁文書", lock=last.lock, actor=self.ward.office)
         else:
-            write = Write(self.ward.office, self.timeline.correct_day, WHY)
-            corrections.correct_day(self.timeline, last, write, on=day, registered_on=None)
+            corrections.correct_day(last, on=day, reason=WHY, actor=self.ward.office)
 
     def transfer(self):
         versions = TIMELINES["activity"].of_activities(self.timeline.activities(self.row))

@@ -1,4 +1,4 @@
-"""訂正と取消し of what is registered. The registers' services call these inside their transaction."""
+"""訂正と取消し of what is registered. Each service takes a version of an activity or of a file."""
 
 from collections.abc import Iterator, Mapping
 from datetime import date
@@ -6,15 +6,17 @@ from functools import partial
 from typing import Any
 
 from django.core.exceptions import ValidationError
+from django.db import transaction
 
 from nerima_core.common.wareki import format_date
 from nerima_core.history import side_effects
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Write
-from registry.activities.coming import is_same
+from nerima_core.history.writing import Actor, Write
+from registry.activities.coming import Version, is_same
 from registry.activities.models import UNDECIDED
 from registry.activities.procedure import effects
 from registry.activities.procedure.effects import Effect
+from registry.activities.procedure.filings import register_of
 from registry.activities.procedure.registers import PARTS, Register
 from registry.activities.procedure.steps import Status, empty_fields, give_way, store
 from registry.activities.schedule import version_name
@@ -65,12 +67,16 @@ def correct(
     return version
 
 
-def correct_day(register: Register, version: Any, write: Write, *, on: date, registered_on: date | None) -> Any:
+@transaction.atomic
+def correct_day(version: Version, *, on: date, reason: str, actor: Actor, registered_on: date | None = None) -> Version:
     """効力発生日の訂正: the version starts on `on`, and what it replaces ends then.
 
     Without `registered_on`, a 登録年月日 that equalled the wrong day follows. Raises NothingCorrected, ValidationError.
     """
+    register = register_of(version)
+    write = Write(actor, register.correct_day, reason)
     version = register.locked(version, write)
+    register.check_corrected_day(version, on)
     if version.moved:
         raise effects.BuiltUpon(_BY_MOVE)
     old = version.valid_from
@@ -105,8 +111,11 @@ def registration_effects(register: Register, version: Any) -> list[Effect]:
     return [own, *effects.of(register.undo_registration, version)]
 
 
-def undo_registration(register: Register, version: Any, write: Write) -> Any:
+@transaction.atomic
+def undo_registration(version: Version, *, reason: str, actor: Actor) -> Version:
     """登録の取消し: the version is submitted again, to be registered, returned or withdrawn. Raises BuiltUpon."""
+    register = register_of(version)
+    write = Write(actor, register.undo_registration, reason)
     version = register.locked(version, write)
     effects.apply(registration_effects(register, version), write)
     version.refresh_from_db()
@@ -138,19 +147,22 @@ def strike_out(register: Register, version: Any, write: Write) -> None:
     call_off_registration(register, first, write)
 
 
-def correct_abolition(register: Register, version: Any, write: Write, *, on: date, abolition_reason: str) -> Any:
+@transaction.atomic
+def correct_abolition(version: Version, *, on: date, abolition_reason: str, reason: str, actor: Actor) -> Version:
     """廃止の訂正: its day and its reason. Raises BuiltUpon, NothingCorrected, ValidationError."""
+    register = register_of(version)
+    write = Write(actor, register.correct_abolition, reason)
     last = register.last(register.locked(version, write))
     old, old_reason = register.abolition(last)
     if old is None:
         raise effects.BuiltUpon(_NOT_ABOLISHED)
-    reason = abolition_reason.strip()
-    if (on, reason) == (old, old_reason):
+    new_reason = abolition_reason.strip()
+    if (on, new_reason) == (old, old_reason):
         raise NothingCorrected
-    register.set_end(last, on, reason, write)
+    register.set_end(last, on, new_reason, write)
     words = f"の廃止が訂正されました（廃止の日：{format_date(on)}）。"
     register.notify(last, words, write.actor, register.concerned(last, min(on, old)))
-    return register.last(last)
+    return register.follow_corrected_end(register.last(last), old, write)
 
 
 def abolition_effects(register: Register, version: Any, *, alone: bool = False) -> list[Effect]:
@@ -165,14 +177,17 @@ def abolition_effects(register: Register, version: Any, *, alone: bool = False) 
     return [own] if alone else [own, *effects.of(register.undo_abolition, last)]
 
 
-def undo_abolition(register: Register, version: Any, write: Write, *, alone: bool) -> Any:
+@transaction.atomic
+def undo_abolition(version: Version, *, reason: str, actor: Actor, alone: bool = False) -> Version:
     """廃止の取消し: in force again without a gap. Answers the last version. Raises BuiltUpon."""
+    register = register_of(version)
+    write = Write(actor, register.undo_abolition, reason)
     version = register.locked(version, write)
-    on = register.abolition(register.last(version))[0]
+    on = register.abolition(register.last(version))[0] or date.max
     effects.apply(abolition_effects(register, version, alone=alone), write)
     last = register.last(version)
-    register.notify(last, "の廃止が取り消されました。", write.actor, register.concerned(last, on or date.max))
-    return last
+    register.notify(last, "の廃止が取り消されました。", write.actor, register.concerned(last, on))
+    return register.follow_corrected_end(last, on, write)
 
 
 def drop_move(move: Any, write: Write) -> None:

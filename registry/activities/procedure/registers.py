@@ -18,7 +18,7 @@ from nerima_core.organization.charge_holders import holders
 from nerima_core.organization.locks import lock_parents, lock_rows
 from nerima_core.organization.models import Department, Role
 from nerima_core.organization.paper_approvals import PaperApproval
-from registry.activities.coming import CARRY, Content, Plan, Timeline, lasting, version_on
+from registry.activities.coming import CARRY, Content, Plan, Timeline, Version, lasting, version_on
 from registry.activities.custom_fields import values as custom_values
 from registry.activities.duplicates import is_nearly_same
 from registry.activities.procedure.steps import (
@@ -315,6 +315,13 @@ class Register(Timeline):
 
     def set_abolition(self, last: Any, on: date | None, reason: str, write: Write) -> None:
         """End the last version on `on`, or never."""
+        raise NotImplementedError
+
+    def check_corrected_day(self, version: Version, on: date) -> None:
+        """Refuse `on` as the right first day of `version`."""
+
+    def follow_corrected_end(self, last: Version, ended: date, write: Write) -> Version:
+        """Catch up on what has happened since `ended`, a 廃止 that was wrong. Return the last version."""
         raise NotImplementedError
 
     def before_new_start(self, version: Any, on: date) -> None:

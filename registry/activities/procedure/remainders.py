@@ -161,7 +161,8 @@ def _undo_url(user: User, action: str, rows: Iterable[Model]) -> str:
             url = reverse(undo, args=[*prefix, row.pk])
         except NoReverseMatch:
             continue
-        served = getattr(getattr(resolve(url).func, "view_class", None), "queryset", None)
+        view = resolve(url).func
+        served = view.view_class(**view.view_initkwargs).queryset if hasattr(view, "view_class") else None
         if (prefix or (served is not None and served.model is type(row))) and rules.may_on(user, undo, row):
             return url
     return ""

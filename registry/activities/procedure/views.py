@@ -1,17 +1,22 @@
 """The pages of the steps that both registers have; each register adds its service and what stands beside the form."""
 
+from collections.abc import Callable
 from dataclasses import replace
 from typing import Any
 
+from django.forms import BaseForm
 from django.http import HttpResponse
+from django.urls import URLPattern, path
 
 from nerima_core.common.municipality import localize
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from nerima_core.organization.paper_approvals import works_alone
 from nerima_core.web.editing import ServiceFormView
-from registry.activities.coming import timeline_of
-from registry.activities.procedure import corrections, filings
+from registry.activities.coming import Version, timeline_of
+from registry.activities.misfits.leftovers import hung_on
+from registry.activities.models import ActivityVersion
+from registry.activities.procedure import corrections, filings, withdrawals
 from registry.activities.procedure.forms import (
     CorrectAbolitionForm,
     CorrectDayForm,
@@ -59,7 +64,24 @@ def handed_on_message(user: User, version: Any) -> str:
     return "" if works_alone(user) else localize("情報公開課へ提出しました。")
 
 
-class WithdrawView(ServiceFormView):
+class VersionStep(ServiceFormView):
+    """A step beside what is registered. `step_urls` gives it its register's rows, template and `read_lines`."""
+
+    context_object_name = "version"
+    read_lines: Callable[[Version], object] | None = None
+
+    @property
+    def register(self) -> Register:
+        return filings.register_of(self.object)
+
+    def get_back_url(self) -> str:
+        return filings.page_of(self.object)
+
+    def page_context(self, form: BaseForm) -> dict[str, Any]:
+        return {"lines": self.read_lines and self.read_lines(self.object)}
+
+
+class WithdrawView(VersionStep):
     service = filings.withdraw
     form_class = ReasonForm
     submit_label = "取下げ"
@@ -72,7 +94,8 @@ class WithdrawView(ServiceFormView):
         return super().get_context_data(withdrawn=links_to(parts) if len(parts) > 1 else [], **kwargs)
 
 
-class UndoWithdrawalView(RemaindersMixin):
+class UndoWithdrawalView(RemaindersMixin, VersionStep):
+    service = withdrawals.undo_withdrawal
     form_class = UndoForm
     submit_label = "取下げを取消し"
     explanation = "誤って行った取下げを取り消します。取下げの前の状態（下書きまたは提出済）に戻ります。"
@@ -116,7 +139,8 @@ class CorrectView(ServiceFormView):
         return super().call_service(reason=self.reason, **arguments)
 
 
-class CorrectDayView(ServiceFormView):
+class CorrectDayView(VersionStep):
+    service = corrections.correct_day
     form_class = CorrectDayForm
     submit_label = "効力発生日を訂正"
     explanation = (
@@ -125,36 +149,36 @@ class CorrectDayView(ServiceFormView):
     success_message = "日付を訂正しました。"
 
 
-class CorrectAbolitionView(ServiceFormView):
+class CorrectAbolitionView(VersionStep):
+    service = corrections.correct_abolition
     form_class = CorrectAbolitionForm
     submit_label = "廃止を訂正"
     explanation = "廃止の日または理由を訂正します。記録票の終了や記載の消除の日は、変わりません。"
     success_message = "廃止を訂正しました。"
-    register: Register
 
     def get_initial(self) -> dict[str, Any]:
         on, reason = self.register.abolition(self.register.last(self.object))
         return {"on": on, "abolition_reason": reason}
 
 
-class UndoRegistrationView(RemaindersMixin):
+class UndoRegistrationView(RemaindersMixin, VersionStep):
+    service = corrections.undo_registration
     form_class = UndoForm
     submit_label = "登録を取消し"
     explanation = "誤って行った登録を取り消します。取消しの後に、改めて登録、差戻しまたは取下げを行ってください。"
     success_message = "登録を取り消しました。提出済に戻っています。"
     is_destructive = True
-    register: Register
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return super().page_context(form) | {"effects": corrections.registration_effects(self.register, self.object)}
 
 
-class UndoAbolitionView(RemaindersMixin):
+class UndoAbolitionView(RemaindersMixin, VersionStep):
+    service = corrections.undo_abolition
     form_class = UndoAbolitionForm
     submit_label = "廃止を取消し"
     explanation = "誤って行った廃止を取り消します。廃止と取消しは、どちらも履歴に残ります。"
     success_message = "廃止を取り消しました。"
-    register: Register
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return super().page_context(form) | {"effects": corrections.abolition_effects(self.register, self.object)}
@@ -162,4 +186,19 @@ class UndoAbolitionView(RemaindersMixin):
     def get_scope(self) -> Scope:
         last = self.register.last(self.object)
         own = [last, getattr(last, self.register.identity)]
-        return Scope(own, ended_on=self.register.abolition(last)[0])
+        ended_on = self.register.abolition(last)[0]
+        near = hung_on(last.activity_id, ended_on or self.today) if isinstance(last, ActivityVersion) else []
+        return Scope(own, near=[row for _, row in near], ended_on=ended_on)
+
+
+def step_urls(register: Register, **options: object) -> list[URLPattern]:
+    """Return the pages that both registers have for a version. `options` are attributes of `VersionStep`."""
+    steps = [
+        ("withdraw", WithdrawView, register.withdraw),
+        ("undo-withdrawal", UndoWithdrawalView, register.undo_withdrawal),
+        ("correct-day", CorrectDayView, register.correct_day),
+        ("undo-registration", UndoRegistrationView, register.undo_registration),
+        ("correct-abolition", CorrectAbolitionView, register.correct_abolition),
+        ("undo-abolition", UndoAbolitionView, register.undo_abolition),
+    ]
+    return [path(f"versions/<int:pk>/{step}/", view.as_view(**options), name=name) for step, view, name in steps]

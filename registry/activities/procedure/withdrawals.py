@@ -3,13 +3,14 @@
 from dataclasses import replace
 from typing import Any
 
+from django.db import transaction
 from django.utils import timezone
 
 from nerima_core.common.municipality import localize
 from nerima_core.history.writing import Actor, Write
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
-from registry.activities.coming import lasting
+from registry.activities.coming import Version, lasting
 from registry.activities.models import UNDECIDED
 from registry.activities.procedure import filings
 from registry.activities.procedure.effects import BuiltUpon
@@ -19,8 +20,11 @@ from registry.activities.procedure.steps import Status, store
 _ANEW = "必要な場合は、改めて起案してください。"
 
 
-def undo_withdrawal(register: Register, version: Any, write: Write) -> Any:
+@transaction.atomic
+def undo_withdrawal(version: Version, *, reason: str, actor: Actor) -> Version:
     """Where it stood, with all that was withdrawn with it, while the register is as they found it. Raises BuiltUpon."""
+    register = filings.register_of(version)
+    write = Write(actor, register.undo_withdrawal, reason)
     version = register.locked(version, write)
     lead = getattr(version, "filed_with", None)
     if lead is not None and lead.status == Status.WITHDRAWN:

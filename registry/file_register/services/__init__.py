@@ -1,12 +1,7 @@
 """個人情報ファイルの手続: every write of the register of files."""
 
 from registry.file_register.services.corrections import (
-    correct_file_abolition,
-    correct_file_day,
     correct_personal_file,
-    undo_file_abolition,
-    undo_file_registration,
-    undo_file_withdrawal,
 )
 from registry.file_register.services.counting import correct_file_count, count_personal_file
 from registry.file_register.services.drafting import create_personal_file, edit_personal_file, link_file_activity
@@ -54,9 +49,7 @@ __all__ = [
     "SectionGone",
     "abolish_personal_file",
     "correct_entry_days",
-    "correct_file_abolition",
     "correct_file_count",
-    "correct_file_day",
     "correct_file_entry",
     "correct_personal_file",
     "count_personal_file",
@@ -71,8 +64,5 @@ __all__ = [
     "return_personal_file",
     "revise_personal_file",
     "submit_personal_file",
-    "undo_file_abolition",
-    "undo_file_registration",
-    "undo_file_withdrawal",
     "withdraw_personal_file",
 ]

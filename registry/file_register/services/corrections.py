@@ -17,7 +17,7 @@ from nerima_core.organization.models import Department
 from registry.activities.coming import TIMELINES, Plan
 from registry.activities.corrections import ACTIVITIES
 from registry.activities.models import UNDECIDED, Activity, ActivityStatus, ActivityVersion
-from registry.activities.procedure import corrections, effects, filings, withdrawals
+from registry.activities.procedure import corrections, effects, filings
 from registry.activities.procedure.effects import Effect, named
 from registry.activities.procedure.registers import Register
 from registry.activities.procedure.steps import store
@@ -116,9 +116,23 @@ class Files(Register):
 
     def follow_correction(self, plan: Plan, write: Write) -> None:
         if plan.is_end:
-            _follow_transfers(self.last(plan.version), plan.day, write)
+            self.follow_corrected_end(self.last(plan.version), plan.day, write)
         elif not self.versions(plan.version).filter(valid_from__lte=timezone.localdate()).exists():
             self.unpublish(plan.version, write)
+
+    def follow_corrected_end(self, last: PersonalFileVersion, ended: date, write: Write) -> PersonalFileVersion:
+        move_revived(self.versions(last), last.activities, ended, write)
+        follow_split(last, write)
+        if (moved := self.last(last)) != last:
+            self.notify(moved, f"は、業務の移管により{moved.department.full_name}の所管になりました。", write.actor)
+        return moved
+
+    def check_corrected_day(self, version: PersonalFileVersion, on: date) -> None:
+        """A file was not published before it was held."""
+        first = version.file.public_entries.order_by("published_on").first()
+        if version.replaces_id is None and first and on > max(first.published_on, version.valid_from or on):
+            day = format_date(first.published_on)
+            raise ValidationError({"on": f"{day}に公表しています。その日以前にするか、先に公表日を訂正してください。"})
 
     def before_new_start(self, version: Any, on: date) -> None:
         steps.refuse_before_activity(version, on)
@@ -151,61 +165,6 @@ def correct_personal_file(
     """個人情報ファイルの誤記の訂正; `activities` None leaves the links. An entry says it after its 修正."""
     write, parts = Write(actor, FILES.correct, reason), None if activities is None else set(activities)
     return follow_split(corrections.correct(FILES, version, write, values=values, lock=lock, parts=parts), write)
-
-
-@transaction.atomic
-def correct_file_day(
-    version: PersonalFileVersion, *, on: date, reason: str, actor: Actor, registered_on: date | None = None
-) -> PersonalFileVersion:
-    """個人情報ファイルの効力発生日の訂正. A file was not published before it was held."""
-    write = Write(actor, FILES.correct_day, reason)
-    version = FILES.locked(version, write)
-    first = version.file.public_entries.order_by("published_on").first()
-    if version.replaces_id is None and first is not None and on > max(first.published_on, version.valid_from or on):
-        day = format_date(first.published_on)
-        raise ValidationError({"on": f"{day}に公表しています。その日以前にするか、先に公表日を訂正してください。"})
-    return corrections.correct_day(FILES, version, write, on=on, registered_on=registered_on)
-
-
-@transaction.atomic
-def undo_file_registration(version: PersonalFileVersion, *, reason: str, actor: Actor) -> PersonalFileVersion:
-    """個人情報ファイルの登録の取消し: of the first one, of a change, or of 名称の変更."""
-    return corrections.undo_registration(FILES, version, Write(actor, FILES.undo_registration, reason))
-
-
-@transaction.atomic
-def undo_file_withdrawal(version: PersonalFileVersion, *, reason: str, actor: Actor) -> PersonalFileVersion:
-    """個人情報ファイルの取下げの取消し."""
-    return withdrawals.undo_withdrawal(FILES, version, Write(actor, FILES.undo_withdrawal, reason))
-
-
-@transaction.atomic
-def correct_file_abolition(
-    version: PersonalFileVersion, *, on: date, reason: str, actor: Actor, abolition_reason: str
-) -> PersonalFileVersion:
-    """個人情報ファイルの廃止の訂正."""
-    write = Write(actor, FILES.correct_abolition, reason)
-    ended = FILES.last(FILES.locked(version, write)).valid_to
-    last = corrections.correct_abolition(FILES, version, write, on=on, abolition_reason=abolition_reason)
-    return _follow_transfers(last, ended, write)
-
-
-@transaction.atomic
-def undo_file_abolition(
-    version: PersonalFileVersion, *, reason: str, actor: Actor, alone: bool = False
-) -> PersonalFileVersion:
-    """個人情報ファイルの廃止の取消し; unless `alone`, also of the 消除 that followed it."""
-    write = Write(actor, FILES.undo_abolition, reason)
-    ended = FILES.last(FILES.locked(version, write)).valid_to
-    return _follow_transfers(corrections.undo_abolition(FILES, version, write, alone=alone), ended, write)
-
-
-def _follow_transfers(last: PersonalFileVersion, ended: date, write: Write) -> PersonalFileVersion:
-    move_revived(FILES.versions(last), last.activities, ended, write)
-    follow_split(last, write)
-    if (moved := FILES.last(last)) != last:
-        FILES.notify(moved, f"は、業務の移管により{moved.department.full_name}の所管になりました。", write.actor)
-    return moved
 
 
 def register_effects() -> None:

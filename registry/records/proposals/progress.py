@@ -13,11 +13,11 @@ from nerima_core.organization import modules, rules
 from nerima_core.organization.models import User
 from nerima_core.organization.paper_approvals import SKIPPED
 from nerima_core.web.steps import Button, Link, Step
-from registry.activities.cells.states import CommentState
+from registry.activities.cells.lines import PlacedComment
 from registry.records.contracts import yearly_contracts
 from registry.records.contracts.services import contracts
 from registry.records.filings.links import part_url
-from registry.records.models import Confirmation, OutsourcingVersion, Paper, Proposal, RecordVersion, ReviewComment
+from registry.records.models import Confirmation, OutsourcingVersion, Paper, Proposal, RecordVersion
 from registry.records.models.renewals import RenewalChoice, RenewalLine
 from registry.records.partners.periods import last_of_company, last_of_former_company
 from registry.records.proposals.presenting import Card
@@ -83,12 +83,6 @@ def hand_on_url(user: User, proposal: Proposal, records: Sequence[RecordVersion]
     return reverse("submit_proposal" if "edit_proposal" in actions else "view_proposal", args=[proposal.pk])
 
 
-def _open_comments(proposal: Proposal) -> list[ReviewComment]:
-    if not proposal.return_reason:
-        return []
-    return list(proposal.comments.filter(state=CommentState.OPEN).with_subjects())
-
-
 class Progress:
     """The steps of one proposal as one user sees them; `actions` and `registrations` are that user's too."""
 
@@ -100,7 +94,9 @@ class Progress:
         unsaved: Sequence[Unsaved],
         actions: set[str],
         registrations: Sequence[Step] = (),
+        comments: Sequence[PlacedComment] = (),
     ) -> None:
+        self.comments = comments
         self.registrations = registrations
         self.proposal, self.cards, self.papers, self.actions = proposal, cards, papers, actions
         self.records = [card.record for card in cards]
@@ -172,7 +168,7 @@ class Progress:
     def _return(self) -> Iterator[Step]:
         if not (self.is_draft and self.proposal.return_reason):
             return
-        comments = _open_comments(self.proposal)
+        comments = [placed for placed in self.comments if placed.is_open]
         is_edited = edited_since_return(self.proposal)
         yield Step(
             "差戻しへの対応",

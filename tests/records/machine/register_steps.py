@@ -9,8 +9,10 @@ from registry.activities import services as activities
 from registry.activities.misfits import services as misfits
 from registry.activities.models import UNDECIDED, ActivityStatus, ActivityTransfer
 from registry.activities.procedure import filings
+from registry.activities.procedure.corrections import correct_abolition, correct_day, undo_abolition, undo_registration
 from registry.file_register import services as files
 from registry.file_register.kinds import PublicRegister
+from registry.file_register.services.corrections import FILES
 from tests.file_register.factories import VALUES as FILE
 from tests.records.machine.steps import REASON, by, plain, result, step
 from tests.records.machine.ward import TODAY
@@ -59,13 +61,14 @@ def other_end(ward, row):
     return {"on": ward.day(), **why_abolished(row)}
 
 
-def shared_steps(table, create, submit, send_back, withdraw, register, revise, abolish, mend):
-    """Both registers have these; `mend` are the corrections and undos in the order of `Register`."""
-    correct, correct_day, undo_registration, correct_abolition, undo_abolition = mend
+def shared_steps(table, create, submit, send_back, withdraw, register, revise, abolish, correct, its):
+    """Both registers have these; `its` is the `Register`, which names the shared ones."""
     submitted, registered, abolished = ([service.__name__] for service in (submit, register, abolish))
 
-    def declare(service, values, **options):
-        step(table, name=service.__name__, **options)(lambda ward, row: partial(service, row, **values(ward, row)))
+    def declare(service, values, name="", **options):
+        step(table, name=name or service.__name__, **options)(
+            lambda ward, row: partial(service, row, **values(ward, row))
+        )
 
     def day(ward, row):
         return {"on": ward.day(), "reason": REASON}
@@ -110,33 +113,28 @@ def shared_steps(table, create, submit, send_back, withdraw, register, revise, a
     plain(revise, table, when=can_change, undo=by(withdraw, result))
     declare(abolish, day, when=can_change, weight=0.7, undo=by(undo_abolition, result, alone=True))
     declare(correct, words, weight=0.4)
-    declare(correct_day, day, when=lambda rows, row: not row.moved, weight=0.7, undo=old_day)
-    plain(
+    declare(correct_day, day, its.correct_day, when=lambda rows, row: not row.moved, weight=0.7, undo=old_day)
+    declare(
         undo_registration,
-        table,
+        lambda ward, row: {"reason": REASON},
+        its.undo_registration,
         when=lambda rows, row: is_newest(rows, row) and not row.moved,
         weight=0.8,
         after=registered,
     )
-    declare(correct_abolition, other_end, when=is_abolished, undo=old_end, after=abolished)
-    declare(undo_abolition, perhaps_alone, when=is_abolished, after=abolished)
+    declare(correct_abolition, other_end, its.correct_abolition, when=is_abolished, undo=old_end, after=abolished)
+    declare(undo_abolition, perhaps_alone, its.undo_abolition, when=is_abolished, after=abolished)
 
 
 shared_steps(
     "activities", "create_activity", activities.submit_activity, activities.return_activity,
     activities.withdraw_activity, activities.register_activity, activities.revise_activity, activities.abolish_activity,
-    [
-        corrections.correct_activity, corrections.correct_activity_day, corrections.undo_activity_registration,
-        corrections.correct_activity_abolition, corrections.undo_activity_abolition,
-    ],
+    corrections.correct_activity, corrections.ACTIVITIES,
 )  # fmt: skip
 shared_steps(
     "files", "create_personal_file", files.submit_personal_file, files.return_personal_file,
     files.withdraw_personal_file, files.register_personal_file, files.revise_personal_file, files.abolish_personal_file,
-    [
-        files.correct_personal_file, files.correct_file_day, files.undo_file_registration,
-        files.correct_file_abolition, files.undo_file_abolition,
-    ],
+    files.correct_personal_file, FILES,
 )  # fmt: skip
 
 

@@ -8,12 +8,13 @@ from django.utils import timezone
 from nerima_core.files.kinds import FileType
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.reorganizing import reorganize
-from registry.activities import corrections
 from registry.activities import services as activities
 from registry.activities.copies import queries as copies
 from registry.activities.copies.services import undo_entry_update, update_entries
 from registry.activities.models import ActivityStatus
 from registry.activities.procedure import filings
+from registry.activities.procedure.corrections import undo_abolition, undo_registration
+from registry.activities.procedure.withdrawals import undo_withdrawal
 from registry.activities.scans import attach_activity_scan, remove_activity_scan
 from registry.activities.transfers import services as transfers
 from registry.file_register import services as files
@@ -135,9 +136,9 @@ activity, ACTIVITY_PAIRS = shared_pairs(
     create_activity,
     [
         attach_activity_scan, remove_activity_scan, activities.submit_activity, activities.return_activity,
-        activities.withdraw_activity, corrections.undo_activity_withdrawal, activities.register_activity,
-        corrections.undo_activity_registration, activities.revise_activity, activities.abolish_activity,
-        corrections.undo_activity_abolition,
+        activities.withdraw_activity, undo_withdrawal, activities.register_activity,
+        undo_registration, activities.revise_activity, activities.abolish_activity,
+        undo_abolition,
     ],
     add_record,
     {"Activity.number: None -> '1303-01'": "a number that was given out is never given to another business"},
@@ -147,9 +148,9 @@ file, FILE_PAIRS = shared_pairs(
     create_personal_file,
     [
         attach_file_scan, remove_file_scan, files.submit_personal_file, files.return_personal_file,
-        files.withdraw_personal_file, files.undo_file_withdrawal, files.register_personal_file,
-        files.undo_file_registration, files.revise_personal_file, files.abolish_personal_file,
-        files.undo_file_abolition,
+        files.withdraw_personal_file, undo_withdrawal, files.register_personal_file,
+        undo_registration, files.revise_personal_file, files.abolish_personal_file,
+        undo_abolition,
     ],
     publish,
     {},
@@ -187,7 +188,7 @@ def rename_section(w):
 
 def undo_renaming(w):
     """As every undone registration, the change waits for the office again, which withdraws it."""
-    change = files.undo_file_registration(w.result, reason=REASON, actor=w.office)
+    change = undo_registration(w.result, reason=REASON, actor=w.office)
     files.withdraw_personal_file(change, reason=REASON, actor=w.office)
 
 

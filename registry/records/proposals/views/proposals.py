@@ -15,6 +15,7 @@ from nerima_core.web.editing import ServiceFormView
 from registry.activities.cells.states import CommentState
 from registry.activities.misfits.queries import marks
 from registry.records.contracts.supervising import earlier_parts
+from registry.records.filings.comments import place_comments
 from registry.records.filings.links import sheet_url
 from registry.records.interview.script import page_url
 from registry.records.interview.services import add_missing_sheet
@@ -59,6 +60,8 @@ def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
     unsaved = buffering.unsaved(request.user, [*records, *papers]) if may_edit else []
     waiting, is_own = unlinked(proposal, records, request.user), _is_own(request.user, proposal)
     registrations = registration_steps(proposal, records, waiting, request.user, rights)
+    told = proposal.comments.filter(state=CommentState.OPEN).with_subjects() if proposal.return_reason else []
+    placed = place_comments(proposal, [*records, *papers], told)
     context = {
         "proposal": proposal,
         "misfits": marks(request.user, proposal, today, records),
@@ -69,7 +72,7 @@ def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
         "may_explain": "explain_late_filing" in rights,
         "writer": writer_of(proposal),
         "self_approver": self_approver_of(proposal),
-        "steps": Progress(proposal, sheets, papers, unsaved, rights, registrations).steps(),
+        "steps": Progress(proposal, sheets, papers, unsaved, rights, registrations, placed).steps(),
         "further": procedures.noted_for(proposal, records, waiting, request.user) if is_own else [],
         "may_edit": may_edit,
         "earlier_parts": earlier_parts(request.user, records),

@@ -108,7 +108,8 @@ class PaperForm(WardForm):
         **kwargs: Any,
     ) -> None:
         super().__init__(*args, **kwargs)
-        self.paper, self.wording = paper, layout.wording
+        self.paper = paper
+        self.wording = layout.wording
         for name in ("title", "marks_changes", "baseline_name", "lock"):
             self.fields[name].initial = getattr(paper, name)
         if self.wording.get("fixed_title"):

@@ -39,11 +39,11 @@ def _sides(papers: list[PaperReading], records: list[RecordVersion]) -> Iterator
         several = f"（{record}）" if len(distinct) > 1 else ""
         sent, _, either = (read_items(text).all for text in typed)
         received = received_items(*typed[:2])
-        if any(one.sent or one.received for one in lists):
-            yield f"提供する項目{several}", [item for one in lists for item in one.sent], sent + either
-            yield f"提供を受ける項目{several}", [item for one in lists for item in one.received], received
+        if any(listed.sent or listed.received for listed in lists):
+            yield f"提供する項目{several}", [item for listed in lists for item in listed.sent], sent + either
+            yield f"提供を受ける項目{several}", [item for listed in lists for item in listed.received], received
         else:
-            yield f"情報項目{several}", [item for one in lists for item in one.all], sent + received + either
+            yield f"情報項目{several}", [item for listed in lists for item in listed.all], sent + received + either
 
 
 def _typed(record: RecordVersion) -> tuple[str, str, str]:

@@ -45,7 +45,7 @@ def editor(ward):
     return page
 
 
-def test_a_clerk_pastes_from_word_and_the_sheet_the_rows_and_the_print_follow(ward, editor):
+def test_a_clerk_pastes_from_word_and_the_sheet_and_the_print_follow(ward, editor):
     paste(editor, "protection", FROM_WORD)
     expect(box(editor, "protection").locator(".item")).to_have_count(3)
     expect(box(editor, "protection").locator(".group").first).to_have_text("【区が講じる保護措置】")

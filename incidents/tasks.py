@@ -270,7 +270,8 @@ class PublicationsToDo(TaskSource):
             else:
                 continue
             if case.publication != Publication.AT_ONCE and not (told and told.way != Publication.BATCH):
-                task = replace(task, since=_batch_due_from(case, policy.batch_months if policy else 6))
+                since = _batch_due_from(case, policy.batch_months if policy else 6)
+                task = replace(task, since=since, target=since and self.target_from(since, TaskSource.assumed_days))
             found.append((case, task))
         return sorted(found, key=lambda item: item[1].is_awaited)
 

@@ -177,7 +177,8 @@ class AccountFields(StepForm):
             concerned = (facts.FIGURES,) if field.name in self._words else _CONCERNED.get(field.name, ())
             is_new = field.name in self.needed and not self._stored[field.name]
             is_copied = any(offer.key == self.data.get(COPY) for offer in offers)
-            is_baseless = field.name == "advice" and changed and self._stored["advice"] and not offers
+            had_advice = self.standing.last and self.standing.last.advice
+            is_baseless = field.name == "advice" and changed and had_advice and not offers
             if is_new or is_copied or is_baseless or field.errors or changed & set(concerned):
                 return True
         return False

@@ -94,7 +94,10 @@ def opening_texts(source: Source, last: AccountVersion | None) -> tuple[dict[str
     """
     incident = source.incident
     if last is not None:
-        return {name: getattr(last, name) for name in PARTS}, dict(last.count_labels)
+        parts = {name: getattr(last, name) for name in PARTS}
+        if incident.is_all_clear and last.number and not last.shown.get("is_harmless"):
+            parts["advice"] = ""  # it warned of a leak that there was not
+        return parts, dict(last.count_labels)
     parts = dict.fromkeys(PARTS, "")
     if incident.has_private_note:
         return parts, {}

@@ -10,7 +10,7 @@ PUBLIC = "public"
 POSTING = "posting"  # a press release that stands on the public page
 STATE = "現在の状況"
 ITEMS = "対象の情報"
-_DAMAGE = "二次被害"
+DAMAGE = "二次被害"
 _OF_A_LETTER = {
     "概要": "summary",
     "発生日": "occurred",
@@ -19,7 +19,7 @@ _OF_A_LETTER = {
     "発生元の補足": "actor_note",
     ITEMS: "data_items",
     STATE: "state",
-    _DAMAGE: "damage_words",
+    DAMAGE: "damage_words",
     "原因": "cause",
     "今後の対応": "measures",
     "注意のお願い": "advice",
@@ -67,7 +67,7 @@ def is_progress(changes: Sequence[ChangedFact], now: Account, *, has_recovered: 
     """
 
     def is_harmless(change: ChangedFact) -> bool:
-        if change.label == _DAMAGE:
+        if change.label == DAMAGE:
             return now.damage not in HARMED and not change.before.startswith("二次被害が発生しています")
         return only_adds(change) or (change.label == STATE and has_recovered)
 

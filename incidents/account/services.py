@@ -15,6 +15,7 @@ from incidents.account.standing import Standing, stamp_of, standing_of
 from incidents.account.versions import INVESTIGATED, LABELS, PARTS, Account, required_parts
 from incidents.audiences.questions import Question, questions_about
 from incidents.models import AccountVersion, Incident, IncidentStatus, SecondaryDamage, StatementKind
+from incidents.occurrence import month_words
 from incidents.statements.staff_names import NamesStaff, staff_names
 from nerima_core.history.errors import StalePage
 from nerima_core.history.writing import Actor
@@ -97,6 +98,9 @@ def confirm_account(incident: Incident, *, wording: Wording, on: date, actor: Ac
         raise ValidationError(faults)
 
     last = standing.version or AccountVersion()
+    month = last.shown.get("state_month") if version.state == last.state else month_words(on)
+    if version.state and month:
+        version.shown["state_month"] = month
     if all(getattr(version, name) == getattr(last, name) for name in (*PARTS, "facts", "shown")):
         return last
     version.no_names = [*last.no_names, *(doubt.key for doubt in doubts if doubt.is_name)]

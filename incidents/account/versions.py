@@ -76,6 +76,7 @@ class Account:
     quantities: Sequence[Mapping[str, Any]] = ()  # as the annual report's data give them
     is_one_person: bool = False
     is_harmless: bool = False
+    state_month: str = ""  # in which the office first confirmed this `state`
 
     @classmethod
     def of(cls, version: AccountVersion) -> "Account":

@@ -4,6 +4,7 @@ from collections.abc import Collection, Iterator
 from dataclasses import replace
 from datetime import date
 
+from incidents.account.facts import FIGURES
 from incidents.account.readings import differences
 from incidents.account.standing import standing_of
 from incidents.account.versions import Account, public_actor
@@ -42,6 +43,25 @@ def earlier_days(paper: Statement, incident: Incident) -> list[date]:
     if not letters.has_reached(persons.value or 0 if persons else 0):
         return []
     return sorted({notice.paper.paper_day for notice, _ in sequel_readers(letters, incident) if notice.paper})
+
+
+def updated_parts(paper: Statement, incident: Incident, account: Account) -> list[str]:
+    """Name the parts that read otherwise than in the last letters or release. Only the figures are quoted."""
+    last = last_paper(paper, incident)
+    if last is None:
+        return []
+    earlier = (
+        [notice for notice, _ in _papers(incident).last_notices()] if last.audience == Audience.PERSONS else [last]
+    )
+    keys = {message.version for message in earlier}
+    parts = []
+    for version in (row for row in standing_of(incident).rows if row.pk in keys):
+        for change in differences(Account.of(version), account, last.audience):
+            # A label that the office has taken out may have named somebody.
+            keeps_labels = all(label in change.after for label in version.count_labels.values())
+            is_quoted = change.label == FIGURES and change.before and change.after and keeps_labels
+            parts.append(f"{FIGURES}（前回：{change.before}、今回：{change.after}）" if is_quoted else change.label)
+    return list(dict.fromkeys(parts))
 
 
 def sequel_readers(log: Log, incident: Incident) -> list[tuple[Message, int]]:

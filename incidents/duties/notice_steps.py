@@ -10,11 +10,6 @@ from incidents.models import (
 )
 from nerima_core.web.steps import Step
 
-_TWO_LETTERS = (
-    "初めて通知する本人と、通知済みの本人とで文を分ける場合は、一方に宛てた通知文を作成し、"
-    "発出時に「通知の相手」を選択して、「送る人数の変更」でその人数を入力します。もう一方は、この手順に残ります。"
-)
-
 
 class NoticeSteps(StepParts):
     def _notice(self) -> Step:
@@ -37,8 +32,6 @@ class NoticeSteps(StepParts):
         if not notice.is_open:
             return Step(title, unneeded=True, note=notice.exemption, links=links)
         note = f"{notice.remainder}{'、'.join(notice.unexcused or notice.articles)}。状況に応じて速やかに通知します。"
-        if 0 < notice.groups.owed_again < notice.groups.owed:
-            note += _TWO_LETTERS
         return replace(self._to_send(title, note, StatementKind.NOTICE), links=links)
 
     def _unasked_notice(self, title: str) -> Step:

@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any
 
+from incidents.account.readings import DAMAGE, STATE
 from incidents.account.versions import Account, public_actor
 from incidents.models import StatementKind, Style
 from incidents.models.incidents import NO_LEAK
@@ -37,9 +38,12 @@ _OF_AN_INCIDENT = (
 _ADDITIONS = ("usage", "response")  # the account has one 経過, so these stay empty until the office adds to them
 _LETTER_SUBJECT = "個人情報の取扱い"  # others may see a letter's heading, so it is the same in every case
 _LETTER_SEQUEL = (
-    "{days}でお知らせした件について、その後の状況をお知らせします。"
+    "{days}でお知らせした件について、最新の内容をお知らせします。"
     "ご心配とご迷惑をおかけしましたことを、深くお詫び申し上げます。"
 )
+# For a letter that is the first for some of its readers.
+_LETTER_UPDATE = "この件は、一部の方に先にお知らせしています。このお知らせは、その内容を更新したものです。"
+_UPDATE_MARK = "（更新）"
 _LABELS = {"persons": "件数・人数", "data_items": "個人情報の項目", "cause": "原因"}
 _ALL_CLEAR_HEADINGS = {"data_items": f"関係する個人情報{NO_LEAK}", "persons": "関係する件数・人数"}
 _LONGEST_TITLE = 196  # so that 「（続報）」 or 「（訂正）」 fits behind it
@@ -49,10 +53,18 @@ Wording = Mapping[str, Any]
 
 @dataclass(frozen=True)
 class Subject:
-    """An account, and the days of the earlier papers about it that all readers have had."""
+    """An account, and the days of the earlier papers about it that all readers have had.
+
+    `updated` names the parts that differ from the earlier papers, whoever has had them.
+    """
 
     account: Account
     earlier_days: Sequence[date] = ()
+    updated: Sequence[str] = ()
+
+    @property
+    def updated_line(self) -> str:
+        return f"更新した項目：{'、'.join(self.updated)}" if self.updated else ""
 
 
 @dataclass(frozen=True)
@@ -77,7 +89,9 @@ def title_of(subjects: Sequence[Subject], kind: str, wording: Wording) -> str:
     name = _LETTER_SUBJECT if kind == StatementKind.NOTICE else subjects[0].account.title
     ending = phrase.rpartition("}")[2]
     title = name if ending and name.endswith(ending) else phrase.replace("{title}", name)
-    return title[:_LONGEST_TITLE] + (SEQUEL_MARK if subjects[0].earlier_days else "")
+    if subjects[0].earlier_days:
+        return title[:_LONGEST_TITLE] + SEQUEL_MARK
+    return title[:_LONGEST_TITLE] + (_UPDATE_MARK if subjects[0].updated else "")
 
 
 def departments_of(subjects: Sequence[Subject]) -> str:
@@ -96,7 +110,7 @@ def sections_of(subjects: Sequence[Subject], occasion: Occasion, wording: Wordin
     sections = drafts[0]
     if subjects[1:]:
         sections = one_after_another(drafts, [subject.account.title for subject in subjects], _OF_AN_INCIDENT)
-    elif subjects[0].earlier_days:
+    elif subjects[0].earlier_days and {STATE, DAMAGE} & {*subjects[0].updated}:
         sections = _with_news_first(sections)
     heads = [section for section in sections if section.style == Style.HEAD]
     if occasion.organ:
@@ -107,7 +121,7 @@ def sections_of(subjects: Sequence[Subject], occasion: Occasion, wording: Wordin
 
 
 def _with_news_first(sections: list[Drafted]) -> list[Drafted]:
-    """A later paper tells 現在の状況 before the overview, which its readers know."""
+    """A later paper tells a new 現在の状況 before the overview, which its readers know."""
     news = [section for section in sections if section.key in ("state", "secondary_damage")]
     if not any(section.key == "state" for section in news):
         return sections
@@ -123,14 +137,17 @@ def _with_news_first(sections: list[Drafted]) -> list[Drafted]:
 def _lead(standard: str, subjects: Sequence[Subject], kind: str) -> str:
     if kind == StatementKind.NOTICE:
         days = "または".join(f"{format_date(day)}付け" for day in subjects[0].earlier_days)
-        return _LETTER_SEQUEL.format(days=days) if days else standard
+        if days:
+            return _joined(_LETTER_SEQUEL.format(days=days), subjects[0].updated_line)
+        return _joined(standard, _LETTER_UPDATE, subjects[0].updated_line) if subjects[0].updated else standard
     lines = [standard]
     for subject in subjects:
         matter = f"「{subject.account.title}」" if subjects[1:] else "件"
         lines += [
-            f"{format_date(day)}に発表した{matter}について、その後の状況をお知らせします。"
+            f"{format_date(day)}に発表した{matter}について、最新の内容をお知らせします。"
             for day in subject.earlier_days
         ]
+        lines.append(subject.updated_line)
     return _joined(*lines)
 
 

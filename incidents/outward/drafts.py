@@ -72,8 +72,12 @@ def subjects_of(paper: Statement, incidents: Sequence[Incident] = ()) -> list[Su
     subjects = []
     for incident in incidents or incidents_of(paper):
         account = Account.of(standing_of(incident).version or require_account(incident))
-        subjects.append(Subject(account, () if is_correction else sequels.earlier_days(paper, incident)))
+        subjects.append(Subject(account) if is_correction else _subject(paper, incident, account))
     return subjects
+
+
+def _subject(paper: Statement, incident: Incident, account: Account) -> Subject:
+    return Subject(account, sequels.earlier_days(paper, incident), sequels.updated_parts(paper, incident, account))
 
 
 def head_of(paper: Statement, subjects: Sequence[Subject]) -> dict[str, str]:
@@ -115,7 +119,7 @@ def _occasion(paper: Statement) -> Occasion:
 def preview(incident: Incident, account: Account, kind: str, day: date | None = None) -> str:
     """Return the page of a paper that nobody has drafted, from an account that need not be confirmed."""
     paper = Statement(incident=incident, kind=kind, paper_day=day or timezone.localdate(), has_particulars=True)
-    subjects = [Subject(account, sequels.earlier_days(paper, incident))]
+    subjects = [_subject(paper, incident, account)]
     head = head_of(paper, subjects)
     paper.title = head["title"]
     paper.issuer = head["issuer"]

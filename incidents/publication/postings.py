@@ -5,10 +5,10 @@ from datetime import date
 from django.db.models import Q
 
 from incidents.account.standing import unready
-from incidents.models import Incident, Statement, StatementKind
+from incidents.models import Incident, Publication, Statement, StatementKind
 from incidents.models.statements import StatementQuerySet
-from incidents.publication.publishing import names_in, policy_on, published
-from incidents.statements.joint_releases import incidents_of, statements_about
+from incidents.publication.publishing import is_published, names_in, policy_on, published
+from incidents.statements.joint_releases import incidents_of
 from nerima_core.dispatches.models import Dispatch, Status
 
 
@@ -36,15 +36,11 @@ def obstacle(release: Statement, day: date) -> str:
     return ""
 
 
-def is_postable_sequel(release: Statement, day: date) -> bool:
-    """Return whether a draft follows an announced release and could stand on the public page beside or after it."""
+def is_postable(release: Statement, day: date) -> bool:
+    """Return whether a draft could stand on the public page once it is announced."""
     if release.kind != StatementKind.PRESS_RELEASE or policy_on(day) is None:
         return False
-    incidents = incidents_of(release)
-    if published(Incident.objects.filter(pk__in=[incident.pk for incident in incidents]), day).count() < len(incidents):
-        return False
-    earlier = (statements_about(incident).sent().filter(kind=release.kind) for incident in incidents)
-    return any(releases.exists() for releases in earlier)
+    return all(is_published(one) or one.publication == Publication.AT_ONCE for one in incidents_of(release))
 
 
 def possible_names(release: Statement) -> list[str]:

@@ -74,9 +74,8 @@ def suggestion(incident: Incident, policy: PublicationPolicy | None, duties: Dut
         return Suggestion(Publication.AT_ONCE, f"{_articles(heads)}に該当する事故は、直ちに公表します。")
     if heads := unjudged(incident, policy, duties):
         return Suggestion(None, f"事故の内容では{_articles(heads)}に該当します。先に報告義務を判定してください。")
-    return Suggestion(
-        Publication.BATCH, f"直ちに公表する号に該当しない事故は、{policy.batch_months}か月ごとにまとめて公表します。"
-    )
+    period = "半期" if policy.batch_months == 6 else f"{policy.batch_months}か月"
+    return Suggestion(Publication.BATCH, f"直ちに公表する号に該当しない事故は、{period}ごとにまとめて公表します。")
 
 
 def unjudged(incident: Incident, policy: PublicationPolicy | None, duties: Duties | None = None) -> list[Head]:

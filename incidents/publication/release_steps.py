@@ -47,7 +47,7 @@ class PublicationSteps(StepParts):
             return replace(step, note=note, links=without_release, button=button)
         release = self._to_send(
             step.title,
-            "発表すると、概要を公表ページにも掲載します。全文の掲載は、発表後に選択します。",
+            "発表すると、概要を公表ページにも掲載します。",
             StatementKind.PRESS_RELEASE,
         )
         return replace(release, is_urgent=step.is_urgent, links=[*release.links, *without_release])

@@ -96,11 +96,12 @@ def _cells(account: Account, table: YearlyTable) -> dict[str, Any]:
     figures: dict[str, Any] = {"figures": list(account.figures), "quantities": list(account.quantities)}
     if any("quantities" not in row and row["figures"] == list(account.figure_rows) for row in issued_rows):
         figures = {"figures": list(account.figure_rows)}
+    as_of = f"（{account.state_month}時点）" if account.state_month else ""  # the table is issued months later
     return {
         "kind": account.kind,
         "month": account.table_month + (account.month_qualifier if marks_doubts else ""),
         "actor": "" if account.is_ward and not account.actor_note else account.actor,
-        "summary": account.content + (NO_LEAK if account.is_harmless else ""),
+        "summary": account.content + as_of + (NO_LEAK if account.is_harmless else ""),
         **figures,
         "cause": account.cause if marks_doubts else account.cause.removesuffix("（推定）"),
         "departments": list(account.departments),

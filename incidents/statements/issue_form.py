@@ -8,9 +8,12 @@ from incidents.duties.forms.tellings import MOST_PERSONS
 from incidents.models import LEAK_REPORTS, Reach, Statement
 from incidents.statements.paper_kind import RECIPIENTS
 from incidents.statements.paper_names import doubtful_words
-from incidents.statements.recipients import notice_recipients
+from incidents.statements.recipients import notice_recipients, sequel_size
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.web.forms import LockedForm
+
+_FIRST = "first"  # those who have had no notice, where others are owed an addition. Reach.OWED counts both
+_BOTH = "上の両方"
 
 
 class IssueForm(LockedForm):
@@ -23,6 +26,7 @@ class IssueForm(LockedForm):
 
     def __init__(self, *args: Any, statement: Statement, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        self._sizes: dict[str, int] = {}
         if statement.kind in RECIPIENTS:
             self._ask_about_telling(statement)
         if statement.status == PaperStatus.DRAFT and (words := "」「".join(doubtful_words(statement))):
@@ -30,7 +34,6 @@ class IssueForm(LockedForm):
             self.fields["names_checked"] = forms.BooleanField(label=label, required=False)
 
     def _ask_about_telling(self, statement: Statement) -> None:
-        is_report = statement.kind in LEAK_REPORTS
         self.fields["records_telling"] = forms.BooleanField(
             label="「報告・通知先」にも記録する",
             required=False,
@@ -38,24 +41,55 @@ class IssueForm(LockedForm):
             help_text="送付を登録したときに、送付日の日付で記録します。",
         )
         self.SECTIONS = (("報告・通知先への記録", ("records_telling",)),)
-        if not is_report:
-            groups, reach, number = notice_recipients(statement)
-            heading = f"送る人数（{number:,}人）の変更" if number else "送る人数の変更"
-            self.SECTIONS = ((heading, ("persons", "records_telling")),)
-            unoffered = [Reach.UNDELIVERED] if groups.owed_again else [Reach.UNDELIVERED, Reach.ADDED]
-            self.fields["reach"] = forms.ChoiceField(
-                label="通知の相手",
-                choices=[choice for choice in Reach.choices if choice[0] not in unoffered],
-                required=bool(reach),  # a correction goes to those who had the paper
-                initial=reach,
-                widget=forms.RadioSelect if reach and (groups.reached or groups.gap) else forms.HiddenInput,
-                help_text=f"{groups}通知済みの本人に再度送る場合は、通知した人数は増えません。",
-            )
-            self.fields["persons"] = forms.IntegerField(
-                label="送る人数",
-                required=False,
-                min_value=1,
-                max_value=MOST_PERSONS,
-                initial=number,
-                help_text="空欄は全員です。一部の本人に送る場合は、残りの通知が「対応の手順」に残ります。",
-            )
+        if statement.kind not in LEAK_REPORTS:
+            self._ask_about_recipients(statement)
+
+    def _ask_about_recipients(self, statement: Statement) -> None:
+        """A choice names its number, and that is recorded unless the office types another."""
+        groups, reach, number = notice_recipients(statement)
+        labels = {key: label for key, label in Reach.choices if key != Reach.UNDELIVERED}
+        is_mixed = bool(reach) and 0 < groups.owed_again < groups.owed
+        if is_mixed:
+            labels = {_FIRST: labels.pop(Reach.OWED), Reach.ADDED: labels[Reach.ADDED], Reach.OWED: _BOTH} | labels
+        if not groups.owed_again:
+            del labels[Reach.ADDED]
+        is_asked = reach and (groups.reached or groups.gap)
+        if is_asked and number:
+            self._sizes = {
+                _FIRST: groups.owed - groups.owed_again,
+                Reach.OWED: 0 if reach == Reach.ADDED else groups.owed or groups.excused,
+                Reach.ADDED: groups.owed_again,
+                Reach.RETURNED: groups.returned,
+                Reach.TOLD: sequel_size(statement.incident, groups),
+            }
+            labels = {key: f"{label}（{self._sizes[key]:,}人）" for key, label in labels.items() if self._sizes[key]}
+            number = None
+        heading = f"送る人数（{number:,}人）の変更" if number else "送る人数の変更"
+        self.SECTIONS = ((heading, ("persons", "records_telling")),)
+        self.fields["reach"] = forms.ChoiceField(
+            label="通知の相手",
+            choices=list(labels.items()),
+            required=False,  # the issue needs it, and a request for approval does not
+            initial="" if is_mixed else reach,
+            widget=forms.RadioSelect if is_asked else forms.HiddenInput,
+            help_text=f"{groups}通知済みの本人に再度送る場合は、通知した人数は増えません。",
+        )
+        self.needed = self.needed | {"reach"}
+        self.fields["persons"] = forms.IntegerField(
+            label="送る人数",
+            required=False,
+            min_value=1,
+            max_value=MOST_PERSONS,
+            initial=number,
+            help_text="空欄は全員です。一部の本人に送る場合は、残りの通知が「対応の手順」に残ります。",
+        )
+
+    def clean(self) -> dict[str, Any]:
+        given: dict[str, Any] = super().clean() or self.cleaned_data
+        if size := self._sizes.get(given.get("reach", "")):
+            given["persons"] = given.get("persons") or size
+        if given.get("reach") == _FIRST:
+            given["reach"] = Reach.OWED
+            if not given.get("persons") or (size and given["persons"] > size):
+                self.add_error("persons", "未通知の本人のうち、送る人数を入力してください。")
+        return given

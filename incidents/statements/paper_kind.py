@@ -160,13 +160,12 @@ class Statements(PaperKind):
             )
 
     def sending_note(self, row: Statement, dispatch: Dispatch) -> str:
-        if dispatch.options.get("posts"):
-            return "送付を登録すると、全文を公表ページに掲載します。"
+        posting = "送付を登録すると、全文を公表ページに掲載します。" if dispatch.options.get("posts") else ""
         if dispatch.options.get("publishes") and published_with(row):
-            return "送付日を公表日として、対外説明の概要を公表ページにも掲載します。掲載は取り消せません。"
+            return f"送付日を公表日として、対外説明の概要を公表ページにも掲載します。掲載は取り消せません。{posting}"
         if row.kind in LEAK_REPORTS and not dispatch.sent_on:
             return "個人情報保護委員会への送信は、「報告フォームへ転記」から別途行ってください。"
-        return ""
+        return posting
 
     def revocation_note(self, row: Statement) -> str:
         if row.kind == StatementKind.PRESS_RELEASE and any(map(is_published, incidents_of(row))):

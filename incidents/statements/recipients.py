@@ -26,17 +26,17 @@ def notice_recipients(statement: Statement) -> tuple[Groups, str, int | None]:
     if groups.owed and groups.owed == groups.owed_again and counted and counted.certainty != Certainty.AT_LEAST:
         reach = Reach.ADDED
     if reach == Reach.TOLD:
-        number = min(_sequel_readers(statement.incident) or number, number)
+        number = sequel_size(statement.incident, groups)
     if replaced := _replaced(statement):  # it goes to those who had the paper
         return groups, "", replaced.options.get("persons")
     return groups, reach, number if counted and counted.certainty == Certainty.EXACT else None
 
 
-def _sequel_readers(incident: Incident) -> int:
-    """Count those to whom a further letter is news; 0 where a notice was not counted."""
+def sequel_size(incident: Incident, groups: Groups) -> int:
+    """Count the notified persons to whom a further letter is news; all of them where a notice was not counted."""
     log = logs_of((incident.pk,))[incident.pk]
     sizes = [size for _, size in sequel_readers(log, incident)]
-    return sum(sizes) if all(sizes) else 0
+    return min(sum(sizes), groups.told) if sizes and all(sizes) else groups.told
 
 
 def addressed_by(notice: Statement, recipients: int | None, reach: str) -> dict[str, object]:

@@ -21,7 +21,7 @@ from incidents.cases.views.answering import IncidentFormView
 from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, StatementKind
 from incidents.outward import drafts
 from incidents.outward.views import WritePaperView
-from incidents.publication.postings import is_postable_sequel, possible_names
+from incidents.publication.postings import is_postable, possible_names
 from incidents.publication.services.publishing import published_with
 from incidents.statements import completeness, departures, form_items, services
 from incidents.statements.cautions import cautions_of
@@ -321,7 +321,7 @@ class IssueStatementView(IssueMixin, StatementView, ServiceFormView):
                 form.fields[
                     "sent_on"
                 ].help_text += "この日を公表日として、対外説明の概要を公表ページにも掲載します。掲載は取り消せません。"
-        if is_postable_sequel(self.object, self.today):
+        if is_postable(self.object, self.today):
             form.fields["posts"] = self._posting_question()
             form.fields["posts"].required = SUBMIT not in form.data
             form.needed = form.needed | {"posts"}

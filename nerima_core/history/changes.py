@@ -1,6 +1,6 @@
 """変更の記録: a row's history as a person reads it, field by field in Japanese labels."""
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass, replace
 from datetime import date, datetime
 from itertools import accumulate, zip_longest
@@ -57,10 +57,15 @@ UNREAD_FIELDS = {"lock", "text_digest", "token", "undo_log", "coverage", "unaffe
 _SNAPSHOT_FIELDS = {"published_facts", "waived_updates"}
 
 
-def entries(rows: Iterable[models.Model], subjects: Mapping[models.Model, str] | None = None) -> list[Entry]:
+def entries(
+    rows: Iterable[models.Model],
+    subjects: Mapping[models.Model, str] | None = None,
+    reword: Callable[[Entry], Entry] = lambda entry: entry,
+) -> list[Entry]:
     """The history of `rows` (tracked instances), newest first. One query for each table that they stand in.
 
     With `subjects`, the words for each row, what one request wrote by one action is one entry about several rows.
+    `reword` gets each row's entry before that.
     Names behind foreign keys are asked only where `rows` do not bring them along (`select_related`).
     """
     rows = list(rows)
@@ -73,7 +78,7 @@ def entries(rows: Iterable[models.Model], subjects: Mapping[models.Model, str] |
         # A clock that was set back does not turn the order round.
         reached = accumulate((written.history_date for written in trail), max)
         for before, after, at in zip([None, *trail], trail, reached, strict=False):
-            found.append((at, after.history_id, _entry(row, before, after, names, subject)))
+            found.append((at, after.history_id, reword(_entry(row, before, after, names, subject))))
     if subjects:
         return _grouped(found)
     found.sort(key=lambda item: item[:2], reverse=True)

@@ -104,6 +104,7 @@ def take_to_the_end(clerk, office, head, picture):
     expect(office.page.locator("#paper .sheet")).to_have_count(2)
     save(office, head, "2件を決裁")
     issue(office, "郵送")
+    office.page.get_by_label("全文を掲載する").check()
     issue(office, "ホームページ")
     fill(office, number="見本第3号", text_finder="メールの受信者", text_media="電子メール")
     save(office, head)

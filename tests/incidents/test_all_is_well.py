@@ -268,3 +268,30 @@ def test_the_final_report_is_offered_once_the_prompt_one_has_left(officer):
     assert ("確報を作成" in text, "速報の後に作成します" in text, "既に提出した" in text) == (False, True, True)
     sent(incident, PROMPT, TODAY, "act")
     assert "確報を作成" in DeskUser(officer).visit(incident).text
+
+
+def test_an_all_clear_drops_the_former_warning_and_keeps_one_that_is_written_after_it(officer):
+    incident = leak(leakage="feared")
+    assert "不審な電話" in confirmed(incident).advice
+    incident = edited(incident, "150名分", leakage="no")
+    desk = DeskUser(officer)
+    url = reverse("confirm_account", args=[incident.pk])
+    desk.page = desk.open(url)
+    desk.click("この内容で確定", state="端末が見つかりました。")
+    assert incident.accounts.last().advice == ""
+    confirmed(incident, advice="手続は不要です。")
+    assert desk.client.get(url).context["form"]["advice"].value() == "手続は不要です。"
+
+
+def test_the_yearly_table_dates_a_state_by_the_month_in_which_it_was_first_confirmed(officer):
+    incident = leak()
+    later = TODAY + timedelta(days=70)
+
+    def last_line(**given):
+        confirmed(incident, **given)
+        return as_it_stands(YearlyTable(fiscal_year=fiscal_year.of(TODAY)))["rows"][0]["summary"].splitlines()[-1]
+
+    searching = f"捜索中です。（{occurrence.month_words(TODAY)}時点）"
+    assert last_line(state="捜索中です。") == searching
+    assert last_line(state="捜索中です。", title="別の件名", on=later) == searching
+    assert last_line(state="見つかりました。", on=later) == f"見つかりました。（{occurrence.month_words(later)}時点）"

@@ -95,11 +95,11 @@ def test_a_report_counts_a_letter_with_or_without_its_line_and_not_after_a_new_i
     assert texts(draft(incident, PROMPT))["person_response"].endswith(
         "通知済み7名（うち追加の内容が未通知7名）、未通知2名"
     )
-    assert "「送る人数の変更」" in listed(people[0], incident)["本人への通知"].note
     issued(complete(draft(incident, LETTER)), TODAY, means="letter", persons=2, reach="owed")
     second = complete(draft(incident, LETTER))
     form = people[0].get(page("issue_statement", second)).context["form"]
-    assert (form["reach"].value(), form["persons"].value(), second.title[-4:]) == ("added", 7, "（続報）")
+    assert (form["reach"].value(), second.title[-4:]) == ("added", "（続報）")
+    assert form.fields["reach"].choices == [("added", "追加の内容が未通知の本人（7人）")]
     issued(second, TODAY, means="letter", persons=7, reach="added")
     *_, row, count = texts(draft(incident, PROMPT))["person_response"].splitlines()
     assert ("追加の内容が未通知の本人（7名）" in row, count) == (True, "本人通知の状況：通知済み9名")

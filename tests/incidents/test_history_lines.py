@@ -1,8 +1,11 @@
 """A line of an incident's history says what the person did, and no more."""
 
+from dataclasses import astuple
+
 import pytest
 from django.urls import reverse
 
+from incidents.account.services import put_on_page
 from incidents.duties.services.duties import settle_duties
 from incidents.models import Statement, StatementKind
 from incidents.outward.services import write_paper
@@ -75,3 +78,31 @@ def test_a_judgement_that_repeats_the_facts_edits_nothing():
     facts = {"has_special_care": incident.has_special_care}
     settle_duties(incident, facts=facts, replies={}, lock=incident.lock, on=TODAY, actor=clerk)
     assert [line.action for line in own_lines(office, incident)] == ["answer_duties"]
+
+
+def test_a_version_and_a_correction_of_the_page_are_told_against_the_version_before():
+    incident = leak("31名分", data_items="氏名")
+    put_on_page(confirmed(incident), actor=SYSTEM, action="publish_incident")
+    version = confirmed(edited(incident, "35名分"), data_items="氏名、口座番号")
+    with request_id("correction"):
+        put_on_page(version, actor=SYSTEM, action="decide_publication")
+    entries = (
+        Visitor(person(Role.OFFICE)).open(incident.get_absolute_url() + "?tab=history").response.context["entries"]
+    )
+    told = [[astuple(change) for change in entry.changes] for entry in entries if entry.subject == "事故の対外説明"]
+    figures = ("件数・人数", "31名分", "35名分")
+    assert told[:2] == [
+        [("公表ページの版", "第1版", "第2版"), figures],
+        [("版", "第1版", "第2版"), ("対象の情報", "氏名", "氏名、口座番号"), figures],
+    ]
+
+
+def test_the_departments_words_stay_in_the_history_when_the_office_cleans_them_for_a_report():
+    seed_layouts(SYSTEM)
+    incident = leak(summary="見本さんが誤って郵送した。")
+    paper = draft_statement(incident, kind=StatementKind.PROMPT, law="act", paper_day=TODAY, actor=SYSTEM)
+    office = Visitor(person(Role.OFFICE))
+    form = office.open(reverse("complete_statement", args=[incident.pk, paper.pk]))
+    office.press(form, form.primary()[0], {"fact_summary": "誤って郵送した。"})
+    told = [(change.before, change.after) for line in own_lines(office, incident) for change in line.changes]
+    assert ("見本さんが誤って郵送した。", "誤って郵送した。") in told

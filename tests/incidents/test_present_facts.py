@@ -93,7 +93,7 @@ def test_a_notice_covers_those_it_is_sent_to_and_the_next_is_offered_for_the_res
     assert duties(incident).notice.groups.owed == 100
     url = page("issue_statement", complete(drafted(changed(incident, "8,000名分"), NOTICE)))
     given = boxes(office, url)
-    assert str(given["persons"]) == "7800"
+    assert (given["reach"], "未通知の本人（7,800人）" in office.get(url).text) == ("owed", True)
     assert office.post(url, given | {"issuing": "left", "sent_on": TODAY, "means": "letter"}).status_code == 303
     assert not duties(incident).notice.is_open
 

@@ -155,6 +155,8 @@ def test_a_small_incident_that_is_closed_undecided_is_due_with_its_period_and_on
     close_incident(incident, **BY)
     days = (TODAY, TODAY + timedelta(days=190))
     assert [one.is_awaited for day in days for one in tasks(officer, "publications", day)] == [True, False]
+    (batch,) = tasks(officer, "publications", days[1])
+    assert 20 < (batch.target - batch.since).days <= 31
     PublicationPolicy.objects.get().store_as(SYSTEM, action="edit_reference", valid_to=TODAY - timedelta(days=1))
     assert tasks(officer, "publications") == []
 

@@ -136,3 +136,18 @@ def test_a_release_that_may_stand_for_the_notice_is_owed_again_once_it_is_taken_
     issue_sequel(officer, {"posts": "True"})
     assert "posting" not in owed()
     assert is_reported_done()
+
+
+@pytest.mark.parametrize("posts", [True, False])
+def test_a_first_release_is_asked_about_as_a_sequel_is(officer, posts):
+    incident = leak("22名分", "rule43_1", has_special_care=True, **FACTS)
+    incident.store_as(SYSTEM, action="decide_publication", publication="at_once")
+    confirmed(incident, contact="見本課　電話　03-0000-1111")
+    client = DeskUser(officer).client
+    url = page("issue_statement", complete(drafted(incident, RELEASE, day=TODAY)))
+    left = boxes(client, url) | {"issuing": "left", "sent_on": TODAY, "means": "web"}
+    assert list(client.post(url, left).context["form"].errors) == ["posts"]
+    assert client.post(url, left | {"posts": posts}).status_code == 303
+    end_transaction()
+    public = Client().get(address(incident))
+    assert (public.status_code, "03-0000-1111" in public.text) == (200, posts)

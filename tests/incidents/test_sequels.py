@@ -5,6 +5,8 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 
+from incidents.account.standing import standing_of
+from incidents.duties.standing import duties_of
 from incidents.models import Incident, Statement, StatementKind, Telling
 from incidents.models.incidents import HARMS
 from incidents.statements.cautions import cautions_of
@@ -12,7 +14,8 @@ from incidents.statements.recipients import notice_recipients
 from nerima_core.common.wareki import format_date, month_day
 from nerima_core.history.writing import SYSTEM
 from tests.incidents.factories import answered, confirmed, edited, sent
-from tests.incidents.test_audiences import FACTS, owed
+from tests.incidents.pages import boxes
+from tests.incidents.test_audiences import FACTS, RELEASE, owed
 from tests.incidents.test_desk import TODAY, _people, leak
 from tests.incidents.test_entered_statements import (
     FINAL,
@@ -23,7 +26,7 @@ from tests.incidents.test_entered_statements import (
     sent_off,
     written,
 )
-from tests.incidents.test_statements import complete, drafted, issued, texts
+from tests.incidents.test_statements import complete, drafted, issued, page, texts
 from tests.incidents.test_steps import listed
 from tests.wards import shared
 
@@ -112,3 +115,54 @@ def test_a_reported_loss_that_proves_to_be_none_is_called_no_leak_and_names_its_
     (interim,) = [step for title, step in steps.items() if "続報" in title]
     assert (interim.optional, interim.button.label) == (True, "続報を確認して発出")
     assert len([title for title in steps if "確報" in title]) == 1
+
+
+def _grown_with_an_item():
+    incident = leak("31名分", "rule43_1", has_special_care=True, **FACTS)
+    letter(EARLIER, 31)
+    issued(complete(drafted(incident, RELEASE, day=EARLIER)), EARLIER)
+    incident = change("35名分", data_items=f"{incident.data_items}、口座番号", item_change="added")
+    before = standing_of(incident).version
+    confirmed(incident, course=before.course, advice=before.advice)
+    return incident
+
+
+def test_a_later_letter_and_release_name_what_they_update_also_for_a_new_reader(people):
+    incident = _grown_with_an_item()
+    second = draft(incident, LETTER)
+    assert second.title.endswith("（更新）")
+    assert texts(second)["lead"].splitlines()[-2:] == [
+        "この件は、一部の方に先にお知らせしています。このお知らせは、その内容を更新したものです。",
+        "更新した項目：対象の情報",
+    ]
+    release = texts(draft(incident, RELEASE))
+    assert release["lead"].splitlines()[-2:] == [
+        f"{format_date(EARLIER)}に発表した件について、最新の内容をお知らせします。",
+        "更新した項目：対象の情報、件数・人数（前回：31名分、今回：35名分）",
+    ]
+    said = "".join(release.values())
+    assert said.index(incident.summary) < said.index(standing_of(incident).version.state)
+
+
+def test_a_later_release_does_not_quote_a_label_that_the_office_took_out(people):
+    incident = leak("見本教室の児童31名分", **FACTS)
+    confirmed(incident)
+    first = issued(complete(drafted(incident, RELEASE, day=EARLIER)), EARLIER)
+    assert "見本教室" in str(texts(first))
+    confirmed(incident, count_labels={"見本教室の児童": "児童"})
+    lead = texts(draft(incident, RELEASE))["lead"]
+    assert ("件数・人数" in lead, "見本教室" in lead) == (True, False)
+
+
+@pytest.mark.parametrize(("reach", "persons", "left"), [("first", 4, 31), ("added", 31, 4), ("owed", 35, 0)])
+def test_a_letter_for_two_groups_has_no_default_and_records_the_number_of_the_chosen_one(people, reach, persons, left):
+    incident = _grown_with_an_item()
+    url = page("issue_statement", complete(draft(incident, LETTER)))
+    shown = boxes(people[0], url) | {"issuing": "left", "sent_on": TODAY, "means": "letter"}
+    form = people[0].post(url, shown).context["form"]
+    assert list(form.errors) == ["reach"]
+    assert dict(form.fields["reach"].choices)[reach].endswith(f"（{persons}人）")
+    assert list(people[0].post(url, shown | {"reach": reach, "persons": 36}).context["form"].errors) == ["persons"]
+    assert people[0].post(url, shown | {"reach": reach}).status_code == 303
+    assert Telling.objects.latest("pk").persons == persons
+    assert duties_of(Incident.objects.get(), TODAY).notice.groups.owed == left

@@ -7,7 +7,7 @@ from django.urls import reverse
 from incidents.cases.services.reporting import cancel_incident
 from incidents.cases.services.reversals import undo_incident_cancellation
 from incidents.models import JointIncident, ReleasePosting, StatementKind, StatementSection
-from incidents.publication.postings import is_postable_sequel
+from incidents.publication.postings import is_postable
 from incidents.publication.services.postings import post_release, take_down_release
 from incidents.publication.services.publishing import decide_publication
 from nerima_core.dispatches.models import Dispatch
@@ -170,7 +170,7 @@ def send_correction(release, posts=True, **parts):
 def test_a_correction_takes_the_place_of_a_posted_release_if_the_office_says_so(release):
     post_release(release, **BY)
     with rolled_back():
-        assert is_postable_sequel(correct_dispatch(dispatch_of(release), **BY), TODAY)
+        assert is_postable(correct_dispatch(dispatch_of(release), **BY), TODAY)
     with rolled_back():
         send_correction(release, posts=False)
         assert ITEMS not in public_text(release.incident)

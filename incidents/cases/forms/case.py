@@ -171,7 +171,9 @@ class EditIncidentForm(MovedDaysForm, ItemsForm, IncidentForm):
     opens_all = True
 
     office_knew_on = day_box(localize_lazy("情報公開課が知った日"))
-    reported_on = day_box(localize_lazy("区の外へ報告した日"), help_text="議会の委員会、個人情報保護委員会など")
+    reported_on = day_box(
+        localize_lazy("区の外へ報告した日"), help_text="議会の委員会など。速報・確報の送付日は自動で入ります。"
+    )
     departments = text_box(
         "所管",
         2,

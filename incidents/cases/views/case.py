@@ -8,6 +8,7 @@ from django.db.models import QuerySet
 from django.http import HttpRequest
 from django.utils import timezone
 
+from incidents.account.history import against_former_version
 from incidents.cases import count_history, history_lines
 from incidents.cases.first_hour import first_hour
 from incidents.cases.forms.cancellation import CancelIncidentForm
@@ -137,7 +138,7 @@ def _history(incident: Incident, papers: Sequence[Statement], user: User) -> lis
         subjects |= {row: str(row._meta.verbose_name) for row in getattr(incident, name).all()}
     names = {paper.pk: subjects[paper] for paper in papers if paper in subjects}
     subjects |= {row: str(row._meta.verbose_name) for row in ReleasePosting.objects.filter(statement__in=list(names))}
-    own = list(history_lines.tidied(changes.entries(subjects, subjects)))
+    own = list(history_lines.tidied(changes.entries(subjects, subjects, against_former_version)))
     own = count_history.with_count_changes(own, incident)
     approvals = history_lines.without_repeats(dispatch_entries(Statement.PAPER_KIND, names, user))
     return list(merge(own, approvals, key=lambda entry: entry.when, reverse=True))

@@ -53,7 +53,7 @@ def take_down_outdated(papers: QuerySet[Statement], *, reason: str, actor: Actor
 
 
 def post_announced(release: Statement, *, on: date, actor: Actor) -> None:
-    """Post a 続報 or a correction as was chosen at its issue, where the user saw what looks like a name."""
+    """Post a release as was chosen at its issue, where the user saw what looks like a name."""
     release = Statement.objects.get(pk=release.pk)
     is_posted = ReleasePosting.objects.filter(statement=release, is_removed=False).exists()
     if rules.may_on(actor, "post_release", release.incident) and not (is_posted or obstacle(release, on)):

@@ -40,7 +40,8 @@ def is_postable(release: Statement, day: date) -> bool:
     """Return whether a draft could stand on the public page once it is announced."""
     if release.kind != StatementKind.PRESS_RELEASE or policy_on(day) is None:
         return False
-    return all(is_published(one) or one.publication == Publication.AT_ONCE for one in incidents_of(release))
+    incidents = incidents_of(release)
+    return all(is_published(incident) or incident.publication == Publication.AT_ONCE for incident in incidents)
 
 
 def possible_names(release: Statement) -> list[str]:

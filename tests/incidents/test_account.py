@@ -15,6 +15,7 @@ from incidents.cases.services.reporting import reopen_incident
 from incidents.duties.services.tellings import edit_tellings
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, StatementKind, YearlyTable
+from incidents.occurrence import month_words
 from incidents.publication.services.publishing import decide_publication, publish_incident
 from incidents.publication.services.yearly_tables import NotReady, publish_yearly_table
 from incidents.publication.sheets import as_it_stands
@@ -94,7 +95,7 @@ def test_the_public_reads_the_offices_words_and_none_of_the_departments(office):
     page = public_page(published(incident))
     assert all(words in page for words in (*WORDS.values(), "全て回収しました。", "委託事業者", "3件"))
     (row,) = table_rows()
-    assert row["summary"] == "通知書を別の方に郵送しました。\n全て回収しました。"
+    assert row["summary"] == f"通知書を別の方に郵送しました。\n全て回収しました。（{month_words(TODAY)}時点）"
     listed = Client().get(reverse("public_register", args=["incidents"])).text
     assert "秘密" not in page + listed + str(row)
 

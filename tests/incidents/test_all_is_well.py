@@ -277,7 +277,7 @@ def test_an_all_clear_drops_the_former_warning_and_keeps_one_that_is_written_aft
     desk = DeskUser(officer)
     url = reverse("confirm_account", args=[incident.pk])
     desk.page = desk.open(url)
-    desk.click("この内容で確定", state="端末が見つかりました。")
+    desk.click("この内容で確定", state="端末が見つかりました。", damage="none")
     assert incident.accounts.last().advice == ""
     confirmed(incident, advice="手続は不要です。")
     assert desk.client.get(url).context["form"]["advice"].value() == "手続は不要です。"

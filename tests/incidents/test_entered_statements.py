@@ -99,7 +99,10 @@ def test_a_report_counts_a_letter_with_or_without_its_line_and_not_after_a_new_i
     second = complete(draft(incident, LETTER))
     form = people[0].get(page("issue_statement", second)).context["form"]
     assert (form["reach"].value(), second.title[-4:]) == ("added", "（続報）")
-    assert form.fields["reach"].choices == [("added", "追加の内容が未通知の本人（7人）")]
+    assert form.fields["reach"].choices == [
+        ("added", "追加の内容が未通知の本人（7人）"),
+        ("told", "通知済みの本人（2人）"),
+    ]
     issued(second, TODAY, means="letter", persons=7, reach="added")
     *_, row, count = texts(draft(incident, PROMPT))["person_response"].splitlines()
     assert ("追加の内容が未通知の本人（7名）" in row, count) == (True, "本人通知の状況：通知済み9名")

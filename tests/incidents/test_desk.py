@@ -81,7 +81,7 @@ def send_off(people, incident, **typed):
     press(office, incident, "保存して決裁依頼", number=f"第{Statement.objects.count() + 1}号", **typed)
     assert not opened(office, incident).find_class("btn-p")  # a further paper would void the approval
     press(head, incident, "決裁")
-    press(office, incident, "発出して印刷")
+    press(office, incident, "発出して印刷", posts="False")
     press(office, incident, "送付を登録", way="mail")
     return Statement.objects.latest("pk")
 

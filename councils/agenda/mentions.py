@@ -50,6 +50,11 @@ def register_mentions() -> None:
     mentions.register(owed)
     mentions.register_note(on_proposal)
     mentions.register_for_records(on_record)
+    mentions.CLOSED_SESSIONS.append(was_closed_to)
+
+
+def was_closed_to(user: User, proposal: Proposal) -> bool:
+    return confidentiality.hidden_items(user).filter(proposal=proposal).exists()
 
 
 def on_agendas(user: User, proposal: Proposal) -> SafeString:

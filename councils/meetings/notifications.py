@@ -8,6 +8,7 @@ from django.utils import timezone
 from councils.models import AgendaItem, FollowUp, Meeting, Minutes, Outcome
 from nerima_core.common.wareki import format_date
 from nerima_core.history.writing import Actor, SystemActor
+from nerima_core.notices.models import Notice
 from nerima_core.notices.services import tell
 from nerima_core.organization import rules
 from nerima_core.organization.charge_holders import SECTION_STAFF, holders
@@ -59,7 +60,7 @@ def request_answer(row: FollowUp, actor: Actor) -> None:
     task = task if len(task) <= _TASK_LENGTH else f"{task[:_TASK_LENGTH]}…"
     until = f"{format_date(row.due_on)}までに" if row.due_on else ""
     for user in _others(holders(SECTION_STAFF, timezone.localdate(), row.department), actor):
-        text = f"審議会の要対応事項「{task}」に、{until}回答してください。"
+        text = Notice.quoting(f"審議会の要対応事項に、{until}回答してください。", task)
         tell(user, text, row.get_absolute_url(), [("follow_ups", row)])
 
 
@@ -99,9 +100,8 @@ def _tell_presenters(item: AgendaItem, words: str, actor: Actor) -> None:
     if item.is_closed:
         itself = AgendaItem.objects.filter(pk=item.pk)
         departments = [named for named in departments if itself.filter(AgendaItem.owned_by([named.pk])).exists()]
-    title = "（非公開）" if item.is_closed else f"「{item}」"
     for user in _others(_staff_of(departments, [*SECTION_STAFF, Role.OFFICE]), actor):
-        tell(user, f"{item.meeting}の議題{title}{words}", item.meeting.get_absolute_url())
+        tell(user, f"{_name_of(item)}{words}", item.meeting.get_absolute_url())
 
 
 def _staff_of(departments: Iterable[Department], roles: Sequence[Role] = SECTION_STAFF) -> set[User]:
@@ -110,8 +110,13 @@ def _staff_of(departments: Iterable[Department], roles: Sequence[Role] = SECTION
 
 def tell_secretariat(item: AgendaItem, words: str, actor: Actor) -> None:
     """Notify it of what a step on a proposal has done to an item."""
+    text = f"{_name_of(item)}{words}"
     for user in _others(holders([Role.SECRETARIAT], timezone.localdate()), actor):
-        tell(user, f"{item.meeting}の議題「{item}」{words}", item.meeting.get_absolute_url())
+        tell(user, Notice.quoting(text, item.title) if item.is_closed else text, item.meeting.get_absolute_url())
+
+
+def _name_of(item: AgendaItem) -> str:
+    return f"{item.meeting}の議題（非公開）" if item.is_closed else f"{item.meeting}の議題「{item}」"
 
 
 def _others(people: Iterable[User], actor: Actor) -> list[User]:

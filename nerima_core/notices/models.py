@@ -114,6 +114,11 @@ class Notice(PersonScoped, models.Model):
         """Return the text without its quotes, which may tell of a person and stay in the application."""
         return "\n".join(line for line in self.text.splitlines() if not line.startswith(self.QUOTE))
 
+    @classmethod
+    def quoting(cls, text: str, typed: str) -> str:
+        """Return `text` with the `typed` words below it, as lines that no mail has."""
+        return "\n".join([text, *(cls.QUOTE + line for line in typed.splitlines())])
+
     @staticmethod
     def task_key(code: str, row: models.Model) -> str:
         """Names the task that the source with this code has for `row`."""

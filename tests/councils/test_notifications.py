@@ -5,9 +5,10 @@ from django.urls import reverse
 
 from councils.agenda.services.agenda import add_block, add_item, give_number
 from councils.follow_ups.services import create_followup, edit_followup
-from councils.meetings.services.outcomes import settle_items, undo_outcome
+from councils.meetings.notifications import tell_secretariat
+from councils.meetings.services.outcomes import record_outcome, settle_items, undo_outcome
 from councils.minutes.services.minutes import begin_minutes, return_minutes, send_minutes
-from councils.models import BlockKind, FollowUp, Result
+from councils.models import BlockKind, FollowUp, FollowUpKind, Result
 from nerima_core.history.writing import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
@@ -85,12 +86,30 @@ def test_whoever_presented_an_item_hears_its_result_and_an_undo_but_reads_a_clos
     assert heard == [[approval, *reported], [approval], []]
 
 
-def test_the_opinion_on_a_proposal_that_was_heard_in_closed_session_is_in_no_notice():
+def close(item):
+    return item.store_as(SYSTEM, action="edit_agenda_item", is_public=False, closed_ground="人事")
+
+
+def mailed():
+    return "".join(notice.mail_text for notice in Notice.objects.all())
+
+
+def test_the_opinion_and_the_conditions_on_a_proposal_that_was_heard_in_closed_session_are_in_no_mail():
     meeting, proposal = sitting(), accepted()
-    clerk = person(Role.CLERK, proposal.department)
-    item = consulted(meeting, proposal)
-    item.store_as(SYSTEM, action="edit_agenda_item", is_public=False, closed_ground="人事")
-    given = {"result": Result.APPROVED, "method": "none", "actor": person(Role.SECRETARIAT)}
-    settle_items(meeting, [item], opinion="処分を見直すこと。", **given)
-    heard = "".join(Notice.objects.filter(user=clerk).values_list("text", flat=True))
-    assert ("意見が付されました" in heard, "処分" in heard) == (True, False)
+    person(Role.CLERK, proposal.department)
+    item = close(consulted(meeting, proposal))
+    words = {"opinion": "処分を見直すこと。", "conditions": "処分を報告すること。"}
+    record_outcome(item, result=Result.CONDITIONAL, actor=person(Role.SECRETARIAT), **words)
+    assert [word in mailed() for word in ("意見が付されました", "条件が付されて", "処分")] == [True, True, False]
+
+
+def test_the_title_of_a_closed_item_and_what_it_asks_of_a_department_are_in_no_mail():
+    meeting, secretary = sitting(), person(Role.SECRETARIAT)
+    department = section("収納課")
+    person(Role.CLERK, department)
+    item = close(told(meeting, "職員の処分について"))
+    create_followup(
+        meeting, kind=FollowUpKind.REQUEST, task="処分の報告", item=item, department=department, actor=secretary
+    )
+    tell_secretariat(item, "が、次第に追加されました。", person(Role.OFFICE))
+    assert [word in mailed() for word in ("回答してください", "追加されました", "処分")] == [True, True, False]

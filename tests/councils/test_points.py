@@ -14,7 +14,7 @@ from councils.agenda.services.carry_overs import add_carried_items, carried_over
 from councils.agenda.services.points import choose_ground, consult_on_point, withdraw_point
 from councils.letters import queries
 from councils.meetings.services.distributions import record_distribution
-from councils.meetings.services.outcomes import carry_over, settle_items, undo_outcome
+from councils.meetings.services.outcomes import carry_over, record_outcome, settle_items, undo_outcome
 from councils.models import AgendaItem, BlockKind, Consultation, CouncilLetter, LetterKind, Method, Result
 from councils.papers.filings import add_filing_papers
 from councils.papers.packet import print_packet
@@ -191,6 +191,16 @@ def test_a_point_can_be_reworded_and_withdrawn_until_its_letter_is_issued(item):
     item = withdraw_point(item, reason="誤りのため", actor=SYSTEM)
     assert [part.block.kind for part in agenda.read(item.meeting)] == [BlockKind.REPORT]
     assert not Consultation.objects.exists()
+
+
+def test_the_point_and_its_conditions_are_in_the_department_s_notices_and_in_no_mail(item):
+    clerk, secretary = person(Role.CLERK, item.proposal.department), person(Role.SECRETARIAT)
+    item = consult_on_point(item, point=POINT, actor=secretary)
+    record_outcome(item, result=Result.CONDITIONAL, conditions=OPINION, actor=secretary)
+    notices = Notice.objects.filter(user=clerk)
+    for words in (POINT, OPINION):
+        assert any(words in notice.text for notice in notices)
+        assert not any(words in notice.mail_text for notice in notices)
 
 
 def test_the_letter_follows_its_paper_in_the_packet_and_is_sent_with_it(item):

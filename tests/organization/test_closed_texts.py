@@ -51,6 +51,8 @@ closed_speech       o    -     -    -   -    -        o        o       o       -
 closed_report       o    -     -    -   -    -        o        o       o       -         o
 closed_opinion      o    -     -    -   -    -        o        o       o       -         o
 closed_dissent      o    -     -    -   -    -        o        o       o       -         o
+closed_conditions   o    -     -    -   -    -        o        o       o       -         o
+closed_title        o    -     -    -   -    -        o        o       o       -         o
 closed_passage      o    -     -    -   -    -        o        o       o       -         o
 closed_request      o    o     -    -   -    -        o        o       o       -         .
 closed_meeting      -    -     -    -   -    -        o        o       o       -         o
@@ -94,8 +96,8 @@ def plant_in_councils(own, asked):
     item = consulted(meeting, proposal)
     close(item)
     opinions = {"opinion": WORDS["closed_opinion"], "dissent": WORDS["closed_dissent"]}
-    record_outcome(item, result=Result.APPROVED, actor=SYSTEM, **opinions)
-    report = told(meeting, "個別の事案の報告")
+    record_outcome(item, result=Result.CONDITIONAL, conditions=WORDS["closed_conditions"], actor=SYSTEM, **opinions)
+    report = told(meeting, WORDS["closed_title"])
     close(report, presenter=f"総務課・{own.name}")
     open_item = told(meeting)
     settle_items(meeting, [report, open_item], result=Result.REPORTED, method="none", actor=SYSTEM)
@@ -121,6 +123,7 @@ def plant_in_councils(own, asked):
     say(closed_minutes, "closed_meeting")
     settled(closed_minutes)
     say(begin_minutes(sitting(members=0, term=meeting.term), actor=SYSTEM), "unsettled_speech")
+    return [proposal.get_absolute_url(), *(record.get_absolute_url() for record in proposal.records())]
 
 
 def plant_in_audits(own, asked, auditor):
@@ -256,14 +259,14 @@ def test_each_closed_text_is_read_by_those_whom_the_table_names_and_by_nobody_el
     people = {name: person(Role(name), other) for name in COLUMNS if name in Role.values and name != "office"}
     people |= {"office": person(Role.OFFICE, office), "office_head": person(Role.HEAD, office)}
     people |= {"own": person(Role.CLERK, own), "asked": person(Role.CLERK, asked), "resident": None}
-    plant_in_councils(own, asked)
+    unlinked = plant_in_councils(own, asked)
     plant_in_audits(own, asked, people["auditor"])
     plant_elsewhere(own)
     end_transaction()
     readers = {name: Reader(people[name]) for name in COLUMNS}
 
     guide = Reader(with_every_role(office))
-    crawled = crawl(guide, starting_urls())
+    crawled = crawl(guide, [*unlinked, *starting_urls()])
     files = {"print_minutes", "export_minutes", "print_council_letter", "print_audit", "download_file"}
     assert files <= {name for name, _ in crawled.values()}
     wrong = [

@@ -7,11 +7,11 @@ from nerima_core.history.writing import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from nerima_core.signin.models import FormBuffer
-from registry.records.sheets.kinds import LINKAGE
+from registry.records.sheets.kinds import LINKAGE, kind_of
 from tests.ending import end_transaction
 from tests.organization.factories import person
 from tests.records import factories as made
-from tests.records.registers import REGISTERS, SOON
+from tests.records.registers import REGISTERS, SOON, Record
 from tests.records.test_filings import cell, main_buttons, press
 from tests.visiting import Visitor, words_of
 from tests.writes import nothing_written, rolled_back
@@ -81,6 +81,30 @@ def test_a_comment_on_a_filing_that_goes_on_is_in_the_department_s_notice_and_on
         assert (COMMENT in shown, REASON in shown) == (True, True)
     assert COMMENT not in Visitor(person(Role.CLERK)).client.get(notice.url).text
     assert [words in notice.mail_text for words in ("コメントがあります", COMMENT, REASON)] == [True, False, False]
+
+
+def test_only_the_department_and_its_reviewers_read_the_review_in_a_proposal_s_history(office):
+    entry = Record()
+    entry.hand_in()
+    press(office, commented(office, entry.url("accept")), "差戻し", return_reason=REASON)
+    press(entry.clerk, entry.clerk.open(entry.url("check")), "修正を保存", purpose="滞納者への別の目的")
+    entry.hand_in()
+    press(office, office.open(entry.url("accept")), entry.accept_label)
+    of_proposal = reverse("proposal_history", args=[entry.draft.proposal_id])
+    of_sheet = reverse("record_history", args=[kind_of(entry.draft), entry.draft.pk], query={"cell": "purpose"})
+    for reader, reads in ((entry.clerk, True), (Visitor(person(Role.IT)), False)):
+        pages = [reader.open(url) for url in (of_proposal, of_sheet)]
+        assert [page.status for page in pages] == [200, 200]
+        shown = [COMMENT in page.response.text for page in pages] + [REASON in pages[0].response.text]
+        assert shown == [reads] * 3
+
+
+def test_a_typed_reason_for_a_return_is_not_dropped_by_the_acceptance(entry, office):
+    entry.hand_in()
+    refused = press(office, office.open(entry.url("accept")), entry.accept_label, return_reason=REASON)
+    assert (refused.status, typed_in(refused, "return_reason")) == (422, REASON)
+    press(office, refused, entry.accept_label, return_reason="")
+    assert entry.state() in ("notified", "registered")
 
 
 def test_what_is_typed_stays_while_the_reviewer_goes_from_cell_to_cell(entry, office):

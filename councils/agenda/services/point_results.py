@@ -3,6 +3,7 @@
 from councils.letters.queries import DECISIONS
 from councils.models import Outcome, Result
 from nerima_core.history.writing import Actor
+from nerima_core.notices.models import Notice
 from registry.records.models import Proposal
 from registry.records.proposals.services import points
 from registry.records.proposals.services.settling import open_records, report_proposal
@@ -25,7 +26,7 @@ def follow_result(outcome: Outcome, proposal: Proposal, actor: Actor) -> bool:
         points.note_consultation(proposal, day=outcome.decided_on, number=item.consultation.number, actor=actor)
     words = f"の{item.consultation or '諮問'}の結果：{outcome.result_words}。"
     if outcome.conditions:
-        words += f"条件：{outcome.conditions}"
+        words = Notice.quoting(words, f"条件：{outcome.conditions}")
     tell_department(proposal, words, actor=actor)
     return is_reported
 

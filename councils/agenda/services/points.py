@@ -17,6 +17,7 @@ from nerima_core.dispatches.services.approvals import refresh_dispatch
 from nerima_core.dispatches.services.rows import of_draft
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
+from nerima_core.notices.models import Notice
 from nerima_core.organization.strike_outs import strike_out
 from registry.records.proposals.services.telling import tell_department
 
@@ -45,7 +46,7 @@ def consult_on_point(item: AgendaItem, *, point: str, actor: Actor, ground: str 
             item, kind=LetterKind.CONSULTATION, organ=organ, on=timezone.localdate(), actor=actor
         )
     if item.proposal is not None:
-        words = f"の論点を、{item.meeting}に諮問します（{consultation}）。論点：{item.point}"
+        words = Notice.quoting(f"の論点を、{item.meeting}に諮問します（{consultation}）。", item.point)
         tell_department(item.proposal, words, actor=actor)
     return item
 

@@ -137,7 +137,7 @@ RECORDS = {
     # The department answers what is asked of its file; the head also while the file waits for approval.
     "answer_check": Rule("点検への回答（該当なし）", _ANSWER_CHECK, reverse="take_back_answer"),
     "take_back_answer": Rule("点検への回答の取消し", _ANSWER_CHECK, reverse="answer_check"),
-    # Whoever may write them reads them while the file is looked through; then whoever sees the file.
+    # Whoever may write them reads them while the file is looked through; then those of `read_cell_comments`.
     "comment_on_proposal": Rule(
         "欄へのコメント", {Role.HEAD: own(AWAITING_HEAD), Role.OFFICE: ward(SUBMITTED)}, only=EDITS
     ),

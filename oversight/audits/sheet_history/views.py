@@ -29,7 +29,7 @@ def record_history(request: SignedInRequest, kind: RecordKind, pk: int) -> HttpR
     versions = visible_versions(request.user, kind, pk, timezone.localdate())
     if pk not in versions:
         raise Http404
-    return _render(request, RecordEntry(kind, list(versions.values())), versions[pk])
+    return _render(request, RecordEntry(kind, list(versions.values()), request.user), versions[pk])
 
 
 def activity_history(request: SignedInRequest, pk: int) -> HttpResponse:

@@ -30,9 +30,8 @@ def end_review(comments: Iterable[Comment], write: Write, *, is_returned: bool) 
 def notify_of_comments(comments: Sequence[Comment], department: Department, name: str, url: str, actor: Actor) -> None:
     """Quote the comments on a filing that has gone on, since no task leads the department to them."""
     if comments:
-        lines = [line for comment in comments for line in f"{comment.place}：{comment.text}".splitlines()]
-        text = "\n".join([f"{name}に、コメントがあります。", *(Notice.QUOTE + line for line in lines)])
-        notify_departments([department], text, url, actor)
+        typed = "\n".join(f"{comment.place}：{comment.text}" for comment in comments)
+        notify_departments([department], Notice.quoting(f"{name}に、コメントがあります。", typed), url, actor)
 
 
 def store_reply(comment: Comment | None, *, reply: str, actor: Actor, action: str) -> None:

@@ -119,11 +119,13 @@ class ReviewView(ServiceFormView):
         return form
 
     def validate(self, form: BaseForm) -> bool:
-        """The step would drop a comment that is not saved."""
+        """The step would drop a comment that is not saved, and the reason for a return."""
         review = self.review_form
         if self.typed_text != self.saved_text:
             review.add_error("comment", "入力中のコメントを、先に保存するか、キャンセルしてください。")
-        return super().validate(form) and not review.has_error("comment")
+        if review.data.get("return_reason", "").strip():
+            review.add_error("return_reason", "差し戻さない場合は、差戻しの理由を空欄にしてください。")
+        return super().validate(form) and not review.errors
 
     def finish(self, result: builtins.object) -> builtins.object:
         self._forget_typed()

@@ -18,6 +18,12 @@ RecordMention = Callable[[User, RecordVersion], SafeString]
 _MENTIONS: dict[str, Mention] = {}
 _NOTES: dict[str, Mention] = {}
 _RECORD_MENTIONS: dict[str, RecordMention] = {}
+# (who looks, the proposal) → whether the council heard it in a session that is closed to them
+CLOSED_SESSIONS: list[Callable[[User, Proposal], bool]] = []
+
+
+def is_closed_to(user: User, proposal: Proposal) -> bool:
+    return any(is_closed(user, proposal) for is_closed in CLOSED_SESSIONS)
 
 
 def register(mention: Mention) -> None:

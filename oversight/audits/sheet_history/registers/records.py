@@ -9,6 +9,8 @@ from typing import cast
 from django.db.models import Model, QuerySet
 from django.urls import reverse
 
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
 from nerima_core.web.sheet_margins import SheetCells, read_sheet
 from oversight.audits.sheet_history.approvals import RENEWALS, Request, renewal_requests
 from oversight.audits.sheet_history.fields import Snapshot, TracedField, column, day_text
@@ -17,7 +19,7 @@ from oversight.audits.sheet_history.writes import Write, read_writes
 from registry.activities.cells.states import CommentState
 from registry.records.filings.topics import column_of, day_field
 from registry.records.interview import script, stored
-from registry.records.models import PeriodEnd, RecordVersion, RenewalBatch, RenewalLine, ReviewComment
+from registry.records.models import PeriodEnd, Proposal, RecordVersion, RenewalBatch, RenewalLine, ReviewComment
 from registry.records.models.parts import WithPeriod
 from registry.records.register.services.revisions import START_FIELDS
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, RecordKind
@@ -31,8 +33,9 @@ _OF_EACH_VERSION = ("changed_on", "contract_number", "clauses_signed_on")
 class RecordEntry(Entry[RecordVersion]):
     """The versions come from `records.register.stories.visible_versions`."""
 
-    def __init__(self, kind: RecordKind, versions: Sequence[RecordVersion]) -> None:
+    def __init__(self, kind: RecordKind, versions: Sequence[RecordVersion], reader: User) -> None:
         super().__init__(versions)
+        self._readable = _reviewed_for(reader, {version.proposal_id for version in versions})
         self.kind = kind
         self.register_name = kind.label
         self.list_page = kind.list_page
@@ -109,15 +112,27 @@ class RecordEntry(Entry[RecordVersion]):
         return list(sent.values())
 
     def proposal(self, version: RecordVersion) -> PageLink | None:
-        if self.may_read_filing(version):
+        if _may_open_proposal(version):
             return PageLink(version.proposal.title, reverse("view_proposal", args=[version.proposal_id]))
         return None
 
     def filing_reason(self, version: RecordVersion) -> str:
-        return version.proposal.filing_reason if self.may_read_filing(version) else ""
+        return version.proposal.filing_reason if _may_open_proposal(version) else ""
 
     def may_read_filing(self, version: RecordVersion) -> bool:
-        return bool(getattr(version, "may_open_proposal", False))
+        return _may_open_proposal(version) and version.proposal_id in self._readable
+
+
+def _reviewed_for(reader: User, proposals: set[int]) -> set[int]:
+    """Return those of the keys whose review `reader` may read."""
+    if rules.may_on_all(reader, "read_cell_comments"):
+        return proposals
+    rows = rules.permitted(Proposal.objects.filter(pk__in=proposals), reader, "read_cell_comments")
+    return set(rows.values_list("pk", flat=True))
+
+
+def _may_open_proposal(version: RecordVersion) -> bool:
+    return bool(getattr(version, "may_open_proposal", False))
 
 
 def _holds_first_day(name: str, change: Model) -> bool:

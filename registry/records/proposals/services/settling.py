@@ -11,6 +11,7 @@ from django.utils import timezone
 from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor, SystemActor, Write
+from nerima_core.notices.models import Notice
 from nerima_core.organization.locks import locked
 from registry.activities.models import ActivityStatus, ActivityVersion
 from registry.activities.procedure.approvals import require_same_owner
@@ -170,7 +171,8 @@ def report_proposal(proposal: Proposal, *, on: date, actor: Actor, conditions: s
 
 
 def _in_notice(conditions: str) -> str:
-    return f"条件が付されています。対応後に報告してください。条件：{conditions.strip()}" if conditions.strip() else ""
+    words = conditions.strip()
+    return Notice.quoting("条件が付されています。対応後に報告してください。", words) if words else ""
 
 
 def plain_number(text: str) -> str:

@@ -77,6 +77,7 @@ def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
         "may_edit": may_edit,
         "earlier_parts": earlier_parts(request.user, records),
         "inquiries": of_file(request.user, proposal, records),
+        "shows_conditions": proposal.all_conditions and not mentions.is_closed_to(request.user, proposal),
         "mention_notes": mentions.notes(request.user, proposal),
         "mentions": mentions.shown(request.user, proposal),
         "may_number": "number_proposal" in rights,
@@ -113,11 +114,31 @@ def _with_cut_offs_named(entries: list[changes.Entry]) -> list[changes.Entry]:
     ]
 
 
+def _without_fields(entries: list[changes.Entry], *names: str) -> list[changes.Entry]:
+    labels = [field.verbose_name for field in Proposal._meta.fields if field.name in names]
+    return [
+        replace(entry, changes=[change for change in entry.changes if change.label not in labels]) for entry in entries
+    ]
+
+
+def _without_review(entries: list[changes.Entry]) -> list[changes.Entry]:
+    """A return stays as a step, without its comments and its reason."""
+    return [
+        replace(entry, reason="") if entry.action in ("return_proposal", "send_back_proposal") else entry
+        for entry in _without_fields(entries, "return_reason")
+        if not isinstance(entry.row, ReviewComment)
+    ]
+
+
 def proposal_history(request: HttpRequest, pk: int) -> HttpResponse:
     """案件の履歴: of the file and of every sheet in it."""
     proposal = rules.find(PROPOSALS, request.user, "proposal_history", pk=pk)
     subjects = trail_subjects(proposal)
     entries = _with_cut_offs_named(_with_last_words(changes.entries(subjects, subjects)))
+    if not rules.may_on(request.user, "read_cell_comments", proposal):
+        entries = _without_review(entries)
+    if mentions.is_closed_to(request.user, proposal):
+        entries = _without_fields(entries, "conditions", "report_conditions", "conditions_report")
     may_restore = rules.may_on(request.user, "edit_proposal", proposal)
     removed = [(kind_of(record), record) for record in proposal.removed_records()] if may_restore else []
     context = {"proposal": proposal, "entries": entries, "removed": removed}

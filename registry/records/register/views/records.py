@@ -97,7 +97,11 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
         "is_over": has_begun and not record.in_force(today),
         "refresh_url": reverse("refresh_record", args=[kind, record.pk]) if may_refresh else "",
         "remarks": remarks(record),
-        "conditions": [(*one, rules.may_on(request.user, "view_proposal", one[0])) for one in conditions_on(record)],
+        "conditions": [
+            (proposal, text, rules.may_on(request.user, "view_proposal", proposal))
+            for proposal, text in conditions_on(record)
+            if not mentions.is_closed_to(request.user, proposal)
+        ],
         "mentions": mentions.shown_on_record(request.user, record),
         "errata": errata(entries, kind.box_labels),
         "late": late_filing(record.proposal, [record]),

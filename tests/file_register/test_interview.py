@@ -1,7 +1,7 @@
 """A 業務 and its files are filed and changed by questions, and nothing is typed twice."""
 
 import re
-from datetime import timedelta
+from datetime import date, timedelta
 
 import pytest
 from django.urls import reverse
@@ -216,12 +216,14 @@ def test_a_submitted_activity_shows_its_file_as_the_sheet_that_was_checked_did(c
     assert activity.link_boxes == {"files": True}
 
 
-def test_a_file_alone_takes_what_its_activity_says(clerk, department):
-    activity = registered_activity(department)
+@pytest.mark.parametrize(("asked_on", "taken"), [(date(2023, 3, 31), None), (date(2023, 4, 1), False)])
+def test_a_file_alone_takes_what_its_activity_says_to_the_same_question(clerk, department, asked_on, taken):
+    activity = registered_activity(department, has_sensitive=False)
+    activity.store_as(SYSTEM, action="correct_activity", reason="見本", registered_on=asked_on)
     page = clerk.get(reverse("create_personal_file"))
     page = send(clerk, page, activity=activity.pk, name="相談台帳", keeping="computer", persons="800人", **ENTRY)
     ((file, decision),) = page.context["decisions"]
-    assert (file.scope, file.activities) == (VALUES["subjects"], [activity.activity])
+    assert (file.scope, file.activities, file.has_sensitive) == (VALUES["subjects"], [activity.activity], taken)
     assert decision.outcome == "not_required"
 
 

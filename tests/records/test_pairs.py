@@ -233,6 +233,7 @@ def test_a_renewal_renews_the_link_and_its_undo_takes_both_back():
     batch = approve_as_shown(RenewalBatch.objects.get(), actor=ward.head)
     renewed = LinkageVersion.objects.as_of(NEXT).get()
     assert (renewed.last_day, renewed.linked_on.start, task_codes(ward.clerk)) == (YEAR_END, BEGAN, set())
+    assert "から更新" in ward.visitor.open(reverse("linkage_list")).response.text
     renewals.undo_renewal_line(batch, line=batch.lines.get().pk, reason="誤り", actor=ward.head)
     assert [model.objects.as_of(NEXT).count() for model in (OutsourcingVersion, LinkageVersion)] == [0, 0]
 

@@ -7,6 +7,7 @@ from typing import Any, cast
 from django.db import transaction
 from django.utils import timezone
 
+from nerima_core.common import regime
 from nerima_core.common.wareki import BLANK, PartialDate
 from nerima_core.history.writing import Actor, Write
 from nerima_core.organization import rules
@@ -49,7 +50,10 @@ def start_file(
     """A file's draft, with what its first 業務 says where `values` are silent."""
     given = _with_kind(values)
     for activity in current(ActivityVersion.objects.filter(activity__in=used_by[:1]), "activity_id"):
-        given = facts_of(activity) | {name: value for name, value in given.items() if value not in ("", None)}
+        facts = facts_of(activity)
+        if activity.sensitive_label != regime.on(timezone.localdate()).sensitive_data:
+            del facts["has_sensitive"]  # it answers another question
+        given = facts | {name: value for name, value in given.items() if value not in ("", None)}
     file = files.create_personal_file(department=department, values=given, activities=used_by, actor=actor)
     _count(file, given.get("persons", ""), actor)
     return file

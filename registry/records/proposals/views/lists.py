@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from django.db.models import Case, CharField, F, Func, Q, QuerySet, Value, When
+from django.db.models import Case, CharField, Exists, F, Func, OuterRef, Q, QuerySet, Value, When
 from django.http import HttpRequest
 from django.urls import reverse
 from django.utils.functional import cached_property
@@ -20,6 +20,7 @@ from registry.activities.coming_lists import COMING, RegisterListView
 from registry.records.contracts.views.supervision_columns import supervision_columns
 from registry.records.models import Proposal, RecordVersion
 from registry.records.models.proposals import PROPOSAL_OWNER
+from registry.records.models.renewals import RenewalChoice, RenewalLine
 from registry.records.proposals.late_filings import MARK, was_filed_late
 from registry.records.proposals.sheet_counts import with_sheet_counts
 from registry.records.register import narrowing
@@ -29,7 +30,7 @@ from registry.records.register.holders import holder_on, with_holders
 from registry.records.register.present_names import with_present_names
 from registry.records.register.views import record_columns
 from registry.records.search import VERSIONS, title_of
-from registry.records.sheets.kinds import KINDS, OUT_OF_PURPOSE, OUTSOURCING, RecordKind
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, RecordKind
 from registry.records.sheets.registration import BATCHES
 from registry.records.states import Status
 
@@ -121,6 +122,9 @@ class RecordListView(RegisterListView):
         if self.values.get("state") in (COMING, "ended"):
             return None
         rows = self.filter_queryset(narrowing.standing(self.kind, COMING, self.day).select_related("activity"))
+        if self.kind is LINKAGE:  # it is renewed only with its contract
+            renewals = RenewalLine.objects.filter(proposal=OuterRef("proposal"), choice=RenewalChoice.RENEW)
+            rows = rows.annotate(is_renewal=Exists(renewals))
         return with_holders(rows, self.day)
 
     def describe_coming(self, version: RecordVersion) -> tuple[str, str, str]:

@@ -30,6 +30,7 @@ class CouncilsConfig(AppConfig):
         from councils.members.member_table import register_members
         from councils.members.services.bodies import follow_renaming
         from councils.minutes import search_minutes
+        from councils.minutes.keeping import register_printing
         from councils.minutes.sheets import register_minutes
         from councils.papers.counts import coming_items_without_paper
         from councils.papers.distributing import register_work
@@ -57,6 +58,7 @@ class CouncilsConfig(AppConfig):
         register_meeting_paper()
         register_minutes()
         register_packet()
+        register_printing()
         register_purposes()
         exposures.register(distributed_uploads)
         exposures.register(published_opinion_uploads)

@@ -38,15 +38,14 @@ def quorum_words(items: list[AgendaItem]) -> str:
 
 def without_quorum(meeting: Meeting) -> list[AgendaItem]:
     """The items settled when, by the attendance as it stands now, too few members were or may have been present."""
-    rows = Outcome.objects.filter(item__meeting=meeting, is_undone=False).select_related("item", "vote")
-    outcomes = list(rows.exclude(result__in=NO_DECISION))
-    needed = quorum_shown(meeting)[0] if outcomes else None
+    needed = quorum_shown(meeting)[0]
     if needed is None or min(counts_since(meeting, None)) >= needed:
         return []
+    outcomes = Outcome.objects.filter(item__meeting=meeting, is_undone=False).exclude(result__in=NO_DECISION)
     present = cache(lambda at: members_present(meeting, at) if at else 0)
     return [
         one.item
-        for one in outcomes
+        for one in outcomes.select_related("item", "vote")
         if present(one.taken_at or (one.vote and one.vote.taken_at) or one.item.begun_at) < needed
     ]
 

@@ -239,8 +239,8 @@ class MeetingSteps:
         title, meeting = "開会・出欠の記録", self.meeting
         if meeting.is_written:
             return self._replies()
-        is_recorded = meeting.attendances.filter(came__isnull=False).exists()
-        if self.has_opened and (is_recorded or self.is_closed):
+        is_recorded = self.is_closed or meeting.attendances.filter(came__isnull=False).exists()
+        if self.has_opened and is_recorded:
             return Step(title, done=True, note=f"開会時の出席{members_present(meeting, None)}人")
         if self.has_opened:
             button = self._button("record_presence", "出欠を記録", self._url("run_meeting"))

@@ -48,9 +48,10 @@ def promises_of(incident: Incident, user: User, *, has_final: bool = True) -> It
         owner, url = row.owner.name if row.owner else "", row.get_absolute_url() if row.is_own else ""
         yield Promise(row.text, owner, row.due_on, "完了を報告", url)
     items: dict[str, list[tuple[str, date | None]]] = {}
-    unknown = unknown_items().filter(statement__incident=incident)
-    for law, heading, day in unknown.values_list("statement__law", "heading", "follow_up_on") if has_final else ():
-        items.setdefault(law, []).append((heading, day))
+    if has_final:
+        unknown = unknown_items().filter(statement__incident=incident)
+        for law, heading, day in unknown.values_list("statement__law", "heading", "follow_up_on"):
+            items.setdefault(law, []).append((heading, day))
     for law, found in items.items():
         headings, days = zip(*found, strict=True)
         button, action, query = "追完の確報を作成", "draft_statement", {"kind": StatementKind.FINAL, "law": law}

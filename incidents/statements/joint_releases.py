@@ -11,6 +11,7 @@ from nerima_core.common.repeated_reads import read_once
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
+from nerima_core.organization.models import User
 
 MOST = 20  # incidents of one release
 _RECENT = timedelta(days=366)
@@ -42,6 +43,8 @@ def statements_about(incident: Incident) -> StatementQuerySet:
 
 def hidden_from(actor: Actor) -> QuerySet[JointIncident]:
     """The rows of joint releases with an incident that `actor` may not see."""
+    if isinstance(actor, User) and rules.may_on_all(actor, "view_statement"):
+        return JointIncident.objects.none()
     visible = rules.permitted(Incident.objects.all(), actor, "view_statement").values("pk")
     return JointIncident.objects.exclude(incident__in=visible, statement__incident__in=visible)
 

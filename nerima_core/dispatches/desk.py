@@ -108,6 +108,8 @@ class Desk(Generic[Paper]):
     @cached_property
     def waiting(self) -> list[Dispatch]:
         """All that the user has to approve, of whichever case."""
+        if not rules.may(self.request.user, "approve_dispatch"):
+            return []
         rows = DISPATCHES.to_approve().exclude(requested_by=self.request.user).order_by("pk")
         permitted = rules.permitted(rows, self.request.user, "approve_dispatch")
         return [noted(dispatch) if dispatch.status == Status.DRAFT else dispatch for dispatch in permitted]

@@ -142,9 +142,9 @@ def discard_under(key: CaseKey, *, action: str, actor: Actor, at: datetime) -> l
     return services.discard(files_under(key), action=action, actor=actor, at=at)
 
 
-def print_owed() -> None:
+def print_owed(**lookup: object) -> None:
     """Print what could not be printed when it was issued; one that still cannot is raised after the others."""
-    failures.each(KeptPaper.objects.filter(file=None, key__erased_at=None).order_by("pk"), _print_owed)
+    failures.each(KeptPaper.objects.filter(file=None, key__erased_at=None, **lookup).order_by("pk"), _print_owed)
 
 
 def _serve(code: str, numbers_unkept: bool, row: Any, allow_missing: bool) -> bytes | None:

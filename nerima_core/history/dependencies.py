@@ -13,10 +13,13 @@ _TOKEN = re.compile(
     r"""'[^']*'                                           # a literal, which may hold a bracket
     | ([()])
     | (?:FROM|JOIN)\ "(\w+)"(?!\.)(?=(?:\ "?(\w+))?)      # a table, and its alias; not EXTRACT(… FROM a column)
+      (?=(?:(?:\ "?\w+"?)?\ ON\ \("?\w+"?\."\w+_id"\ =\ "?(\w+)"?\."id")?)  # what a foreign key leads to
     | \b(\w+)"?\."?(\w+)                                  # a column, after its table or alias
     """,
     re.VERBOSE,
 )
+# Stands for a column. A new row cannot show in a table that is only joined by a foreign key, until that key is written.
+_NEW_ROWS = "*"
 
 
 class Position(NamedTuple):
@@ -34,7 +37,7 @@ def named_in(sql: str) -> frozenset[tuple[str, str]]:
     found: set[tuple[str, str]] = set()
     # Subqueries reuse aliases. For each open bracket: its tables by alias, and the columns that are not placed yet.
     scopes: list[tuple[list[tuple[str, str]], set[tuple[str, str]]]] = [([], set())]
-    for bracket, table, alias, owner, column in _TOKEN.findall(f"({sql})"):
+    for bracket, table, alias, target, owner, column in _TOKEN.findall(f"({sql})"):
         tables, columns = scopes[-1]
         if bracket == "(":
             scopes.append(([], set()))
@@ -44,6 +47,8 @@ def named_in(sql: str) -> frozenset[tuple[str, str]]:
             scopes[-1][1].update(one for one in columns if one[0] not in dict(tables))
         elif table:
             found.add((table, ""))
+            if not target or target not in (table, alias):
+                found.add((table, _NEW_ROWS))
             tables += [(table, table), (alias, table)]
         else:
             columns.add((owner, column))
@@ -60,15 +65,16 @@ def by_trail(read: set[tuple[str, str]]) -> dict[str, set[str] | None]:
         if trail in columns:  # it grows with each write
             found[trail] = None
         elif (table := history.instance_type._meta.db_table) in columns:
-            its, tracked = columns[table] - {""}, {field.column for field in history.tracked_fields}
+            named = columns[table] - {""}
+            tracked = {_NEW_ROWS, *(field.column for field in history.tracked_fields)}
             # Whole rows are not worth a comparison, and the trail says nothing of a column that it lacks.
-            found[trail] = its if its and its < tracked else None
+            found[trail] = named if named - {_NEW_ROWS} and named < tracked else None
     return found
 
 
 @lru_cache(maxsize=1000)
 def changed_by(link: Position) -> frozenset[str] | None:
-    """The columns in which its row differs from before; None where the row is new or deleted."""
+    """The columns in which its row differs from before; None where the row is deleted or restored."""
     history = chain.tables()[link.table]
     table = history._meta.db_table
     key = history.instance_type._meta.pk.column
@@ -80,7 +86,10 @@ def changed_by(link: Position) -> frozenset[str] | None:
         cursor.execute(sql, [link.row, link.row])
         names = [column[0] for column in cursor.description]
         found = [dict(zip(names, values, strict=True)) for values in cursor.fetchall()]
-    if [entry["history_type"] for entry in found] not in (["~", "~"], ["~", "+"]):
+    types = [entry["history_type"] for entry in found]
+    if types == ["+"]:
+        return frozenset({_NEW_ROWS})
+    if types not in (["~", "~"], ["~", "+"]):
         return None
     after, before = found
     return frozenset(field.column for field in history.tracked_fields if after[field.column] != before[field.column])

@@ -18,6 +18,7 @@ from nerima_core.common.formfields import WholeDateField
 from nerima_core.common.forms import refuse_grouping_stops, take_texts_as_seen
 from nerima_core.common.last_days import LastDayForm, last_day_label, short_last_day
 from nerima_core.common.limits import limit_texts
+from nerima_core.common.paging import PER_PAGE
 from nerima_core.common.templatetags.wording import wareki_dense
 from nerima_core.common.text import spellings
 from nerima_core.history import changes, overwrites
@@ -93,6 +94,7 @@ class ReadOnlyAdmin(RowLinksAdmin):
     """
 
     department_path = ""
+    list_per_page = PER_PAGE
     view_on_site = False  # 職員画面 takes its place
 
     @property

@@ -5,6 +5,7 @@ from functools import partial
 from typing import Any
 from urllib.parse import urlsplit
 
+from django.db.models import Model
 from django.urls import resolve, reverse
 
 from councils.models import Meeting
@@ -15,14 +16,17 @@ from nerima_core.organization.models import Role, User
 from nerima_privacy.bench.rows import ACTION, BenchWard, prepare
 from nerima_privacy.bench.timing import Line, timed, timed_after
 from nerima_privacy.bench.visitors import Visitor, of_django
-from registry.activities.models import Activity
+from oversight.audits.trail import indexing
+from registry.activities.models import Activity, ActivityVersion
+from registry.file_register.models import PersonalFileVersion
 from registry.records.filings.links import question_url
-from registry.records.models import OutsourcingVersion, Proposal
+from registry.records.models import LinkageVersion, OutsourcingVersion, Proposal
 from registry.records.proposals.services import steps
 from registry.records.states import Status
 
 ROUNDS = 15
 TO_ADMIN, DASHBOARD_TO_ADMIN = 3.0, 1.5
+_ADMIN_LISTS = (OutsourcingVersion, LinkageVersion, ActivityVersion, PersonalFileVersion)
 _OWN_ROWS: dict[str, Any] = {
     f"view_{model._meta.model_name}": model for model in (Proposal, Meeting, DisclosureRequest, Incident, Activity)
 }
@@ -32,6 +36,7 @@ def role_lines(ward: BenchWard) -> Iterator[Line]:
     """The main pages of each role; what everybody reads is seen by the office."""
     admin = partial(of_django(ward.office).get, reverse("plain:records_proposal_changelist"))
     rounds, proposal = min(ROUNDS, ward.most_rounds), prepare().draft.proposal
+    indexing.complete()  # or the auditor's page would catch up while it is measured
     for words, (user, url) in _pages(ward).items():
         page = partial(Visitor(user).get, url)
         target = DASHBOARD_TO_ADMIN if url == reverse("home") else TO_ADMIN
@@ -86,4 +91,10 @@ def _pages(ward: BenchWard) -> dict[str, tuple[User, str]]:
         "事故の画面": (office, Incident.objects.earliest("pk").get_absolute_url()),
         "業務の画面": (office, reverse("view_activity", args=[ward.linkage.activity_id])),
         "公表の業務登録": (office, reverse("public_register", args=["activities"])),
+        "通常と異なる操作": (auditor, reverse("unusual_changes")),
+        **{f"管理サイトの一覧（{model._meta.verbose_name}）": (office, _changelist(model)) for model in _ADMIN_LISTS},
     }
+
+
+def _changelist(model: type[Model]) -> str:
+    return reverse(f"admin:{model._meta.app_label}_{model._meta.model_name}_changelist")

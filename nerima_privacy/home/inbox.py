@@ -53,11 +53,14 @@ def inbox_of(user: User, day: date, room: int = ROWS, trail: dict[int, object] |
     sources = _sources(user, day)
     if sources and trail is not None:
         sources[0].shared("trail", lambda: trail)
-    whose = user.pk, frozenset(user.writer_ids_today), rules.reach(user)
+    reach = rules.reach(user)
     readings: list[_Reading] = []
     for module, group in queries.open_by_module(source for source in sources if not source.is_live).items():
-        key = whose, day, room, municipality.last_read(), *(source.key for source in group)
-        readings += _MEMOS[module].get(key, partial(_read, group, room, key), trail=group[0].shared("trail", dict))
+        alike = reach, day, room, municipality.last_read(), *(source.key for source in group)
+        key = user.pk, frozenset(user.writer_ids_today), alike
+        # Colleagues share what a source with a `memo` reads, and so its count too.
+        read = partial(_read, group, room, alike if all(source.memo for source in group) else key)
+        readings += _MEMOS[module].get(key, read, trail=group[0].shared("trail", dict))
     readings += _read([source for source in sources if source.is_live], room)
     return _arranged(readings, room)
 

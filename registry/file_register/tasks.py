@@ -44,6 +44,7 @@ class FileDuties(Files):
     verb, button, assumed_days = "ファイル簿を更新する", "確認", 7
     actions = ("revise_personal_file",)
     is_computed, memo = True, code
+    kept_with = code
     list_url: Any = reverse_lazy("personal_file_list", query={"duty": 1})
 
     def probe(self) -> QuerySet:
@@ -101,6 +102,7 @@ class FilesToCount(Files):
     priority = Priority.HOUSEKEEPING
     verb, button = "本人の数を入力する", "人数を入力"
     actions, memo, ordering = ("count_personal_file",), code, ["pk"]
+    kept_with = FileDuties.kept_with
     list_url = reverse_lazy("personal_file_list", query={"f.掲載の要否": Outcome.UNDECIDED.label})
 
     def rows(self) -> QuerySet:

@@ -33,7 +33,7 @@ from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 FEW = ageing.Volumes(
-    requests=1, incidents=2, leaks=1, renewals=2, proposals=1, meetings=1, audits=1, self_checks=2, trainees=2
+    requests=1, incidents=2, leaks=1, renewals=2, proposals=2, meetings=1, audits=1, self_checks=2, trainees=2
 )
 REPORTS = "reports_to_correct"
 CODES = (REPORTS, "yearly_tables", "incident_clocks", "incident_updates")

@@ -113,6 +113,29 @@ def test_an_edit_renews_the_results_that_have_read_its_column_and_no_others():
         assert computed() == {key for key, (_, columns) in READS.items() if column in columns.split()}
 
 
+@pytest.mark.both_engines
+@pytest.mark.django_db(transaction=True)
+def test_a_new_row_renews_no_result_that_reaches_its_table_only_by_a_foreign_key():
+    department, memo = DepartmentFactory(), Memo()
+    clerk = person(Role.CLERK, department)
+    joins = {
+        "forward": lambda: list(Assignment.objects.values_list("department__name", flat=True)),
+        "whole": lambda: [row.department.name for row in Assignment.objects.select_related("department")],
+        "backward": lambda: list(User.objects.values_list("assignments__department__children__name", flat=True)),
+    }
+
+    def read():
+        return {key: memo.get(key, rows) for key, rows in joins.items()}
+
+    before = read()
+    new = DepartmentFactory(parent=department, name="税務係")
+    after = read()
+    assert [key for key in joins if after[key] is before[key]] == ["forward", "whole"]
+    assert after["backward"] == ["税務係"]
+    Assignment(user=clerk, role=Role.HEAD, department=new).save_as(SYSTEM, action="edit_organization")
+    assert sorted(read()["forward"]) == sorted(read()["whole"]) == sorted([department.name, "税務係"])
+
+
 @pytest.mark.django_db(transaction=True)
 def test_a_column_that_the_trail_lacks_may_have_changed_with_any_write():
     user, memo = person(Role.OFFICE), Memo()

@@ -24,7 +24,7 @@ from nerima_privacy.bench.timing import sql_kilobytes, statements
 from nerima_privacy.bench.visitors import Visitor
 from registry.records.filings.links import question_url
 from registry.records.models import LinkageVersion, OutOfPurposeUseVersion, Proposal
-from registry.records.proposals.services import steps
+from registry.records.proposals.services import drafting, steps
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
 from registry.records.states import Status
 from tests.ending import end_transaction
@@ -198,6 +198,21 @@ def test_a_clerks_home_sends_little_sql_after_each_step_of_a_filing(ward: BenchW
         proposal = step(proposal)
         end_transaction()
         sizes.append(sql_kilobytes(home))
+    assert max(sizes) <= HOME_KILOBYTES, sizes
+
+
+def test_the_homes_send_little_sql_after_a_new_proposal_and_after_its_step(ward: BenchWard) -> None:
+    homes = [Visitor(user).getter(reverse("home")) for user in (ward.clerk, ward.office)]
+    end_transaction()
+    for home in homes:
+        home()
+    proposal = drafting.create_proposal(title="新しい案件", department=ward.draft.proposal.department, actor=ward.clerk)
+    rows.add_sheets(proposal, kind=LINKAGE, count=1, actor=ward.clerk)
+    end_transaction()
+    sizes = [sql_kilobytes(home) for home in homes]
+    steps.request_approval(ward.draft.proposal, actor=ward.clerk)
+    end_transaction()
+    sizes.append(sql_kilobytes(homes[1]))
     assert max(sizes) <= HOME_KILOBYTES, sizes
 
 

@@ -33,7 +33,7 @@ def source(code, days, today=TODAY, **fields):
     one = next(one for one in sources_for(User(), today) if one.code == code)
     left = [None if number is None else Countdown(number) for number in days]
     tasks = [Task(code, f"/{code}/{place}/", countdown=its, **fields) for place, its in enumerate(left)]
-    return Found(one, User.objects.none(), len(tasks), tasks)
+    return Found(one, User.objects.none, len(tasks), tasks)
 
 
 @pytest.fixture

@@ -1,11 +1,13 @@
 """Shows the view 事後: the results with their 答申書, the minutes, and what the council has asked for."""
 
+from collections.abc import Iterable
+
 from django.http import HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_GET
 
 from councils.letters import queries
-from councils.meetings.letter_cells import letter_cells
+from councils.meetings.letter_cells import LetterCell, letter_cells
 from councils.meetings.sections import RESULTS
 from councils.meetings.views.frame import MeetingPage, Roster
 from councils.meetings.views.running import Row
@@ -24,9 +26,10 @@ def meeting_results(request: SignedInRequest, pk: int) -> HttpResponse:
     return results_page(request, find_meeting(request, RESULTS, pk))
 
 
-def _open_opinions(page: MeetingPage) -> set[int]:
+def _open_opinions(page: MeetingPage, cells: Iterable[LetterCell]) -> set[int]:
     """Return the keys of the 答申書 whose conditions or opinion are no 要対応事項 yet."""
-    if "create_followup" not in page.may:
+    has_any = any(cell.letter and (cell.letter.conditions or cell.letter.opinion) for cell in cells)
+    if "create_followup" not in page.may or not has_any:
         return set()
     letters = queries.with_conditions().filter(item__meeting=page.meeting, item__follow_ups=None)
     return set(letters.values_list("pk", flat=True))
@@ -50,7 +53,7 @@ def results_page(request: SignedInRequest, meeting: Meeting, *, roster: Roster |
             (part, [(Row(line, line.outcome), letters.get(line.item.pk)) for line in part.lines]) for part in page.parts
         ],
         "has_opinions": bool(letters),
-        "open_opinions": _open_opinions(page),
+        "open_opinions": _open_opinions(page, letters.values()),
         "results": results,
         "opening": page.steps.opening(),
         "minutes": minutes,

@@ -14,6 +14,7 @@ from councils.minutes import editions
 from councils.minutes.changes import minutes_changes
 from councils.minutes.closed_items import misplaced_speech_warning
 from councils.minutes.drafting import headings_of
+from councils.minutes.keeping import keep_pdf
 from councils.minutes.marks import unresolved
 from councils.minutes.member_names import member_names_in
 from councils.minutes.services.results import redraft_headings, redraft_lines, replace_invented_lines
@@ -153,7 +154,7 @@ def settle_minutes(
     redraft_lines(minutes, actor)
     minutes.settled_on = timezone.localdate()
     minutes.store_as(actor, action="settle_minutes", reason=reason, status=MinutesStatus.SETTLED)
-    issued.keep(CODE, minutes, actor=actor)
+    keep_pdf(minutes, actor)
     notifications.answer_review(minutes, "確定しました。", actor)
     return minutes
 

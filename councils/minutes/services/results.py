@@ -4,6 +4,7 @@ from councils.minutes.arrangement import arranged, words_of
 from councils.minutes.changes import following_headings
 from councils.minutes.results import invented_lines
 from councils.models import Minutes
+from nerima_core.history.bulk import save_all_as
 from nerima_core.history.writing import Actor
 
 _ACTION = "refresh_minutes"
@@ -20,6 +21,7 @@ def redraft_lines(minutes: Minutes, actor: Actor) -> None:
     if minutes.settled_on or not minutes.follows_record:
         return
     stored = {(row.item_id, row.kind): row for row in minutes.utterances.filter(is_removed=False).exclude(kind="")}
+    moved = []
     for position, line in enumerate(arranged(minutes)):
         row = stored.pop((line.item_id, line.kind), line)
         if row.pk is None or words_of(row) != words_of(line):
@@ -28,7 +30,8 @@ def redraft_lines(minutes: Minutes, actor: Actor) -> None:
             )
         elif row.position != position:
             row.position = position
-            row.save_as(actor, action=_ACTION)
+            moved.append(row)
+    save_all_as(moved, actor, action=_ACTION)
     for row in stored.values():
         # A removed row that keeps its kind was struck out by a person, and would not be drafted again.
         row.kind = ""

@@ -1,11 +1,10 @@
 """What the sources hold: whether anything at all, then how many for one user, then the rows that are shown."""
 
 from collections import defaultdict
-from collections.abc import Callable, Hashable, Iterable
+from collections.abc import Callable, Hashable, Iterable, Mapping
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import cache, lru_cache, partial
-from operator import methodcaller
 from typing import Any, TypeVar
 
 from django.db.models import Count, Model, OuterRef, Q, QuerySet, Subquery, Value
@@ -35,7 +34,7 @@ class Found:
     """What waits in one source. There may be thousands, so only a computed source has its `items` at hand."""
 
     source: TaskSource
-    rows: QuerySet
+    rows: Callable[[], QuerySet]  # not built where the tasks are kept
     total: int
     items: list[Any] | None = None
 
@@ -60,7 +59,7 @@ class Found:
     def _in_order(self) -> QuerySet | list[Any]:
         if self.items is not None:
             return self.items
-        rows = _with_arrival(self.source, self.rows)
+        rows = _with_arrival(self.source, self.rows())
         if self.source.can_return:
             model: type = rows.model
             rows = rows.annotate(arrived_at=last_written(model))
@@ -143,11 +142,11 @@ def _probe(kind: type, options: tuple[tuple[str, object], ...], day: date, town:
 
 def find_own(sources: list[TaskSource], *, ahead: bool = False, key: Hashable = None) -> list[Found]:
     """As `find`, of sources that are known to be open. Under a `key` their counts are kept: most edits change none."""
-    own = cache(methodcaller("own_rows"))
+    own = {source: cache(source.own_rows) for source in sources}
     count = partial(_count, [source for source in sources if source.has_rows], own)
     totals = _TOTALS.get(key, count, sources[0].shared("trail", dict)) if key else count()
     found = [
-        _computed(source, own(source), ahead) if source.is_computed else Found(source, own(source), totals[source.key])
+        _computed(source, own[source], ahead) if source.is_computed else Found(source, own[source], totals[source.key])
         for source in sources
         if totals.get(source.key) or not source.has_rows
     ]
@@ -156,23 +155,23 @@ def find_own(sources: list[TaskSource], *, ahead: bool = False, key: Hashable = 
 
 def find_blocked(sources: list[TaskSource]) -> list[Found]:
     """Return those of `sources` in which something waits for an account."""
-    rows = {source: source.blocked_rows() for group in open_by_module(sources).values() for source in group}
-    totals = _count(list(rows), lambda source: rows[source])
+    rows = {source: cache(source.blocked_rows) for group in open_by_module(sources).values() for source in group}
+    totals = _count(list(rows), rows)
     return [Found(source, rows[source], totals[source.key]) for source in rows if totals.get(source.key)]
 
 
-def _count(sources: list[TaskSource], own: Callable[[TaskSource], QuerySet]) -> dict[Hashable, int]:
+def _count(sources: list[TaskSource], own: Mapping[TaskSource, Callable[[], QuerySet]]) -> dict[Hashable, int]:
     """By the key of their source; one query."""
     total = Count("pk", distinct=True)
-    parts = [own(one).order_by().values(nth=Value(nth)).annotate(total=total) for nth, one in enumerate(sources)]
+    parts = [own[one]().order_by().values(nth=Value(nth)).annotate(total=total) for nth, one in enumerate(sources)]
     if not parts:
         return {}
     rows = parts[0].union(*parts[1:], all=True).order_by()  # Django 6.1 would apply the first model's ordering
     return {sources[row["nth"]].key: row["total"] for row in rows}
 
 
-def _computed(source: TaskSource, rows: QuerySet, ahead: bool) -> Found:
-    read = partial(_kept, source, "items", lambda: source.read(_with_arrival(source, rows)))
+def _computed(source: TaskSource, rows: Callable[[], QuerySet], ahead: bool) -> Found:
+    read = partial(_kept, source, "items", lambda: source.read(_with_arrival(source, rows())))
     # Sources of one memo share them. They are of one group, so the first has told the home's memo what was read.
     items = source.shared(f"items of {source.memo}", read) if source.memo else read()
     if not (ahead and source.calendar):

@@ -4,6 +4,7 @@ from collections.abc import Callable
 from datetime import date, timedelta
 from functools import partial
 from typing import NamedTuple
+from uuid import uuid4
 
 from django.db import transaction
 from django.db.models import Model
@@ -20,6 +21,7 @@ from nerima_privacy.bench.years import cases, copies, routines
 from nerima_privacy.home.demo.loading import scenario_of
 from nerima_privacy.reports.models import AnnualReport
 from nerima_privacy.reports.services.annual import issue_annual_report
+from registry.records.models import Partner
 
 
 class Volumes(NamedTuple):
@@ -54,6 +56,7 @@ def record_originals() -> Originals:
     scenario = scenario_of("nerima", timezone.localdate())
     day = scenario.into(scenario.last_year, 7)
     department = scenario.departments["collection"]
+    Partner(name=cases.TEXT, token=uuid4()).save_as(SYSTEM, action=ACTION)  # or each copied proposal would add it
     with scenario.acting(Role.OFFICE, day):
         return {kind: copies.record(partial(work, department, day), day) for kind, work in _CASES.items()}
 

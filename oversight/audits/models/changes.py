@@ -50,6 +50,7 @@ class IndexedChange(models.Model):
             models.Index(name="indexedchange_actor", fields=["actor", "sequence"]),
             models.Index(name="indexedchange_request", fields=["request_id"], condition=Q(request_id__isnull=False)),
             models.Index(name="indexedchange_operation", fields=["operation", "sequence"], condition=BY_PERSON),
+            models.Index(name="indexedchange_by_person", fields=["written_at"], condition=BY_PERSON),
         ]
 
     def __str__(self) -> str:

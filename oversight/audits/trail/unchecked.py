@@ -77,8 +77,9 @@ def without_procedure(since: date, until: date) -> dict[str, list[IndexedChange]
 def _wrote(model: type[TrackedWrites], condition: Q) -> Q:
     """The changes whose history row meets `condition`."""
     history = model.history  # type: ignore[attr-defined]
-    rows = history.filter(condition, id=OuterRef("record"), history_date=OuterRef("written_at"))
-    return Q(Exists(rows), register=model._meta.label_lower)
+    moment = OuterRef("written_at")  # as a range, or SQLite would search by it: an import's rows all have the same
+    rows = history.filter(condition, id=OuterRef("record"), history_date__range=(moment, moment))
+    return Q(register=model._meta.label_lower) & Exists(rows)
 
 
 def _head_filed(model: type[TrackedModel]) -> Q:

@@ -60,6 +60,7 @@ class ContractsToRenew(TaskSource):
     due = "last_day"
     is_computed = True
     calendar = Calendar("renewals", "契約の年度更新", 139)
+    kept_with = code
 
     def rows(self) -> QuerySet:
         return yearly_contracts.candidates(self.day)

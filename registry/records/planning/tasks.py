@@ -62,7 +62,7 @@ class ActivitiesToNumber(Activities):
     button = "入力"
     form = "number_activity"
     actions = ("number_activity",)
-    memo = code
+    memo = kept_with = code
 
     def rows(self) -> QuerySet:
         return unnumbered_activities(self.day)

@@ -35,6 +35,7 @@ class Endings(TaskSource):
     name = "{row.shown_title}"
     calendar: Calendar | None = Calendar("endings", "期間が満了する記録票", 140, actions)
     has_later_dates = True
+    kept_with = __name__
     related = ["proposal__department__parent", "transferred_to__parent"]
     ordering = ["valid_to", "pk"]
 

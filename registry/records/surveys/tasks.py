@@ -38,6 +38,7 @@ class SheetsToAnswer(TaskSource):
     calendar = _SURVEYS
     related = ["survey", "department__parent"]
     can_return = True
+    kept_with = __name__
     queryset = SurveySheet.objects.filter(status=SheetStatus.DRAFT)
 
     def read(self, rows: QuerySet) -> QuerySet:
@@ -61,6 +62,7 @@ class SurveysUnderWay(TaskSource):
     calendar_name = "{name}の締切り"
     due = "due_on"
     calendar = _SURVEYS
+    kept_with = __name__
     queryset = Survey.objects.filter(status=SurveyStatus.OPEN)
 
     def read(self, rows: QuerySet) -> QuerySet:

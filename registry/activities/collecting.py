@@ -14,12 +14,6 @@ from nerima_core.organization.locks import locked
 from registry.activities.models import ActivityVersion, CollectingForm
 
 
-class UnknownForm(DomainError):
-    """別の業務の帳票: a line that is not of this version, or was taken out."""
-
-    default_message = "この業務登録にない帳票が含まれています。画面を再読込みしてください。"
-
-
 @dataclass(frozen=True)
 class FormEntry:
     """帳票の入力: one line as a person typed it; `pk` None for a new one, `remove` to take an old one out."""
@@ -39,7 +33,7 @@ def edit_collecting_forms(
     """帳票の編集: write the lines of a draft that differ from what stands there, in the order given.
 
     `lock` is the count of saves that the page was opened at. Raises StaleEdit when somebody saved in between,
-    UnknownForm, ValidationError for a line without a name.
+    DomainError, ValidationError for a line without a name.
     """
     version = locked(version, actor, "edit_collecting_forms")
     version.check_lock(lock)
@@ -47,7 +41,7 @@ def edit_collecting_forms(
     standing = {form.pk: form for form in version.collecting_forms.in_use()}
     for position, entry in enumerate(entries):
         if entry.pk is not None and entry.pk not in standing:
-            raise UnknownForm
+            raise DomainError("この業務登録にない帳票が含まれています。画面を再読込みしてください。")
         form = CollectingForm(version=version) if entry.pk is None else standing[entry.pk]
         _write(form, entry, position, actor)
     return version

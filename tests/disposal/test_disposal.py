@@ -19,6 +19,7 @@ from nerima_core.files.storage import place_of, store
 from nerima_core.history import verifying
 from nerima_core.history.bulk import create_all_as
 from nerima_core.history.casekeys import CaseKeyErased
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role, User
 from nerima_core.organization.paper_approvals import PaperApproval, PaperApprovalMissing
@@ -28,7 +29,7 @@ from registry.disposal import views
 from registry.disposal.models import Disposal, DisposalItem, ItemStatus, KindRetention
 from registry.disposal.services.deciding import DepartmentsAwaited, InUseAgain, ListChanged, decide_disposal, seal_of
 from registry.disposal.services.drawing_up import draw_up_disposal, refresh_disposal
-from registry.disposal.services.extending import AlreadyDecided, extend_retention, take_back_retention
+from registry.disposal.services.extending import extend_retention, take_back_retention
 from registry.disposal.sheets import values as sheet_values
 from registry.records.models import Attachment
 from registry.records.papers.services.paper_parts import edit_attachment
@@ -240,7 +241,7 @@ class TestWithAFileThatRanOut:
         with pytest.raises(ListChanged):
             decide_disposal(disposal, seen=seen, on=ON, actor=head)
         decide(disposal, head)
-        with pytest.raises(AlreadyDecided):
+        with pytest.raises(DomainError, match="は、廃棄を決定済みのため変更できません"):
             extend_retention(item, years=3, reason="まだ使う", actor=user)
         later = [confirmed_list(ON.replace(year=year), clerk) for year in (2032, 2033)]
         assert [states(one) for one in later] == [{}, {needed.pk: ItemStatus.DUE}]

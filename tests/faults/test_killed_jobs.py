@@ -7,6 +7,7 @@ from django.urls import reverse
 from disclosures.models import Appeal, Erasure
 from nerima_core.files.models import KeptPaper
 from nerima_core.history import verifying
+from nerima_core.history.errors import DomainError
 from nerima_core.notices import jobs
 from nerima_core.notices.models import Job, JobState, Notice
 from registry.activities.copies import views as update_views
@@ -16,7 +17,7 @@ from registry.disposal.models import DisposalItem, DisposalStatus, ItemStatus
 from registry.disposal.running_out import is_run_out
 from registry.disposal.services import jobs as disposal_jobs
 from registry.disposal.services.deciding import seal_of
-from registry.disposal.services.extending import AlreadyDecided, extend_retention
+from registry.disposal.services.extending import extend_retention
 from registry.disposal.sheets import values
 from registry.file_register.models import PublicEntry
 from tests.disclosures.standing import again, closed, row_of
@@ -61,7 +62,7 @@ def test_a_killed_disposal_goes_on_and_spares_what_came_into_use(client, travel,
     assert "続きから" in job.message
     for url in (response["Location"], disposal.get_absolute_url()):
         assert f"4件中{done}件" in client.get(url).text
-    with pytest.raises(AlreadyDecided):
+    with pytest.raises(DomainError, match="は、廃棄を決定済みのため変更できません"):
         extend_retention(order[done], years=1, reason="使用中", actor=clerk)
 
     row_of(cases[2], Appeal, outcome=cases[2].outcomes.get(), filed_on=ON)

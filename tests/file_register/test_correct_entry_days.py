@@ -7,17 +7,10 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
-from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.rules import NotPermitted
-from registry.file_register.services import (
-    MustNotBePublished,
-    NothingToCorrect,
-    NotInForce,
-    OrdinanceRegisterClosed,
-    correct_entry_days,
-    correct_file_entry,
-)
+from registry.file_register.services import MustNotBePublished, NothingToCorrect, correct_entry_days, correct_file_entry
 from tests.file_register.factories import (
     STARTS,
     changed_file,
@@ -126,11 +119,11 @@ def test_the_guard_of_a_publication_holds_for_its_corrected_day(ward):
     entry = published(registered_file(ward.department, on=date(2020, 4, 1)))
     with refused(MustNotBePublished):
         put_right(entry, published_on=date(2023, 3, 31))
-    with refused(NotInForce):
+    with refused(DomainError, "その日に効力のある登録がありません"):
         put_right(entry, published_on=date(2020, 3, 31))
     policy(publishes_small=True, valid_from=CHANGED)
     small = published(ward.versions["registered"], on=CHANGED, register="ordinance")
-    with refused(OrdinanceRegisterClosed):
+    with refused(DomainError, "その日に効力のある「1,000人に満たないファイルも公表する」方針がないため"):
         put_right(small, published_on=CHANGED - timedelta(days=1))
 
 

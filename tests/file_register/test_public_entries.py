@@ -9,7 +9,7 @@ from django.db import IntegrityError, transaction
 from django.urls import reverse
 from django.utils import timezone
 
-from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from nerima_core.organization.rules import NotPermitted
@@ -18,10 +18,6 @@ from registry.file_register.services import (
     AgainstRule,
     MustNotBePublished,
     NothingToCorrect,
-    NotInForce,
-    NotPublished,
-    OrdinanceRegisterClosed,
-    SectionGone,
     correct_file_entry,
     publish_file_entry,
     remove_file_entry,
@@ -78,7 +74,7 @@ def test_says_no_department_that_is_no_more_on_that_day(action, ward):
     (successor,) = reorganize(
         [ward.department], [NewDepartment("支援課", ward.department.parent)], on=LATER, actor=SYSTEM, reason="改正"
     )
-    with refused(SectionGone) as refusal:
+    with refused(DomainError, "所管課が組織改正で変わっています") as refusal:
         take(action, file, ward.people["情報公開課"])
     assert "先に「名称を変更」を行ってください" in str(refusal.value)
     newest = file.versions.order_by("-pk").first()
@@ -134,7 +130,7 @@ def test_clicked_twice_is_published_once_and_never_in_two_registers(ward):
 
 def test_a_draft_is_not_published(ward):
     file, office = ward.versions["draft"].file, ward.people["情報公開課"]
-    with refused(NotInForce):
+    with refused(DomainError, "その日に効力のある登録がありません"):
         take("publish_file_entry", file, office)
 
 
@@ -142,7 +138,7 @@ def test_needs_an_open_entry(ward):
     for action in ["correct_file_entry", "remove_file_entry"]:
         with rolled_back(action):
             file, office = ward.versions["registered"].file, ward.people["情報公開課"]
-            with refused(NotPublished):
+            with refused(DomainError, "このファイルは公表されていません"):
                 take(action, file, office)
 
 
@@ -300,7 +296,7 @@ def test_the_register_of_small_files_needs_the_wards_policy(small, ward):
         policy(publishes_small=small)
     policy(publishes_small=True, valid_from=date(2026, 4, 2)) if small is None else None
     file = counted(ward.versions["registered"], "999人").file
-    with refused(OrdinanceRegisterClosed) as refusal:
+    with refused(DomainError, "その日に効力のある「1,000人に満たないファイルも公表する」方針がないため") as refusal:
         publish_file_entry(file, register="ordinance", on=LATER, confirmed=True, reason="区の判断", actor=SYSTEM)
     assert "「個人情報ファイルの方針」に、根拠と適用開始日を登録してください" in str(refusal.value)
 

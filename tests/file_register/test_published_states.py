@@ -4,9 +4,10 @@ from datetime import date
 
 import pytest
 
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from registry.file_register.models import PublishedState
-from registry.file_register.services import CorrectedLater, correct_file_entry, remove_file_entry
+from registry.file_register.services import correct_file_entry, remove_file_entry
 from tests.file_register.factories import STARTS, changed_file, published, registered_file
 from tests.writes import refused
 
@@ -49,5 +50,5 @@ def test_each_state_is_in_the_trail_under_the_step_that_wrote_it(department):
 
 def test_a_correction_before_the_last_one_is_refused(department):
     entry = corrected(department)
-    with refused(CorrectedLater):
+    with refused(DomainError, "修正日は、その日以後の日にしてください"):
         correct_file_entry(entry.file, on=date(2024, 3, 31), actor=SYSTEM)

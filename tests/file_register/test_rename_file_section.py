@@ -6,7 +6,7 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization import reassignment
 from nerima_core.organization.models import Assignment, Role
@@ -19,7 +19,6 @@ from registry.file_register.models import PersonalFileVersion
 from registry.file_register.services import (
     AlreadyChanged,
     ChangeUnderWay,
-    NoSuccessor,
     correct_file_entry,
     rename_file_section,
     revise_personal_file,
@@ -159,7 +158,7 @@ def test_takes_no_department_but_one_that_took_over_by_that_day(after, ward):
     version, other = ward.versions["registered"], DepartmentFactory(name="ほかの課")
     successor = after()
     for wrong, day in [(other, ON), (ward.department, ON), (successor, date(2026, 3, 31))]:
-        with refused(NoSuccessor):
+        with refused(DomainError, "このファイルの所管課を引き継いでいる組織ではありません"):
             call(version, wrong, on=day)
 
 

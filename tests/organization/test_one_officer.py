@@ -9,6 +9,7 @@ from lxml import html
 
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.models import Mode, approval_mode
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization import rules
 from nerima_core.organization.models import Role, User
@@ -17,7 +18,6 @@ from oversight.safeguards.services import self_checks
 from registry.activities.services import register_activity, submit_activity
 from registry.file_register.services import register_personal_file, submit_personal_file
 from registry.records.proposals.services.conditions import fulfil_conditions
-from registry.records.proposals.services.errors import ImplausibleDate
 from registry.records.proposals.services.settling import accept_proposal, decide_proposal
 from registry.records.proposals.services.steps import request_approval, submit_proposal
 from registry.records.states import Route
@@ -151,7 +151,7 @@ def test_the_council_may_have_met_between_the_approval_on_paper_and_its_typing(o
     )
     accept_proposal(proposal, actor=officer, routes=dict.fromkeys(proposal.records(), Route.CONSULTATION))
     given = {"consultation_number": "1", "conditions": "再委託しないこと。", "actor": officer}
-    with refused(ImplausibleDate):
+    with refused(DomainError, "審議会の日付が、提出日"):
         decide_proposal(proposal, council_date=day - timedelta(1), **given)
     decide_proposal(proposal, council_date=day + timedelta(2), **given)
     assert fulfil_conditions(proposal, met_on=day + timedelta(3), report="対応済み。", actor=officer).conditions_met_on

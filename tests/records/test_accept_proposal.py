@@ -5,10 +5,10 @@ from datetime import date
 import pytest
 
 from nerima_core.history.changes import entries
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.models import OutOfPurposeUseVersion
-from registry.records.proposals.services.errors import ProviderNotAsked, RouteDoesNotFit
 from registry.records.proposals.services.settling import accept_proposal
 from registry.records.proposals.services.steps import approve_proposal, confirm_provision, object_to_provision
 from registry.records.sheets.kinds import OUT_OF_PURPOSE
@@ -44,7 +44,7 @@ class TestASubmittedLinkage:
 
     def test_under_the_ordinance_a_linkage_cannot_do_without_the_council(self, proposal):
         office = person(Role.OFFICE)
-        with refused(RouteDoesNotFit):
+        with refused(DomainError, "手続区分を「.+」にはできません"):
             call(proposal, office, routes={the_record(proposal): Route.REPORT})
 
     def test_changes_nothing_when_the_history_cannot_be_written(self, proposal):
@@ -79,7 +79,7 @@ def test_under_the_act_the_office_may_send_a_linkage_by_the_route_of_the_report(
 @pytest.mark.parametrize(("values", "route"), [({}, Route.CONSULTATION), (FOR_COUNCIL, Route.REPORT)])
 def test_a_route_that_contradicts_the_grounds_is_refused(values, route):
     proposal, office = confirmed(**values), person(Role.OFFICE)
-    with refused(RouteDoesNotFit):
+    with refused(DomainError, "手続区分を「.+」にはできません"):
         call(proposal, office, routes={the_record(proposal): route})
 
 
@@ -88,14 +88,14 @@ class TestAUseThatItsProviderHasNotConfirmed:
 
     def test_waits_for_the_providing_department(self, proposal):
         office = person(Role.OFFICE)
-        with refused(ProviderNotAsked) as refusal:
+        with refused(DomainError, "提供する課の確認が済んでいません") as refusal:
             call(proposal, office)
         assert "教育振興部　区立中学校" in str(refusal.value)
 
     def test_an_objection_is_no_confirmation(self, proposal):
         office = person(Role.OFFICE)
         object_to_provision(the_record(proposal), reason=REASON, actor=person(Role.HEAD, provider_of(proposal)))
-        with refused(ProviderNotAsked):
+        with refused(DomainError, "提供する課の確認が済んでいません"):
             call(proposal, office)
 
 

@@ -4,7 +4,7 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from nerima_core.history.errors import StaleEdit
+from nerima_core.history.errors import DomainError, StaleEdit
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
@@ -78,7 +78,7 @@ def test_what_keeps_a_file_back_is_not_answered_away():
     proposal = draft(purpose="")
     for rule in ["F1", "F2", "F3", "F4"]:
         with rolled_back(rule):
-            with pytest.raises(checks.NotAnswerable, match="記載を修正してください"):
+            with pytest.raises(DomainError, match="記載を修正してください"):
                 answer(proposal, rule=rule)
             assert not CheckAnswer.objects.exists()
 

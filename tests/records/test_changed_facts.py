@@ -14,6 +14,7 @@ from councils.papers.packet_contents import contents_digest
 from councils.papers.services import NotDistributable, distribute, require_distributable
 from nerima_core.common.countdown import Countdown
 from nerima_core.common.wareki import PartialDate
+from nerima_core.history.errors import DomainError
 from nerima_core.history.facts import FactsChanged
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Department, OrganizationChange, Role
@@ -24,7 +25,6 @@ from nerima_privacy.bench.timing import statements
 from registry.activities.corrections import correct_activity
 from registry.activities.misfits import queries
 from registry.activities.misfits.rules import all_rules
-from registry.activities.misfits.services import MisfitChanged
 from registry.activities.services import register_activity
 from registry.activities.transfers.services import transfer_activity, undo_activity_transfer
 from registry.records.contracts.follow_ups import UnsignedContracts
@@ -35,7 +35,7 @@ from registry.records.models import OutsourcingVersion
 from registry.records.proposals.services import settling, steps
 from registry.records.register import facts
 from registry.records.register.services import amending
-from registry.records.register.services.refreshes import NotRefreshable, refresh_record
+from registry.records.register.services.refreshes import refresh_record
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING
 from registry.records.states import Route
 from tests.councils.factories import TermFactory, meeting_of
@@ -136,7 +136,7 @@ def test_the_table_and_the_head_see_the_successor_and_the_new_sheet_names_it(war
     assert f"委託先の名称：{NEW}" in page.text
     with rolled_back():
         unmerge(ward)
-        with refused(renewals.RenewalRefused, "内容が変わりました"):
+        with refused(DomainError, "内容が変わりました"):
             renewals.approve_renewal(page.context["batch"], version=page.context["version"], actor=ward.head)
     renewals.approve_renewal(page.context["batch"], version=page.context["version"], actor=ward.head)
     sheet = successor(ward.record)
@@ -253,7 +253,7 @@ def test_a_corrected_slip_is_marked_on_the_renewed_sheet_and_one_button_takes_it
     now = fresh(sheet)
     assert (now.subject, now.items, now.contract_number) == ("封入の委託", "氏名のみ", sheet.contract_number)
     assert (now.status, now.valid_from) == ("notified", NEXT)
-    with refused(NotRefreshable, "最新の内容です"):
+    with refused(DomainError, "最新の内容です"):
         refresh_record(sheet, actor=ward.clerk)
 
 
@@ -298,7 +298,7 @@ def test_a_sheet_in_force_stays_as_it_was_and_keeps_its_task_until_it_is_changed
         ["委託先の名称", "委託先の住所"],
         LAST,
     )
-    with refused(NotRefreshable, "効力が生じた"):
+    with refused(DomainError, "効力が生じた"):
         refresh_record(sheet, actor=ward.clerk)
     client.force_login(ward.clerk)
     page = client.get(sheet.get_absolute_url()).text
@@ -318,7 +318,7 @@ def test_a_proposal_is_neither_approved_nor_accepted_while_a_sheet_differs(ward,
     sheet = renew(ward, "change")
     proposal = steps.request_approval(made.edited(sheet, responsible="見本の担当課長").proposal, actor=ward.clerk)
     edit_partner(ward, address="移転先")
-    with refused(MisfitChanged, "対応不要にはできません"):
+    with refused(DomainError, "対応不要にはできません"):
         dismiss_as_shown(sheet, rule="facts-outsourcing", reason=WHY, actor=ward.clerk)
     with refused(FactsChanged, "委託先の住所"):
         steps.approve_proposal(proposal, actor=ward.head, on=timezone.localdate())

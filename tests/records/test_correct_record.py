@@ -5,10 +5,10 @@ from datetime import date
 import pytest
 from django.core.exceptions import ValidationError
 
-from nerima_core.history.errors import ReasonRequired, StaleEdit
+from nerima_core.history.errors import DomainError, ReasonRequired, StaleEdit
 from nerima_core.organization.models import Role
 from registry.records.models import LinkageVersion, OutOfPurposeUseVersion
-from registry.records.proposals.services.errors import NotInForceYet, RecordIncomplete, RouteDoesNotFit
+from registry.records.proposals.services.errors import RecordIncomplete
 from registry.records.register.services.amending import correct_record
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, PROVISION
 from tests.organization.factories import person
@@ -109,7 +109,7 @@ class TestAReportedUse:
 
     def test_a_correction_cannot_take_a_record_to_another_route(self, proposal):
         office = person(Role.OFFICE)
-        with refused(RouteDoesNotFit):
+        with refused(DomainError, "手続区分が変わる根拠"):
             call(proposal, office, grounds=["council"])
 
     @pytest.mark.parametrize(
@@ -127,7 +127,7 @@ class TestAReportedUse:
 
 def test_a_record_without_a_decision_is_mended_by_its_department_instead():
     proposal, office = accepted(), person(Role.OFFICE)
-    with refused(NotInForceYet):
+    with refused(DomainError, "効力発生前の記録票は訂正できません"):
         call(proposal, office, linked_on="令和4年7月1日")
 
 

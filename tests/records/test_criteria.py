@@ -6,13 +6,14 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from registry.records.filings.links import question_url
 from registry.records.models import Precedent
 from registry.records.proposals.precedents import tables
-from registry.records.proposals.services.criteria import CriteriaClosed, add_criterion
+from registry.records.proposals.services.criteria import add_criterion
 from registry.records.proposals.services.errors import RecordContradictory
 from registry.records.proposals.services.steps import request_approval
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, PROVISION
@@ -107,7 +108,7 @@ def test_under_the_act_no_new_case_is_taken(day, closed):
     ensure_criteria()
     proposal = draft(OUT_OF_PURPOSE, **LATER, applied_on=day)
     if closed:
-        with refused(CriteriaClosed):
+        with refused(DomainError, "令和5年4月1日から新しい事例に使えません"):
             request_approval(proposal, actor=SYSTEM)
     else:
         assert request_approval(proposal, actor=SYSTEM).status == "awaiting_head"

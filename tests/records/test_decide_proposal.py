@@ -4,10 +4,10 @@ from datetime import date
 
 import pytest
 
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.proposals.services.drafting import add_records, edit_record
-from registry.records.proposals.services.errors import ConsultationNumberMissing, NothingToDecide
 from registry.records.proposals.services.settling import decide_proposal, report_proposal
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
 from tests.organization.factories import person
@@ -44,7 +44,7 @@ class TestAnAcceptedLinkage:
     @pytest.mark.parametrize("number", ["", "　"])
     def test_a_decision_needs_its_number(self, number, proposal):
         office = person(Role.OFFICE)
-        with refused(ConsultationNumberMissing):
+        with refused(DomainError, "諮問番号を入力してください"):
             call(proposal, office, number=number)
 
     def test_changes_nothing_when_the_history_cannot_be_written(self, proposal):
@@ -83,5 +83,5 @@ def test_leaves_records_of_the_other_route_to_the_report():
 
 def test_a_file_without_a_consultation_cannot_be_decided():
     proposal, office = accepted(OUT_OF_PURPOSE), person(Role.OFFICE)
-    with refused(NothingToDecide):
+    with refused(DomainError, "の記録票がありません"):
         call(proposal, office)

@@ -6,13 +6,14 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from registry.records.models import Proposal
 from registry.records.proposals.services import settling, steps
-from registry.records.proposals.services.errors import ChangeUnderWay, NotInForce
+from registry.records.proposals.services.errors import NotInForce
 from registry.records.register.services import record_ends
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from registry.records.states import Route
@@ -95,7 +96,7 @@ def test_a_record_with_a_change_under_way_keeps_all_of_them_out(business):
     clerk = person(Role.CLERK, business.department)
     (linkage, *_) = record_ends.records_of_activity(business, timezone.localdate(), actor=SYSTEM)
     record_ends.end_record(linkage, title="先の終了", ends_on=LAST_DAY, reason=REASON, actor=clerk)
-    with refused(ChangeUnderWay):
+    with refused(DomainError, "この記録には手続中の変更があります"):
         call(business, clerk)
 
 

@@ -6,20 +6,14 @@ import pytest
 from django.db import IntegrityError, transaction
 from django.urls import reverse
 
-from nerima_core.history.errors import ReasonRequired, StaleEdit
+from nerima_core.history.errors import DomainError, ReasonRequired, StaleEdit
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.models import Precedent
 from registry.records.proposals.presenting import sheet_fragment
 from registry.records.proposals.services import drafting, settling, steps
 from registry.records.proposals.services.drafting import remove_record
-from registry.records.proposals.services.errors import (
-    ChangeUnderWay,
-    Ended,
-    EndHasNoSheet,
-    NotInForce,
-    RecordContradictory,
-)
+from registry.records.proposals.services.errors import Ended, NotInForce, RecordContradictory
 from registry.records.register.services import amending, record_ends
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
 from registry.records.states import Route, Status
@@ -169,7 +163,7 @@ def test_only_what_is_in_force_ends_and_only_once(running):
     record = running[LINKAGE.code]
     clerk = person(Role.CLERK, record.proposal.department)
     first = end(record, clerk)
-    with refused(ChangeUnderWay):
+    with refused(DomainError, "この記録には手続中の変更があります"):
         end(record, clerk)
     remove_record(the_record(first), actor=clerk)
     accepted_end(record)
@@ -191,7 +185,7 @@ def test_a_change_under_way_keeps_the_end_out(running):
     record = running[LINKAGE.code]
     clerk = person(Role.CLERK, record.proposal.department)
     change_of(record, changed_on="令和4年8月1日")
-    with refused(ChangeUnderWay):
+    with refused(DomainError, "この記録には手続中の変更があります"):
         end(record, clerk)
 
 
@@ -239,7 +233,7 @@ def test_its_day_and_reason_are_mended_and_its_sheet_is_not(running):
         record_ends.edit_end(draft, ends_on=LAST_DAY, reason=REASON, lock=0, actor=clerk)
     draft.refresh_from_db()
     assert (draft.ends_on, draft.end_reason, draft.lock) == (date(2022, 8, 31), "委託の終了", 1)
-    with pytest.raises(EndHasNoSheet):
+    with pytest.raises(DomainError, match="終了の記録票は、終了する日と理由のみ編集できます"):
         drafting.edit_record(draft, values={"purpose": "別の目的"}, lock=1, actor=clerk)
 
 

@@ -34,17 +34,7 @@ from registry.records.proposals.services import (
     steps,
     undoing,
 )
-from registry.records.proposals.services.errors import (
-    ChangeUnderWay,
-    InForce,
-    NothingToDecide,
-    NothingToUndo,
-    NotInForce,
-    NotInForceYet,
-    NotRevisable,
-    ProviderNotAsked,
-    WrittenByAnother,
-)
+from registry.records.proposals.services.errors import NotInForce, WrittenByAnother
 from registry.records.register.services import amending, endings, record_ends, reversals
 from registry.records.review.services import checks, comments
 from registry.records.sheets.kinds import KINDS, OUT_OF_PURPOSE, OUTSOURCING, RecordKind
@@ -259,19 +249,19 @@ def refusal_of_the_permitted(case: Case, verb: str) -> type[DomainError] | None:
     by_council = case.route == Route.CONSULTATION
     refusals: dict[str, Any] = {
         "submit_proposal": WrittenByAnother,  # the files of these tests were taken over, no head wrote them
-        "accept_proposal": ProviderNotAsked if case.kind is OUT_OF_PURPOSE else None,
+        "accept_proposal": "提供する課の確認が済んでいません" if case.kind is OUT_OF_PURPOSE else None,
     }
     if case.status in WAITING:
         refusals |= {
-            "reject_proposal": None if by_council else NothingToDecide,
-            "report_instead": None if by_council else NothingToDecide,
-            "undo_decision": NothingToUndo,
-            "reopen_proposal": None if by_council else NotRevisable,
-            "decide_proposal": None if by_council else NothingToDecide,
-            "report_proposal": NothingToDecide if by_council else None,
-            "withdraw_proposal": None if by_council else InForce,
-            "revise_record": ChangeUnderWay if by_council else None,
-            "correct_record": NotInForceYet if by_council else None,
+            "reject_proposal": None if by_council else "諮問の記録票がありません",
+            "report_instead": None if by_council else "諮問の記録票がありません",
+            "undo_decision": "取り消す結果がありません",
+            "reopen_proposal": None if by_council else "下書きに戻せません",
+            "decide_proposal": None if by_council else "諮問の記録票がありません",
+            "report_proposal": "報告の記録票がありません" if by_council else None,
+            "withdraw_proposal": None if by_council else "効力のある記録票があるため",
+            "revise_record": "手続中の変更があります" if by_council else None,
+            "correct_record": "効力発生前の記録票は訂正できません" if by_council else None,
             "end_record": NotInForce if by_council else None,
         }
     return refusals.get(verb)
@@ -329,13 +319,13 @@ def attempts(proposal, record, actor):
 
 
 def outcome(step):
-    """ "allowed", or the refusal's class; nothing of the try remains."""
+    """Return None, the refusal's class, or the words of a plain DomainError. Nothing of the try remains."""
     refusal = None
     with transaction.atomic():
         try:
             step()
         except (DomainError, ValidationError) as error:
-            refusal = type(error)
+            refusal = str(error) if type(error) is DomainError else type(error)
         transaction.set_rollback(True)
     return refusal
 
@@ -351,8 +341,11 @@ def test_each_verb_is_done_for_those_whom_the_list_names_or_refused_by_name(case
             permitted = case.status in ALLOWED[verb].get(who, ())
             expected = refusal_of_the_permitted(case, verb) if permitted else NotPermitted
             if permitted and verb == "undo_withdrawal" and who in WRITERS:
-                expected = undoing.CannotUndo  # the office has withdrawn it
-            assert outcome(step) is expected, (str(case), verb, who)
+                expected = "が行った取下げは"  # the office has withdrawn it
+            if isinstance(expected, str):
+                assert expected in str(outcome(step)), (str(case), verb, who)
+            else:
+                assert outcome(step) is expected, (str(case), verb, who)
 
 
 def attempts_on_papers(paper):

@@ -6,6 +6,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Assignment, Role
 from oversight.audits.trail import indexing
@@ -70,7 +71,7 @@ def test_a_change_counts_from_its_own_day_and_an_end_never_does():
 
 def test_the_mark_follows_a_correction_and_its_reason_is_given_afterwards(client):
     proposal, office = made.decided(), person(Role.OFFICE)
-    with refused(late_reasons.NotLate):
+    with refused(DomainError, "提出日より前に開始した記録票がありません"):
         late_reasons.explain_late_filing(proposal, late_reason=REASON, actor=office)
     record, start = the_record(proposal), {"linked_on": "令和3年6月"}
     amending.correct_record(record, values=start, reason=REASON, evidence="会議録", lock=record.lock, actor=office)

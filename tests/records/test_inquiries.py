@@ -12,7 +12,7 @@ from nerima_core.organization.rules import NotPermitted
 from registry.records.models import Inquiry, InquiryEntry, Party, Proposal
 from registry.records.proposals.services import settling, steps
 from registry.records.review.services import inquiries
-from registry.records.review.services.inquiries import InquiryClosed, NotAParty, NotOfThisFile, NotTheAsker, Participant
+from registry.records.review.services.inquiries import Participant
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
 from registry.records.states import Status
 from tests.client import Client
@@ -35,11 +35,14 @@ def told(user):
     return [(notice.text, notice.url) for notice in Notice.objects.filter(user=user).order_by("pk")]
 
 
+NO_PARTY = "この案件では、その照会先には照会できません。照会先を選択し直してください。"
+
+
 def outcome(call):
     try:
         call()
     except DomainError as refusal:
-        return type(refusal)
+        return str(refusal) if type(refusal) is DomainError else type(refusal)
     return None
 
 
@@ -90,10 +93,10 @@ class TestOnASubmittedUse:
             lambda: inquiries.close_inquiry(inquiry, actor=clerk),
             lambda: inquiries.ask_again(inquiry, text="なぜ", actor=clerk),
         ):
-            assert outcome(step) is NotTheAsker
+            assert "照会元のみ行えます" in outcome(step)
         assert inquiries.close_inquiry(inquiry, actor=person(Role.OFFICE)).state == "closed"
         assert outcome(lambda: inquiries.answer_inquiry(inquiry, text="遅れて", actor=clerk)) is NotPermitted
-        assert outcome(lambda: inquiries.ask_again(inquiry, text="また", actor=office)) is InquiryClosed
+        assert "この照会は終了しています" in outcome(lambda: inquiries.ask_again(inquiry, text="また", actor=office))
 
     def test_each_role_asks_exactly_whom_it_may(self, file):
         provider = Participant(Party.PROVIDER, provider_of(file))
@@ -104,11 +107,11 @@ class TestOnASubmittedUse:
         for who, actor in everybody(file.department).items():
             for asked in (DEPARTMENT, OFFICE, IT, provider):
                 call = outcome(lambda actor=actor, asked=asked: ask(file, actor, asked))
-                expected = None if asked in asked_by.get(who, ()) else NotAParty if who in asked_by else NotPermitted
-                assert call is expected, (who, asked.party)
+                expected = None if asked in asked_by.get(who, ()) else NO_PARTY if who in asked_by else NotPermitted
+                assert call == expected, (who, asked.party)
         own = person(Role.CLERK, provider.provider)
         assert outcome(lambda: ask(file, own, DEPARTMENT)) is None
-        assert outcome(lambda: ask(file, own, provider)) is NotAParty
+        assert outcome(lambda: ask(file, own, provider)) == NO_PARTY
 
     def test_each_role_sees_and_answers_exactly_what_concerns_it(self, file, office):
         provider = Participant(Party.PROVIDER, provider_of(file))
@@ -151,7 +154,7 @@ class TestOnASubmittedUse:
 
     def test_a_question_speaks_of_what_is_in_its_own_file(self, file, office):
         other = the_record(submitted(LINKAGE))
-        assert outcome(lambda: ask(file, office, record=other)) is NotOfThisFile
+        assert "この案件の記録票または資料の中から" in outcome(lambda: ask(file, office, record=other))
         assert not Inquiry.objects.exists()
 
     def test_a_question_keeps_nothing_back(self, file, office):
@@ -187,8 +190,8 @@ def test_a_draft_is_asked_about_within_its_department_and_the_office_alone():
     proposal = draft(OUT_OF_PURPOSE)
     clerk, provider = person(Role.CLERK, proposal.department), provider_of(proposal)
     assert outcome(lambda: ask(proposal, clerk, OFFICE)) is None
-    assert outcome(lambda: ask(proposal, clerk, IT)) is NotAParty
-    assert outcome(lambda: ask(proposal, clerk, Participant(Party.PROVIDER, provider))) is NotAParty
+    assert outcome(lambda: ask(proposal, clerk, IT)) == NO_PARTY
+    assert outcome(lambda: ask(proposal, clerk, Participant(Party.PROVIDER, provider))) == NO_PARTY
     for actor in (person(Role.CLERK, provider), person(Role.IT), person(Role.OFFICE)):
         assert outcome(lambda actor=actor: ask(proposal, actor, DEPARTMENT)) is NotPermitted
 

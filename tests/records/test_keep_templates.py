@@ -2,9 +2,9 @@
 
 import pytest
 
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.rules import NotPermitted
-from registry.records.proposals.services.errors import NotATemplate
 from registry.records.sheets.services.templates import keep_templates
 from tests.records.cast import all_but, somebody
 from tests.records.factories import carry_on, draft, in_each_state, the_record
@@ -35,7 +35,7 @@ def test_the_decision_takes_the_place_of_the_blank_in_its_bracket_only(proposal)
 
 
 def test_a_date_is_no_template(proposal):
-    with refused(NotATemplate):
+    with refused(DomainError, "」は空欄の書式ではありません"):
         call(proposal, SYSTEM, council_date="令和4年1月24日")
 
 

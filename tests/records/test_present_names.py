@@ -6,7 +6,7 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from nerima_core.history.errors import StaleEdit
+from nerima_core.history.errors import DomainError, StaleEdit
 from nerima_core.history.writing import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
@@ -119,7 +119,7 @@ def test_a_record_is_found_under_every_successor_until_the_succession_is_undone(
     assert record.get_absolute_url() in client.get(reverse("view_impact", args=["outsourcing-partner", later.pk])).text
     with refused(ValidationError, "選択できません"):
         successions.succeed_partner(third, successor=contractor, on=DAY, reason=REASON, actor=office)
-    with refused(successions.AlreadySucceeded):
+    with refused(DomainError, "先に「合併・承継の取消し」を行ってください"):
         successions.succeed_partner(contractor, successor=third, on=DAY, reason=REASON, actor=office)
     assert client.post(reverse("undo_partner_succession", args=[contractor.pk]), {"reason": REASON}).status_code == 303
     assert [finds(client, name, record) for name in (OLD, second.name, NEW)] == [True, False, False]

@@ -5,13 +5,13 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.filings.links import question_url
 from registry.records.models import ActGround, Ground
 from registry.records.proposals.presenting import sheet_fragment
-from registry.records.proposals.services.errors import AlreadySettled, RecordContradictory, RouteDoesNotFit
+from registry.records.proposals.services.errors import RecordContradictory
 from registry.records.proposals.services.routes import offered_routes, suggested_route
 from registry.records.proposals.services.settling import accept_proposal
 from registry.records.proposals.services.steps import (
@@ -150,7 +150,7 @@ def test_the_rules_offer_routes_with_reasons_the_suggested_one_first_and_the_off
     for use in proposal.outofpurposeuseversions.all():
         confirm_provision(use, actor=SYSTEM)
     for route in set(Route) - set(routes):
-        with refused(RouteDoesNotFit):
+        with refused(DomainError, "手続区分を「.+」にはできません"):
             accept_proposal(proposal, actor=SYSTEM, routes={record: route})
     accept_proposal(proposal, actor=SYSTEM, routes={record: routes[-1]})
     assert the_record(proposal).route == routes[-1]
@@ -187,7 +187,7 @@ def test_in_a_mixed_file_the_notified_sheet_is_done_and_the_other_waits():
     other = accept_proposal(other, actor=SYSTEM, routes={first: Route.CONSULTATION, second: Route.NOTIFICATION})
     assert [record.status for record in other.records()] == ["accepted", "notified"]
     assert other.status == "accepted"
-    with pytest.raises(AlreadySettled):
+    with pytest.raises(DomainError, match="一部の記録票が既に決定または報告済みのため"):
         withdraw_proposal(other, reason="中止", actor=person(Role.OFFICE))
     assert carry_on(other, "decided").status == "decided"
 

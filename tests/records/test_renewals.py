@@ -136,7 +136,7 @@ def test_the_unchanged_take_effect_together_and_an_undo_restores_the_register(wa
             renewals.undo_renewal(batch, reason=WHY, actor=ward.head)
     with rolled_back():
         requested(ward.own, ward.clerk)
-        with refused(renewals.RenewalRefused, "手続中"):
+        with refused(DomainError, "手続中"):
             renewals.undo_renewal(batch, reason=WHY, actor=ward.head)
     with rolled_back():
         undoing.undo_acceptance(endless.proposal, reason=WHY, actor=ward.office)

@@ -4,8 +4,8 @@ from datetime import date
 
 import pytest
 
+from nerima_core.history.errors import DomainError
 from nerima_core.organization.models import Role
-from registry.records.proposals.services.errors import NothingToDecide
 from registry.records.proposals.services.settling import report_proposal
 from registry.records.sheets.kinds import OUT_OF_PURPOSE
 from tests.organization.factories import person
@@ -43,5 +43,5 @@ class TestAnAcceptedUse:
 
 def test_a_file_that_needs_a_consultation_cannot_be_reported_away():
     proposal, office = accepted(), person(Role.OFFICE)
-    with refused(NothingToDecide):
+    with refused(DomainError, "の記録票がありません"):
         call(proposal, office)

@@ -2,9 +2,10 @@
 
 import pytest
 
+from nerima_core.history.errors import DomainError
 from nerima_core.organization.models import Role
 from registry.records.proposals.services.drafting import remove_record
-from registry.records.proposals.services.errors import NothingToSubmit, RecordIncomplete
+from registry.records.proposals.services.errors import RecordIncomplete
 from registry.records.proposals.services.steps import request_approval
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
 from tests.organization.factories import person
@@ -53,7 +54,7 @@ def test_a_file_whose_only_sheet_was_taken_out_cannot_go(drafts):
     proposal = drafts[LINKAGE.code].proposal
     clerk = person(Role.CLERK, proposal.department)
     remove_record(the_record(proposal), actor=clerk)
-    with refused(NothingToSubmit):
+    with refused(DomainError, "記録票が1枚もありません"):
         call(proposal, clerk)
 
 

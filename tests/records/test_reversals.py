@@ -10,7 +10,7 @@ from nerima_core.common.fields import typed_date
 from nerima_core.common.tables.writing import csv_bytes
 from nerima_core.common.wareki import PartialDate
 from nerima_core.exchange import importing, registers
-from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.writing import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
@@ -18,7 +18,6 @@ from registry.records.contracts.services import contracts, supervision
 from registry.records.importing.services import completing
 from registry.records.models import Confirmation, OutsourcingVersion
 from registry.records.proposals.services import drafting, settling, steps
-from registry.records.proposals.services.errors import ChangeUnderWay, ProviderNotAsked
 from registry.records.register.services import amending, endings, reversals
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, kind_of
 from tests.organization.factories import person
@@ -57,7 +56,7 @@ def test_a_removed_sheet_returns_to_its_draft_and_is_withdrawn_with_it(client):
     assert not undo(client, "undo_record_removal", record, clerk)
     proposal = steps.withdraw_proposal(proposal, reason=REASON, actor=clerk)
     assert (proposal.records(), proposal.removed_records()) == ([record], [])
-    with refused(reversals.NotReversible):
+    with refused(DomainError, "案件が下書きの間に限られます"):
         reversals.undo_record_removal(record, reason=REASON, actor=clerk)
 
 
@@ -66,7 +65,7 @@ def test_a_removed_change_does_not_return_beside_another():
     clerk = clerk_of(record)
     removed = drafting.remove_record(the_record(made.change_of(record)), actor=clerk)
     made.change_of(record)
-    with refused(ChangeUnderWay):
+    with refused(DomainError, "この記録には手続中の変更があります"):
         reversals.undo_record_removal(removed, reason=REASON, actor=clerk)
 
 
@@ -76,7 +75,7 @@ def test_the_provider_takes_its_answer_back_and_learns_of_a_return(client):
     steps.confirm_provision(use, actor=provider, note="支障なし")
     assert not undo(client, "undo_provider_answer", use, provider)
     assert (use.confirmation, use.confirmation_note) == (Confirmation.PENDING, "")
-    with refused(ProviderNotAsked):
+    with refused(DomainError, "提供する課の確認が済んでいません"):
         settling.accept_proposal(use.proposal, actor=office)
     with refused(reversals.NothingToReverse):
         reversals.undo_provider_answer(use, reason=REASON, actor=provider)
@@ -141,12 +140,12 @@ def test_a_record_migrated_by_mistake_leaves_the_register_and_can_be_imported_ag
 def test_a_migration_is_undone_only_after_what_rests_on_it_and_a_struck_entry_can_be_restored(client):
     record, office = the_record(made.migrated(OUTSOURCING)), person(Role.OFFICE)
     change = made.change_of(record)
-    with refused(reversals.NotReversible, "変更または終了"):
+    with refused(DomainError, "変更または終了"):
         reversals.undo_migration(record, reason=REASON, actor=office)
     steps.withdraw_proposal(change, reason=REASON, actor=clerk_of(record))
     values = {"kind": "manager", "on": timezone.localdate(), "text": "常駐"}
     entry = supervision.add_supervision(record, values=values, actor=SYSTEM)
-    with refused(reversals.NotReversible, "監督の記録"):
+    with refused(DomainError, "監督の記録"):
         reversals.undo_migration(record, reason=REASON, actor=office)
     supervision.correct_supervision(entry, values={}, is_struck=True, reason=REASON, lock=0, actor=office)
     client.force_login(office)

@@ -4,11 +4,11 @@ from datetime import date
 
 import pytest
 
-from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.organization.models import Role
 from registry.records.models import LinkageVersion, OutOfPurposeUseVersion
 from registry.records.proposals.services.drafting import edit_record
-from registry.records.proposals.services.errors import AlreadyChanged, ChangeUnderWay, RecordIncomplete
+from registry.records.proposals.services.errors import AlreadyChanged, RecordIncomplete
 from registry.records.proposals.services.settling import decide_proposal
 from registry.records.proposals.services.steps import request_approval, withdraw_proposal
 from registry.records.register.services.amending import revise_record
@@ -86,7 +86,7 @@ class TestOfADecidedLinkage:
     def test_one_change_at_a_time(self, proposal):
         clerk = person(Role.CLERK, proposal.department)
         call(proposal, clerk)
-        with refused(ChangeUnderWay):
+        with refused(DomainError, "この記録には手続中の変更があります"):
             call(proposal, clerk)
 
     def test_after_a_withdrawn_change_another_may_begin(self, proposal):
@@ -152,7 +152,7 @@ def test_a_change_withdrawn_before_its_first_day_gives_the_old_version_its_perio
 def test_a_linkage_that_waits_for_the_council_is_not_changed_but_corrected():
     proposal = accepted()
     clerk = person(Role.CLERK, proposal.department)
-    with refused(ChangeUnderWay):
+    with refused(DomainError, "この記録には手続中の変更があります"):
         call(proposal, clerk)
 
 

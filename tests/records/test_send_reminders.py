@@ -9,6 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization import rules
@@ -18,7 +19,7 @@ from nerima_core.web.tasks import reminders
 from registry.records.models import PeriodEnd, ReminderDay
 from registry.records.proposals.services import steps
 from registry.records.register.services.amending import correct_record
-from registry.records.register.services.endings import NothingEnds, answer_ending, ending, reminder_days, send_reminders
+from registry.records.register.services.endings import answer_ending, ending, reminder_days, send_reminders
 from registry.records.register.services.record_ends import end_record
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from registry.records.states import Status
@@ -164,7 +165,7 @@ def test_an_answer_that_it_ends_is_kept_and_asks_no_more(outsourced, clerk):
 
 def test_what_has_no_end_has_no_answer(department, clerk):
     record = the_record(decided(OUTSOURCING, department=department))
-    with pytest.raises(NothingEnds):
+    with pytest.raises(DomainError, match="この記録票には、今後満了する期間がありません"):
         answer_ending(record, note="", day=before(30), actor=clerk)
 
 

@@ -9,18 +9,12 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
 
-from nerima_core.history.errors import ReasonRequired, StaleEdit
+from nerima_core.history.errors import DomainError, ReasonRequired, StaleEdit
 from nerima_core.organization import rules
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from registry.records.contracts.services import supervision
-from registry.records.contracts.services.supervision import (
-    NotRunning,
-    NotSupervised,
-    NotYet,
-    add_supervision,
-    correct_supervision,
-)
+from registry.records.contracts.services.supervision import add_supervision, correct_supervision
 from registry.records.contracts.supervising import earlier_parts, waiting_row
 from registry.records.models import SUPERVISION_KINDS, SupervisionEntry
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
@@ -96,11 +90,11 @@ class TestOfADecidedLinkage:
                 )
 
     def test_only_what_runs_is_supervised_and_nothing_that_has_not_happened(self, linkage, clerk):
-        with pytest.raises(NotYet):
+        with pytest.raises(DomainError, match="本日より後の日付は入力できません"):
             add(linkage, clerk, on=timezone.localdate() + timedelta(days=1))
         assert add(linkage, clerk, kind="pledge", count=4, by_whom="", on=date(2022, 5, 1)).on < linkage.valid_from
         waiting = the_record(accepted())
-        with pytest.raises(NotRunning):
+        with pytest.raises(DomainError, match="に効力のある委託または結合ではありません"):
             add(waiting, person(Role.OFFICE))
 
     def test_an_entry_is_written_and_corrected_by_nobody_else(self, linkage, clerk):
@@ -222,7 +216,7 @@ class TestOfADecidedLinkage:
 @pytest.mark.parametrize("kind", [OUT_OF_PURPOSE, PROVISION])
 def test_the_other_kinds_of_records_are_not_supervised(kind):
     record = the_record(proposal_in("reported", kind))
-    with pytest.raises(NotSupervised):
+    with pytest.raises(DomainError, match="監督の記録は、外部委託と電算結合に付けます"):
         add(record, person(Role.OFFICE))
     assert entries_since(record, date(2000, 1, 1)) == []
 
@@ -232,7 +226,7 @@ def test_of_an_ended_record_only_what_happened_while_it_ran_is_written():
     record = the_record(decided(OUTSOURCING, **ended))
     office = person(Role.OFFICE)
     assert add(record, office, on=date(2023, 3, 31)).outsourcing == record.outsourcing
-    with pytest.raises(NotRunning):
+    with pytest.raises(DomainError, match="に効力のある委託または結合ではありません"):
         add(record, office, on=date(2023, 4, 1))
 
 

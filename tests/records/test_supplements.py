@@ -6,6 +6,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization import rules
@@ -41,7 +42,7 @@ def test_a_department_writes_a_paper_from_the_request_until_it_submits(client):
     client.force_login(clerk)
     assert "資料を提出する" in client.get(reverse("home")).text
     assert "構成図も" in client.get(proposal.get_absolute_url()).text
-    with pytest.raises(supplements.NoPaperToSubmit):
+    with pytest.raises(DomainError, match="提出する資料がありません"):
         supplements.submit_papers(proposal, actor=clerk)
     client.post(reverse("supplement_paper", args=[proposal.pk]), {"layout": "paper-linkage"})
     paper = Paper.objects.get()

@@ -7,7 +7,7 @@ from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 from django.urls import reverse
 
-from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.writing import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
@@ -19,15 +19,8 @@ from registry.records.sheets.kinds import OUT_OF_PURPOSE
 from registry.records.states import Status
 from registry.records.surveys import surveys
 from registry.records.surveys.services import answering, surveying
-from registry.records.surveys.services.answering import (
-    AnswersMissing,
-    AnswersRefused,
-    RowNotHere,
-    StaleAnswers,
-    SurveyIsClosed,
-)
+from registry.records.surveys.services.answering import AnswersMissing, AnswersRefused, StaleAnswers
 from registry.records.surveys.services.campaigns import DuePassed, NobodyToRemind
-from registry.records.surveys.services.surveying import NothingToAsk, YearNotBegun
 from tests.organization.factories import person
 from tests.records.cast import all_but, somebody
 from tests.records.factories import carry_on, change_of, section, submitted
@@ -151,7 +144,7 @@ def test_a_record_that_turned_from_consent_to_law_within_the_year_is_asked_about
 
 def test_a_record_that_no_decision_put_into_force_is_not_asked_about():
     submitted(OUT_OF_PURPOSE, **LAW | IN_THE_YEAR)
-    with pytest.raises(NothingToAsk):
+    with pytest.raises(DomainError, match="に効力のあった目的外利用・外部提供の記録がありません"):
         opened()
     assert not Survey.objects.exists()
 
@@ -179,7 +172,7 @@ class TestARecordInForce:
     def test_a_due_day_before_the_opening_and_a_year_to_come_are_refused(self):
         with pytest.raises(ValidationError, match="回答期限は、開始日より前"):
             opened(due_on=date(2023, 4, 2))
-        with pytest.raises(YearNotBegun):
+        with pytest.raises(DomainError, match="開始後に行ってください"):
             opened(2023, on=date(2023, 3, 31))
 
     def test_only_the_office_opens_reminds_reads_anew_and_closes(self, record):
@@ -249,7 +242,7 @@ class TestTwoDepartments:
         assert (survey.status, other.status) == (SurveyStatus.CLOSED, SheetStatus.UNANSWERED)
         with pytest.raises(NotPermitted):
             save(other, person(Role.CLERK, other.department), persons=1)
-        with pytest.raises(SurveyIsClosed):
+        with pytest.raises(DomainError, match="この状況調査は締め切られています"):
             answering.return_survey(one, reason=REASON, actor=person(Role.OFFICE), on=DUE_ON)
         found = surveys.totals(YEAR)
         assert (found.out_of_purpose, found.provision, found.sheets, found.submitted) == (30, None, 2, 1)
@@ -299,7 +292,7 @@ class TestASurveyOfOneUse:
         sheet, _, clerk = survey_of_one_use
         other = SurveySheet(survey=sheet.survey, department=section("別の課")).save_as(SYSTEM, action="open_survey")
         row = sheet.rows.get()
-        with pytest.raises(RowNotHere):
+        with pytest.raises(DomainError, match="この調査票にない行への回答です"):
             answering.answer_survey(other, answers={row.pk: answer(row, persons=5)}, actor=SYSTEM)
         with pytest.raises(NotPermitted):
             answering.answer_survey(other, answers={}, actor=clerk)

@@ -17,7 +17,7 @@ from registry.records.models import Linkage, Proposal
 from registry.records.proposals.services import steps
 from registry.records.proposals.services.conditions import fulfil_conditions, undo_fulfilment
 from registry.records.proposals.services.drafting import remove_record
-from registry.records.proposals.services.errors import NotRevisable, SamePairInForce
+from registry.records.proposals.services.errors import SamePairInForce
 from registry.records.proposals.services.settling import (
     accept_proposal,
     decide_proposal,
@@ -25,15 +25,9 @@ from registry.records.proposals.services.settling import (
     report_instead,
     report_proposal,
 )
-from registry.records.proposals.services.undoing import (
-    CannotUndo,
-    HasSuccessor,
-    undo_acceptance,
-    undo_decision,
-    undo_withdrawal,
-)
+from registry.records.proposals.services.undoing import HasSuccessor, undo_acceptance, undo_decision, undo_withdrawal
 from registry.records.register.services.record_ends import end_record
-from registry.records.register.services.reversals import NotReversible, undo_migration, undo_record_removal
+from registry.records.register.services.reversals import undo_migration, undo_record_removal
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from registry.records.states import Route
 from tests.organization.factories import person
@@ -78,7 +72,7 @@ def test_an_acceptance_by_any_route_is_undone_in_its_own_words(cast, client):
 
 def test_an_undone_acceptance_forgets_the_route_that_it_was_given_since(cast):
     proposal = report_instead(accepted(department=cast[0]), actor=SYSTEM)
-    with refused(NotRevisable):
+    with refused(DomainError, "または結果が登録された記録票を含むため"):
         steps.reopen_proposal(proposal, reason=REASON, actor=cast[1])
     undo_acceptance(proposal, reason=REASON, actor=cast[2])
     assert the_record(carry_on(proposal, "accepted")).route == "consultation"
@@ -113,7 +107,7 @@ def test_nothing_is_undone_under_what_was_built_on_it_or_revived_beside_what_too
             undo_decision(change, reason=REASON, actor=office)
     steps.withdraw_proposal(change, reason=REASON, actor=clerk)
     undo_decision(first, reason=REASON, actor=office)
-    with refused(CannotUndo, "効力がない"):
+    with refused(DomainError, "効力がない"):
         undo_withdrawal(change, reason=REASON, actor=clerk)
 
 
@@ -121,7 +115,7 @@ def test_a_withdrawal_is_undone_by_the_side_that_withdrew(cast):
     department, clerk, office = cast
     for status, who, other in [("draft", clerk, office), ("submitted", office, clerk)]:
         proposal = steps.withdraw_proposal(proposal_in(status, department=department), reason=REASON, actor=who)
-        with refused(CannotUndo):
+        with refused(DomainError, "取下げは、.+が取り消します"):
             undo_withdrawal(proposal, reason=REASON, actor=other)
         assert undo_withdrawal(proposal, reason=REASON, actor=who).status == the_record(proposal).status == status
     assert "取下げが取り消されました" in clerk.notices.first().text
@@ -193,7 +187,7 @@ def test_a_proposal_is_not_withdrawn_from_under_a_change_of_its_record(cast):
         steps.withdraw_proposal(first, reason=REASON, actor=office)
     remove_record(change, actor=clerk)
     steps.withdraw_proposal(first, reason=REASON, actor=office)
-    with refused(NotReversible, "効力がない"):
+    with refused(DomainError, "効力がない"):
         undo_record_removal(change, reason=REASON, actor=clerk)
 
 
@@ -209,7 +203,7 @@ def test_an_end_is_not_withdrawn_once_another_record_has_taken_the_place(cast):
 def test_an_undone_migration_does_not_come_back_as_a_draft(cast):
     proposal = factories.migrated(department=cast[0])
     undo_migration(the_record(proposal), reason=REASON, actor=cast[2])
-    with refused(CannotUndo, "移行"):
+    with refused(DomainError, "移行"):
         undo_withdrawal(proposal, reason=REASON, actor=cast[1])
 
 

@@ -6,7 +6,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.writing import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
@@ -73,7 +73,7 @@ def test_the_use_ends_on_the_day_and_goes_on_after_the_undo_and_the_same_people_
     assert (use.last_day, sheet_fragment(use)) == (LAST, sheet)
     assert told() == {people[who].pk for who in ("担当", "課長", "情報公開課")}
     assert not endings.run_out(OUT_OF_PURPOSE, date(2024, 4, 1), date(2025, 3, 31))
-    with refused(consents.AlreadyWithdrawn):
+    with refused(DomainError, "は、既に登録されています"):
         withdraw(use, people["提供課"], date(2024, 5, 1))
     with refused(Ended):
         amending.revise_record(use, title="変更", reason=REASON, actor=people["担当"], starts_on=None)
@@ -81,7 +81,7 @@ def test_the_use_ends_on_the_day_and_goes_on_after_the_undo_and_the_same_people_
     assert (use.valid_to, use.consent_ends_on, use.consent_end_reason) == (None, None, "")
     assert told() == {people[who].pk for who in ("担当", "課長", "提供課")}
     assert [row.action for row in use.history.all()[:2]] == ["undo_consent_withdrawal", "withdraw_consent"]
-    with refused(consents.NotWithdrawn):
+    with refused(DomainError, "この目的外利用には、同意の撤回が登録されていません"):
         consents.undo_consent_withdrawal(use, reason=REASON, actor=people["提供課"])
 
 
@@ -153,7 +153,7 @@ def test_the_undo_is_refused_once_another_record_has_taken_the_place(ward):
     withdraw(use, people["提供課"])
     sides = {"department": use.proposal.department, "providing_department": use.providing_department}
     made.proposal_in("notified", OUT_OF_PURPOSE, **sides, **PAIR, **OPEN | {"continues_from": "令和7年4月1日"})
-    with refused(consents.FiledAgain):
+    with refused(DomainError, "同じ業務の間の目的外利用が別の記録票で有効になっており"):
         consents.undo_consent_withdrawal(use, reason=REASON, actor=people["提供課"])
 
 

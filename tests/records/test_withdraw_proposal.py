@@ -5,12 +5,11 @@ from datetime import date
 
 import pytest
 
-from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.organization import rules
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from registry.records.models import OutOfPurposeUseVersion, Proposal
-from registry.records.proposals.services.errors import AlreadySettled, InForce
 from registry.records.proposals.services.settling import decide_proposal
 from registry.records.proposals.services.steps import withdraw_proposal
 from registry.records.sheets.kinds import OUT_OF_PURPOSE
@@ -79,7 +78,7 @@ class TestBeforeTheDecision:
 
 def test_a_use_in_force_cannot_be_undone():
     proposal, office = accepted(OUT_OF_PURPOSE), person(Role.OFFICE)
-    with refused(InForce):
+    with refused(DomainError, "から効力のある記録票があるため、取り下げられません"):
         call(proposal, office)
 
 
@@ -114,5 +113,5 @@ def test_what_the_council_has_decided_cannot_be_taken_back_with_the_rest_of_the_
     add_sheet(proposal, OUT_OF_PURPOSE)
     proposal = carry_on(proposal, "accepted")
     decide_proposal(proposal, council_date=COUNCIL_DATE, consultation_number="5", actor=office)
-    with refused(AlreadySettled):
+    with refused(DomainError, "一部の記録票が既に決定または報告済みのため"):
         call(proposal, office)

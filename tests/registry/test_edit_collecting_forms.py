@@ -6,10 +6,10 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from nerima_core.history.errors import StaleEdit
+from nerima_core.history.errors import DomainError, StaleEdit
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.rules import NotPermitted
-from registry.activities.collecting import FormEntry, UnknownForm, edit_collecting_forms
+from registry.activities.collecting import FormEntry, edit_collecting_forms
 from registry.activities.models import CollectingForm
 from registry.activities.services import register_activity, submit_activity
 from tests.records.cast import all_but
@@ -81,7 +81,7 @@ def test_without_a_fit_name_is_refused(ward):
 def test_of_another_business_is_refused(ward):
     (foreign,) = call(ward.versions["draft"]).forms_in_use
     draft = activity_draft(ward.department)
-    with refused(UnknownForm):
+    with refused(DomainError, "この業務登録にない帳票が含まれています"):
         call(draft, SYSTEM, FormEntry("申込書", pk=foreign.pk))
 
 

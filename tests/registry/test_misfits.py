@@ -19,7 +19,7 @@ from nerima_privacy.home.inbox import inbox_of
 from oversight.assessments.services.works import end_assessed_work
 from oversight.audits.precheck import precheck
 from registry.activities.corrections import correct_activity
-from registry.activities.misfits.services import MisfitChanged, undo_dismissal
+from registry.activities.misfits.services import undo_dismissal
 from registry.activities.models import Dismissal
 from registry.activities.procedure.corrections import correct_abolition, correct_day, undo_abolition
 from registry.activities.services import abolish_activity, register_activity, withdraw_activity
@@ -315,17 +315,17 @@ def test_a_dismissal_has_a_reason_is_undone_and_lapses_with_its_fact(ward):
 
 def test_only_a_present_misfit_is_dismissed_and_only_once(ward):
     asked = {"rule": "abolished-file", "reason": REASON, "actor": ward.clerk}
-    with refused(MisfitChanged, "解消"):
+    with refused(DomainError, "解消"):
         dismiss_as_shown(ward.file, **asked)
     abolish(ward)
-    with refused(MisfitChanged, "されていません"):
+    with refused(DomainError, "されていません"):
         undo_dismissal(ward.file, **asked)
     with refused(NotPermitted):
         dismiss_as_shown(ward.file, **asked | {"actor": ward.user})
     with refused(DomainError):
         dismiss_as_shown(ward.file, **asked | {"reason": ""})
     dismiss_as_shown(ward.file, **asked)
-    with refused(MisfitChanged, "既に"):
+    with refused(DomainError, "既に"):
         dismiss_as_shown(ward.file, **asked)
 
 

@@ -588,7 +588,7 @@ def test_a_called_off_start_cannot_be_accepted_again_without_effect(ward):
     assert url in office.client.get(row.proposal.get_absolute_url()).text
     replan(ward, row, FEBRUARY, None)
     for undo in (undoing.undo_acceptance, undoing.undo_decision):
-        with refused(undoing.CannotUndo):
+        with refused(DomainError, "取りやめた案件の受理は|取り消す結果がありません|審議会の結果が登録された"):
             undo(row.proposal, reason=WHY, actor=ward.office)
     assert url not in office.client.get(row.proposal.get_absolute_url()).text
 

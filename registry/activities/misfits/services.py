@@ -16,24 +16,20 @@ from registry.activities.models import Dismissal
 NO_MISFIT = "この事項は、解消されています。元のページを開き直してください。"
 
 
-class MisfitChanged(DomainError):
-    """The misfit is no longer what the user saw."""
-
-
 @transaction.atomic
 def dismiss_misfit(row: Any, *, rule: str, fact: str, reason: str, actor: Actor) -> Dismissal:
     """Dismiss what the rule of this code says of `row`; `fact` is that of the misfit as it was shown.
 
-    Raises MisfitChanged, ReasonRequired.
+    Raises DomainError, ReasonRequired.
     """
     misfit = _locked(row, rule, actor, "dismiss_misfit")
     code, case, present = misfit.key
     if misfit.dismissal is not None:
-        raise MisfitChanged("この事項は、既に対応不要とされています。")
+        raise DomainError("この事項は、既に対応不要とされています。")
     if misfit.is_blocking:
-        raise MisfitChanged(f"手続を進められなくなるため、対応不要にはできません。{misfit.words}")
+        raise DomainError(f"手続を進められなくなるため、対応不要にはできません。{misfit.words}")
     if fact != present:
-        raise MisfitChanged("この事項の内容が変わりました。ページを開き直して、確認してください。")
+        raise DomainError("この事項の内容が変わりました。ページを開き直して、確認してください。")
     key = {"rule": code, "case": case, "fact": present}
     dismissal = Dismissal.objects.filter(**key).first() or Dismissal(**key)
     dismissal.subject, dismissal.words, dismissal.is_undone = misfit.title, misfit.words, False
@@ -43,10 +39,10 @@ def dismiss_misfit(row: Any, *, rule: str, fact: str, reason: str, actor: Actor)
 
 @transaction.atomic
 def undo_dismissal(row: Any, *, rule: str, reason: str, actor: Actor) -> Dismissal:
-    """対応不要の取消し: it is a task again. Raises MisfitChanged, ReasonRequired."""
+    """対応不要の取消し: it is a task again. Raises DomainError, ReasonRequired."""
     dismissal = _locked(row, rule, actor, "undo_dismissal").dismissal
     if dismissal is None:
-        raise MisfitChanged("この事項は、対応不要とされていません。既に取り消されていないか、確認してください。")
+        raise DomainError("この事項は、対応不要とされていません。既に取り消されていないか、確認してください。")
     dismissal.is_undone = True
     return dismissal.save_as(actor, action="undo_dismissal", reason=reason)
 
@@ -57,5 +53,5 @@ def _locked(row: Any, code: str, actor: Actor, action: str) -> Misfit:
     permissions.require(actor, action, row)
     misfit = queries.of_row(rule, row, timezone.localdate(), actor)
     if misfit is None:
-        raise MisfitChanged(NO_MISFIT)
+        raise DomainError(NO_MISFIT)
     return misfit

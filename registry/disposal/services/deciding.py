@@ -25,12 +25,6 @@ from registry.disposal.sheets import CODE
 NAME = "文書の廃棄"
 
 
-class NothingDue(DomainError):
-    """廃棄する文書なし."""
-
-    default_message = "廃棄する文書がありません。"
-
-
 class ListChanged(DomainError):
     """確かめたあとの変更: a department extended something, or took an extension back, while the page was read."""
 
@@ -95,7 +89,7 @@ def decide_disposal(
 ) -> Disposal:
     """廃棄の決定: destroy what is due on the list, and nothing when one of it cannot be destroyed.
 
-    `seen`: the `seal_of` what was confirmed. Raises NotPermitted (also when it was decided before), NothingDue,
+    `seen`: the `seal_of` what was confirmed. Raises NotPermitted (also when it was decided before), DomainError,
     ListChanged, DepartmentsAwaited, InUseAgain, PaperApprovalMissing.
     """
     prepare(disposal)
@@ -125,7 +119,7 @@ def record_decision(
     disposal = locked(disposal, actor, ACTION)
     items = list(disposal.items.due())
     if not items:
-        raise NothingDue
+        raise DomainError("廃棄する文書がありません。")
     if seen != seal_of(items):
         raise ListChanged
     require_confirmations(disposal, on)

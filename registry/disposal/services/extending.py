@@ -13,16 +13,9 @@ from registry.disposal.services.drawing_up import await_departments
 MOST_YEARS = 30
 
 
-class AlreadyDecided(DomainError):
-    """決定ずみの一覧: nothing of it can be changed any more."""
-
-    def __init__(self, disposal: Disposal) -> None:
-        super().__init__(f"{disposal}は、廃棄を決定済みのため変更できません。")
-
-
 @transaction.atomic
 def extend_retention(item: DisposalItem, *, years: int, reason: str, actor: Actor) -> DisposalItem:
-    """保存の延長 by `years`, or by others than before. Raises AlreadyDecided, ReasonRequired, ValidationError."""
+    """保存の延長 by `years`, or by others than before. Raises DomainError, ReasonRequired, ValidationError."""
     item = _locked(item, actor, "extend_retention")
     if not 1 <= years <= MOST_YEARS:
         raise ValidationError({"years": f"延長は、1年から{MOST_YEARS}年までです。"})
@@ -32,7 +25,7 @@ def extend_retention(item: DisposalItem, *, years: int, reason: str, actor: Acto
 
 @transaction.atomic
 def take_back_retention(item: DisposalItem, *, reason: str, actor: Actor) -> DisposalItem:
-    """延長の取消し: the document is to be destroyed after all. Raises AlreadyDecided, ReasonRequired."""
+    """延長の取消し: the document is to be destroyed after all. Raises DomainError, ReasonRequired."""
     item = _locked(item, actor, "take_back_retention")
     item.status, item.again_in, item.reason, item.confirmed_on = ItemStatus.DUE, None, "", None
     item.store_as(actor, action="take_back_retention", reason=reason)
@@ -46,5 +39,5 @@ def _locked(item: DisposalItem, actor: Actor, action: str) -> DisposalItem:
     item = DisposalItem.objects.select_related("disposal").get(pk=item.pk)
     rules.require(actor, action, item)
     if disposal.status != DisposalStatus.OPEN:
-        raise AlreadyDecided(disposal)
+        raise DomainError(f"{disposal}は、廃棄を決定済みのため変更できません。")
     return item

@@ -30,18 +30,6 @@ _REGISTERS = {
 _NAMED = 3  # files in a message
 
 
-class NothingToPublish(DomainError):
-    """No migrated file waits for its publication."""
-
-    default_message = "公表の対象になるファイルがありません。"
-
-
-class SelectionChanged(DomainError):
-    """The files that would be published are no longer those that the page showed."""
-
-    default_message = "画面を開いた後に、対象のファイルが変更されました。一覧を確認して、再度実行してください。"
-
-
 @dataclass(frozen=True)
 class Candidate:
     """A migrated file that was never published; `register` is None where `obstacle` keeps it out."""
@@ -84,7 +72,7 @@ def publish_migrated_files(*, on: date, seen: str, actor: Actor, with_undecided:
     """Put each of today's `candidates` into the register that the rule asks for, from `on`; all or none.
 
     `seen` is their `digest` as the user saw them. A file whose number of persons is unknown is published only
-    `with_undecided`. Raises NotPermitted, SelectionChanged, NothingToPublish, and ValidationError for a day ahead or
+    `with_undecided`. Raises NotPermitted, DomainError, and ValidationError for a day ahead or
     one on which a file could not have been published as it is today.
     """
     rules.require_action(actor, ACTION)
@@ -92,10 +80,10 @@ def publish_migrated_files(*, on: date, seen: str, actor: Actor, with_undecided:
     list(PersonalFile.objects.select_for_update().order_by("pk").values_list("pk"))  # as `locked_file` does for one
     found = candidates(timezone.localdate())
     if digest(found) != seen:
-        raise SelectionChanged
+        raise DomainError("画面を開いた後に、対象のファイルが変更されました。一覧を確認して、再度実行してください。")
     chosen = [one for one in found if one.register and (with_undecided or not one.is_undecided)]
     if not chosen:
-        raise NothingToPublish
+        raise DomainError("公表の対象になるファイルがありません。")
     _require_possible(chosen, on)
     entries = [
         PublicEntry(file_id=one.version.file_id, register=str(one.register), version=one.version, published_on=on)

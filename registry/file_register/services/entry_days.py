@@ -37,7 +37,7 @@ def correct_entry_days(
 
     The words follow the days: on a corrected day the entry says what was in force on it. `removed_on` None: the entry
     was not struck out. `corrected_on` is the day of the last correction, None for an entry without one. Raises
-    NotPermitted, ReasonRequired, NotInForce, MustNotBePublished, OrdinanceRegisterClosed, NothingToCorrect where the
+    NotPermitted, ReasonRequired, DomainError, MustNotBePublished, NothingToCorrect where the
     words of a correction would be those before it, ValidationError for days ahead, in disorder or of another entry.
     """
     locked_file(entry.file)

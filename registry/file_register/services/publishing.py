@@ -13,7 +13,9 @@ from django.db import transaction
 from django.db.models import Q
 from django.utils import timezone
 
-from nerima_core.history.errors import ReasonRequired
+from nerima_core.common import municipality
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.writing import Actor, Write
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
@@ -23,16 +25,7 @@ from registry.file_register import duties, sheets
 from registry.file_register.kinds import PublicRegister
 from registry.file_register.models import FilePolicy, PersonalFile, PersonalFileVersion, PublicEntry, PublishedState
 from registry.file_register.publication import Decision, Outcome
-from registry.file_register.services.errors import (
-    AgainstRule,
-    CorrectedLater,
-    MustNotBePublished,
-    NothingToCorrect,
-    NotInForce,
-    NotPublished,
-    OrdinanceRegisterClosed,
-    SectionGone,
-)
+from registry.file_register.services.errors import AgainstRule, MustNotBePublished, NothingToCorrect
 
 AHEAD = "本日より後の日付です。実施した日を入力してください。"
 
@@ -44,8 +37,8 @@ def publish_file_entry(
     """個人情報ファイル簿への掲載: the version in force on `on` stands in `register` from that day.
 
     What the rule does not ask for needs `confirmed` and a reason; what can never be right is refused. Sent twice it
-    gives the first entry back. Raises NotPermitted, NotInForce, SectionGone, MustNotBePublished, AgainstRule,
-    ReasonRequired, OrdinanceRegisterClosed, ValidationError for a day ahead or while another entry is open.
+    gives the first entry back. Raises NotPermitted, DomainError, MustNotBePublished, AgainstRule,
+    ReasonRequired, ValidationError for a day ahead or while another entry is open.
     """
     file = locked(file, actor, "publish_file_entry")
     refuse_ahead("on", on)
@@ -73,8 +66,8 @@ def publish_file_entry(
 def correct_file_entry(file: PersonalFile, *, on: date, actor: Actor) -> PublicEntry:
     """個人情報ファイル簿の修正 (令第21条第3項): the open entry says, from `on`, what is in force on that day.
 
-    Raises NotPermitted, NotPublished, NotInForce, NothingToCorrect, SectionGone, MustNotBePublished, CorrectedLater for
-    a day before the last correction, ValidationError for a day ahead or before the publication.
+    Raises NotPermitted, DomainError, NothingToCorrect, MustNotBePublished,
+    ValidationError for a day ahead or before the publication.
     """
     file = locked(file, actor, "correct_file_entry")
     refuse_ahead("on", on)
@@ -84,7 +77,9 @@ def correct_file_entry(file: PersonalFile, *, on: date, actor: Actor) -> PublicE
     refuse_old_section(version, on)
     refuse_forbidden(file, on)
     if entry.corrected_on is not None and on < entry.corrected_on:
-        raise CorrectedLater(entry.corrected_on)
+        raise DomainError(
+            f"{format_date(entry.corrected_on)}に修正しています。修正日は、その日以後の日にしてください。"
+        )
     entry.store_as(actor, action="correct_file_entry", version=version, corrected_on=on)
     _says(entry, since=on, actor=actor, action="correct_file_entry")
     return entry
@@ -94,7 +89,7 @@ def correct_file_entry(file: PersonalFile, *, on: date, actor: Actor) -> PublicE
 def remove_file_entry(file: PersonalFile, *, on: date, reason: str, actor: Actor) -> PublicEntry:
     """個人情報ファイル簿からの消除 (令第21条第4項): the open entry can no longer be read from `on`.
 
-    Raises NotPermitted, NotPublished, ReasonRequired, ValidationError for a day ahead or before the publication.
+    Raises NotPermitted, DomainError, ReasonRequired, ValidationError for a day ahead or before the publication.
     """
     file = locked(file, actor, "remove_file_entry")
     refuse_ahead("on", on)
@@ -167,7 +162,11 @@ def refuse_closed_register(register: str, day: date) -> None:
     if register != PublicRegister.ORDINANCE:
         return
     if not FilePolicy.objects.as_of(day).filter(publishes_small=True).exists():
-        raise OrdinanceRegisterClosed
+        raise DomainError(
+            "その日に効力のある「1,000人に満たないファイルも公表する」方針がないため、条例個人情報ファイル簿には掲載できません。"
+            f"{municipality.last_read().kind}がそのように定めているときは、"
+            "先にマスタ管理の「個人情報ファイルの方針」に、根拠と適用開始日を登録してください。"
+        )
 
 
 def refuse_overlap(entry: PublicEntry) -> None:
@@ -183,14 +182,14 @@ def refuse_old_section(version: PersonalFileVersion, day: date) -> None:
     """A 単票 is not put before the public under a department that is no more on `day`."""
     ends = version.department.valid_to
     if ends is not None and ends <= day:
-        raise SectionGone
+        raise DomainError("所管課が組織改正で変わっています。先に「名称を変更」を行ってください。")
 
 
 def in_force(file: PersonalFile, day: date) -> PersonalFileVersion:
-    """The registration whose words are published on `day`. Raises NotInForce."""
+    """The registration whose words are published on `day`. Raises DomainError."""
     version = file.versions.as_of(day).filter(status=ActivityStatus.REGISTERED).order_by("-pk").first()
     if version is None:
-        raise NotInForce
+        raise DomainError("その日に効力のある登録がありません。")
     return version
 
 
@@ -212,5 +211,5 @@ def _open_entry(file: PersonalFile) -> PublicEntry:
     """The entry that everybody can still read today; a removal that was written for a later day does not count yet."""
     entry = file.public_entries.open_on(timezone.localdate()).order_by("-published_on", "-pk").first()
     if entry is None:
-        raise NotPublished
+        raise DomainError("このファイルは公表されていません。")
     return entry

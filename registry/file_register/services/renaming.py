@@ -5,6 +5,7 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from nerima_core.organization.locks import locked
 from nerima_core.organization.models import Department
@@ -13,7 +14,6 @@ from registry.activities.models import UNDECIDED, ActivityStatus
 from registry.file_register.defaults import organ_name as default_organ_name
 from registry.file_register.models import PersonalFileVersion
 from registry.file_register.services.drafting import COPIED, link_activities
-from registry.file_register.services.errors import NoSuccessor
 from registry.file_register.services.locks import locked_file
 from registry.file_register.services.steps import refuse_unless_newest
 
@@ -34,14 +34,14 @@ def rename_file_section(
     """所管課の名称を改める: from `on` the file is registered under `department`, which took over; the rest stays.
 
     An empty name is the department's own. What was published says so only when `correct_file_entry` notes it
-    (令第21条第3項). Raises NotPermitted, NoSuccessor, ChangeUnderWay (the change can carry the new name),
+    (令第21条第3項). Raises NotPermitted, DomainError, ChangeUnderWay (the change can carry the new name),
     AlreadyChanged, Abolished, ReasonRequired, ValidationError, also for the full name of another department.
     """
     file = locked_file(version.file)
     version = locked(version, actor, ACTION, ["file", "replaces"])
     refuse_unless_newest(version, file.versions.filter(status__in=UNDECIDED).first())
     if department not in successors(version, on):
-        raise NoSuccessor
+        raise DomainError("その日に、このファイルの所管課を引き継いでいる組織ではありません。")
     names = _checked_names(department, section_name, organ_name)
     version.store_as(actor, action=ACTION, reason=reason, valid_to=on)
     kept = {name: getattr(version, name) for name in COPIED}

@@ -35,14 +35,6 @@ _NOT_PAST = "本日以前の日付を入力してください。"
 _PAST_DAYS = ("clauses_signed_on", "return_certificate_on")
 
 
-class NoContract(DomainError):
-    """The record is no outsourcing that has taken effect."""
-
-    default_message = (
-        "契約内容を登録できるのは、受理または決定が済んだ外部委託記録票に限られます。その後に登録してください。"
-    )
-
-
 def has_contract(record: RecordVersion) -> bool:
     """Whether the record is an outsourcing that has its period of validity."""
     return isinstance(record, OutsourcingVersion) and record.valid_from is not None
@@ -75,10 +67,12 @@ def _with_consents(record: OutsourcingVersion, days: Mapping[str, date | None]) 
 def record_contract(
     record: OutsourcingVersion, *, values: Mapping[str, Any], lock: int, actor: Actor
 ) -> OutsourcingVersion:
-    """Fill in a 未定 partner and empty fields. Raises NoContract, StaleEdit, NothingFilledIn, ValidationError."""
+    """Fill in a 未定 partner and empty fields. Raises DomainError, StaleEdit, NothingFilledIn, ValidationError."""
     record = locked_record(record, actor, ACTION)
     if not (has_contract(record) or open_partners.may_be_named(record)):
-        raise NoContract
+        raise DomainError(
+            "契約内容を登録できるのは、受理または決定が済んだ外部委託記録票に限られます。その後に登録してください。"
+        )
     record.check_lock(lock)
     name = values.get("partner_name") if open_partners.may_be_named(record) else ""
     if name:

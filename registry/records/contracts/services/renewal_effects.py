@@ -17,7 +17,7 @@ from registry.records.proposals.services.errors import RecordContradictory
 from registry.records.proposals.services.locks import lock_proposal
 from registry.records.proposals.services.routes import suggested_route
 from registry.records.proposals.services.steps import move
-from registry.records.proposals.services.undoing import CannotUndo, end_force
+from registry.records.proposals.services.undoing import end_force
 from registry.records.register.services.endings import RAN_OUT, answer_of, let_run_out
 from registry.records.register.services.record_ends import add_end
 from registry.records.register.services.validity import put_into_force
@@ -113,7 +113,7 @@ class Effects:
 def undo(lines: Sequence[RenewalLine], *, reason: str, actor: User) -> None:
     """The renewed versions were never in force. What the office has not accepted is withdrawn, or a 変更 a draft again.
 
-    Raises HasSuccessor, CannotUndo.
+    Raises HasSuccessor, DomainError.
     """
     drafts = set()
     for filed, choice in {line.proposal: line.choice for line in lines if line.proposal}.items():
@@ -136,7 +136,7 @@ def undo_line(line: Any, *, reason: str, actor: User) -> None:
     proposal = lock_proposal(line.proposal)
     records: list[Any] = proposal.records()
     if proposal.status != Status.NOTIFIED:
-        raise CannotUndo(f"案件「{proposal}」は、届出済ではありません。案件のページで操作してください。")
+        raise DomainError(f"案件「{proposal}」は、届出済ではありません。案件のページで操作してください。")
     own = [record for record in records if record.replaces in (line.record, line.linkage)]
     if own == records:
         _withdraw(proposal, True, reason, actor)
@@ -155,4 +155,4 @@ def _withdraw(proposal: Proposal, is_renewal: bool, reason: str, actor: User) ->
             record.status = Status.WITHDRAWN
             end_force(record, actor, _UNDO, reason)
     elif is_renewal and proposal.status not in (Status.WITHDRAWN, Status.REJECTED):
-        raise CannotUndo(f"案件「{proposal}」は、改めて受理されています。先に、その結果や受理の取消しが必要です。")
+        raise DomainError(f"案件「{proposal}」は、改めて受理されています。先に、その結果や受理の取消しが必要です。")

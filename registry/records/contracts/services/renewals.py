@@ -49,21 +49,17 @@ class Mark:
     with_linkage: bool = True
 
 
-class RenewalRefused(DomainError):
-    """The batch cannot take the step; the message says what to do first."""
-
-
 @transaction.atomic
 def renew_contracts(
     department: Department, *, marks: Mapping[int, Mark], lock: int, actor: User, late_reason: str = ""
 ) -> RenewalBatch:
-    """Save `marks`, by the key of their records, as the department's draft. Raises RenewalRefused, StaleEdit."""
+    """Save `marks`, by the key of their records, as the department's draft. Raises DomainError, StaleEdit."""
     rules.require(actor, "renew_contracts", department)
     one_at_a_time(department)
     today = timezone.localdate()
     contracts = {one.record.pk: one for one in yearly_contracts.contracts_of(department, today)}
     if not marks or not set(marks) <= set(contracts):
-        raise RenewalRefused("年度更新の対象でない契約があります。表を確認して、もう一度操作してください。")
+        raise DomainError("年度更新の対象でない契約があります。表を確認して、もう一度操作してください。")
     batch = _draft_of(department, lock, today)
     years = Counter(fiscal_year.of(contracts[pk].next_period[0]) for pk in marks if marks[pk].choice)
     batch.fiscal_year = years.most_common(1)[0][0] if years else fiscal_year.of(today + yearly_contracts.AHEAD)
@@ -79,7 +75,7 @@ def _draft_of(department: Department, lock: int, today: date) -> RenewalBatch:
     if batch is None:
         return RenewalBatch(department=department, lock=1)
     if batch.status != BatchStatus.DRAFT:
-        raise RenewalRefused(f"「{batch}」は、承認依頼済みです。残りの契約は、承認または差戻しの後に入力してください。")
+        raise DomainError(f"「{batch}」は、承認依頼済みです。残りの契約は、承認または差戻しの後に入力してください。")
     batch.check_lock(lock)
     batch.department = department  # a successor goes on under its own name
     return batch
@@ -114,7 +110,7 @@ def _write_lines(
 
 @transaction.atomic
 def request_renewal(batch: RenewalBatch, *, actor: User) -> RenewalBatch:
-    """承認依頼. Raises RenewalRefused, and ValidationError by `field_key`."""
+    """承認依頼. Raises DomainError, and ValidationError by `field_key`."""
     batch = locked(batch, actor, "request_renewal")
     lines = _require_complete(batch)
     batch.status, batch.return_reason = BatchStatus.AWAITING_HEAD, ""
@@ -139,7 +135,7 @@ def approve_renewal(
 ) -> RenewalBatch:
     """課長の承認. A contract that was changed, ended or transferred since the request is left out.
 
-    `version`: `yearly_contracts.version_of` on the head's page. Raises RenewalRefused.
+    `version`: `yearly_contracts.version_of` on the head's page. Raises DomainError.
     """
     return _approve(locked(batch, actor, "approve_renewal"), version, "approve_renewal", actor, on_paper)
 
@@ -156,12 +152,10 @@ def _approve(
     lines = yearly_contracts.marked_lines(batch)
     yearly_contracts.note_exclusions(lines, department, today)
     if version not in (None, yearly_contracts.version_of(batch, lines)):
-        raise RenewalRefused(
-            "この画面を開いた後に、内容が変わりました。最新の内容を確認して、もう一度承認してください。"
-        )
+        raise DomainError("この画面を開いた後に、内容が変わりました。最新の内容を確認して、もう一度承認してください。")
     standing = [line for line in lines if not line.exclusion]
     if not standing:
-        raise RenewalRefused("承認できる契約がありません。差戻しまたは取下げを行ってください。")
+        raise DomainError("承認できる契約がありません。差戻しまたは取下げを行ってください。")
     note = paper_approvals.note_of(actor, action, batch, on_paper)
     batch.status, batch.approved_by, batch.approved_on, batch.return_reason = BatchStatus.APPROVED, actor, today, ""
     for line in lines:
@@ -198,12 +192,12 @@ def withdraw_renewal(batch: RenewalBatch, *, reason: str, actor: User) -> Renewa
 
 @transaction.atomic
 def undo_renewal(batch: RenewalBatch, *, reason: str, actor: User) -> RenewalBatch:
-    """承認の取消し: a draft again; see `renewal_effects.undo`. Raises RenewalRefused, HasSuccessor, CannotUndo."""
+    """承認の取消し: a draft again; see `renewal_effects.undo`. Raises DomainError, HasSuccessor."""
     department = _department(batch, actor)
     one_at_a_time(department)
     batch = locked(batch, actor, "undo_renewal")
     if other := yearly_contracts.open_batch(department, timezone.localdate()):
-        raise RenewalRefused(f"手続中の「{other}」があります。先に、その承認または取下げを行ってください。")
+        raise DomainError(f"手続中の「{other}」があります。先に、その承認または取下げを行ってください。")
     lines = yearly_contracts.marked_lines(batch)
     renewal_effects.undo(lines, reason=reason, actor=actor)
     bulk.save_all_as(lines, actor, action="undo_renewal", reason=reason)
@@ -219,7 +213,7 @@ def undo_renewal_line(batch: RenewalBatch, *, line: int, reason: str, actor: Use
     batch = locked(batch, actor, "undo_renewal")
     found = batch.lines.filter(pk=line, choice=RenewalChoice.RENEW, proposal__isnull=False).first()
     if found is None:
-        raise RenewalRefused("この契約は、更新されていません。年度更新のページで、現在の状態を確認してください。")
+        raise DomainError("この契約は、更新されていません。年度更新のページで、現在の状態を確認してください。")
     renewal_effects.undo_line(found, reason=reason, actor=actor)
     found.save_as(actor, action="undo_renewal", reason=reason)
     words = f"「{batch}」のうち、「{found}」の更新が取り消されました。理由：{reason}"
@@ -241,7 +235,7 @@ def field_key(name: str, record: int) -> str:
 def _require_complete(batch: RenewalBatch) -> list[RenewalLine]:
     lines = yearly_contracts.marked_lines(batch)
     if not lines:
-        raise RenewalRefused("扱いを選択した契約がありません。更新する契約の「扱い」を選択してください。")
+        raise DomainError("扱いを選択した契約がありません。更新する契約の「扱い」を選択してください。")
     proposal = Proposal(department=batch.department)
     faults = {field_key(name, line.record_id): words for line in lines for name, words in _faults(line)}
     renewed = [line for line in lines if line.choice == RenewalChoice.RENEW and not any(_faults(line))]

@@ -19,19 +19,6 @@ from registry.records.proposals.services.notifications import notify_of_partner
 from registry.records.register.present_names import names_of, naming_successors, succession_words, with_successors
 
 
-class AlreadySucceeded(DomainError):
-    """A partner has one successor."""
-
-    def __init__(self, partner: Partner) -> None:
-        super().__init__(f"{succession_words(partner)}改める場合は、先に「合併・承継の取消し」を行ってください。")
-
-
-class NotSucceeded(DomainError):
-    """There is no succession to undo."""
-
-    default_message = "この相手方には、合併・承継が登録されていません。"
-
-
 class NotRenamed(DomainError):
     """There is no renaming to undo."""
 
@@ -40,13 +27,13 @@ class NotRenamed(DomainError):
 
 @transaction.atomic
 def succeed_partner(partner: Partner, *, successor: Partner, on: date, reason: str, actor: Actor) -> Partner:
-    """合併・承継: `successor` takes over from `on`. Raises AlreadySucceeded, ValidationError for a circle."""
+    """合併・承継: `successor` takes over from `on`. Raises DomainError, ValidationError for a circle."""
     # Both, in one order: two who enter opposite successions at once must not close a circle.
     both = Partner.objects.select_for_update().order_by("pk").in_bulk([partner.pk, successor.pk])
     partner, successor = both[partner.pk], both[successor.pk]
     rules.require(actor, "succeed_partner", partner)
     if partner.successor_id is not None:
-        raise AlreadySucceeded(partner)
+        raise DomainError(f"{succession_words(partner)}改める場合は、先に「合併・承継の取消し」を行ってください。")
     if partner in with_successors(successor):
         raise ValidationError({"successor": "この相手方とその承継元は、選択できません。別の相手方を選択してください。"})
     partner.successor, partner.succeeded_on = successor, on
@@ -57,10 +44,10 @@ def succeed_partner(partner: Partner, *, successor: Partner, on: date, reason: s
 
 @transaction.atomic
 def undo_partner_succession(partner: Partner, *, reason: str, actor: Actor) -> Partner:
-    """合併・承継の取消し. Raises NotSucceeded."""
+    """合併・承継の取消し. Raises DomainError."""
     partner = locked(partner, actor, "undo_partner_succession")
     if partner.successor is None:
-        raise NotSucceeded
+        raise DomainError("この相手方には、合併・承継が登録されていません。")
     text = f"相手方「{partner}」から「{partner.successor}」への合併・承継の登録が取り消されました。"
     sheets = naming_successors(partner)
     partner.successor = partner.succeeded_on = None

@@ -28,25 +28,6 @@ _WRITTEN = (*FIELDS, "checks", "replaces_visit", "contract_version")  # the last
 _BEFORE_THE_START = (SELECTION, "pledge", "manager")
 
 
-class NotSupervised(DomainError):
-    """監督の記録のない種類: only what others do for the ward, or do with its computers, is supervised."""
-
-    default_message = "監督の記録は、外部委託と電算結合に付けます。その記録票のページから登録してください。"
-
-
-class NotRunning(DomainError):
-    """効力のない委託・結合: there is nothing to supervise on that day."""
-
-    def __init__(self, day: date) -> None:
-        super().__init__(f"{format_date(day)}に効力のある委託または結合ではありません。日付を確認してください。")
-
-
-class NotYet(DomainError):
-    """先の日の記録: what has not happened is no entry."""
-
-    default_message = "本日より後の日付は入力できません。実施した後に登録してください。"
-
-
 def is_supervised(record: RecordVersion) -> bool:
     """Whether records of this kind have entries."""
     return kind_of(record) in SUPERVISED
@@ -58,7 +39,7 @@ def add_supervision(
 ) -> SupervisionEntry:
     """監督の記録の追加: `values` by FIELDS.
 
-    Raises NotSupervised, NotRunning, NotYet, ValidationError for what the kind of entry asks.
+    Raises DomainError, ValidationError for what the kind of entry asks.
     """
     record = locked_record(record, actor, "add_supervision")
     entry = SupervisionEntry(token=uuid4(), **_identity(record))
@@ -83,7 +64,7 @@ def correct_supervision(
 ) -> SupervisionEntry:
     """監督の記録の訂正, or its being struck out; the trail keeps what stood before.
 
-    Raises StaleEdit, NotRunning, NotYet, ValidationError.
+    Raises StaleEdit, DomainError, ValidationError.
     """
     entry = locked(entry, actor, "correct_supervision")
     entry.check_lock(lock)
@@ -133,7 +114,7 @@ def newest_version(entry: SupervisionEntry) -> RecordVersion:
 
 def _identity(record: RecordVersion) -> dict[str, Any]:
     if not is_supervised(record):
-        raise NotSupervised
+        raise DomainError("監督の記録は、外部委託と電算結合に付けます。その記録票のページから登録してください。")
     name = kind_of(record).identity
     return {name: getattr(record, name)}
 
@@ -148,12 +129,12 @@ def _require_running(record: RecordVersion, entry: SupervisionEntry) -> None:
     """In force on that day or today: a 誓約書 is signed before the work begins. A selection may be of any day."""
     on, today = entry.on, timezone.localdate()
     if on > today:
-        raise NotYet
+        raise DomainError("本日より後の日付は入力できません。実施した後に登録してください。")
     versions = timeline_of(record).versions(record)
     if entry.kind == SELECTION and versions.filter(valid_from__isnull=False).exists():
         return
     if not (versions.as_of(on) | versions.as_of(today)).exists():
-        raise NotRunning(on)
+        raise DomainError(f"{format_date(on)}に効力のある委託または結合ではありません。日付を確認してください。")
 
 
 def _require_company_begun(entry: SupervisionEntry) -> None:

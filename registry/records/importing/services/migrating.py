@@ -42,12 +42,6 @@ ACTION = "migrate_record"
 Faults = dict[str, list[str]]
 
 
-class AlreadyRegistered(DomainError):
-    """The register holds the record that was typed."""
-
-    default_message = "業務、所管課、相手方、内容、開始年月日が同じ記録票が、既に登録されています。"
-
-
 def bare_consultation_number(text: str) -> str:
     """「諮問第２１号」 as 21, for the sheet prints the words around it; any other text as it is."""
     found = re.fullmatch(r"(?:諮問)?第?([0-9][-0-9の]*)号?", "".join(unicodedata.normalize("NFKC", text).split()))
@@ -233,7 +227,7 @@ def _link_criteria(records: Sequence[Any], kind: RecordKind) -> None:
 def migrate_record(*, kind: RecordKind, values: Mapping[str, Any], actor: Actor) -> Any:
     """Register one record of the former register.
 
-    Raises AlreadyRegistered, and ValidationError by the names in `values`.
+    Raises DomainError, and ValidationError by the names in `values`.
     """
     rules.require_action(actor, ACTION)
     today = timezone.localdate()
@@ -247,6 +241,6 @@ def migrate_record(*, kind: RecordKind, values: Mapping[str, Any], actor: Actor)
     for other in others:
         index.add(other, other)
     if index.find(record) is not None:
-        raise AlreadyRegistered
+        raise DomainError("業務、所管課、相手方、内容、開始年月日が同じ記録票が、既に登録されています。")
     save_records([record], partners, actor=actor, action=ACTION)
     return record

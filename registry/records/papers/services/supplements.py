@@ -29,12 +29,6 @@ class DueInThePast(DomainError):
     default_message = "提出期限は、本日以降の日にしてください。"
 
 
-class NoPaperToSubmit(DomainError):
-    """No paper was added since the acceptance."""
-
-    default_message = "提出する資料がありません。「資料を追加」で作成してから提出してください。"
-
-
 class PaperUnfinished(DomainError):
     """A paper with required sections still empty."""
 
@@ -80,11 +74,11 @@ def supplement_paper(proposal: Proposal, *, layout: SheetLayout, actor: Actor, c
 
 @transaction.atomic
 def submit_papers(proposal: Proposal, *, actor: Actor) -> Proposal:
-    """Answer the request and notify the secretariat. Raises NoPaperToSubmit, PaperUnfinished."""
+    """Answer the request and notify the secretariat. Raises DomainError, PaperUnfinished."""
     proposal, today = locked(proposal, actor, "submit_papers"), timezone.localdate()
     papers = list(proposal.papers.in_use().filter(is_supplement=True))
     if not papers:
-        raise NoPaperToSubmit
+        raise DomainError("提出する資料がありません。「資料を追加」で作成してから提出してください。")
     for paper in papers:
         _require_finished(paper, today)
     proposal.store_as(actor, action="submit_papers", paper_due_on=None, paper_request="")

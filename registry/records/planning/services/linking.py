@@ -27,21 +27,6 @@ from registry.records.states import Status
 ACTION = "link_activity"
 
 
-class NothingToLink(DomainError):
-    """The business is not one that the proposal's page offers now."""
-
-    default_message = (
-        "この業務は関連付けできません。関連付けが済んでいるか、内容が変更されています。案件の手順を確認してください。"
-    )
-
-
-class NeedsCorrection(DomainError):
-    """A sheet that has taken effect changes only by the office's 正誤."""
-
-    def __init__(self) -> None:
-        super().__init__(localize("効力発生日が確定した記録票は、情報公開課が関連付けます。照会で依頼してください。"))
-
-
 @transaction.atomic
 def start_registration(
     proposal: Proposal, *, department: Department, values: dict[str, Any], actor: Actor
@@ -58,7 +43,7 @@ def start_registration(
 def link_activity(proposal: Proposal, *, sheet: str, activity: str, actor: Actor) -> Proposal:
     """Confirm a candidate for a group of `unlinked`; `sheet` is the group's `sheet_key`, `activity` a primary key.
 
-    Raises NothingToLink, NeedsCorrection, and what `correct_record` raises.
+    Raises DomainError, and what `correct_record` raises.
     """
     proposal = locked(proposal, actor, ACTION)
     for group in unlinked(proposal, proposal.records(), actor):
@@ -67,7 +52,9 @@ def link_activity(proposal: Proposal, *, sheet: str, activity: str, actor: Actor
                 _link(group, version, actor)
                 follow_link(group.sheets[0], actor)
                 return proposal
-    raise NothingToLink
+    raise DomainError(
+        "この業務は関連付けできません。関連付けが済んでいるか、内容が変更されています。案件の手順を確認してください。"
+    )
 
 
 def sheet_key(group: Unlinked) -> str:
@@ -102,7 +89,7 @@ def number_sheets(activity: Activity, write: Write, **kwargs: Any) -> None:
 
 def _link(group: Unlinked, version: ActivityVersion, actor: Actor) -> None:
     if group.has_taken_effect and not rules.may(actor, "correct_record"):
-        raise NeedsCorrection
+        raise DomainError(localize("効力発生日が確定した記録票は、情報公開課が関連付けます。照会で依頼してください。"))
     for sheet in group.sheets:
         number = sheet.activity_number.strip() or version.activity.number or ""
         values: dict[str, Any] = {"activity": version.activity, "activity_number": number}

@@ -20,12 +20,6 @@ from registry.records.sheets.kinds import RecordKind
 from registry.records.states import Status
 
 
-class NoRecordNeeded(DomainError):
-    """The answers call for no 記録票."""
-
-    default_message = "記録票が必要な事項が選択されていないため、案件は作成しません。回答を修正してください。"
-
-
 def similar_drafts(plan: Plan) -> list[Proposal]:
     """The department's drafts that have a sheet of the plan's first kind for the same business."""
     if not plan.kinds:
@@ -40,10 +34,10 @@ def similar_drafts(plan: Plan) -> list[Proposal]:
 def start_proposal(plan: Plan, *, title: str, actor: Actor) -> Proposal:
     """One draft with a sheet of each kind, filled in with what the answers and the registers say.
 
-    Raises NoRecordNeeded.
+    Raises DomainError.
     """
     if not plan.kinds:
-        raise NoRecordNeeded
+        raise DomainError("記録票が必要な事項が選択されていないため、案件は作成しません。回答を修正してください。")
     proposal = drafting.create_proposal(title=title, department=plan.department, actor=actor)
     found = [one.code for one in further_procedures(plan, timezone.localdate()) if one.is_needed is not False]
     if codes := [code for code in found if code in Proposal.CODE_LISTS["further_procedures"]]:

@@ -19,18 +19,6 @@ from registry.records.states import Route
 _FIELDS: dict[str, str] = {Route.CONSULTATION: "conditions", Route.REPORT: "report_conditions"}
 
 
-class NothingToFulfil(DomainError):
-    """No condition is open."""
-
-    default_message = "この案件には、未対応の条件がありません。"
-
-
-class NotFulfilled(DomainError):
-    """There is no report to undo."""
-
-    default_message = "この案件には、条件への対応の報告がありません。"
-
-
 def conditions_of(proposal: Proposal, route: str) -> str:
     """What holds for its records of `route`."""
     return str(getattr(proposal, _FIELDS[route])) if route in _FIELDS else ""
@@ -62,10 +50,10 @@ def conditions_on(record: RecordVersion) -> list[tuple[Proposal, str]]:
 
 @transaction.atomic
 def fulfil_conditions(proposal: Proposal, *, met_on: date, report: str, actor: Actor) -> Proposal:
-    """条件への対応の報告. Raises NothingToFulfil, ValidationError."""
+    """条件への対応の報告. Raises DomainError, ValidationError."""
     proposal = locked(proposal, actor, "fulfil_conditions")
     if not proposal.has_unmet_conditions:
-        raise NothingToFulfil
+        raise DomainError("この案件には、未対応の条件がありません。")
     if not report.strip():
         raise ValidationError({"report": "対応の内容を入力してください。"})
     if not handed_in_on(proposal) <= met_on <= timezone.localdate():
@@ -76,10 +64,10 @@ def fulfil_conditions(proposal: Proposal, *, met_on: date, report: str, actor: A
 
 @transaction.atomic
 def undo_fulfilment(proposal: Proposal, *, reason: str, actor: Actor) -> Proposal:
-    """条件への対応の報告の取消し: the conditions are open again. Raises NotFulfilled."""
+    """条件への対応の報告の取消し: the conditions are open again. Raises DomainError."""
     proposal = locked(proposal, actor, "undo_fulfilment")
     if proposal.conditions_met_on is None:
-        raise NotFulfilled
+        raise DomainError("この案件には、条件への対応の報告がありません。")
     proposal.conditions_met_on, proposal.conditions_report = None, ""
     words = f"について、審議会の条件への対応の報告が取り消されました。理由：{reason}"
     return _save(proposal, words, actor, "undo_fulfilment", reason)

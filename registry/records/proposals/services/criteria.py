@@ -14,21 +14,14 @@ from registry.records.sheets.kinds import kind_of
 from registry.records.sheets.regimes import criteria_closed_on
 
 
-class CriteriaClosed(DomainError):
-    """基準の終了: under the Act no case is added to the criteria; they stay readable for ever."""
-
-    def __init__(self, names: list[str]) -> None:
-        super().__init__(
-            "審議会事前一括承認基準は、令和5年4月1日から新しい事例に使えません（法の下では、一律の諮問は不要です）："
-            + "、".join(names)
-        )
-
-
 def require_open(records: Iterable[RecordVersion]) -> None:
-    """Raise CriteriaClosed when a record cites the criteria with a 適用日 under the Act."""
+    """Raise DomainError when a record cites the criteria with a 適用日 under the Act."""
     late = [record for record in records if _cites(record) and criteria_closed_on(record.applied_on)]
     if late:
-        raise CriteriaClosed([str(record) for record in late])
+        raise DomainError(
+            "審議会事前一括承認基準は、令和5年4月1日から新しい事例に使えません（法の下では、一律の諮問は不要です）："
+            + "、".join([str(record) for record in late])
+        )
 
 
 @transaction.atomic

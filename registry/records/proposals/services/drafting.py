@@ -9,7 +9,7 @@ from django.db import IntegrityError, transaction
 
 from nerima_core.common.text import looks_same
 from nerima_core.history import side_effects, unchanged
-from nerima_core.history.errors import StaleEdit, in_words
+from nerima_core.history.errors import DomainError, StaleEdit, in_words
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
@@ -21,7 +21,6 @@ from registry.activities.models import ActivityVersion
 from registry.records.models import Proposal, RecordVersion
 from registry.records.partners.changes import follow_partner
 from registry.records.planning.services.activity_transfers import follow_link
-from registry.records.proposals.services.errors import EndHasNoSheet
 from registry.records.proposals.services.locks import lock_proposal, locked_record
 from registry.records.proposals.services.titles import follow_sheets, title_of_contract, was_typed_at_start
 from registry.records.register.running_periods import follow_period
@@ -136,7 +135,9 @@ def edit_record(
     """
     record = locked_record(record, actor, "edit_record")
     if record.is_end:
-        raise EndHasNoSheet
+        raise DomainError(
+            "終了の記録票は、終了する日と理由のみ編集できます。内容を改めるときは、変更の案件を作成してください。"
+        )
     if lock != record.lock:
         raise StaleEdit(record)
     kind = kind_of(record)

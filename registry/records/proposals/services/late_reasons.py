@@ -12,18 +12,12 @@ from registry.records.proposals.late_filings import late_filing
 ACTION = "explain_late_filing"
 
 
-class NotLate(DomainError):
-    """No sheet of the proposal began before it was filed."""
-
-    default_message = "この案件には、提出日より前に開始した記録票がありません。理由の入力は不要です。"
-
-
 @transaction.atomic
 def explain_late_filing(proposal: Proposal, *, late_reason: str, actor: Actor) -> Proposal:
-    """Say why the proposal was filed late. Raises NotLate, ReasonRequired."""
+    """Say why the proposal was filed late. Raises DomainError, ReasonRequired."""
     proposal = locked(proposal, actor, ACTION)
     if late_filing(proposal, proposal.records()) is None:
-        raise NotLate
+        raise DomainError("この案件には、提出日より前に開始した記録票がありません。理由の入力は不要です。")
     if not late_reason.strip():
         raise ReasonRequired(rules.RULES[ACTION].label)
     return proposal.store_as(actor, action=ACTION, late_reason=late_reason.strip())

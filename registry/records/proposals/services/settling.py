@@ -20,14 +20,6 @@ from registry.records.pairs.services import pair_sheets
 from registry.records.partners.links import link_partner, suggested_partner, with_partners
 from registry.records.proposals.services.conditions import set_conditions
 from registry.records.proposals.services.criteria import add_precedents
-from registry.records.proposals.services.errors import (
-    ConsultationNumberMissing,
-    ConsultationNumberWrong,
-    ImplausibleDate,
-    NothingToDecide,
-    ProviderNotAsked,
-    RouteDoesNotFit,
-)
 from registry.records.proposals.services.routes import offered_routes
 from registry.records.proposals.services.steps import handed_in_on, move
 from registry.records.proposals.services.telling import notify_rejected_providers, tell_department
@@ -52,7 +44,7 @@ def accept_proposal(
 
     A record of the route 報告 is in force from its 適用日; so is one of the route 届出, which is done with that.
     `partners`: the office's choice of a sheet's row in the register. `reserved`: whose 未定 partner it is to confirm.
-    Raises ProviderNotAsked, RouteDoesNotFit, SamePairInForce.
+    Raises DomainError, SamePairInForce.
     """
     proposal = locked(proposal, actor, "accept_proposal")
     records = proposal.records()
@@ -116,7 +108,7 @@ def decide_proposal(
     """決定: writes 審議会の日付 and 諮問番号 into each record that went by 諮問, and puts it into force.
 
     `consultation_number`: 「26」, also 「第２６号」; `conditions`: what the council attached to its approval. Raises
-    NothingToDecide, ConsultationNumberMissing, ConsultationNumberWrong, ImplausibleDate, ChangeTooEarly.
+    DomainError, ChangeTooEarly.
     """
     proposal = locked(proposal, actor, "decide_proposal")
     number = plain_number(consultation_number)
@@ -178,10 +170,10 @@ def _in_notice(conditions: str) -> str:
 def plain_number(text: str) -> str:
     """諮問番号 as it stands between 「諮問第」 and 「号」: the figures alone, half width."""
     if not text.strip():
-        raise ConsultationNumberMissing
+        raise DomainError("諮問番号を入力してください。")
     found = _NUMBER.fullmatch(unicodedata.normalize("NFKC", text))
     if found is None:
-        raise ConsultationNumberWrong(text)
+        raise DomainError(f"諮問番号は数字のみ入力してください（例：26）。入力された内容：{text}")
     return found["figures"]
 
 
@@ -190,9 +182,9 @@ def _require_plausible(council_day: date, proposal: Proposal, actor: Actor) -> N
     if isinstance(actor, SystemActor):
         return
     if council_day > timezone.localdate():
-        raise ImplausibleDate("審議会の日付が、本日より後の日になっています。開催後に登録してください。")
+        raise DomainError("審議会の日付が、本日より後の日になっています。開催後に登録してください。")
     if council_day < (first := handed_in_on(proposal)):
-        raise ImplausibleDate(
+        raise DomainError(
             f"審議会の日付が、提出日（{format_date(first)}）より前になっています。日付を確認してください。"
         )
 
@@ -217,7 +209,9 @@ def open_records(records: Iterable[RecordVersion], route: Route) -> list[RecordV
 def _open_records(records: list[RecordVersion], route: Route) -> list[RecordVersion]:
     waiting = open_records(records, route)
     if not waiting:
-        raise NothingToDecide(Route(route).label)
+        raise DomainError(
+            f"この案件には、{Route(route).label}の記録票がありません。案件のページで手続区分を確認してください。"
+        )
     return waiting
 
 
@@ -241,14 +235,16 @@ def awaiting_provider(records: Iterable[RecordVersion]) -> list[OutOfPurposeUseV
 
 
 def require_confirmed(records: Iterable[RecordVersion]) -> None:
-    """Raise ProviderNotAsked while a use awaits its providing department."""
+    """Raise DomainError while a use awaits its providing department."""
     if waiting := awaiting_provider(records):
-        raise ProviderNotAsked([use.providing_department_name for use in waiting])
+        raise DomainError(
+            "提供する課の確認が済んでいません：" + "、".join(use.providing_department_name for use in waiting)
+        )
 
 
 def _require_fitting(record: RecordVersion, route: Route, form_date: date) -> None:
-    """Raise RouteDoesNotFit unless the rules leave `route` open to the record."""
+    """Raise DomainError unless the rules leave `route` open to the record."""
     offered = offered_routes(record, form_date)
     if route not in offered:
         reasons = "".join(offered.values())
-        raise RouteDoesNotFit(f"{record}：手続区分を「{Route(route).label}」にはできません。{reasons}")
+        raise DomainError(f"{record}：手続区分を「{Route(route).label}」にはできません。{reasons}")

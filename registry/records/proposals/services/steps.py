@@ -5,6 +5,7 @@ from datetime import date
 
 from django.db import transaction
 
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from nerima_core.organization import paper_approvals
 from nerima_core.organization.locks import locked
@@ -13,7 +14,7 @@ from nerima_core.organization.paper_approvals import PaperApproval
 from registry.activities.cells.services import notify_of_comments
 from registry.records.models import Confirmation, OutOfPurposeUseVersion, Party, Proposal, RecordVersion
 from registry.records.proposals.services.authorship import is_own_work
-from registry.records.proposals.services.errors import AlreadySettled, NotRevisable, WrittenByAnother
+from registry.records.proposals.services.errors import WrittenByAnother
 from registry.records.proposals.services.locks import locked_record
 from registry.records.proposals.services.notifications import notify
 from registry.records.proposals.services.routes import suggested_route
@@ -54,7 +55,7 @@ def move(
 
 @transaction.atomic
 def request_approval(proposal: Proposal, *, actor: Actor, late_reason: str = "") -> Proposal:
-    """課長の確認に出す: the clerk hands a complete file to the head. Raises RecordIncomplete, NothingToSubmit."""
+    """課長の確認に出す: the clerk hands a complete file to the head. Raises RecordIncomplete, DomainError."""
     proposal = locked(proposal, actor, "request_approval")
     records = proposal.records()
     require_complete(records)
@@ -153,7 +154,7 @@ def return_proposal(proposal: Proposal, *, reason: str, actor: Actor) -> Proposa
 
 @transaction.atomic
 def reopen_proposal(proposal: Proposal, *, reason: str, actor: Actor) -> Proposal:
-    """A department takes its 諮問 back to revise it, as after 継続審議; the 諮問番号 stays. Raises NotRevisable."""
+    """A department takes its 諮問 back to revise it, as after 継続審議; the 諮問番号 stays. Raises DomainError."""
     proposal = locked(proposal, actor, "reopen_proposal")
     _leave_council(proposal)
     words = f"は、修正のため下書きに戻りました。理由：{reason}"
@@ -169,17 +170,23 @@ def is_revisable(records: Iterable[RecordVersion]) -> bool:
 
 def _leave_council(proposal: Proposal) -> None:
     if not is_revisable(proposal.records()):
-        raise NotRevisable
+        raise DomainError(
+            "効力が生じた記録票、または結果が登録された記録票を含むため、下書きに戻せません。"
+            "先に「結果の取消し」または「受理の取消し」が必要です。"
+        )
     proposal.paper_due_on, proposal.paper_request = None, ""
 
 
 @transaction.atomic
 def withdraw_proposal(proposal: Proposal, *, reason: str, actor: Actor) -> Proposal:
-    """取下げ: before the decision; what was in force before stays in force. Raises AlreadySettled."""
+    """取下げ: before the decision; what was in force before stays in force. Raises DomainError."""
     proposal = locked(proposal, actor, "withdraw_proposal")
     records = proposal.records()
     if any(record.status in [*SETTLED, Status.REJECTED] for record in records):
-        raise AlreadySettled
+        raise DomainError(
+            "一部の記録票が既に決定または報告済みのため、取り下げられません。"
+            "結果が誤りであれば、先に「結果の取消し」を行ってください。"
+        )
     if proposal.status in (Status.SUBMITTED, *WAITING):
         pending = [record for record in records if record.valid_from is None]
         _tell_providers(proposal, pending, f"案件「{proposal.title}」が取り下げられました。", actor)

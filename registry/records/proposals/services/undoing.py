@@ -17,7 +17,7 @@ from registry.activities.cells.states import CommentState
 from registry.records.models import Precedent, Proposal, RecordVersion
 from registry.records.proposals import undo_signals
 from registry.records.proposals.services.conditions import restore_fulfilment, set_conditions
-from registry.records.proposals.services.errors import AlreadyChanged, NothingToUndo, SamePairInForce
+from registry.records.proposals.services.errors import AlreadyChanged, SamePairInForce
 from registry.records.proposals.services.locks import lock_proposal
 from registry.records.proposals.services.routes import suggested_route
 from registry.records.proposals.services.settling import bracket_of
@@ -42,17 +42,13 @@ class HasSuccessor(AlreadyChanged):
         )
 
 
-class CannotUndo(DomainError):
-    """What has happened since stands in the way; the message says what."""
-
-
 @transaction.atomic
 def undo_decision(proposal: Proposal, *, reason: str, actor: Actor, route: Route | None = None) -> Proposal:
     """結果の取消し of the records that went by `route` (None: by any), and of the meeting's outcome with them.
 
     Date and number leave the bracket that they filled, the version before is in force again. A reported record stays
     in force, as before its report. Of a proposal that was merely notified the acceptance is undone.
-    Raises NothingToUndo, HasSuccessor, CannotUndo.
+    Raises DomainError, HasSuccessor.
     """
     action = "undo_decision"
     proposal = locked(proposal, actor, action)
@@ -60,7 +56,10 @@ def undo_decision(proposal: Proposal, *, reason: str, actor: Actor, route: Route
     if proposal.status == Status.NOTIFIED and not records:
         return _undo_acceptance(proposal, reason, actor, action)
     if not records:
-        raise NothingToUndo
+        raise DomainError(
+            "取り消す結果がありません。審議会の決定、不承認または報告は登録されていません。"
+            "受理の誤りは、「受理の取消し」で訂正します。"
+        )
     if not proposal.is_waiting:
         proposal.status = _last_status(proposal, WAITING) or Status.ACCEPTED
     if any(record.status == Status.REJECTED for record in records):
@@ -85,7 +84,7 @@ def undo_decision(proposal: Proposal, *, reason: str, actor: Actor, route: Route
 def undo_acceptance(proposal: Proposal, *, reason: str, actor: Actor) -> Proposal:
     """受理の取消し, by whichever route: nothing of the proposal is in force or on an agenda, and it is 提出済 again.
 
-    Raises HasSuccessor, CannotUndo.
+    Raises HasSuccessor, DomainError.
     """
     proposal = locked(proposal, actor, "undo_acceptance")
     return _undo_acceptance(proposal, reason, actor, "undo_acceptance")
@@ -95,12 +94,12 @@ def undo_acceptance(proposal: Proposal, *, reason: str, actor: Actor) -> Proposa
 def undo_withdrawal(proposal: Proposal, *, reason: str, actor: Actor) -> Proposal:
     """取下げの取消し: the proposal goes on where it was.
 
-    Raises CannotUndo, and what `require_latest` and `put_into_force` raise.
+    Raises DomainError, and what `require_latest` and `put_into_force` raise.
     """
     action = "undo_withdrawal"
     proposal = locked(proposal, actor, action)
     if proposal.migrated_on is not None:
-        raise CannotUndo(localize("移行を取り消した記録票です。必要な場合は、情報公開課が改めて登録します。"))
+        raise DomainError(localize("移行を取り消した記録票です。必要な場合は、情報公開課が改めて登録します。"))
     status = _last_status(proposal, UNDECIDED) or Status.DRAFT
     _require_same_side(proposal, status, actor)
     for record in proposal.records():
@@ -125,9 +124,9 @@ def is_finally_called_off(records: Sequence[RecordVersion]) -> bool:
 def _undo_acceptance(proposal: Proposal, reason: str, actor: Actor, action: str) -> Proposal:
     records = proposal.records()
     if any(record.status in RESULTS for record in records):
-        raise CannotUndo("審議会の結果が登録された記録票があります。先に「結果の取消し」を行ってください。")
+        raise DomainError("審議会の結果が登録された記録票があります。先に「結果の取消し」を行ってください。")
     if is_finally_called_off(records):
-        raise CannotUndo("取りやめた案件の受理は、取り消せません。再び行う場合は、改めて起案してください。")
+        raise DomainError("取りやめた案件の受理は、取り消せません。再び行う場合は、改めて起案してください。")
     for record in records:
         record.status, record.route = Status.SUBMITTED, suggested_route(record, proposal.form_date)
         end_force(record, actor, action, reason)
@@ -162,7 +161,7 @@ def end_force(record: RecordVersion, actor: Actor, action: str, reason: str) -> 
     try:
         take_back_force(record, actor=actor, action=action, reason=reason)
     except SamePairInForce as refusal:
-        raise CannotUndo(
+        raise DomainError(
             f"取り消すと「{record.replaces}」の効力が戻り、業務と相手方が同じ後の記録票と重複します。"
             "先に、後の記録票の結果や受理を取り消してください。"
         ) from refusal
@@ -173,7 +172,7 @@ def _require_revivable(record: RecordVersion) -> None:
     if record.replaces is None:
         return
     if record.replaces.valid_from is None:
-        raise CannotUndo(
+        raise DomainError(
             f"変更・終了の対象の記録票「{record.replaces}」に効力がないため、取り消せません。効力のある記録票から起案してください。"
         )
     require_latest(record.replaces, revived=record)
@@ -183,11 +182,11 @@ def _require_same_side(proposal: Proposal, status: str, actor: Actor) -> None:
     """A department does not overturn the office's withdrawal, nor the office that of a department's draft."""
     is_submitted = status in (Status.SUBMITTED, *WAITING)
     if not is_submitted and isinstance(actor, User) and proposal.owner.pk not in actor.department_ids_today:
-        raise CannotUndo("提出前の案件の取下げは、所管課が取り消します。")
+        raise DomainError("提出前の案件の取下げは、所管課が取り消します。")
     withdrawals = proposal.history.filter(action="withdraw_proposal").order_by("-history_id")
     who = User.objects.filter(pk=withdrawals.values_list("history_user_id", flat=True).first()).first()
     if is_submitted and who and rules.may(who, "accept_proposal") and not rules.may(actor, "accept_proposal"):
-        raise CannotUndo(localize("情報公開課が行った取下げは、情報公開課が取り消します。"))
+        raise DomainError(localize("情報公開課が行った取下げは、情報公開課が取り消します。"))
 
 
 def _last_status(proposal: Proposal, states: list[Status]) -> str | None:

@@ -8,6 +8,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from nerima_core.common.wareki import BLANK, PartialDate
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor, Write
 from nerima_core.organization.models.departments import heir_for
 from registry.activities.coming import timeline_of
@@ -19,13 +20,7 @@ from registry.records.models.record_versions import end_in_effect, under_way
 from registry.records.partners.links import follow_correction
 from registry.records.planning.services.activity_transfers import follow_link
 from registry.records.proposals.services.drafting import create_proposal
-from registry.records.proposals.services.errors import (
-    AlreadyChanged,
-    ChangeUnderWay,
-    Ended,
-    NotInForceYet,
-    RouteDoesNotFit,
-)
+from registry.records.proposals.services.errors import AlreadyChanged, Ended
 from registry.records.proposals.services.locks import locked_record
 from registry.records.proposals.services.routes import offered_routes
 from registry.records.register import facts
@@ -59,7 +54,7 @@ def revise_record(
 
     `starts_on`: the day from which the change holds, and whose version it copies. With None the draft names no day
     yet, like a change in a copied proposal.
-    Raises ChangeUnderWay, AlreadyChanged, Ended, ChangeTooEarly.
+    Raises DomainError, AlreadyChanged, Ended, ChangeTooEarly.
     """
     record = locked_record(record, actor, "revise_record")
     require_latest(record)
@@ -126,7 +121,7 @@ def copy_for_change(record: RecordVersion, proposal: Proposal, *, position: int)
 def require_latest(
     record: RecordVersion, *, revived: RecordVersion | None = None, is_end: bool = False, today: date | None = None
 ) -> None:
-    """Raise AlreadyChanged, Ended or ChangeUnderWay unless a change, or with `is_end` an end, may follow `record`.
+    """Raise AlreadyChanged, Ended or DomainError unless a change, or with `is_end` an end, may follow `record`.
 
     `revived`: one that was given up. If it went on after the consent was withdrawn, it may do so again.
     """
@@ -145,7 +140,7 @@ def require_latest(
     if (end := ends.first()) and (end.ends_on < today or is_end):
         raise Ended(end.ends_on)
     if not (revived and revived.is_end and revived.has_effect) and versions.filter(under_way()).exists():
-        raise ChangeUnderWay
+        raise DomainError("この記録には手続中の変更があります。その案件で修正するか、手続の完了後に起案してください。")
 
 
 def _outlived_consent(follower: RecordVersion, record: RecordVersion) -> bool:
@@ -174,12 +169,12 @@ def correct_record(
 
     Boxes that say what the council was asked need `evidence`: the document which shows that the decision said so.
     `partner_change`: whether a corrected name means the partner that stood there, a `PartnerChange`.
-    Raises StaleEdit, NotInForceYet, NothingToCorrect, NotASlip, RecordIncomplete, RouteDoesNotFit, ChangeTooEarly.
+    Raises StaleEdit, DomainError, NothingToCorrect, NotASlip, RecordIncomplete, ChangeTooEarly.
     """
     record = locked_record(record, actor, "correct_record")
     record.check_lock(lock)
     if record.valid_from is None:
-        raise NotInForceYet
+        raise DomainError("効力発生前の記録票は訂正できません。所管課が修正してください。")
     route, before = record.route, columns_of(record)
     was_offered = route in offered_routes(record, record.proposal.form_date)
     stored = copy(record)
@@ -189,7 +184,7 @@ def correct_record(
     follow_period(record)
     record.route = route  # the office's choice at the acceptance; what is written suggests another at most
     if was_offered and route not in offered_routes(record, record.proposal.form_date):
-        raise RouteDoesNotFit("正誤では、手続区分が変わる根拠に訂正できません。変更の案件を作成してください。")
+        raise DomainError("正誤では、手続区分が変わる根拠に訂正できません。変更の案件を作成してください。")
     changed = require_slip(record, before, evidence)
     if record.is_migrated:
         require_essentials(record)

@@ -25,33 +25,8 @@ Use = OutOfPurposeUseVersion
 _GONE = (Status.WITHDRAWN, Status.REJECTED)
 
 
-class AlreadyWithdrawn(DomainError):
-    """The consent is withdrawn once; another day needs an undo first."""
-
-    def __init__(self, day: date) -> None:
-        super().__init__(
-            f"同意の撤回（{format_date(day)}まで）は、既に登録されています。"
-            "日付を改める場合は、先に「同意の撤回の取消し」を行ってください。"
-        )
-
-
-class NotWithdrawn(DomainError):
-    """There is no withdrawal to undo."""
-
-    default_message = "この目的外利用には、同意の撤回が登録されていません。"
-
-
 class WrongLastDay(DomainError):
     """The day lies outside the use."""
-
-
-class FiledAgain(DomainError):
-    """Another record has taken the place of the use."""
-
-    default_message = (
-        "同じ業務の間の目的外利用が別の記録票で有効になっており、期間が重なるため取り消せません。"
-        "先に、その記録票の受理または結果を取り消してください。"
-    )
 
 
 def may_be_withdrawn(use: Use, today: date) -> bool:
@@ -63,11 +38,14 @@ def may_be_withdrawn(use: Use, today: date) -> bool:
 def withdraw_consent(use: Use, *, ends_on: date, reason: str, actor: Actor) -> Use:
     """同意の撤回: `ends_on` is the last day of the use. A version that would begin later never takes effect.
 
-    Raises AlreadyWithdrawn, WrongLastDay.
+    Raises DomainError, WrongLastDay.
     """
     use, versions = _lock(use, "withdraw_consent", actor)
     if use.consent_ends_on is not None:
-        raise AlreadyWithdrawn(use.consent_ends_on)
+        raise DomainError(
+            f"同意の撤回（{format_date(use.consent_ends_on)}まで）は、既に登録されています。"
+            "日付を改める場合は、先に「同意の撤回の取消し」を行ってください。"
+        )
     after = ends_on + timedelta(days=1)
     provided = [one for one in versions if _rests_on_consent(one) and _has_same_provider(one, use)]
     earliest = min([timezone.localdate(), *(one.valid_from for one in provided if one.valid_from)])
@@ -88,10 +66,10 @@ def withdraw_consent(use: Use, *, ends_on: date, reason: str, actor: Actor) -> U
 
 @transaction.atomic
 def undo_consent_withdrawal(use: Use, *, reason: str, actor: Actor) -> Use:
-    """同意の撤回の取消し: the use goes on as its sheets say. Raises NotWithdrawn, FiledAgain."""
+    """同意の撤回の取消し: the use goes on as its sheets say. Raises DomainError."""
     use, versions = _lock(use, "undo_consent_withdrawal", actor)
     if use.consent_ends_on is None:
-        raise NotWithdrawn
+        raise DomainError("この目的外利用には、同意の撤回が登録されていません。")
     for version in (one for one in versions if one.consent_ends_on == use.consent_ends_on):
         version.refresh_from_db()
         # An earlier withdrawal, with a later last day, holds again.
@@ -103,7 +81,10 @@ def undo_consent_withdrawal(use: Use, *, reason: str, actor: Actor) -> Use:
             try:
                 put_into_force(version, actor=actor, action="undo_consent_withdrawal", reason=reason)
             except SamePairInForce as refusal:
-                raise FiledAgain from refusal
+                raise DomainError(
+                    "同じ業務の間の目的外利用が別の記録票で有効になっており、期間が重なるため取り消せません。"
+                    "先に、その記録票の受理または結果を取り消してください。"
+                ) from refusal
         else:
             version.save_as(actor, action="undo_consent_withdrawal", reason=reason)
     _notify(use, "について、提供課の同意の撤回が取り消されました。", reason, actor)

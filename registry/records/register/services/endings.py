@@ -29,12 +29,6 @@ RAN_OUT = "契約期間の満了"
 _GIVEN_UP = (Status.WITHDRAWN, Status.REJECTED)
 
 
-class NothingEnds(DomainError):
-    """終わりのない記録: without a last day to come, nothing is asked."""
-
-    default_message = "この記録票には、今後満了する期間がありません。終了するときは、終了の案件を作成してください。"
-
-
 def reminder_days(day: date) -> list[int]:
     """継続の確認の時期 valid on `day`, the longest first; one statement."""
     rows = ReminderDay.objects.as_of(day).order_by("-days").values_list("days", flat=True)
@@ -79,13 +73,15 @@ def send_reminders(day: date, *, actor: Actor = SYSTEM) -> int:
 
 @transaction.atomic
 def answer_ending(record: RecordVersion, *, note: str, day: date, actor: Actor, with_pair: bool = False) -> PeriodEnd:
-    """「終了する」: the period runs out on its last day, and nobody is asked again. Raises NothingEnds.
+    """「終了する」: the period runs out on its last day, and nobody is asked again. Raises DomainError.
 
     A second answer changes its words alone.
     """
     record = locked_record(record, actor, "answer_ending")
     if not record.in_force(day) or record.last_day is None:
-        raise NothingEnds
+        raise DomainError(
+            "この記録票には、今後満了する期間がありません。終了するときは、終了の案件を作成してください。"
+        )
     if with_pair and (other := ending_with(record)):
         with refusal_of_pair(other):
             _end_with(other, record.last_day, note, actor)

@@ -15,19 +15,15 @@ from registry.records.states import Status
 ACTION = "refresh_record"
 
 
-class NotRefreshable(DomainError):
-    """The message says why."""
-
-
 @transaction.atomic
 def refresh_record(record: RecordVersion, *, actor: Actor) -> RecordVersion:
-    """What a person wrote stays, and so does the approval. Raises NotRefreshable, SamePairInForce."""
+    """What a person wrote stays, and so does the approval. Raises DomainError, SamePairInForce."""
     record, today = locked_record(record, actor, ACTION), timezone.localdate()
     if record.valid_from is not None and record.valid_from <= today:
-        raise NotRefreshable("効力が生じた記録票には、反映できません。変更の案件または正誤で修正してください。")
+        raise DomainError("効力が生じた記録票には、反映できません。変更の案件または正誤で修正してください。")
     (values,) = facts.outdated([record], today)
     if not values:
-        raise NotRefreshable("反映する内容はありません。記録票は、最新の内容です。")
+        raise DomainError("反映する内容はありません。記録票は、最新の内容です。")
     labels = "、".join(one.label for one in facts.changes(record, values))
     proposal, name = record.proposal, record.activity_name
     facts.take(record, values)

@@ -40,19 +40,15 @@ class NothingToReverse(DomainError):
         super().__init__(f"取り消す{what}がありません。最新の内容を確認してください。")
 
 
-class NotReversible(DomainError):
-    """Something rests on the step; the message says what to undo first."""
-
-
 @transaction.atomic
 def undo_record_removal(record: Any, *, reason: str, actor: Actor) -> Any:
-    """記録票の削除の取消し: the sheet returns to its draft. Raises NotReversible, and what `require_latest` raises."""
+    """記録票の削除の取消し: the sheet returns to its draft. Raises DomainError, and what `require_latest` raises."""
     record = locked_record(record, actor, "undo_record_removal")
     if record.proposal.status != Status.DRAFT:
-        raise NotReversible("記録票を戻せるのは、案件が下書きの間に限られます。別の案件で記録票を作成してください。")
+        raise DomainError("記録票を戻せるのは、案件が下書きの間に限られます。別の案件で記録票を作成してください。")
     if record.replaces is not None:
         if record.replaces.valid_from is None:
-            raise NotReversible(
+            raise DomainError(
                 f"変更・終了の対象の記録票「{record.replaces}」に効力がないため、戻せません。効力のある記録票から起案してください。"
             )
         require_latest(record.replaces, revived=record)
@@ -124,7 +120,7 @@ def _named_with(record: Any) -> list[Any]:
 
 @transaction.atomic
 def undo_completion(record: Any, *, names: Collection[str], reason: str, actor: Actor) -> Any:
-    """追加入力の取消し: as `undo_contract`. Also raises NotReversible, ValidationError."""
+    """追加入力の取消し: as `undo_contract`. Also raises DomainError, ValidationError."""
     return _empty(locked_record(record, actor, "undo_completion"), "undo_completion", names, reason, actor)
 
 
@@ -139,7 +135,7 @@ def _empty(record: Any, undo: str, names: Collection[str], reason: str, actor: A
     if "partner_name" in chosen:
         record.partner = None
     if kind.period(record) != period:
-        raise NotReversible(localize("根拠を空欄に戻すと、効力発生日が変わります。情報公開課が正誤で訂正します。"))
+        raise DomainError(localize("根拠を空欄に戻すと、効力発生日が変わります。情報公開課が正誤で訂正します。"))
     if record.is_migrated:
         require_essentials(record)
     if kind.has_grounds:
@@ -156,7 +152,7 @@ def _empty(record: Any, undo: str, names: Collection[str], reason: str, actor: A
 def undo_migration(record: Any, *, reason: str, actor: Actor) -> Any:
     """移行の取消し: a record that the former register never had, or had once, was never in force.
 
-    It may be typed in or imported again. Raises NotReversible.
+    It may be typed in or imported again. Raises DomainError.
     """
     record = locked_record(record, actor, "undo_migration")
     _require_unused(record)
@@ -171,12 +167,12 @@ def undo_migration(record: Any, *, reason: str, actor: Actor) -> Any:
 
 def _require_unused(record: Any) -> None:
     if record.replaced_by.exclude(status__in=_GONE).exists():
-        raise NotReversible(
+        raise DomainError(
             "この記録票には、変更または終了の案件があります。先に、その案件を取り下げてください。取り下げた案件の内容は残ります。"
         )
     if entries_of(record).filter(is_struck=False).exists():
-        raise NotReversible("この記録票には、監督の記録があります。先に、監督の記録の「訂正」で取り消してください。")
+        raise DomainError("この記録票には、監督の記録があります。先に、監督の記録の「訂正」で取り消してください。")
     if kind_of(record) is OUTSOURCING and (linkage := record.outsourcing.linkages.exclude(status__in=_GONE).first()):
-        raise NotReversible(
+        raise DomainError(
             f"電算結合「{linkage}」が、この外部委託を経由しています。先に、その記録票を修正してください。"
         )

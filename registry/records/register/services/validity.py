@@ -26,7 +26,6 @@ from registry.records.proposals.services.errors import (
     ChangeTooEarly,
     ChangeTooLate,
     Ended,
-    InForce,
     RecordContradictory,
     SamePairInForce,
 )
@@ -129,14 +128,18 @@ def _until(record: RecordVersion, following: date | None, ended: date | None) ->
 def take_out_of_force(record: RecordVersion, *, actor: Actor, action: str, reason: str = "") -> None:
     """Undo `put_into_force` for a record whose first day has not come; the version before goes on as its paper says.
 
-    Raises InForce for one that has been used already, DomainError for one on which another was built.
+    Raises DomainError for one that has been used already, or for one on which another was built.
     """
     if record.is_end:
         _undo_end(record, actor=actor, action=action, reason=reason)
         return
     if record.valid_from is not None:
         if record.valid_from <= timezone.localdate():
-            raise InForce(record.valid_from)
+            raise DomainError(
+                f"{format_date(record.valid_from)}から効力のある記録票があるため、取り下げられません。"
+                "終了する場合は、終了の案件を作成してください。受理が誤りの場合は、先に「受理の取消し」が必要です。"
+                "実施しなかった場合と重複の場合は、記録票の「変更する」から、遡っての取りやめが必要です。"
+            )
         if leave_line(record, Write(actor, action, reason)):
             raise DomainError(
                 f"記録票「{record}」には、変更または終了の案件があります。先に、その案件を取り下げてください。取り下げた案件の内容は残ります。"

@@ -14,24 +14,17 @@ from registry.records.review.checks.loading import read_file
 from registry.records.review.checks.running import digest_of, finding_of
 
 
-class NotAnswerable(DomainError):
-    """答えられない項目: what must be mended before the file may go on cannot be answered away."""
-
-    def __init__(self, name: str) -> None:
-        super().__init__(f"「{name}」には「該当なし」と回答できません。記載を修正してください。")
-
-
 @transaction.atomic
 def answer_check(proposal: Proposal, *, rule: str, reason: str, lock: int, actor: Actor) -> CheckAnswer:
     """該当なしの答え: the only one to this rule; a later one takes the place of the earlier, which the trail keeps.
 
-    `lock`: that of the answer which stood when the form was opened, 0 for none. Raises NotAnswerable, StaleEdit,
+    `lock`: that of the answer which stood when the form was opened, 0 for none. Raises DomainError, StaleEdit,
     ValidationError for an empty reason.
     """
     proposal = locked(proposal, actor, "answer_check")
     asked = RULES[rule]
     if asked.level is Level.STOP:
-        raise NotAnswerable(asked.name)
+        raise DomainError(f"「{asked.name}」には「該当なし」と回答できません。記載を修正してください。")
     if not reason.strip():
         raise ValidationError("該当しない理由を入力してください。")
     answer = _standing(proposal, rule) or CheckAnswer(proposal=proposal, rule=rule)

@@ -1,8 +1,9 @@
 """提出の点検: what must be on the paper before the file leaves the department."""
 
+from nerima_core.history.errors import DomainError
 from registry.records.models import RecordVersion
 from registry.records.proposals.services.criteria import require_open
-from registry.records.proposals.services.errors import NothingToSubmit, RecordContradictory, RecordIncomplete
+from registry.records.proposals.services.errors import RecordContradictory, RecordIncomplete
 from registry.records.register.facts import require_current
 from registry.records.review.services.contradictions import contradictions
 from registry.records.sheets.kinds import kind_of, sheet_name
@@ -24,9 +25,9 @@ def missing_labels(record: RecordVersion) -> list[str]:
 
 
 def require_complete(records: list[RecordVersion]) -> None:
-    """Raise NothingToSubmit, RecordIncomplete, CriteriaClosed, RecordContradictory or FactsChanged, if need be."""
+    """Raise DomainError, RecordIncomplete, RecordContradictory or FactsChanged, if need be."""
     if not records:
-        raise NothingToSubmit
+        raise DomainError("記録票が1枚もありません。記録票を追加してください。")
     if missing := [f"{sheet_name(record)}の「{label}」" for record in records for label in missing_labels(record)]:
         raise RecordIncomplete(missing)
     require_open(records)

@@ -37,30 +37,6 @@ DEPARTMENT_ROLES = (Role.CLERK, Role.HEAD)
 _ROLES = {Party.OFFICE: [Role.OFFICE], Party.IT: [Role.IT]}
 
 
-class NotAParty(DomainError):
-    """照会の当事者でない側: this side has no hand in the file, or cannot see it yet."""
-
-    default_message = "この案件では、その照会先には照会できません。照会先を選択し直してください。"
-
-
-class NotTheAsker(DomainError):
-    """照会した側でない人: only the side that asked ends the question or asks again."""
-
-    default_message = "照会の終了と再照会は、照会元のみ行えます。照会元に依頼してください。"
-
-
-class NotOfThisFile(DomainError):
-    """ほかの案件の記録票・資料: a question speaks of what is in its own file."""
-
-    default_message = "照会の対象は、この案件の記録票または資料の中から選択してください。"
-
-
-class InquiryClosed(DomainError):
-    """終わった照会: what was ended is not taken up again; a new question is a new 照会."""
-
-    default_message = "この照会は終了しています。新たに照会してください。"
-
-
 @dataclass(frozen=True)
 class Participant:
     """当事者: one side of a question; of a providing department, which one."""
@@ -118,15 +94,15 @@ def ask_inquiry(
 ) -> Inquiry:
     """照会: a question to another side, maybe on one sheet or paper and one box of it. The state stays as it is.
 
-    Raises NotAParty, NotOfThisFile.
+    Raises DomainError.
     """
     proposal = locked(proposal, actor, "ask_inquiry")
     sides = sides_of(actor, proposal)
     asking = asking or next((side for side in sides if side.party != asked.party), None)
     if asking not in sides or asked not in participants(proposal) or asked.party == asking.party:
-        raise NotAParty
+        raise DomainError("この案件では、その照会先には照会できません。照会先を選択し直してください。")
     if any(one is not None and one.proposal_id != proposal.pk for one in (record, paper)):
-        raise NotOfThisFile
+        raise DomainError("照会の対象は、この案件の記録票または資料の中から選択してください。")
     inquiry = Inquiry(
         proposal=proposal,
         asking=asking.party,
@@ -158,12 +134,12 @@ def answer_inquiry(inquiry: Inquiry, *, text: str, actor: User) -> Inquiry:
 
 @transaction.atomic
 def ask_again(inquiry: Inquiry, *, text: str, actor: User) -> Inquiry:
-    """再度の照会: a further question in the same thread. Raises NotTheAsker, InquiryClosed."""
+    """再度の照会: a further question in the same thread. Raises DomainError."""
     inquiry = _lock(inquiry)
     rules.require(actor, "ask_again", inquiry)
     _require_asker(inquiry, actor)
     if inquiry.state == InquiryState.CLOSED:
-        raise InquiryClosed
+        raise DomainError("この照会は終了しています。新たに照会してください。")
     inquiry.store_as(actor, action="ask_again", state=InquiryState.OPEN, waits_for=inquiry.asked)
     _write(inquiry, EntryKind.QUESTION, text, actor, "ask_again")
     _tell(inquiry, inquiry.asked, "再照会があります", actor)
@@ -172,7 +148,7 @@ def ask_again(inquiry: Inquiry, *, text: str, actor: User) -> Inquiry:
 
 @transaction.atomic
 def close_inquiry(inquiry: Inquiry, *, actor: User) -> Inquiry:
-    """照会の終了: by the side that asked, answered or not; a second time changes nothing. Raises NotTheAsker."""
+    """照会の終了: by the side that asked, answered or not; a second time changes nothing. Raises DomainError."""
     inquiry = _lock(inquiry)
     rules.require(actor, "close_inquiry", inquiry)
     _require_asker(inquiry, actor)
@@ -183,7 +159,7 @@ def close_inquiry(inquiry: Inquiry, *, actor: User) -> Inquiry:
 
 @transaction.atomic
 def reopen_inquiry(inquiry: Inquiry, *, reason: str, actor: User) -> Inquiry:
-    """It is as before its closing; a second time changes nothing. Raises NotTheAsker, ReasonRequired."""
+    """It is as before its closing; a second time changes nothing. Raises DomainError, ReasonRequired."""
     inquiry = _lock(inquiry)
     rules.require(actor, "reopen_inquiry", inquiry)
     _require_asker(inquiry, actor)
@@ -208,7 +184,7 @@ def open_inquiries(proposal: Proposal) -> int:
 
 def _require_asker(inquiry: Inquiry, actor: User) -> None:
     if not is_asker(inquiry, actor):
-        raise NotTheAsker
+        raise DomainError("照会の終了と再照会は、照会元のみ行えます。照会元に依頼してください。")
 
 
 def _lock(inquiry: Inquiry) -> Inquiry:

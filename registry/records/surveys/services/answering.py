@@ -35,12 +35,6 @@ class Answer:
         return {name: value for name, value in asdict(self).items() if name != "lock"}
 
 
-class RowNotHere(DomainError):
-    """ほかの調査票の行: an answer to a row that is not on this sheet."""
-
-    default_message = "この調査票にない行への回答です。画面を開き直して、もう一度入力してください。"
-
-
 class StaleAnswers(DomainError):
     """回答の競合: somebody answered the same rows differently meanwhile. `rows` are these as they stand now."""
 
@@ -67,12 +61,6 @@ class AnswersMissing(DomainError):
         more = f"ほか{len(rows) - _NAMED}行" if len(rows) > _NAMED else ""
         names = "、".join([*(f"{row.kind_label}「{row}」" for row in rows[:_NAMED]), *filter(None, [more])])
         super().__init__(f"延べ人数が未入力の行があります（該当がない場合は0）：{names}")
-
-
-class SurveyIsClosed(DomainError):
-    """締切済: the campaign is over; a sheet is neither returned nor answered any more."""
-
-    default_message = "この状況調査は締め切られています。回答するには、調査の担当に再開を依頼してください。"
 
 
 @dataclass(frozen=True)
@@ -123,13 +111,13 @@ def answer_survey(sheet: SurveySheet, *, answers: Mapping[int, Answer], actor: A
     """状況調査の回答: save the rows that the person changed; answers how many.
 
     A row that somebody else changed meanwhile and this person did not touch keeps what the other wrote. Raises
-    RowNotHere, AnswersRefused, StaleAnswers; then nothing is written.
+    DomainError, AnswersRefused, StaleAnswers; then nothing is written.
     """
     sheet = lock_sheet(sheet)
     rules.require(actor, "answer_survey", sheet)
     rows = {row.pk: row for row in sheet.rows.filter(pk__in=answers, in_scope=True)}
     if set(answers) - set(rows):
-        raise RowNotHere
+        raise DomainError("この調査票にない行への回答です。画面を開き直して、もう一度入力してください。")
     changed = [row for pk, row in rows.items() if _values(row) != answers[pk].values()]
     changed = [row for row in changed if not _was_left_alone(row, answers[row.pk])]
     limits = Limits.of(sheet, changed)
@@ -177,12 +165,12 @@ def submit_survey(sheet: SurveySheet, *, actor: Actor, on: date) -> SurveySheet:
 def return_survey(sheet: SurveySheet, *, reason: str, actor: Actor, on: date) -> SurveySheet:
     """状況調査票の返却: the office gives a submitted sheet back with the reason; the department is told.
 
-    Raises SurveyIsClosed.
+    Raises DomainError.
     """
     sheet = lock_sheet(sheet)
     rules.require(actor, "return_survey", sheet)
     if sheet.survey.closed_on is not None:
-        raise SurveyIsClosed
+        raise DomainError("この状況調査は締め切られています。回答するには、調査の担当に再開を依頼してください。")
     sheet.status, sheet.submitted_on, sheet.return_reason = SheetStatus.DRAFT, None, reason
     sheet.store_as(actor, action="return_survey", reason=reason)
     tell_returned(sheet, reason, on, actor)

@@ -25,31 +25,15 @@ from registry.records.surveys.surveys import Due
 COUNTED = "調査の開始後に、この課の対象となる記録が追加されました。"
 
 
-class YearNotBegun(DomainError):
-    """始まっていない年度: nothing can be in force in a fiscal year that is still to come."""
-
-    def __init__(self, year: int) -> None:
-        super().__init__(f"{fiscal_year.label(year)}は、開始前です。開始後に行ってください。")
-
-
-class NothingToAsk(DomainError):
-    """対象の記録なし: no use and no provision was in force in the year."""
-
-    def __init__(self, year: int) -> None:
-        super().__init__(
-            f"{fiscal_year.label(year)}に効力のあった目的外利用・外部提供の記録がありません。年度を確認してください。"
-        )
-
-
 @transaction.atomic
 def open_survey(*, year: int, due_on: date, actor: Actor, on: date, source_note: str = "") -> Survey:
     """状況調査の開始: a sheet for each department with a record in force in the year, told to its people.
 
-    Raises YearNotBegun, NothingToAsk, ValidationError (one survey a year; a due day before the opening).
+    Raises DomainError, ValidationError (one survey a year; a due day before the opening).
     """
     rules.require_action(actor, "open_survey")
     if fiscal_year.first_day(year) > on:
-        raise YearNotBegun(year)
+        raise DomainError(f"{fiscal_year.label(year)}は、開始前です。開始後に行ってください。")
     survey = Survey(fiscal_year=year, opened_on=on, due_on=due_on, token=uuid4(), source_note=source_note)
     try:
         survey.store_as(actor, action="open_survey")
@@ -58,7 +42,9 @@ def open_survey(*, year: int, due_on: date, actor: Actor, on: date, source_note:
         raise ValidationError({"fiscal_year": words}) from refusal
     found = surveys.due_records(year)
     if not found:
-        raise NothingToAsk(year)
+        raise DomainError(
+            f"{fiscal_year.label(year)}に効力のあった目的外利用・外部提供の記録がありません。年度を確認してください。"
+        )
     for department, due in surveys.by_department(found, on).items():
         sheet = SurveySheet(survey=survey, department=department)
         sheet.store_as(actor, action="open_survey")

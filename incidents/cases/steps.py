@@ -231,7 +231,7 @@ class Progress(ReportSteps, NoticeSteps, PublicationSteps):
             return Step(title, done=True)
         facts = missing_facts(incident, has_figures=bool(incident.counts), has_departments=bool(incident.shares))
         if self.duties.lacks_the_day:
-            facts.append("発覚日")
+            facts.append("発覚日（本日以前の年月日）")
         note = f"{'、'.join(facts)}の入力が必要です。" if facts else ""
         ask = self._button("不足項目を入力", "edit_incident") if facts else None
         if len(self.duties.open_points) > self.duties.lacks_the_day:

@@ -22,6 +22,7 @@ from incidents.statements.checks import missing_parts
 from incidents.statements.editors import DraftEditor
 from incidents.statements.form_items import other_organ
 from incidents.statements.paper_kind import STATEMENTS, stored_statement
+from incidents.statements.report_contacts import report_contacts
 from incidents.statements.services import compose_statement
 from incidents.statements.sheets import code_of
 from incidents.statements.views import CompleteStatementView
@@ -72,7 +73,8 @@ class IncidentDesk(Desk[Statement]):
 
     def __init__(self, request: SignedInRequest, pk: int) -> None:
         unread = TimelineEvent.objects.in_use().filter(incident=OuterRef("pk"), is_unread=True)
-        incidents = with_related(INCIDENTS).annotate(has_new_facts=Exists(unread))
+        contacts = report_contacts().filter(incident=OuterRef("pk"))
+        incidents = with_related(INCIDENTS).annotate(has_new_facts=Exists(unread), has_report_contact=Exists(contacts))
         incidents = incidents.annotate(has_account=Exists(AccountVersion.objects.filter(incident=OuterRef("pk"))))
         incident = rules.find(incidents, request.user, "view_incident", pk=pk)
         self.context = case_context(request, incident)
@@ -106,7 +108,10 @@ class IncidentDesk(Desk[Statement]):
             return step
         url = reverse("draft_statement", args=[self.case.pk], query={ISSUING: LEFT, "kind": kind, "law": law})
         label = "既に報告した" if kind == StatementKind.PROMPT else "既に提出した"
-        return replace(step, links=[*step.links, Link(label, url)])
+        note = step.note
+        if self.case.has_report_contact:  # or the office might report a second time
+            note += f"報告・通知先に、報告の記録があります。報告済みの場合は「{label}」から登録してください。"
+        return replace(step, note=note, links=[*step.links, Link(label, url)])
 
     def _with_approval_wait(self, step: Step) -> Step:
         paper = step.paper

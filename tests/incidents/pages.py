@@ -1,6 +1,6 @@
 """Pages of a case as somebody uses them."""
 
-from tests.client import Client
+from tests.client import Client, token_in
 from tests.organization.factories import DepartmentFactory, person
 
 
@@ -16,6 +16,11 @@ def boxes(client, url):
     form = client.get(url).context["form"]
     shown = {name: form[name].value() for name in form.fields}
     return {name: "" if value is None else str(getattr(value, "text", value)) for name, value in shown.items()}
+
+
+def served(client, url):
+    """The boxes with their page's token, for a form that is sent twice or after somebody else's."""
+    return boxes(client, url) | token_in(client.get(url))
 
 
 RELEASED = {

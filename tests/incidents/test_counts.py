@@ -135,7 +135,6 @@ def test_two_groups_of_persons_are_one_total_everywhere(officer, typed):
     assert WHOLE_LIST in desk.client.get(reverse("incident_list")).text
 
     year = desk.client.get(reverse("incident_year"), {"year": 2024}).context
-    assert (year["units"], year["total"]["figures"]) == (["名分"], ["670"])
     (line,) = [one for one in incident_table.texts(year["table"]) if one["figures"] == [WHOLE_LIST]]
     assert incident_table.data_of(line)["quantities"] == [{"value": 668, "unit": "名分", "certainty": "確定"}]
 

@@ -16,7 +16,7 @@ from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from tests.incidents.factories import edited, reported
-from tests.incidents.pages import boxes, signed_in
+from tests.incidents.pages import boxes, served, signed_in
 from tests.organization.factories import DepartmentFactory, person
 from tests.wards import shared
 
@@ -36,7 +36,7 @@ def a_measure(incident, text="送付前に2人で確かめる", actor=SYSTEM, **
 def test_a_clerk_writes_a_measure_and_says_later_that_it_is_done(incident):
     clerk = signed_in(Role.CLERK, incident.department)
     url = reverse("edit_measures", args=[incident.pk])
-    typed = {"text": "送付前に2人で確かめる", "by_whom": "教育指導課長", "due_on": "R6.6.30", "done_on": ""}
+    typed = served(clerk, url) | {"text": "送付前に2人で確かめる", "by_whom": "教育指導課長", "due_on": "R6.6.30"}
     assert [clerk.post(url, typed).headers["Location"] for _click in range(2)] == [url, url]
     measure = Measure.objects.get()
     assert measure.due_on == date(2024, 6, 30)
@@ -72,7 +72,7 @@ def test_a_measure_is_done_after_the_case_and_not_in_days_to_come(incident, day,
 def test_whoever_saves_second_is_told_and_what_was_taken_out_is_gone(incident, office):
     measure = a_measure(incident)
     url = reverse("edit_measure", args=[incident.pk, measure.pk])
-    first, second = (boxes(office, url) | {"due_on": "R8.3.31"} for _ in range(2))
+    first, second = (served(office, url) | {"due_on": "R8.3.31"} for _ in range(2))
     assert office.post(url, first | {"text": "二人で確かめる"}).status_code == 303
     assert "二人で確かめる" in office.post(url, second | {"text": "三人で確かめる"}).text
     assert Measure.objects.get().text == "二人で確かめる"

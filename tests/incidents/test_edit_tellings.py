@@ -23,7 +23,7 @@ from nerima_core.organization.rules import NotPermitted
 from tests.files.conftest import SAMPLES
 from tests.incidents.desk_user import DeskUser
 from tests.incidents.factories import reported
-from tests.incidents.pages import boxes, signed_in
+from tests.incidents.pages import boxes, served, signed_in
 from tests.organization.factories import DepartmentFactory, person
 from tests.wards import shared
 
@@ -48,7 +48,7 @@ def a_telling(incident, actor=SYSTEM, letter=None, **more):
 def test_a_clerk_writes_down_the_letter_to_the_persons_before_the_act(incident):
     clerk = signed_in(Role.CLERK, incident.department)
     url = reverse("edit_tellings", args=[incident.pk])
-    typed = boxes(clerk, url) | {name: str(value) for name, value in values(note="電話でも謝罪").items()}
+    typed = served(clerk, url) | {name: str(value) for name, value in values(note="電話でも謝罪").items()}
 
     def sent():
         return typed | {"letter": SimpleUploadedFile("謝罪文.pdf", LETTER)}
@@ -96,7 +96,7 @@ def test_a_telling_is_put_right_but_its_letter_stays(incident, office):
     telling = a_telling(incident, letter=Upload("謝罪文.pdf", LETTER))
     url = reverse("edit_telling", args=[incident.pk, telling.pk])
     assert "letter" not in office.get(url).context["form"].fields
-    earlier = boxes(office, url)
+    earlier = served(office, url)
     assert office.post(url, boxes(office, url) | {"persons": "35"}).status_code == 303
     telling.refresh_from_db()
     assert (telling.persons, telling.letter.name) == (35, "謝罪文.pdf")

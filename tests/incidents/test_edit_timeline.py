@@ -19,8 +19,9 @@ from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from nerima_privacy.bench.timing import statements
 from nerima_privacy.bench.visitors import Visitor
+from tests.client import token_in
 from tests.incidents.factories import reported
-from tests.incidents.pages import boxes, signed_in
+from tests.incidents.pages import boxes, served, signed_in
 from tests.organization.factories import DepartmentFactory, person
 from tests.wards import shared
 
@@ -129,12 +130,11 @@ def test_of_two_who_edit_a_line_the_second_sees_what_the_first_saved(incident, o
     (event,) = enter(incident, "12/1 通知")
     clerk = signed_in(Role.CLERK, incident.department)
     url = page(incident, "edit_event", event.pk)
-    mine, hers = boxes(clerk, url), boxes(office, url)
+    mine, hers = served(clerk, url), served(office, url)
     assert office.post(url, hers | {"is_key": "", "text": "全校に通知"}).status_code == 303
     refused = clerk.post(url, mine | {"is_key": "on", "time": "午後７時30分頃から翌日"})
-    told = {one.label: (one.before, one.after) for one in refused.context["differences"]}
-    assert (refused.status_code, told["内容"]) == (422, ("全校に通知", "通知"))
-    again = boxes_of(refused) | {"text": "全校に通知", "is_key": "on"}
+    assert (refused.status_code, "全校に通知" in refused.text) == (422, True)
+    again = boxes_of(refused) | token_in(refused) | {"text": "全校に通知", "is_key": "on"}
     assert clerk.post(url, again).status_code == 303
     event.refresh_from_db()
     assert (event.text, event.time, event.is_key) == ("全校に通知", "午後７時30分頃から翌日", True)

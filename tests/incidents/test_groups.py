@@ -18,7 +18,7 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from tests.dispatches.desk import dispatch_of
 from tests.incidents.factories import answered, known, sent
-from tests.incidents.pages import boxes
+from tests.incidents.pages import boxes, served
 from tests.incidents.test_present_facts import FINAL, NOTICE, PROMPT, _office_with_layouts, changed, duties, leak
 from tests.incidents.test_statements import KNOWN, TODAY, complete, drafted, issued, page, texts
 from tests.incidents.test_steps import CLEAR, listed
@@ -84,7 +84,7 @@ def test_persons_told_at_a_visit_are_told(office):
     url = listed(office, incident)["本人への通知"].links[0].url
     visit = {"told_on": "R6.5.11", "means": "visit", "persons": "1", "reach": "owed", "note": "概要、項目、原因を説明"}
     assert "対象となる本人は2人" in post(office, url, **visit | {"persons": "3"}).text
-    form = boxes(office, url) | visit
+    form = served(office, url) | visit
     assert [office.post(url, form).status_code for _click in range(2)] == [303, 303]
     assert numbers(incident) == (1, 0, 0, 1)
     assert post(office, url, **visit).status_code == 303  # the same words from a new page are the next person

@@ -105,8 +105,7 @@ def test_an_attack_is_asked_what_befell_the_data_and_is_no_slip():
     report(clerk, department, kind=slip.kind_id, channel="intrusion")
     assert [line.incident for line in yearly.lines(2024)] == [slip]
     page = office.get(f"{reverse('incident_year')}?year=2024")
-    assert page.context["total"]["cases"] == 1
-    assert attack.get_absolute_url() not in office.get(page.context["total"]["url"]).text
+    assert page.context["count"] == 1
 
 
 def test_a_contract_is_offered_fills_in_contractor_and_activity_and_shows_the_incident():

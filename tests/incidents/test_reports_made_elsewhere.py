@@ -73,7 +73,9 @@ def test_a_departments_final_report_counts_once_the_office_enters_it_and_a_chang
     clerk = signed_in(Role.CLERK, incident.department)
     assert contact(clerk, incident, "final")["Location"] == reverse("edit_tellings", args=[incident.pk])
     assert running() == [("act", "確報")]
-    (link,) = [link for link in listed(office, incident)["個人情報保護委員会への確報"].links if "既に" in link.label]
+    owed = listed(office, incident)["個人情報保護委員会への確報"]
+    assert "報告の記録があります" in owed.note
+    (link,) = [link for link in owed.links if "既に" in link.label]
     assert clerk.post(link.url, boxes(office, link.url)).status_code == 403
 
     report = enter(office, link.url, sent_on=str(EARLIER), means="form")

@@ -143,3 +143,9 @@ def test_the_panel_counts_all_and_lists_five(departments):
         case(f"{number}件め", departments[1], cause_code=cause())
     page = signed_in(Role.OFFICE).get(incident.get_absolute_url()).text
     assert ("BCCの設定誤り：24か月で7回目" in page, page.count("件め</a>")) == (True, 5)
+
+
+def test_a_clerk_is_not_told_that_there_is_none_where_another_department_had_one(departments):
+    incident = case("一つめ", departments[0], cause_code=cause())
+    case("二つめ", departments[1], cause_code=cause())
+    assert "類似の事故" not in signed_in(Role.CLERK, departments[0]).get(incident.get_absolute_url()).text

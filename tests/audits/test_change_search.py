@@ -213,7 +213,7 @@ def test_every_action_of_the_registers_says_what_it_is_in_a_sheets_history():
     }
     without_rule = actions._ACTIONS.keys() - RULES.keys()
     assert (writing | without_rule) - KIND_BY_ACTION.keys() == set()
-    assert KIND_BY_ACTION.keys() <= actions._ACTIONS.keys()
+    assert KIND_BY_ACTION.keys() - actions._ACTIONS.keys() == {"copy_proposal"}  # only stored entries carry it
 
 
 def test_a_replaced_count_is_one_change_of_its_incident_and_the_keyword_leads_to_it(auditor):

@@ -1,6 +1,7 @@
 """Pages of a case as somebody uses them."""
 
 from tests.client import Client, token_in
+from tests.ending import end_transaction
 from tests.organization.factories import DepartmentFactory, person
 
 
@@ -20,6 +21,7 @@ def boxes(client, url):
 
 def served(client, url):
     """The boxes with their page's token, for a form that is sent twice or after somebody else's."""
+    end_transaction()
     return boxes(client, url) | token_in(client.get(url))
 
 

@@ -15,6 +15,7 @@ from incidents.models import Measure
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
+from tests.ending import end_transaction
 from tests.incidents.factories import edited, reported
 from tests.incidents.pages import boxes, served, signed_in
 from tests.organization.factories import DepartmentFactory, person
@@ -74,6 +75,7 @@ def test_whoever_saves_second_is_told_and_what_was_taken_out_is_gone(incident, o
     url = reverse("edit_measure", args=[incident.pk, measure.pk])
     first, second = (served(office, url) | {"due_on": "R8.3.31"} for _ in range(2))
     assert office.post(url, first | {"text": "二人で確かめる"}).status_code == 303
+    end_transaction()
     assert "二人で確かめる" in office.post(url, second | {"text": "三人で確かめる"}).text
     assert Measure.objects.get().text == "二人で確かめる"
     office.post(reverse("remove_measure", args=[incident.pk, measure.pk]))

@@ -20,6 +20,7 @@ from nerima_core.history.errors import ReasonRequired
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
+from tests.ending import end_transaction
 from tests.files.conftest import SAMPLES
 from tests.incidents.desk_user import DeskUser
 from tests.incidents.factories import reported
@@ -100,6 +101,7 @@ def test_a_telling_is_put_right_but_its_letter_stays(incident, office):
     assert office.post(url, boxes(office, url) | {"persons": "35"}).status_code == 303
     telling.refresh_from_db()
     assert (telling.persons, telling.letter.name) == (35, "謝罪文.pdf")
+    end_transaction()
     assert office.post(url, earlier | {"note": "電話でも謝罪"}).status_code == 422
     assert Telling.objects.get().persons == 35
 

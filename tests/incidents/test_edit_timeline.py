@@ -20,6 +20,7 @@ from nerima_core.organization.rules import NotPermitted
 from nerima_privacy.bench.timing import statements
 from nerima_privacy.bench.visitors import Visitor
 from tests.client import token_in
+from tests.ending import end_transaction
 from tests.incidents.factories import reported
 from tests.incidents.pages import boxes, served, signed_in
 from tests.organization.factories import DepartmentFactory, person
@@ -132,6 +133,7 @@ def test_of_two_who_edit_a_line_the_second_sees_what_the_first_saved(incident, o
     url = page(incident, "edit_event", event.pk)
     mine, hers = served(clerk, url), served(office, url)
     assert office.post(url, hers | {"is_key": "", "text": "全校に通知"}).status_code == 303
+    end_transaction()
     refused = clerk.post(url, mine | {"is_key": "on", "time": "午後７時30分頃から翌日"})
     assert (refused.status_code, "全校に通知" in refused.text) == (422, True)
     again = boxes_of(refused) | token_in(refused) | {"text": "全校に通知", "is_key": "on"}

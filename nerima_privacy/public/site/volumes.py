@@ -12,6 +12,7 @@ from django.template.loader import render_to_string
 from django.urls import reverse
 
 from nerima_core.common import scratch
+from nerima_core.common.batches import batched
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 from nerima_core.printing import batch, caching, glyphs, pdf
@@ -43,7 +44,7 @@ def prints(register: Register, setting: Setting) -> Iterator[tuple[str, IO[bytes
 def _sheets(register: Register, setting: Setting) -> Iterator[tuple[Entry, bytes]]:
     listed = register.rows(setting, setting.today)
     title = str(register.label)
-    for keys in batch.chunks(list(listed.values_list("pk", flat=True)), _PROCESSES * LIFE):
+    for keys in batched(list(listed.values_list("pk", flat=True)), _PROCESSES * LIFE):
         rows = list(listed.filter(pk__in=keys))
         entries = register.entries(rows, setting)
         # A press that renewed its processes by itself would hold the old and the new ones at once.

@@ -188,7 +188,7 @@ def test_a_figure_says_how_sure_it_is():
     ],
 )
 def test_the_month_is_read_from_what_the_table_says(day, month):
-    line = yearly.Line(1, Incident(), [], Account(table_month=table_month(typed_date(day)), actor_kind="ward"))
+    line = yearly.Line(1, Incident(), Account(table_month=table_month(typed_date(day)), actor_kind="ward"))
     (row,) = yearly_table.as_it_stands(YearlyTable(fiscal_year=2021), [line])["rows"]
     assert incident_table.data_of(row)["month"] == month
 

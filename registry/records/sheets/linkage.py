@@ -1,4 +1,4 @@
-"""電算結合記録票（第5号様式）: its boxes, in the order of the paper (domain.md §1.7)."""
+"""電算結合記録票（第5号様式）: its boxes, in the order of the paper."""
 
 from collections.abc import Mapping
 from dataclasses import replace

@@ -29,7 +29,6 @@ class Activities(Register):
     model, identity, noun, page = ActivityVersion, "activity", "業務", "view_activity"
     editable, parts_label, start_field, rank = services.EDITABLE, "帳票", "started_on", 0
     revise, endings = "revise_activity", ("request_activity_abolition", "abolish_activity")
-    incomplete = services.ActivityIncomplete
     submit, approve = "submit_activity", "approve_activity"
     send_back, register = "return_activity", "register_activity"
     correct, correct_day = "correct_activity", "correct_activity_day"

@@ -36,10 +36,9 @@ EDITABLE = [
 ]  # fmt: skip
 # What a draft may leave empty but a submitted one may not.
 REQUIRED_TO_SUBMIT = ["name", "purpose", "responsible", "subjects"]
-
-
-class ActivityIncomplete(steps.Incomplete):
-    """未記入: a business cannot be submitted before these are filled in."""
+_ABOLISHED = "この業務は、既に廃止されています。"
+_CHANGED = "この内容は、既に変更されています。最新の内容から操作してください。"
+_UNDER_WAY = "この業務には手続中の変更があります。"
 
 
 class NumberTaken(DomainError):
@@ -49,24 +48,6 @@ class NumberTaken(DomainError):
         self.free_number = free_number
         offer = f"つぎの空き番号は {free_number} です。" if free_number else ""
         super().__init__(f"業務登録番号 {number} は、他の業務で使用されています。{offer}")
-
-
-class ChangeUnderWay(DomainError):
-    """手続中の変更: at most one undecided version at a time."""
-
-    default_message = "この業務には手続中の変更があります。"
-
-
-class AlreadyChanged(DomainError):
-    """変更済みの版: a change or an abolition starts from a version that is in force or to come."""
-
-    default_message = "この内容は、既に変更されています。最新の内容から操作してください。"
-
-
-class AlreadyAbolished(DomainError):
-    """廃止済みの業務: it is neither changed nor abolished again."""
-
-    default_message = "この業務は、既に廃止されています。"
 
 
 @transaction.atomic
@@ -89,7 +70,7 @@ def edit_activity(version: ActivityVersion, *, values: dict[str, Any], lock: int
     version = locked(version, actor, "edit_activity", ["activity"])
     version.check_lock(lock)
     if version.ends_on:
-        raise steps.AsksForEnd
+        raise DomainError(steps.ASKS_FOR_END)
     filings.register_of(version).ask_for_day(version, values.get("starts_on", version.starts_on))
     version.has_my_number = values.get("has_my_number", version.has_my_number)
     fill(version, values)
@@ -97,7 +78,7 @@ def edit_activity(version: ActivityVersion, *, values: dict[str, Any], lock: int
 
 
 def submit_activity(version: ActivityVersion, *, actor: Actor) -> ActivityVersion:
-    """業務登録の提出: to the disclosure office, with the files that are filed with it. Raises Incomplete."""
+    """業務登録の提出: to the disclosure office, with the files that are filed with it. Raises DomainError."""
     return filings.submit(version, actor=actor)
 
 
@@ -171,8 +152,8 @@ def revise_activity(
 ) -> ActivityVersion:
     """業務登録の変更の起案: a new draft that starts as a copy of `version`, or of the one in force on `starts_on`.
 
-    The same person with the same reason again (a double click) gets the first draft back. Raises ChangeUnderWay,
-    AlreadyAbolished, AlreadyChanged for a version that is over, ValidationError for a day that cannot be.
+    The same person with the same reason again (a double click) gets the first draft back. Raises DomainError,
+    and ValidationError for a day that cannot be.
     """
     version = locked(version, actor, "revise_activity", ["activity"])
     _require_lasting(version)
@@ -181,7 +162,7 @@ def revise_activity(
     if under_way is not None:
         if steps.is_second_click(under_way, base, actor=actor, action="revise_activity", reason=reason):
             return under_way
-        raise ChangeUnderWay
+        raise DomainError(_UNDER_WAY)
     return _draft_after(base, version.department, Write(actor, "revise_activity", reason), starts_on=starts_on)
 
 
@@ -193,7 +174,7 @@ def request_activity_abolition(version: ActivityVersion, *, on: date, reason: st
     """
     version = locked(version, actor, "request_activity_abolition", ["activity"])
     if version.activity.versions.filter(status__in=UNDECIDED).exists():
-        raise ChangeUnderWay
+        raise DomainError(_UNDER_WAY)
     _ending(version, on)
     request = _draft_after(version, version.department, Write(actor, "request_activity_abolition", reason), ends_on=on)
     for register in filings.REGISTERS.values():
@@ -243,11 +224,11 @@ def abolish_activity(version: ActivityVersion, *, on: date, reason: str, actor: 
     """業務の廃止: from `on` the business is no longer in force; its number is never given out again.
 
     Versions of reorganisations to come, on that day or later, never come into force. Raises ReasonRequired,
-    ChangeUnderWay, AlreadyChanged, AlreadyAbolished, ValidationError unless `on` is after the last change's day.
+    DomainError, ValidationError unless `on` is after the last change's day.
     """
     version = locked(version, actor, "abolish_activity", ["activity"])
     if version.activity.versions.filter(status__in=UNDECIDED).exists():
-        raise ChangeUnderWay
+        raise DomainError(_UNDER_WAY)
     version, *moves = _ending(version, on)
     for move in moves:
         write = Write(actor, moving.ACTION, f"{format_date(on)}の廃止により、効力を生じない")
@@ -269,9 +250,9 @@ def _require_lasting(version: ActivityVersion) -> list[ActivityVersion]:
     rows = version.activity.versions.filter(status=ActivityStatus.REGISTERED).select_for_update()
     line = lasting(list(rows.order_by("valid_from")))
     if version not in line:
-        raise AlreadyAbolished if line[-1].abolished_on else AlreadyChanged
+        raise DomainError(_ABOLISHED if line[-1].abolished_on else _CHANGED)
     if (line[-1].abolished_on or date.max) <= timezone.localdate():
-        raise AlreadyAbolished
+        raise DomainError(_ABOLISHED)
     return line
 
 
@@ -279,7 +260,7 @@ def _ending(version: ActivityVersion, on: date) -> list[ActivityVersion]:
     """The version that an abolition from `on` ends, and the moves after it."""
     line = _require_lasting(version)
     if line[-1].abolished_on:
-        raise AlreadyAbolished
+        raise DomainError(_ABOLISHED)
     if fault := filings.register_of(version).day_fault(version, on, is_end=True):
         raise ValidationError({"on": fault})
     return line[sum(one.valid_from is not None and one.valid_from < on for one in line) - 1 :]

@@ -56,6 +56,10 @@ class Decision:
     withheld: bool = False
 
     @property
+    def why(self) -> str:
+        return "".join(f"{reason.words.rstrip('。')}（{reason.citation}）。" for reason in self.reasons)
+
+    @property
     def forbids(self) -> bool:
         """Whether no entry can be right: there is no such register, or the ward has decided against the entry."""
         return self.withheld or self.outcome in (Outcome.BEFORE_ACT, Outcome.OUTSIDE)

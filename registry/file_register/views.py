@@ -41,6 +41,7 @@ from registry.file_register.search import VERSIONS
 
 # With what every page of a version names.
 VERSION_ROWS = PersonalFileVersion.objects.select_related("file", "department__parent", "replaces")
+_NO_SHEET = "この登録は令和5年3月31日までに終わっているため、単票はありません。"
 
 
 def _count_cell(row: listing.Row) -> SafeString:
@@ -180,7 +181,7 @@ def print_file_entry(request: HttpRequest, pk: int) -> HttpResponse:
 
     def printed(allow_missing: bool) -> bytes:
         if not sheets.has_sheet(version):
-            raise NoSheetYet
+            raise DomainError(_NO_SHEET)
         return output.print_one(printing.get(sheets.CODE), version, timezone.localdate(), allow_missing)
 
     back = reverse("view_personalfile", args=[version.file_id])
@@ -193,12 +194,6 @@ def export_file_entry(request: HttpRequest, pk: int) -> HttpResponse:
     """単票の出力（Word）: a file that the import reads again."""
     version = rules.find(VERSION_ROWS, request.user, "export_file_entry", pk=pk)
     if not sheets.has_sheet(version):
-        raise NoSheetYet
+        raise DomainError(_NO_SHEET)
     name = f"{sheets.TITLE}_{version.name[:60]}"
     return sheet_word(sheets.CODE, version, name, title=f"{sheets.TITLE} {version.name}", author=version.organ_name)
-
-
-class NoSheetYet(DomainError):
-    """単票のない登録: it ended before the law's register began."""
-
-    default_message = "この登録は令和5年3月31日までに終わっているため、単票はありません。"

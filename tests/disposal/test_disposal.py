@@ -27,7 +27,7 @@ from nerima_core.organization.rules import NotPermitted
 from nerima_core.organization.services import name_ward
 from registry.disposal import views
 from registry.disposal.models import Disposal, DisposalItem, ItemStatus, KindRetention
-from registry.disposal.services.deciding import DepartmentsAwaited, InUseAgain, ListChanged, decide_disposal, seal_of
+from registry.disposal.services.deciding import decide_disposal, seal_of
 from registry.disposal.services.drawing_up import draw_up_disposal, refresh_disposal
 from registry.disposal.services.extending import extend_retention, take_back_retention
 from registry.disposal.sheets import values as sheet_values
@@ -153,7 +153,7 @@ class TestWithAFileThatRanOut:
 
         assert (waiting(), days_left(tasks(users[0], "disposal_parts", ON)[0], ON)) == ([1, 1, 0], 14)
         confirm(users[0])
-        with refused(DepartmentsAwaited, "1課あります（収納課）"):
+        with refused(DomainError, "1課あります（収納課）"):
             decide(disposal, head)
         client.force_login(head)
         page = client.get(reverse("decide_disposal", args=[disposal.pk]))
@@ -187,7 +187,7 @@ class TestWithAFileThatRanOut:
             monkeypatch.setattr(timezone, "localdate", lambda *args: ON)
             take_back_retention(item, reason="誤り", actor=clerk)
         assert refresh_disposal(disposal, on=ON, actor=clerk).due_on == ON + timedelta(days=14)
-        with refused(DepartmentsAwaited, "令和13年5月15日"):
+        with refused(DomainError, "令和13年5月15日"):
             decide(disposal, head)
 
     def test_a_years_list_is_the_offices_task_until_it_is_drawn_up_with_a_day(self, client, ward):
@@ -217,7 +217,7 @@ class TestWithAFileThatRanOut:
         case = closed(years=5)
         disposal = confirmed_list(ON, clerk)
         row_of(case, Appeal, outcome=case.outcomes.get(), filed_on=ON)
-        with pytest.raises(InUseAgain, match=f"1件.*「{case.number}.*何も廃棄していません"):
+        with pytest.raises(DomainError, match=f"1件.*「{case.number}.*何も廃棄していません"):
             decide(disposal, head)
         assert set(states(disposal).values()) == {ItemStatus.DUE}
         assert StoredFile.objects.get().discarded_at is None
@@ -228,7 +228,7 @@ class TestWithAFileThatRanOut:
         clerk, head, _, due = ward
         disposal = confirmed_list(ON, clerk)
         number_proposal(due, document_number="", retention=None, lock=due.lock, actor=SYSTEM)
-        with refused(InUseAgain):
+        with refused(DomainError, "廃棄の対象でなくなった文書"):
             decide(disposal, head)
 
     def test_what_a_department_keeps_longer_comes_back_when_that_is_over(self, ward):
@@ -238,7 +238,7 @@ class TestWithAFileThatRanOut:
         seen = seal_of(disposal.items.due())
         item, user = disposal.items.get(document=needed.pk), person(Role.CLERK, needed.department)
         extend_retention(item, years=2, reason="訴訟で使っている", actor=user)
-        with pytest.raises(ListChanged):
+        with pytest.raises(DomainError, match="確認中に一覧が更新されました"):
             decide_disposal(disposal, seen=seen, on=ON, actor=head)
         decide(disposal, head)
         with pytest.raises(DomainError, match="は、廃棄を決定済みのため変更できません"):

@@ -7,16 +7,10 @@ from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 from django.urls import reverse
 
-from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.writing import SYSTEM
 from registry.file_register.models import PersonalFile, PersonalFileVersion
-from registry.file_register.services import (
-    Abolished,
-    AlreadyChanged,
-    ChangeUnderWay,
-    abolish_personal_file,
-    revise_personal_file,
-)
+from registry.file_register.services import abolish_personal_file, revise_personal_file
 from tests.file_register.factories import STARTS, change_of, changed_file, file_in, token
 from tests.registry.small_ward import SmallWard
 from tests.wards import shared
@@ -43,28 +37,28 @@ def test_ends_the_file_and_its_version_on_that_day_with_actor_and_reason(ward):
 def test_happens_once(ward):
     version, office = ward.versions["registered"], ward.people["情報公開課"]
     call(version, office)
-    with refused(Abolished):
+    with refused(DomainError, "既に廃止されています"):
         call(version, office)
 
 
 def test_leaves_nothing_to_be_changed(ward):
     office = ward.people["情報公開課"]
     version = call(ward.versions["registered"], office)
-    with refused(Abolished):
+    with refused(DomainError, "既に廃止されています"):
         revise_personal_file(version, reason="変更", actor=office)
 
 
 def test_is_refused_while_a_change_is_under_way(ward):
     version, office = ward.versions["registered"], ward.people["情報公開課"]
     change_of(version)
-    with refused(ChangeUnderWay):
+    with refused(DomainError, "手続中の変更があります"):
         call(version, office)
 
 
 def test_is_refused_for_a_version_that_another_has_replaced(ward):
     version, office = ward.versions["registered"], ward.people["情報公開課"]
     changed_file(version, date(2025, 4, 1))
-    with refused(AlreadyChanged):
+    with refused(DomainError, "既に変更されています"):
         call(version, office)
 
 

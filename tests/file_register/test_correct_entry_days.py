@@ -10,7 +10,7 @@ from django.utils import timezone
 from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.rules import NotPermitted
-from registry.file_register.services import MustNotBePublished, NothingToCorrect, correct_entry_days, correct_file_entry
+from registry.file_register.services import correct_entry_days, correct_file_entry
 from tests.file_register.factories import (
     STARTS,
     changed_file,
@@ -102,7 +102,7 @@ def test_today_is_no_day_ahead(ward):
 
 def test_a_correction_on_a_day_with_the_same_words_is_none(ward):
     entry = ward.corrected
-    with refused(NothingToCorrect):
+    with refused(DomainError, "と同じです"):
         put_right(entry, corrected_on=CHANGED - timedelta(days=1))
 
 
@@ -117,7 +117,7 @@ def test_an_entry_is_not_moved_into_the_time_of_another(ward):
 
 def test_the_guard_of_a_publication_holds_for_its_corrected_day(ward):
     entry = published(registered_file(ward.department, on=date(2020, 4, 1)))
-    with refused(MustNotBePublished):
+    with refused(DomainError, "その日には掲載できません"):
         put_right(entry, published_on=date(2023, 3, 31))
     with refused(DomainError, "その日に効力のある登録がありません"):
         put_right(entry, published_on=date(2020, 3, 31))

@@ -99,7 +99,7 @@ def test_a_heads_own_filing_and_one_without_the_choice_go_straight_to_the_office
 
 def test_an_incomplete_file_holds_all_back_and_is_named(w):
     file_with(w.activity, name="未完成", scope="")
-    with refused(files.FileIncomplete, match="個人情報ファイル「未完成」の記録範囲"):
+    with refused(DomainError, match="個人情報ファイル「未完成」の記録範囲"):
         filings.hand_on(w.activity, actor=w.clerk)
 
 

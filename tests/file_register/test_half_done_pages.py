@@ -6,11 +6,11 @@ import pytest
 from django.urls import reverse
 from lxml import html
 
+from nerima_core.history.errors import DomainError
 from nerima_core.organization.models import Role
 from nerima_core.signin import visits
 from registry.activities.models import ActivityVersion
 from registry.activities.procedure import filings
-from registry.activities.procedure.steps import Incomplete
 from registry.file_register.interview.steps import url_for
 from registry.file_register.models import PersonalFileVersion
 from registry.records.models import Proposal
@@ -59,7 +59,7 @@ def test_a_page_without_a_name_is_paused_with_its_bad_values_and_cannot_be_submi
     url, values = resumed(client, draft, typed)
     assert (values, draft.purpose, model.objects.count()) == (typed, "助成のため", 2)
     assert {"name", "persons", day} <= {*send(client, url).context["form"].errors}
-    with pytest.raises(Incomplete, match="名称"):
+    with pytest.raises(DomainError, match="名称"):
         filings.submit(draft, actor=clerk)
 
     mended = {"name": "見本", "persons": "900人", day: ""}

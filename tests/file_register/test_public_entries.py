@@ -15,9 +15,6 @@ from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from nerima_core.organization.rules import NotPermitted
 from registry.file_register.models import PublicEntry
 from registry.file_register.services import (
-    AgainstRule,
-    MustNotBePublished,
-    NothingToCorrect,
     correct_file_entry,
     publish_file_entry,
     remove_file_entry,
@@ -144,7 +141,7 @@ def test_needs_an_open_entry(ward):
 
 def test_an_entry_that_says_what_is_in_force_has_nothing_to_correct(ward):
     file, office = published(ward.versions["registered"]).file, ward.people["情報公開課"]
-    with refused(NothingToCorrect):
+    with refused(DomainError, "と同じです"):
         take("correct_file_entry", file, office)
 
 
@@ -253,7 +250,7 @@ def test_what_can_never_be_right_is_refused_whatever_is_confirmed(make, words, w
     day = LATER if version.valid_from == STARTS else date(2023, 3, 31)
     for register in ["act", "ordinance"]:
         with rolled_back(register):
-            with refused(MustNotBePublished) as refusal:
+            with refused(DomainError, "その日には掲載できません") as refusal:
                 publish_file_entry(
                     version.file, register=register, on=day, confirmed=True, reason="区の判断", actor=SYSTEM
                 )
@@ -274,7 +271,7 @@ def test_against_the_rule_somebody_confirms_it_and_says_why(persons, values, sma
     policy(publishes_small=small)
     file = counted(registered_file(ward.department, **values), persons).file
     sent = {"register": register, "on": LATER, "actor": SYSTEM}
-    with refused(AgainstRule):
+    with refused(DomainError, "への掲載と異なります"):
         publish_file_entry(file, **sent, reason="区の判断")
     with refused(ReasonRequired):
         publish_file_entry(file, **sent, confirmed=True, reason=" ")
@@ -320,7 +317,7 @@ def test_a_file_that_must_not_be_published_is_not_corrected_but_removed(ward):
     version = ward.versions["registered"]
     published(version)
     changed_file(version, LATER, is_withheld=True, withholding_reason="捜査に支障")
-    with refused(MustNotBePublished):
+    with refused(DomainError, "その日には掲載できません"):
         correct_file_entry(version.file, on=LATER, actor=SYSTEM)
     assert take("remove_file_entry", version.file, ward.people["情報公開課"]).removed_on == LATER
 

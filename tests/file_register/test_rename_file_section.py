@@ -16,13 +16,7 @@ from registry.file_register import duties
 from registry.file_register.defaults import organ_name
 from registry.file_register.duties import DutyKind
 from registry.file_register.models import PersonalFileVersion
-from registry.file_register.services import (
-    AlreadyChanged,
-    ChangeUnderWay,
-    correct_file_entry,
-    rename_file_section,
-    revise_personal_file,
-)
+from registry.file_register.services import correct_file_entry, rename_file_section, revise_personal_file
 from tests.file_register.factories import change_of, changed_file, counted, file_in, published, registered_file
 from tests.organization.factories import DepartmentFactory, DivisionFactory, OrganFactory, person
 from tests.records.cast import all_but
@@ -166,10 +160,10 @@ def test_waits_for_a_change_under_way_and_for_the_newest_version(after, ward):
     first, version = ward.versions["registered"], registered_file(ward.department)
     change_of(version)
     successor = after()
-    with refused(ChangeUnderWay):
+    with refused(DomainError, "手続中の変更があります"):
         call(version, successor)
     call(first, successor)
-    with refused(AlreadyChanged):
+    with refused(DomainError, "既に変更されています"):
         call(first, successor, on=date(2026, 4, 2))
 
 

@@ -4,8 +4,9 @@ from datetime import date
 
 import pytest
 
+from nerima_core.history.errors import DomainError
 from nerima_core.organization.models import Role
-from registry.file_register.services import AlreadyChanged, ChangeUnderWay, revise_personal_file
+from registry.file_register.services import revise_personal_file
 from registry.file_register.services.drafting import EDITABLE
 from tests.file_register.factories import changed_file, registered_file
 from tests.organization.factories import person
@@ -38,12 +39,12 @@ def test_clicked_twice_gives_the_first_draft_back(department):
 def test_is_refused_while_another_change_is_under_way(department):
     version, office = registered_file(department), person(Role.OFFICE)
     call(version, person(Role.CLERK, department))
-    with refused(ChangeUnderWay):
+    with refused(DomainError, "手続中の変更があります"):
         call(version, office)
 
 
 def test_starts_from_the_newest_version_only(department):
     version, office = registered_file(department), person(Role.OFFICE)
     changed_file(version, date(2026, 4, 1), scope="教職員")
-    with refused(AlreadyChanged):
+    with refused(DomainError, "既に変更されています"):
         call(version, office)

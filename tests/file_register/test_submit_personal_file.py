@@ -7,9 +7,10 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
-from registry.file_register.services import FileIncomplete, return_personal_file, submit_personal_file
+from registry.file_register.services import return_personal_file, submit_personal_file
 from tests.file_register.factories import file_draft, submitted_file
 from tests.organization.factories import DepartmentFactory, person
 from tests.reverses.running import clock
@@ -37,7 +38,7 @@ def test_needs_the_four_items_of_the_ordinance_on_every_day(name, department):
     version = file_draft(department, **{name: " "})
     for day in [ACT, ORDINANCE]:
         with rolled_back(day):
-            with refused(FileIncomplete) as caught:
+            with refused(DomainError, "提出するには") as caught:
                 submit_on(day, version)
             assert str(version._meta.get_field(name).verbose_name) in str(caught.value)
 
@@ -49,7 +50,7 @@ def test_needs_the_four_items_of_the_ordinance_on_every_day(name, department):
 )  # fmt: skip
 def test_needs_the_items_of_the_law_since_the_law_only(name, empty, department):
     version = file_draft(department, **{name: empty})
-    with refused(FileIncomplete):
+    with refused(DomainError, "提出するには"):
         submit_on(ACT, version)
     assert submit_on(ORDINANCE, version).status == "submitted"
 

@@ -28,7 +28,7 @@ from nerima_core.organization.rules import NotPermitted
 from nerima_privacy.bench.timing import statements
 from registry.records.contracts.services.partners import create_partner
 from registry.records.sheets.kinds import OUTSOURCING
-from registry.records.surveys.services.campaigns import DuePassed, NobodyToRemind
+from registry.records.surveys.services.campaigns import DuePassed
 from tests.incidents.factories import IncidentKindFactory, known, reported, spread
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, DivisionFactory, OrganFactory, person
@@ -187,7 +187,7 @@ def test_a_reminder_goes_to_the_departments_that_have_not_answered_and_once_a_da
     assert remind_spread(made, actor=office, on=late) == (1, [])
     assert [(one.user, "過ぎています" in one.text) for one in Notice.objects.all()] == [(waiting, True)]
     assert made.answers.get(department=second).reminded_on == late
-    with pytest.raises(NobodyToRemind):
+    with pytest.raises(DomainError, match="督促する課がありません"):
         remind_spread(made, actor=office, on=late)
     assert remind_spread(made, actor=office, on=late + timedelta(days=1)) == (1, [])
 
@@ -195,7 +195,7 @@ def test_a_reminder_goes_to_the_departments_that_have_not_answered_and_once_a_da
 def test_a_department_without_a_clerk_and_a_head_is_not_reminded_and_is_named():
     first, second = two_sections()
     made, office = spread(on=TODAY, whom=Whom(units={first.parent_id})), person(Role.OFFICE)
-    with pytest.raises(NobodyToRemind, match="区民部 収納課、区民部 税務課"):
+    with pytest.raises(DomainError, match="区民部 収納課、区民部 税務課"):
         remind_spread(made, actor=office, on=DUE)
     person(Role.HEAD, second)
     told = remind_spread(made, actor=office, on=DUE)
@@ -300,7 +300,7 @@ class TestAnOpenInquiry:
         clerk = person(Role.CLERK, first)
         first.valid_to = DUE
         first.save_as(SYSTEM, action="edit_organization", reason="廃止")
-        with pytest.raises(NobodyToRemind, match="収納課"):
+        with pytest.raises(DomainError, match="収納課"):
             remind_spread(made, actor=person(Role.OFFICE), on=DUE)
         assert not Notice.objects.filter(user=clerk).exists()
         assert made.answers.waiting().filter(department__in=[first, second]).count() == 2

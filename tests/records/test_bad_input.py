@@ -12,12 +12,13 @@ from nerima_core.common.wareki import BLANK
 from nerima_core.files.kinds import FileType
 from nerima_core.files.models import StoredFile
 from nerima_core.files.storage import place_of
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from registry.activities import services as registry
 from registry.records.papers.attaching import LIMIT
 from registry.records.proposals.services import steps
-from registry.records.proposals.services.errors import RecordContradictory, RecordIncomplete
+from registry.records.proposals.services.errors import RecordContradictory
 from registry.records.review.services.completeness import missing_fields
 from registry.records.review.services.contradictions import contradictions
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
@@ -104,7 +105,7 @@ def test_both_lines_of_the_period_are_named_and_stay(kind, client, drafts):
 def test_a_law_without_its_name_and_an_other_without_words_keep_the_file_back(kind, values, missing, drafts):
     record = edited(drafts[kind.code], **FOR_COUNCIL | values)
     assert missing_fields(record) == missing
-    with pytest.raises(RecordIncomplete, match=str(record._meta.get_field(missing[0]).verbose_name)):
+    with pytest.raises(DomainError, match=str(record._meta.get_field(missing[0]).verbose_name)):
         steps.request_approval(record.proposal, actor=SYSTEM)
 
 

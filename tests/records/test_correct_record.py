@@ -8,7 +8,6 @@ from django.core.exceptions import ValidationError
 from nerima_core.history.errors import DomainError, ReasonRequired, StaleEdit
 from nerima_core.organization.models import Role
 from registry.records.models import LinkageVersion, OutOfPurposeUseVersion
-from registry.records.proposals.services.errors import RecordIncomplete
 from registry.records.register.services.amending import correct_record
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, PROVISION
 from tests.organization.factories import person
@@ -70,7 +69,7 @@ class TestADecidedLinkage:
     def test_a_correction_cannot_empty_what_the_paper_needs(self, proposal):
         office = person(Role.OFFICE)
         for emptied in ["linked_on", "purpose", "responsible"]:
-            with rolled_back(emptied), refused(RecordIncomplete):
+            with rolled_back(emptied), refused(DomainError, "つぎの項目を入力してください"):
                 call(proposal, office, **{emptied: ""})
 
     def test_a_corrected_number_leads_to_its_business(self, proposal):

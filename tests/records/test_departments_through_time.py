@@ -7,6 +7,7 @@ from django.http import QueryDict
 from django.urls import reverse
 from django.utils import timezone
 
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department, Role, User
@@ -15,7 +16,6 @@ from nerima_core.organization.staffing import hand_over
 from nerima_core.signin.models import FormBuffer
 from registry.activities.services import register_activity
 from registry.records.proposals.services import drafting, steps
-from registry.records.proposals.services.errors import WrittenByAnother
 from registry.records.register.services import amending
 from registry.records.sheets import buffering
 from tests.client import Client
@@ -129,7 +129,7 @@ def test_the_draft_of_who_left_is_the_successors_to_submit_and_says_who_wrote_it
 
 def test_a_head_who_took_nothing_over_does_not_submit_anothers_draft(tax):
     proposal = drafting.create_proposal(title="別の人の案件", department=tax, actor=person(Role.HEAD, tax))
-    with pytest.raises(WrittenByAnother):
+    with pytest.raises(DomainError, match="自ら起案した案件だけです"):
         steps.submit_proposal(proposal, actor=person(Role.HEAD, tax), on=timezone.localdate())
 
 

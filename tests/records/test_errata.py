@@ -3,6 +3,7 @@
 import pytest
 from django.urls import reverse
 
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
@@ -14,7 +15,7 @@ from registry.records.papers.services import papers
 from registry.records.papers.services.paper_errata import correct_paper
 from registry.records.papers.sheets import paper_values
 from registry.records.register.services.amending import correct_record
-from registry.records.register.services.errata import NotASlip, NothingToCorrect, merged
+from registry.records.register.services.errata import NotASlip, merged
 from registry.records.sheets.forms.by_kind import FORMS
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING
 from tests.organization.factories import person
@@ -114,7 +115,7 @@ class TestADecidedLinkage:
 
 def test_a_correction_of_nothing_is_refused_also_when_a_browser_sends_its_own_line_ends():
     record, office = the_record(decided(provided_items="氏名\n住所")), person(Role.OFFICE)
-    with refused(NothingToCorrect):
+    with refused(DomainError, "訂正した箇所がありません"):
         mend(record, actor=office, provided_items="氏名\r\n住所")
 
 
@@ -184,7 +185,7 @@ class TestAPaperOfADecidedFile:
         assert texts_of(paper)["protection"] == right
 
     def test_the_lines_of_what_is_attached_are_not_corrected_here(self, paper):
-        with pytest.raises(NothingToCorrect):
+        with pytest.raises(DomainError, match="訂正した箇所がありません"):
             mend_paper(paper, attachments="・別の図", evidence=EVIDENCE)
 
     def test_a_paper_is_corrected_by_nobody_else(self, paper):

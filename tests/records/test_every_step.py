@@ -34,7 +34,7 @@ from registry.records.proposals.services import (
     steps,
     undoing,
 )
-from registry.records.proposals.services.errors import NotInForce, WrittenByAnother
+from registry.records.proposals.services.errors import NotInForce
 from registry.records.register.services import amending, endings, record_ends, reversals
 from registry.records.review.services import checks, comments
 from registry.records.sheets.kinds import KINDS, OUT_OF_PURPOSE, OUTSOURCING, RecordKind
@@ -248,7 +248,7 @@ def refusal_of_the_permitted(case: Case, verb: str) -> type[DomainError] | None:
     """What those hear whom the table lets try, in this very case; None: it is done."""
     by_council = case.route == Route.CONSULTATION
     refusals: dict[str, Any] = {
-        "submit_proposal": WrittenByAnother,  # the files of these tests were taken over, no head wrote them
+        "submit_proposal": "自ら起案した案件だけです",  # the files of these tests were taken over, no head wrote them
         "accept_proposal": "提供する課の確認が済んでいません" if case.kind is OUT_OF_PURPOSE else None,
     }
     if case.status in WAITING:

@@ -78,7 +78,7 @@ def test_a_renamed_partner_is_found_under_both_names_until_the_renaming_is_undon
     assert ["取り消されました" in text for text in notices(clerk)] == [False, True]
     with refused(StaleEdit):
         successions.undo_partner_rename(contractor, reason=REASON, lock=contractor.lock, actor=office)
-    with refused(successions.NotRenamed):
+    with refused(DomainError, "取り消す名称の変更がありません"):
         successions.undo_partner_rename(restored, reason=REASON, lock=restored.lock, actor=office)
 
 

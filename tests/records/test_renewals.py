@@ -132,7 +132,7 @@ def test_the_unchanged_take_effect_together_and_an_undo_restores_the_register(wa
 
     with rolled_back():
         amending.revise_record(endless, title="変更", reason=WHY, actor=ward.clerk, starts_on=None)
-        with refused(undoing.HasSuccessor):
+        with refused(DomainError, "先にその案件の結果や受理を取り消し"):
             renewals.undo_renewal(batch, reason=WHY, actor=ward.head)
     with rolled_back():
         requested(ward.own, ward.clerk)

@@ -5,7 +5,6 @@ import pytest
 from nerima_core.history.errors import DomainError
 from nerima_core.organization.models import Role
 from registry.records.proposals.services.drafting import remove_record
-from registry.records.proposals.services.errors import RecordIncomplete
 from registry.records.proposals.services.steps import request_approval
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
 from tests.organization.factories import person
@@ -45,7 +44,7 @@ def test_waits_for_the_head_with_every_sheet_of_the_file(drafts):
 def test_names_what_is_not_filled_in(kind, emptied, label, drafts):
     proposal = edited(drafts[kind.code], **emptied).proposal
     clerk = person(Role.CLERK, proposal.department)
-    with refused(RecordIncomplete) as refusal:
+    with refused(DomainError, "つぎの項目を入力してください") as refusal:
         call(proposal, clerk)
     assert f"「{label}」" in str(refusal.value)
 

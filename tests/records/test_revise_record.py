@@ -8,7 +8,6 @@ from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.organization.models import Role
 from registry.records.models import LinkageVersion, OutOfPurposeUseVersion
 from registry.records.proposals.services.drafting import edit_record
-from registry.records.proposals.services.errors import AlreadyChanged, RecordIncomplete
 from registry.records.proposals.services.settling import decide_proposal
 from registry.records.proposals.services.steps import request_approval, withdraw_proposal
 from registry.records.register.services.amending import revise_record
@@ -72,7 +71,7 @@ class TestOfADecidedLinkage:
     def test_a_change_needs_its_own_day(self, proposal):
         change = change_of(the_record(proposal))
         clerk = person(Role.CLERK, change.department)
-        with refused(RecordIncomplete) as refusal:
+        with refused(DomainError, "つぎの項目を入力してください") as refusal:
             request_approval(change, actor=clerk)
         assert "結合変更年月日" in str(refusal.value)
 
@@ -97,7 +96,7 @@ class TestOfADecidedLinkage:
     def test_only_the_latest_version_is_changed(self, proposal):
         carry_on(change_of(the_record(proposal), changed_on="令和5年4月1日"), "decided")
         clerk = person(Role.CLERK, proposal.department)
-        with refused(AlreadyChanged):
+        with refused(DomainError, "既に変更されています"):
             call(proposal, clerk)
 
     def test_needs_a_reason(self, proposal):

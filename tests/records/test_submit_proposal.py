@@ -2,9 +2,9 @@
 
 import pytest
 
+from nerima_core.history.errors import DomainError
 from nerima_core.organization.models import Role
 from registry.records.proposals.services.drafting import add_records, create_proposal, edit_record
-from registry.records.proposals.services.errors import RecordIncomplete, WrittenByAnother
 from registry.records.proposals.services.steps import submit_proposal
 from registry.records.sheets.kinds import LINKAGE
 from tests.organization.factories import person
@@ -41,7 +41,7 @@ def test_what_the_clerk_wrote_must_be_approved_not_submitted():
     department = section("収納課")
     proposal = written_by(person(Role.CLERK, department), department)
     head = person(Role.HEAD, department)
-    with refused(WrittenByAnother):
+    with refused(DomainError, "自ら起案した案件だけです"):
         call(proposal, head)
 
 
@@ -52,7 +52,7 @@ def test_what_a_clerk_wrote_into_the_heads_file_needs_an_approval():
     record = the_record(proposal)
     clerk = person(Role.CLERK, department)
     edit_record(record, values={"purpose": "担当が書いた目的"}, lock=record.lock, actor=clerk)
-    with refused(WrittenByAnother):
+    with refused(DomainError, "自ら起案した案件だけです"):
         call(proposal, head)
 
 
@@ -60,7 +60,7 @@ def test_names_what_is_not_filled_in():
     department = section("収納課")
     head = person(Role.HEAD, department)
     proposal = written_by(head, department, purpose="")
-    with refused(RecordIncomplete):
+    with refused(DomainError, "つぎの項目を入力してください"):
         call(proposal, head)
 
 

@@ -47,7 +47,7 @@ def test_a_department_writes_a_paper_from_the_request_until_it_submits(client):
     client.post(reverse("supplement_paper", args=[proposal.pk]), {"layout": "paper-linkage"})
     paper = Paper.objects.get()
     assert (paper.is_supplement, paper.made_on) == (True, today)
-    with pytest.raises(supplements.PaperUnfinished, match=r"現行処理.*「\(1\)」までを削除"):
+    with pytest.raises(DomainError, match=r"現行処理.*「\(1\)」までを削除"):
         supplements.submit_papers(proposal, actor=clerk)
     write(paper, clerk)
     assert client.post(reverse("submit_papers", args=[proposal.pk])).status_code == 303

@@ -19,8 +19,8 @@ from registry.records.sheets.kinds import OUT_OF_PURPOSE
 from registry.records.states import Status
 from registry.records.surveys import surveys
 from registry.records.surveys.services import answering, surveying
-from registry.records.surveys.services.answering import AnswersMissing, AnswersRefused, StaleAnswers
-from registry.records.surveys.services.campaigns import DuePassed, NobodyToRemind
+from registry.records.surveys.services.answering import StaleAnswers
+from registry.records.surveys.services.campaigns import DuePassed
 from tests.organization.factories import person
 from tests.records.cast import all_but, somebody
 from tests.records.factories import carry_on, change_of, section, submitted
@@ -93,7 +93,7 @@ class TestASheetOfFourRows:
     def test_a_sheet_is_submitted_when_each_row_has_its_figure_those_by_consent_may_stay_empty(self, sheet):
         clerk = person(Role.CLERK, sheet.department)
         save(sheet, clerk, persons=1)
-        with pytest.raises(AnswersMissing, match="外部提供「外部提供の業務」"):
+        with pytest.raises(DomainError, match="外部提供「外部提供の業務」"):
             answering.submit_survey(sheet, actor=clerk, on=DUE_ON)
         answered(sheet)
         sheet = answering.submit_survey(sheet, actor=clerk, on=DUE_ON)
@@ -257,7 +257,7 @@ class TestTwoDepartments:
         office = person(Role.OFFICE)
         assert surveying.remind_survey(survey, actor=office, on=date(2023, 5, 9)) == (1, [])
         assert [(notice.user, "過ぎています" in notice.text) for notice in Notice.objects.all()] == [(waiting, True)]
-        with pytest.raises(NobodyToRemind):
+        with pytest.raises(DomainError, match="督促する課がありません"):
             surveying.remind_survey(survey, actor=office, on=date(2023, 5, 9))
         assert surveying.remind_survey(survey, actor=office, on=date(2023, 5, 10)) == (1, [])
 
@@ -305,7 +305,7 @@ class TestASurveyOfOneUse:
             (date(2023, 4, 1), "調査の年度（令和4年4月1日から令和5年3月31日まで）内の日"),
         ]:
             with rolled_back(ended_on):
-                with pytest.raises(AnswersRefused, match=words):
+                with pytest.raises(DomainError, match=words):
                     save(sheet, clerk, persons=1, ended_on=ended_on)
                 assert save(sheet, clerk, persons=1, ended_on=date(2023, 3, 31)) == 1
 
@@ -447,7 +447,7 @@ class TestAfterLastYear:
     def test_a_jump_of_more_than_half_up_or_down_asks_for_a_reason(self, after_last_year, persons, is_jump):
         sheet, clerk = after_last_year
         if is_jump:
-            with pytest.raises(AnswersRefused, match="前年度（100人）から50％を超えて"):
+            with pytest.raises(DomainError, match="前年度（100人）から50％を超えて"):
                 save(sheet, clerk, persons=persons)
             save(sheet, clerk, persons=persons, jump_reason="対象がかわった")
         else:

@@ -25,7 +25,7 @@ from registry.records.proposals.services.settling import (
     report_instead,
     report_proposal,
 )
-from registry.records.proposals.services.undoing import HasSuccessor, undo_acceptance, undo_decision, undo_withdrawal
+from registry.records.proposals.services.undoing import undo_acceptance, undo_decision, undo_withdrawal
 from registry.records.register.services.record_ends import end_record
 from registry.records.register.services.reversals import undo_migration, undo_record_removal
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
@@ -98,7 +98,7 @@ def test_nothing_is_undone_under_what_was_built_on_it_or_revived_beside_what_too
     department, clerk, office = cast
     first = factories.decided(department=department)
     change = change_of(the_record(first), changed_on="令和5年4月1日")
-    with refused(HasSuccessor, "変更の案件"):
+    with refused(DomainError, "変更の案件"):
         undo_decision(first, reason=REASON, actor=office)
     with rolled_back():
         carry_on(change, "rejected")

@@ -7,20 +7,12 @@ from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 from django.urls import reverse
 
-from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from registry.activities.models import ActivityVersion
-from registry.activities.services import (
-    AlreadyAbolished,
-    AlreadyChanged,
-    ChangeUnderWay,
-    NumberTaken,
-    abolish_activity,
-    register_activity,
-    revise_activity,
-)
+from registry.activities.services import NumberTaken, abolish_activity, register_activity, revise_activity
 from tests.audits.sheet_history.pages import HistoryPage
 from tests.organization.factories import person
 from tests.records.cast import REASON, all_but
@@ -77,22 +69,22 @@ def test_before_it_took_effect_is_refused(ward):
 def test_is_refused_while_a_change_is_under_way(ward):
     version, office = ward.versions["registered"], ward.people["情報公開課"]
     change_of(version)
-    with refused(ChangeUnderWay):
+    with refused(DomainError, "手続中の変更があります"):
         call(version, office)
 
 
 def test_of_a_version_that_was_replaced_is_refused(ward):
     first, office = ward.versions["registered"], ward.people["情報公開課"]
     register_activity(submitted_change_of(first), on=date(2022, 4, 1), actor=SYSTEM)
-    with refused(AlreadyChanged):
+    with refused(DomainError, "既に変更されています"):
         call(first, office)
 
 
 def test_happens_once_and_no_change_follows_it(ward):
     version, office = abolished_activity(ward.department), ward.people["情報公開課"]
-    with refused(AlreadyAbolished):
+    with refused(DomainError, "既に廃止されています"):
         call(version, office)
-    with refused(AlreadyAbolished):
+    with refused(DomainError, "既に廃止されています"):
         revise_activity(version, reason=REASON, actor=office)
 
 

@@ -9,16 +9,12 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from registry.activities.models import ActivityVersion, CollectingForm
-from registry.activities.services import (
-    AlreadyAbolished,
-    abolish_activity,
-    register_activity,
-    submit_activity,
-)
+from registry.activities.services import abolish_activity, register_activity, submit_activity
 from tests.organization.factories import DepartmentFactory, person
 from tests.registry.factories import change_of, registered_activity, submitted_change_of
 
@@ -102,7 +98,7 @@ def test_an_abolition_before_the_day_leaves_the_coming_version_without_force(old
     gone = version.activity.versions.get(moved=True)
     assert (gone.status, gone.valid_from) == ("withdrawn", None)
     assert gone.history.latest().history_change_reason == f"{format_date(SOON)}の廃止により、効力を生じない"
-    with pytest.raises(AlreadyAbolished):
+    with pytest.raises(DomainError, match="既に廃止されています"):
         abolish_activity(version, on=SOON, reason="事業の終了", actor=SYSTEM)
 
 
@@ -111,7 +107,7 @@ def test_an_abolition_after_the_day_ends_what_the_new_department_holds_by_then(o
     rename(old)
     abolish_activity(version, on=LATER, reason="事業の終了", actor=SYSTEM)
     assert [row[1:] for row in states(version)] == [("収納課", STARTED, MOVE), ("納税課", MOVE, LATER)]
-    with pytest.raises(AlreadyAbolished):
+    with pytest.raises(DomainError, match="既に廃止されています"):
         abolish_activity(version, on=SOON, reason="事業の終了", actor=SYSTEM)
 
 

@@ -8,13 +8,12 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from nerima_core.history.errors import ReasonRequired, StaleEdit
+from nerima_core.history.errors import DomainError, ReasonRequired, StaleEdit
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.rules import NotPermitted
 from nerima_privacy.reports.holdings import holdings
 from registry.activities import corrections, services
 from registry.activities.corrections import ACTIVITIES
-from registry.activities.procedure.corrections import NothingCorrected
 from registry.activities.procedure.effects import BuiltUpon
 from registry.file_register import services as files
 from registry.file_register.services.corrections import FILES
@@ -106,7 +105,7 @@ def test_the_day_and_the_reason_of_an_abolition_are_corrected(kind, first):
     for day in (date(2024, 1, 1), date(2030, 1, 1)):
         version = kind("correct_abolition", first, on=day, abolition_reason="統合")
         assert (kind.periods(first), kind.register.abolition(version)) == ([(FIRST, day)], (day, "統合"))
-    with refused(NothingCorrected):
+    with refused(DomainError, "登録されている内容と同じです"):
         kind("correct_abolition", first, on=day, abolition_reason="統合")
     with refused(ValidationError, "それより後の日"):
         kind("correct_abolition", first, on=FIRST, abolition_reason="統合")
@@ -151,7 +150,7 @@ def test_a_wrong_day_of_effect_moves_the_border_between_two_versions_and_never_p
     for version, day in [(change, FIRST), (change, ENDED), (first, CHANGED)]:
         with refused(ValidationError, "の日にしてください"):
             kind("correct_day", version, on=day)
-    with refused(NothingCorrected):
+    with refused(DomainError, "登録されている内容と同じです"):
         kind("correct_day", change, on=CHANGED)
 
 
@@ -173,7 +172,7 @@ def test_a_typo_is_corrected_as_of_its_day_and_in_the_versions_that_copied_it(ki
 
 
 def test_a_correction_needs_a_difference_a_reason_and_the_required_fields(kind, first):
-    with refused(NothingCorrected):
+    with refused(DomainError, "登録されている内容と同じです"):
         kind("correct", first, values={"purpose": f"{first.purpose}\r\n"}, lock=first.lock)
     with refused(ValidationError, "空欄にはできません"):
         kind("correct", first, values={"purpose": " "}, lock=first.lock)

@@ -5,11 +5,11 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.rules import NotPermitted
 from registry.activities.models import ActivityVersion
-from registry.activities.services import AlreadyChanged, ChangeUnderWay, register_activity, revise_activity
+from registry.activities.services import register_activity, revise_activity
 from tests.records.cast import REASON, all_but
 from tests.registry.custom_fields.factories import send, served
 from tests.registry.factories import activity_in, change_of, registered_activity, submitted_change_of
@@ -45,14 +45,14 @@ def test_needs_a_reason(ward):
 def test_is_refused_while_a_change_is_under_way(ward):
     version, clerk = ward.versions["registered"], ward.people["担当"]
     call(version, clerk)
-    with refused(ChangeUnderWay):
+    with refused(DomainError, "手続中の変更があります"):
         call(version, clerk, reason="ほかの理由")
 
 
 def test_starts_from_the_newest_version_only(ward):
     first, clerk = ward.versions["registered"], ward.people["担当"]
     register_activity(submitted_change_of(first), on=date(2022, 4, 1), actor=SYSTEM)
-    with refused(AlreadyChanged):
+    with refused(DomainError, "既に変更されています"):
         call(first, clerk)
 
 

@@ -3,8 +3,9 @@
 import pytest
 from django.urls import reverse
 
+from nerima_core.history.errors import DomainError
 from nerima_core.organization.rules import NotPermitted
-from registry.activities.services import ActivityIncomplete, submit_activity
+from registry.activities.services import submit_activity
 from tests.records.cast import all_but
 from tests.registry.factories import activity_draft, activity_in
 from tests.registry.small_ward import SmallWard
@@ -42,7 +43,7 @@ def test_changes_nothing_when_the_history_cannot_be_written(ward):
 def test_needs_purpose_person_in_charge_and_subjects(ward):
     version = activity_draft(ward.department, purpose="", responsible=" ", subjects="")
     clerk = ward.people["担当"]
-    with refused(ActivityIncomplete) as refusal:
+    with refused(DomainError, "提出するには") as refusal:
         submit_activity(version, actor=clerk)
     assert "業務の目的、個人情報保護管理責任者、対象者（個人の範囲）の入力が必要です。" in str(refusal.value)
 

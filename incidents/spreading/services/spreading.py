@@ -50,7 +50,7 @@ def open_spread(
 
 @transaction.atomic
 def remind_spread(spread: Spread, *, actor: Actor, on: date) -> Reminded:
-    """督促: to the departments that have not answered, once a day. Raises NobodyToRemind."""
+    """督促: to the departments that have not answered, once a day. Raises DomainError."""
     spread = locked(spread, actor, "remind_spread")
     words = f"横展開の照会が未回答です。{due_words(spread.due_on, on)}"
     (unanswered,) = open_rows("spreads", on)

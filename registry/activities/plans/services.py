@@ -43,15 +43,6 @@ MOVE, CALL_OFF = "move_day", "call_off_end"  # in the trail of the entries
 LAPSE = "lapse_plan_change"
 
 
-class OfficeOnly(DomainError):
-    """A department cannot ask for a correction of the past."""
-
-    def __init__(self) -> None:
-        super().__init__(
-            localize("過ぎた日に遡る変更や取りやめは、情報公開課が行います。情報公開課に連絡してください。")
-        )
-
-
 def of_entry(version: Version) -> QuerySet[PlanChange]:
     """The requests that name its entry and were not given up, newest first."""
     named = Q(members__icontains=f'"{timeline_of(version).key(version)}')
@@ -109,7 +100,7 @@ def submit_plan_change(
 
     `last_days` gives, by key, the new ends of sheets whose start moves. `is_duplicate` calls off the whole entry.
     `written` is the month that begins with `on`, where no day is known.
-    Raises OfficeOnly, and whatever its acceptance would today.
+    Raises DomainError, and whatever its acceptance would today.
     """
     timeline = plan.timeline
     today = timezone.localdate()
@@ -125,7 +116,8 @@ def submit_plan_change(
         title=_title(replace(plan, written=written), on, is_duplicate), day=plan.day, on=on, reason=reason
     )
     if (change.is_late or is_duplicate) and not rules.may(actor, "accept_plan_change"):
-        raise ValidationError({"on": str(OfficeOnly())}) if on else OfficeOnly()
+        words = localize("過ぎた日に遡る変更や取りやめは、情報公開課が行います。情報公開課に連絡してください。")
+        raise ValidationError({"on": words}) if on else DomainError(words)
     plans = [member for member in plans if rules.may_on(actor, SUBMIT, member.version)]
     if on:
         plans = _with_last_days(plans, on, last_days or {})

@@ -23,12 +23,7 @@ from registry.activities.schedule import version_name
 
 _BY_MOVE = "この版は、組織改正、移管または一括反映によるものです。前の版を訂正するか、元の操作を取り消してください。"
 _NOT_ABOLISHED = "廃止されていません。廃止が既に取り消されていないか、確認してください。"
-
-
-class NothingCorrected(DomainError):
-    """訂正なし."""
-
-    default_message = "登録されている内容と同じです。訂正する箇所を入力してください。"
+_UNCHANGED = "登録されている内容と同じです。訂正する箇所を入力してください。"
 
 
 def correct(
@@ -36,7 +31,7 @@ def correct(
 ) -> Any:
     """誤記の訂正: the version itself says other words, as of its own day. `parts` None leaves these as they are.
 
-    Versions that copied a wrong value and still hold it get the right one. Raises StaleEdit, NothingCorrected,
+    Versions that copied a wrong value and still hold it get the right one. Raises StaleEdit, DomainError,
     ValidationError.
     """
     version = register.locked(version, write)
@@ -49,7 +44,7 @@ def correct(
     after = register.content(version) | ({} if parts is None else {PARTS: parts})
     right = {name: value for name, value in after.items() if value != before[name]}
     if not right:
-        raise NothingCorrected
+        raise DomainError(_UNCHANGED)
     register.say(version, right, write)
     for copies in (_origins(version), register.followers(version)):
         wrong = list(right)
@@ -71,7 +66,7 @@ def correct(
 def correct_day(version: Version, *, on: date, reason: str, actor: Actor, registered_on: date | None = None) -> Version:
     """効力発生日の訂正: the version starts on `on`, and what it replaces ends then.
 
-    Without `registered_on`, a 登録年月日 that equalled the wrong day follows. Raises NothingCorrected, ValidationError.
+    Without `registered_on`, a 登録年月日 that equalled the wrong day follows. Raises DomainError, ValidationError.
     """
     register = register_of(version)
     write = Write(actor, register.correct_day, reason)
@@ -82,7 +77,7 @@ def correct_day(version: Version, *, on: date, reason: str, actor: Actor, regist
     old = version.valid_from
     registered_on = registered_on or (on if version.registered_on == old else version.registered_on)
     if (on, registered_on) == (old, version.registered_on):
-        raise NothingCorrected
+        raise DomainError(_UNCHANGED)
     register.set_start(version, on, registered_on, write)
     is_renaming = version.replaces is not None and version.replaces.name != version.name
     told = register.concerned(version, date.max) if is_renaming else ()  # they were told of the wrong day
@@ -149,7 +144,7 @@ def strike_out(register: Register, version: Any, write: Write) -> None:
 
 @transaction.atomic
 def correct_abolition(version: Version, *, on: date, abolition_reason: str, reason: str, actor: Actor) -> Version:
-    """廃止の訂正: its day and its reason. Raises BuiltUpon, NothingCorrected, ValidationError."""
+    """廃止の訂正: its day and its reason. Raises BuiltUpon, DomainError, ValidationError."""
     register = register_of(version)
     write = Write(actor, register.correct_abolition, reason)
     last = register.last(register.locked(version, write))
@@ -158,7 +153,7 @@ def correct_abolition(version: Version, *, on: date, abolition_reason: str, reas
         raise effects.BuiltUpon(_NOT_ABOLISHED)
     new_reason = abolition_reason.strip()
     if (on, new_reason) == (old, old_reason):
-        raise NothingCorrected
+        raise DomainError(_UNCHANGED)
     register.set_end(last, on, new_reason, write)
     words = f"の廃止が訂正されました（廃止の日：{format_date(on)}）。"
     register.notify(last, words, write.actor, register.concerned(last, min(on, old)))

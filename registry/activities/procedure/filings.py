@@ -11,6 +11,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from nerima_core.common import municipality
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor, Write
 from nerima_core.organization import rules
 from nerima_core.organization.locks import lock_parents
@@ -73,12 +74,13 @@ def landing_url(version: FiledVersion) -> str:
 
 @transaction.atomic
 def submit(version: Version, *, actor: Actor, to: Status = Status.SUBMITTED) -> Version:
-    """提出 of the drafts, which must satisfy today's rules. Raises NotPermitted, Incomplete."""
+    """提出 of the drafts, which must satisfy today's rules. Raises NotPermitted, DomainError."""
     version, parts = _locked(version, actor, "submit")
     for part in _open_to(actor, "submit", parts, version):
         its = register_of(part)
         if not part.ends_on and (labels := _missing_labels(part)):
-            raise its.incomplete(labels, f"{its.noun}「{part.name}」の" if len(parts) > 1 else "")
+            whose = f"{its.noun}「{part.name}」の" if len(parts) > 1 else ""
+            raise DomainError(f"提出するには、{whose}{'、'.join(labels)}の入力が必要です。")
         store(part, Write(actor, its.submit, ""), status=to, return_reason="")
     return version
 

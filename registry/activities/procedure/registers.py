@@ -21,15 +21,7 @@ from nerima_core.organization.paper_approvals import PaperApproval
 from registry.activities.coming import CARRY, Content, Plan, Timeline, Version, lasting, version_on
 from registry.activities.custom_fields import values as custom_values
 from registry.activities.duplicates import is_nearly_same
-from registry.activities.procedure.steps import (
-    Incomplete,
-    Status,
-    ending_of,
-    give_way,
-    rewrite,
-    store,
-    with_paper_approval,
-)
+from registry.activities.procedure.steps import Status, ending_of, give_way, rewrite, store, with_paper_approval
 
 PARTS = "parts"
 
@@ -54,7 +46,6 @@ class Register(Timeline):
     start_field: str  # in which a new entry says when it begins
     page: str  # route of the identity's page
     editable: Sequence[str]
-    incomplete: type[Incomplete]
     submit: str
     approve: str
     send_back: str

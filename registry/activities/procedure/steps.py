@@ -8,7 +8,6 @@ from typing import Any, TypeVar
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
-from nerima_core.history.errors import DomainError
 from nerima_core.history.models import TrackedModel
 from nerima_core.history.versions import too_early
 from nerima_core.history.writing import Actor, Write
@@ -20,19 +19,7 @@ from registry.activities.signals import row_rewriting
 Row = TypeVar("Row", bound=TrackedModel)
 # Both registers store the same states.
 Status = ActivityStatus
-
-
-class Incomplete(DomainError):
-    """未記入: a version cannot be submitted before these fields are filled in."""
-
-    def __init__(self, labels: list[str], part: str = "") -> None:
-        super().__init__(f"提出するには、{part}{'、'.join(labels)}の入力が必要です。")
-
-
-class AsksForEnd(DomainError):
-    """廃止の申請: it has no words of its own."""
-
-    default_message = "廃止の申請は編集できません。内容を変える場合は、取り下げてから改めて申請してください。"
+ASKS_FOR_END = "廃止の申請は編集できません。内容を変える場合は、取り下げてから改めて申請してください。"
 
 
 def store(row: Row, write: Write, **values: Any) -> Row:

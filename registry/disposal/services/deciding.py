@@ -1,6 +1,6 @@
 """廃棄の決定: the head of the office decides the whole list at once. `jobs` carries out a long one."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
 from datetime import date
 from hashlib import sha256
 
@@ -13,7 +13,6 @@ from nerima_core.history.bulk import save_all_as
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from nerima_core.organization import paper_approvals, rules
-from nerima_core.organization.models import Department
 from nerima_core.organization.paper_approvals import PaperApproval
 from registry.disposal import kinds
 from registry.disposal.models import Disposal, DisposalItem, DisposalStatus
@@ -23,40 +22,17 @@ from registry.disposal.services.drawing_up import locked
 from registry.disposal.sheets import CODE
 
 NAME = "文書の廃棄"
-
-
-class ListChanged(DomainError):
-    """確かめたあとの変更: a department extended something, or took an extension back, while the page was read."""
-
-    default_message = "確認中に一覧が更新されました。件数をもう一度確認してください。"
-
-
-class InUseAgain(DomainError):
-    """使われるようになった文書: since the list was drawn up."""
-
-    def __init__(self, items: Sequence[DisposalItem]) -> None:
-        named = "、".join(f"「{item}」" for item in items[:5]) + ("など" if len(items) > 5 else "")
-        super().__init__(
-            f"一覧の作成後に、廃棄の対象でなくなった文書が{len(items)}件あります（{named}）。"
-            "何も廃棄していません。一覧を更新してから、決定してください。"
-        )
-
-
-class DepartmentsAwaited(DomainError):
-    """A department has not confirmed its part, and still has time to."""
-
-    def __init__(self, departments: Sequence[Department], due_on: date) -> None:
-        named = "、".join(one.name for one in departments[:5]) + ("など" if len(departments) > 5 else "")
-        super().__init__(
-            f"確認していない課が{len(departments)}課あります（{named}）。"
-            f"全ての課が確認するか、確認期限（{format_date(due_on)}）が経過した後に、決定してください。"
-        )
+_LIST_CHANGED = "確認中に一覧が更新されました。件数をもう一度確認してください。"
 
 
 def require_confirmations(disposal: Disposal, on: date) -> None:
-    """Raise DepartmentsAwaited. A list without a day, as earlier releases made them, waits for nobody."""
+    """Raise DomainError. A list without a day, as earlier releases made them, waits for nobody."""
     if disposal.due_on and on <= disposal.due_on and (waiting := disposal.unconfirmed_departments()):
-        raise DepartmentsAwaited(waiting, disposal.due_on)
+        named = "、".join(one.name for one in waiting[:5]) + ("など" if len(waiting) > 5 else "")
+        raise DomainError(
+            f"確認していない課が{len(waiting)}課あります（{named}）。"
+            f"全ての課が確認するか、確認期限（{format_date(disposal.due_on)}）が経過した後に、決定してください。"
+        )
 
 
 def part_of(item: DisposalItem) -> list[DisposalItem]:
@@ -66,12 +42,12 @@ def part_of(item: DisposalItem) -> list[DisposalItem]:
 
 @transaction.atomic
 def confirm_disposal(item: DisposalItem, *, seen: str, on: date, actor: Actor) -> int:
-    """所管課の確認 of the whole `part_of` an item; gives its size. `seen`: its `seal_of`. Raises ListChanged."""
+    """所管課の確認 of the whole `part_of` an item; gives its size. `seen`: its `seal_of`. Raises DomainError."""
     Disposal.objects.select_for_update().get(pk=item.disposal_id)
     rules.require(actor, "confirm_disposal", item)
     items = part_of(item)
     if seen != seal_of(items):
-        raise ListChanged
+        raise DomainError(_LIST_CHANGED)
     new = [one for one in items if one.confirmed_on is None]
     for one in new:
         one.confirmed_on = on
@@ -90,7 +66,7 @@ def decide_disposal(
     """廃棄の決定: destroy what is due on the list, and nothing when one of it cannot be destroyed.
 
     `seen`: the `seal_of` what was confirmed. Raises NotPermitted (also when it was decided before), DomainError,
-    ListChanged, DepartmentsAwaited, InUseAgain, PaperApprovalMissing.
+    PaperApprovalMissing.
     """
     prepare(disposal)
     with write_lock.named_transaction(NAME):
@@ -121,11 +97,15 @@ def record_decision(
     if not items:
         raise DomainError("廃棄する文書がありません。")
     if seen != seal_of(items):
-        raise ListChanged
+        raise DomainError(_LIST_CHANGED)
     require_confirmations(disposal, on)
     still = {key for key, found in expired.items() if found.years is not None}
     if again := [item for item in items if (item.kind, item.document) not in still]:
-        raise InUseAgain(again)
+        named = "、".join(f"「{item}」" for item in again[:5]) + ("など" if len(again) > 5 else "")
+        raise DomainError(
+            f"一覧の作成後に、廃棄の対象でなくなった文書が{len(again)}件あります（{named}）。"
+            "何も廃棄していません。一覧を更新してから、決定してください。"
+        )
     note = paper_approvals.note_of(actor, ACTION, disposal, on_paper)
     return disposal.store_as(actor, action=ACTION, reason=note, status=DisposalStatus.RUNNING)
 

@@ -6,15 +6,6 @@ from registry.file_register.services.corrections import (
 from registry.file_register.services.counting import correct_file_count, count_personal_file
 from registry.file_register.services.drafting import create_personal_file, edit_personal_file, link_file_activity
 from registry.file_register.services.entry_days import correct_entry_days
-from registry.file_register.services.errors import (
-    Abolished,
-    AgainstRule,
-    AlreadyChanged,
-    ChangeUnderWay,
-    FileIncomplete,
-    MustNotBePublished,
-    NothingToCorrect,
-)
 from registry.file_register.services.publishing import correct_file_entry, publish_file_entry, remove_file_entry
 from registry.file_register.services.renaming import rename_file_section
 from registry.file_register.services.steps import (
@@ -28,13 +19,6 @@ from registry.file_register.services.steps import (
 )
 
 __all__ = [
-    "Abolished",
-    "AgainstRule",
-    "AlreadyChanged",
-    "ChangeUnderWay",
-    "FileIncomplete",
-    "MustNotBePublished",
-    "NothingToCorrect",
     "abolish_personal_file",
     "correct_entry_days",
     "correct_file_count",

@@ -28,7 +28,6 @@ from registry.file_register.models import FileActivity, PersonalFileVersion
 from registry.file_register.services import steps
 from registry.file_register.services.counting import inherit_counts
 from registry.file_register.services.drafting import COPIED, EDITABLE, follow_split, link_activities
-from registry.file_register.services.errors import FileIncomplete
 from registry.file_register.services.locks import locked_file
 from registry.file_register.services.published_copies import keep_published_words
 from registry.file_register.services.publishing import record_due
@@ -38,7 +37,6 @@ class Files(Register):
     model, identity, noun, page = PersonalFileVersion, "file", "個人情報ファイル", "view_personalfile"
     editable, parts_label, start_field, rank = EDITABLE, "利用する業務", "held_from", 1
     revise, endings = "revise_personal_file", ("request_file_abolition", "abolish_personal_file")
-    incomplete = FileIncomplete
     submit, approve = "submit_personal_file", "approve_personal_file"
     send_back, register = "return_personal_file", "register_personal_file"
     correct, correct_day = "correct_personal_file", "correct_file_day"

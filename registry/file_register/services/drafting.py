@@ -17,7 +17,7 @@ from nerima_core.organization.models import Department
 from registry.activities.custom_fields import values as custom_values
 from registry.activities.models import UNDECIDED, Activity, ActivityVersion
 from registry.activities.procedure import filings
-from registry.activities.procedure.steps import AsksForEnd
+from registry.activities.procedure.steps import ASKS_FOR_END
 from registry.activities.transfers.splits import follow_moved_work
 from registry.file_register.defaults import starting_values
 from registry.file_register.models import FileActivity, PersonalFile, PersonalFileVersion
@@ -77,7 +77,7 @@ def edit_personal_file(
     version = locked(version, actor, "edit_personal_file", ["file", "replaces"])
     version.check_lock(lock)
     if version.ends_on:
-        raise AsksForEnd
+        raise DomainError(ASKS_FOR_END)
     filings.register_of(version).ask_for_day(version, values.get("starts_on", version.starts_on))
     version.has_my_number = values.get("has_my_number", version.has_my_number)
     if activities is not None:

@@ -6,12 +6,13 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 from registry.file_register.models import PublicEntry, PublishedState
-from registry.file_register.services.errors import NothingToCorrect
 from registry.file_register.services.locks import locked_file
 from registry.file_register.services.publishing import (
+    UNCHANGED,
     in_force,
     refuse_ahead,
     refuse_closed_register,
@@ -37,8 +38,7 @@ def correct_entry_days(
 
     The words follow the days: on a corrected day the entry says what was in force on it. `removed_on` None: the entry
     was not struck out. `corrected_on` is the day of the last correction, None for an entry without one. Raises
-    NotPermitted, ReasonRequired, DomainError, MustNotBePublished, NothingToCorrect where the
-    words of a correction would be those before it, ValidationError for days ahead, in disorder or of another entry.
+    NotPermitted, ReasonRequired, DomainError, and ValidationError for days ahead, in disorder or of another entry.
     """
     locked_file(entry.file)
     rules.require(actor, ACTION, entry.file)
@@ -76,7 +76,7 @@ def _moved(
             refuse_forbidden(entry.file, corrected_on)
             moved.append(_begin(states[-1], corrected_on))
             if len(states) > 1 and states[-1].version == states[-2].version:
-                raise NothingToCorrect
+                raise DomainError(UNCHANGED)
     return moved
 
 

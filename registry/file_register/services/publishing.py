@@ -25,9 +25,9 @@ from registry.file_register import duties, sheets
 from registry.file_register.kinds import PublicRegister
 from registry.file_register.models import FilePolicy, PersonalFile, PersonalFileVersion, PublicEntry, PublishedState
 from registry.file_register.publication import Decision, Outcome
-from registry.file_register.services.errors import AgainstRule, MustNotBePublished, NothingToCorrect
 
 AHEAD = "本日より後の日付です。実施した日を入力してください。"
+UNCHANGED = "公表した内容は、その日に効力のある登録と同じです。"
 
 
 @transaction.atomic
@@ -37,7 +37,7 @@ def publish_file_entry(
     """個人情報ファイル簿への掲載: the version in force on `on` stands in `register` from that day.
 
     What the rule does not ask for needs `confirmed` and a reason; what can never be right is refused. Sent twice it
-    gives the first entry back. Raises NotPermitted, DomainError, MustNotBePublished, AgainstRule,
+    gives the first entry back. Raises NotPermitted, DomainError,
     ReasonRequired, ValidationError for a day ahead or while another entry is open.
     """
     file = locked(file, actor, "publish_file_entry")
@@ -52,9 +52,12 @@ def publish_file_entry(
     refuse_old_section(version, on)
     decision = refuse_forbidden(file, on)
     refuse_closed_register(register, on)
-    if _is_against(decision, register):
+    if decision and _is_against(decision, register):
         if not confirmed:
-            raise AgainstRule(decision, PublicRegister(register).label)
+            raise DomainError(
+                f"その日の掲載の要否は「{decision.outcome.label}」で、{PublicRegister(register).label}への掲載と異なります。"
+                f"{decision.why}掲載した場合は、確認欄を選択し、理由を入力してください。"
+            )
         if not reason.strip():
             raise ReasonRequired(rules.RULES["publish_file_entry"].label)
     entry.save_as(actor, action="publish_file_entry", reason=reason)
@@ -66,14 +69,14 @@ def publish_file_entry(
 def correct_file_entry(file: PersonalFile, *, on: date, actor: Actor) -> PublicEntry:
     """個人情報ファイル簿の修正 (令第21条第3項): the open entry says, from `on`, what is in force on that day.
 
-    Raises NotPermitted, DomainError, NothingToCorrect, MustNotBePublished,
+    Raises NotPermitted, DomainError,
     ValidationError for a day ahead or before the publication.
     """
     file = locked(file, actor, "correct_file_entry")
     refuse_ahead("on", on)
     entry, version = _open_entry(file), in_force(file, on)
     if entry.version_id == version.pk:
-        raise NothingToCorrect
+        raise DomainError(UNCHANGED)
     refuse_old_section(version, on)
     refuse_forbidden(file, on)
     if entry.corrected_on is not None and on < entry.corrected_on:
@@ -150,10 +153,10 @@ def refuse_ahead(field: str, day: date | None) -> None:
 
 
 def refuse_forbidden(file: PersonalFile, day: date) -> Decision | None:
-    """What the rule says on `day`. Raises MustNotBePublished where no entry can be right."""
+    """What the rule says on `day`. Raises DomainError where no entry can be right."""
     decision = duties.decision_on(file, day)
     if decision is not None and decision.forbids:
-        raise MustNotBePublished(decision)
+        raise DomainError(f"このファイルは、その日には掲載できません。{decision.why}")
     return decision
 
 
@@ -193,9 +196,9 @@ def in_force(file: PersonalFile, day: date) -> PersonalFileVersion:
     return version
 
 
-def _is_against(decision: Decision | None, register: str) -> bool:
+def _is_against(decision: Decision, register: str) -> bool:
     """Whether the rule knows better; where the number of persons is unknown it knows nothing."""
-    if decision is None or decision.outcome is Outcome.UNDECIDED:
+    if decision.outcome is Outcome.UNDECIDED:
         return False
     wanted = {Outcome.REQUIRED: PublicRegister.ACT, Outcome.ORDINANCE: PublicRegister.ORDINANCE}
     return wanted.get(decision.outcome) != register

@@ -34,8 +34,8 @@ def rename_file_section(
     """所管課の名称を改める: from `on` the file is registered under `department`, which took over; the rest stays.
 
     An empty name is the department's own. What was published says so only when `correct_file_entry` notes it
-    (令第21条第3項). Raises NotPermitted, DomainError, ChangeUnderWay (the change can carry the new name),
-    AlreadyChanged, Abolished, ReasonRequired, ValidationError, also for the full name of another department.
+    (令第21条第3項). Raises NotPermitted, DomainError (a change under way can carry the new name),
+    ReasonRequired, ValidationError, also for the full name of another department.
     """
     file = locked_file(version.file)
     version = locked(version, actor, ACTION, ["file", "replaces"])

@@ -25,13 +25,15 @@ from registry.file_register.defaults import organ_name
 from registry.file_register.models import PersonalFileVersion
 from registry.file_register.services.counting import hold_count, inherit_counts
 from registry.file_register.services.drafting import COPIED, EDITABLE, follow_split, link_activities
-from registry.file_register.services.errors import Abolished, AlreadyChanged, ChangeUnderWay
 from registry.file_register.services.locks import locked_file, locked_version
 
 # What a draft may leave empty but a submitted one may not: the four items of the ordinance (domain §1.9), …
 REQUIRED_TO_SUBMIT = ["name", "purpose", "items", "scope"]
 # … and what the law demands of every entry (法第74条第1項第2・5・9号, 令第21条第6項第1号).
 REQUIRED_BY_ACT = ["organ_name", "section_name", "collection_method", "has_sensitive", "request_office", "kind"]
+_UNDER_WAY = "このファイルには手続中の変更があります。"
+_CHANGED = "この内容は、既に変更されています。最新の内容から手続をしてください。"
+_ABOLISHED = "このファイルは、既に廃止されています。"
 
 
 def required_on(day: date) -> list[str]:
@@ -116,7 +118,7 @@ def revise_personal_file(
 
     After a reorganisation it is the successor's, under its name. `filed_with`: the business's change, to go with.
     The same person with the same reason again (a double click) gets the first draft back. Raises NotPermitted,
-    ChangeUnderWay, AlreadyChanged, Abolished.
+    DomainError.
     """
     locked_file(version.file)
     version = locked(version, actor, "revise_personal_file", ["file", "replaces"])
@@ -128,7 +130,7 @@ def revise_personal_file(
     ):
         return under_way
     if under_way:
-        raise ChangeUnderWay
+        raise DomainError(_UNDER_WAY)
     write = Write(actor, "revise_personal_file", reason)
     return _draft_after(version, write, version.activities, filed_with, starts_on=starts_on)
 
@@ -161,7 +163,7 @@ def follow_abolition(request: ActivityVersion, actor: Actor) -> None:
     for version in files:
         locked_file(version.file)
     if obstacle := filings.REGISTERS[PersonalFileVersion].abolition_obstacle(request.activity_id, actor):
-        raise ChangeUnderWay(obstacle)
+        raise DomainError(obstacle)
     for version in files:
         others = [one for one in version.activities if one != request.activity]
         if ActivityVersion.objects.filter(
@@ -201,7 +203,7 @@ def abolish_personal_file(
 ) -> PersonalFileVersion:
     """個人情報ファイルの廃止: the ward no longer holds the file from `on`; its newest version ends on that day.
 
-    Raises NotPermitted, ChangeUnderWay, AlreadyChanged, Abolished, ReasonRequired, ValidationError for a day that is
+    Raises NotPermitted, DomainError, ReasonRequired, ValidationError for a day that is
     not after the version's start.
     """
     file = locked_file(version.file)
@@ -220,16 +222,16 @@ def abolish_personal_file(
 
 def _require_lasting(version: PersonalFileVersion) -> None:
     if (version.file.abolished_on or date.max) <= timezone.localdate():
-        raise Abolished
+        raise DomainError(_ABOLISHED)
     if version not in lasting(filings.register_of(version).line(version)):
-        raise AlreadyChanged
+        raise DomainError(_CHANGED)
 
 
 def refuse_unless_newest(version: PersonalFileVersion, under_way: PersonalFileVersion | None) -> None:
     """A step starts from the last version of a file that still exists, with nothing else under way."""
     if version.file.abolished_on is not None:
-        raise Abolished
+        raise DomainError(_ABOLISHED)
     if under_way is not None:
-        raise ChangeUnderWay
+        raise DomainError(_UNDER_WAY)
     if version.replaced_by.exclude(status=ActivityStatus.WITHDRAWN).exists():
-        raise AlreadyChanged
+        raise DomainError(_CHANGED)

@@ -5,11 +5,11 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from registry.activities.services import abolish_activity
 from registry.records.proposals.services import drafting
-from registry.records.proposals.services.errors import RecordIncomplete
 from registry.records.proposals.services.steps import request_approval
 from registry.records.review.checks import RULES, Level
 from registry.records.review.checks.running import check_file
@@ -45,7 +45,7 @@ def test_a_complete_file_is_kept_back_by_nothing_and_goes_on():
 def test_a_box_left_empty_is_named_as_the_step_names_it():
     proposal = draft(purpose="")
     assert lines(proposal, "F1") == ["電算結合記録票「特別区民税・都民税に関する業務」：電算結合の目的"]
-    with refused(RecordIncomplete):
+    with refused(DomainError, "つぎの項目を入力してください"):
         request_approval(proposal, actor=SYSTEM)
 
 

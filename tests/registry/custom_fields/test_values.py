@@ -14,12 +14,12 @@ from lxml import html
 
 from nerima_core.common import choosing
 from nerima_core.common.limits import MAX_TEXT
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from registry.activities import corrections, services
 from registry.activities.coming import merge_notes
 from registry.activities.procedure import filings
-from registry.activities.procedure.steps import Incomplete
 from registry.file_register import services as file_services
 from tests.audits.sheet_history.pages import HistoryPage
 from tests.ending import end_transaction
@@ -83,7 +83,7 @@ def test_the_interview_asks_a_new_filing_for_a_required_field(kind, office):
     draft = kind.draft()
     page = url("answer", kind, draft)
 
-    with pytest.raises(Incomplete, match="区長の決定"):
+    with pytest.raises(DomainError, match="区長の決定"):
         filings.submit(draft, actor=SYSTEM)
     assert url("edit_cell_of", kind, draft, field.name) in office.get(url("submit", kind, draft)).text
     refused = send(office, page)

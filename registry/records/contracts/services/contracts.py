@@ -13,7 +13,7 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor, Write
 from nerima_core.organization import rules
 from registry.records.contracts.subcontract_consents import open_consents
-from registry.records.importing.services.completing import NothingFilledIn
+from registry.records.importing.services.completing import NOTHING_FILLED_IN
 from registry.records.models import OutsourcingVersion, RecordVersion
 from registry.records.partners import open_partners
 from registry.records.proposals.services.locks import locked_record
@@ -67,7 +67,7 @@ def _with_consents(record: OutsourcingVersion, days: Mapping[str, date | None]) 
 def record_contract(
     record: OutsourcingVersion, *, values: Mapping[str, Any], lock: int, actor: Actor
 ) -> OutsourcingVersion:
-    """Fill in a 未定 partner and empty fields. Raises DomainError, StaleEdit, NothingFilledIn, ValidationError."""
+    """Fill in a 未定 partner and empty fields. Raises DomainError, StaleEdit, ValidationError."""
     record = locked_record(record, actor, ACTION)
     if not (has_contract(record) or open_partners.may_be_named(record)):
         raise DomainError(
@@ -80,7 +80,7 @@ def record_contract(
         open_partners.name_partner(record, name, values.get("partner_address", ""), write)
     is_filled = has_contract(record) and _fill_in(record, values, actor)
     if not (name or is_filled):
-        raise NothingFilledIn
+        raise DomainError(NOTHING_FILLED_IN)
     return record
 
 

@@ -113,7 +113,7 @@ class Effects:
 def undo(lines: Sequence[RenewalLine], *, reason: str, actor: User) -> None:
     """The renewed versions were never in force. What the office has not accepted is withdrawn, or a 変更 a draft again.
 
-    Raises HasSuccessor, DomainError.
+    Raises DomainError.
     """
     drafts = set()
     for filed, choice in {line.proposal: line.choice for line in lines if line.proposal}.items():

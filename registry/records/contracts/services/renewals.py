@@ -192,7 +192,7 @@ def withdraw_renewal(batch: RenewalBatch, *, reason: str, actor: User) -> Renewa
 
 @transaction.atomic
 def undo_renewal(batch: RenewalBatch, *, reason: str, actor: User) -> RenewalBatch:
-    """承認の取消し: a draft again; see `renewal_effects.undo`. Raises DomainError, HasSuccessor."""
+    """承認の取消し: a draft again; see `renewal_effects.undo`. Raises DomainError."""
     department = _department(batch, actor)
     one_at_a_time(department)
     batch = locked(batch, actor, "undo_renewal")

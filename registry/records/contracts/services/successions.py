@@ -18,11 +18,7 @@ from registry.records.models import Partner
 from registry.records.proposals.services.notifications import notify_of_partner
 from registry.records.register.present_names import names_of, naming_successors, succession_words, with_successors
 
-
-class NotRenamed(DomainError):
-    """There is no renaming to undo."""
-
-    default_message = "取り消す名称の変更がありません。名称や旧名称の誤りは、「編集」で修正してください。"
+NOT_RENAMED = "取り消す名称の変更がありません。名称や旧名称の誤りは、「編集」で修正してください。"
 
 
 @transaction.atomic
@@ -60,13 +56,13 @@ def undo_partner_succession(partner: Partner, *, reason: str, actor: Actor) -> P
 def undo_partner_rename(partner: Partner, *, reason: str, lock: int, actor: Actor) -> Partner:
     """名称の変更の取消し: the name before holds again, and the wrong one is no former name.
 
-    Raises StaleEdit, NotRenamed, ValidationError when another partner has taken the name since.
+    Raises StaleEdit, DomainError, ValidationError when another partner has taken the name since.
     """
     partner = locked(partner, actor, "undo_partner_rename")
     partner.check_lock(lock)
     wrong, before = partner.name, name_before(partner)
     if not before:
-        raise NotRenamed
+        raise DomainError(NOT_RENAMED)
     partner.name = before
     partner.former_names = [row for row in partner.former_names if row["name"] != before]
     partner.detail_changes = [row for row in partner.detail_changes if row["new_name"] != wrong]

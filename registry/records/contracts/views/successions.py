@@ -66,5 +66,5 @@ class UndoPartnerRenameView(PartnerStepView):
     def get_explanation(self) -> str:
         before = successions.name_before(self.object)
         if not before:
-            return str(successions.NotRenamed())
+            return successions.NOT_RENAMED
         return f"名称を「{before}」に戻します。現在の名称は、旧名称に残りません。記録票のある課に通知します。"

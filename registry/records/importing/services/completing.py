@@ -36,12 +36,7 @@ _FIXED = frozenset(
 )  # fmt: skip
 _OF_ONE_CONTRACT = {"contract_number", "contract_from", "contract_to", "clauses_signed_on", "return_certificate_on"}
 COUNCIL_FIELDS = ("council_date", "consultation_number")
-
-
-class NothingFilledIn(DomainError):
-    """A completion that would leave the record as it is."""
-
-    default_message = "入力された項目がありません。"
+NOTHING_FILLED_IN = "入力された項目がありません。"
 
 
 def missing_fields(record: RecordVersion) -> list[str]:
@@ -102,14 +97,14 @@ def records_by_proposal(proposals: list[Proposal]) -> list[RecordVersion]:
 def complete_record(record: RecordVersion, *, values: Mapping[str, Any], lock: int, actor: Actor) -> RecordVersion:
     """Fill in empty fields of a migrated record, all or some; what it says already stays as it is.
 
-    Raises StaleEdit, NothingFilledIn, ValidationError.
+    Raises StaleEdit, DomainError, ValidationError.
     """
     record = locked_record(record, actor, ACTION)
     record.check_lock(lock)
     kind, before = kind_of(record), columns_of(record)
     filled = [name for name in open_fields(record) if not is_empty(values.get(name))]
     if not filled:
-        raise NothingFilledIn
+        raise DomainError(NOTHING_FILLED_IN)
     for name in filled:
         setattr(record, name, values[name])
     if faults := faults_of(record, timezone.localdate()):

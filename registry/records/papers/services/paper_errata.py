@@ -5,14 +5,14 @@ from dataclasses import dataclass
 
 from django.db import transaction
 
-from nerima_core.history.errors import StaleEdit
+from nerima_core.history.errors import DomainError, StaleEdit
 from nerima_core.history.writing import Actor, Write
 from nerima_core.organization import rules
 from nerima_core.printing.models import SheetLayout
 from nerima_core.printing.prose.cleaning import clean
 from registry.records.models import Paper
 from registry.records.papers.services.papers import keep_rows, lock_paper
-from registry.records.register.services.errata import NotASlip, NothingToCorrect, carry_into_copies, with_evidence
+from registry.records.register.services.errata import NOTHING_CORRECTED, NotASlip, carry_into_copies, with_evidence
 
 # The headings that only identify; under every other heading stands what the council was asked (decision 0011).
 SLIP_SECTIONS = frozenset({"name", "subject", "department"})
@@ -40,7 +40,7 @@ def correct_paper(
 ) -> CorrectedPaper:
     """資料の正誤: the right words, with the reason; what stood before stays in the trail, no mark of a change appears.
 
-    The lines of 添付資料 are not corrected here: they name what is attached. Raises StaleEdit, NothingToCorrect,
+    The lines of 添付資料 are not corrected here: they name what is attached. Raises StaleEdit, DomainError,
     NotASlip, ValidationError.
     """
     paper = lock_paper(paper)
@@ -55,7 +55,7 @@ def correct_paper(
     }
     renamed = title is not None and clean(title) != paper.title
     if not changed and not renamed:
-        raise NothingToCorrect
+        raise DomainError(NOTHING_CORRECTED)
     headings = {section["key"]: section["heading"] or "本文" for section in layout.wording["sections"]}
     beyond = [headings[key].replace("\n", "") for key in changed if key not in SLIP_SECTIONS]
     if beyond and not evidence.strip():

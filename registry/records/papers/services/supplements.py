@@ -29,18 +29,6 @@ class DueInThePast(DomainError):
     default_message = "提出期限は、本日以降の日にしてください。"
 
 
-class PaperUnfinished(DomainError):
-    """A paper with required sections still empty."""
-
-    def __init__(self, paper: Paper, headings: list[str], *, has_bare_number: bool = False) -> None:
-        named = "」「".join(headings)
-        message = f"資料「{paper}」の「{named}」が未記入です。入力してから提出してください。"
-        if has_bare_number:
-            message += "番号「(1)」のみの行も、未記入として扱います。"
-            message += "該当がない場合は、その見出しから「(1)」までを削除してください。"
-        super().__init__(message)
-
-
 @transaction.atomic
 def request_paper(proposal: Proposal, *, due_on: date, actor: Actor, text: str = "") -> Proposal:
     """Request a paper; until it submits, the department may add and edit supplements. Raises DueInThePast."""
@@ -74,7 +62,7 @@ def supplement_paper(proposal: Proposal, *, layout: SheetLayout, actor: Actor, c
 
 @transaction.atomic
 def submit_papers(proposal: Proposal, *, actor: Actor) -> Proposal:
-    """Answer the request and notify the secretariat. Raises DomainError, PaperUnfinished."""
+    """Answer the request and notify the secretariat. Raises DomainError."""
     proposal, today = locked(proposal, actor, "submit_papers"), timezone.localdate()
     papers = list(proposal.papers.in_use().filter(is_supplement=True))
     if not papers:
@@ -94,4 +82,8 @@ def _require_finished(paper: Paper, today: date) -> None:
     texts = dict(paper.sections.values_list("key", "text"))
     keys = unfinished(wording, texts)
     if headings := [one["heading"].replace("\n", "") or "本文" for one in wording["sections"] if one["key"] in keys]:
-        raise PaperUnfinished(paper, headings, has_bare_number=any(has_empty_list(texts.get(key, "")) for key in keys))
+        message = f"資料「{paper}」の「{'」「'.join(headings)}」が未記入です。入力してから提出してください。"
+        if any(has_empty_list(texts.get(key, "")) for key in keys):
+            message += "番号「(1)」のみの行も、未記入として扱います。"
+            message += "該当がない場合は、その見出しから「(1)」までを削除してください。"
+        raise DomainError(message)

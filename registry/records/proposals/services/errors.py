@@ -5,13 +5,7 @@ from datetime import date
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 
-
-class RecordIncomplete(DomainError):
-    """未記入: the file cannot leave the department before these are filled in."""
-
-    def __init__(self, missing: list[str]) -> None:
-        self.missing = missing
-        super().__init__("つぎの項目を入力してください：" + "、".join(missing))
+WRITTEN_BY_ANOTHER = "課長が直接提出できるのは、自ら起案した案件だけです。担当が承認依頼を行ってください。"
 
 
 class RecordContradictory(DomainError):
@@ -19,27 +13,6 @@ class RecordContradictory(DomainError):
 
     def __init__(self, problems: list[str]) -> None:
         super().__init__("つぎの記載に矛盾があります：" + "／".join(problems))
-
-
-class WrittenByAnother(DomainError):
-    """課長が起案していない案件: only what the head wrote may be submitted without a separate approval."""
-
-    default_message = "課長が直接提出できるのは、自ら起案した案件だけです。担当が承認依頼を行ってください。"
-
-
-class AlreadyChanged(DomainError):
-    """変更済み: a later version has taken its place."""
-
-    default_message = "この記録票は既に変更されています。最新の記録票から変更を起案してください。"
-
-
-class Superseded(AlreadyChanged):
-    """The version is never in force, so nothing that is written on it would be printed."""
-
-    default_message = (
-        "この記録票は、効力が生じる前に、変更または終了により置き換えられています。"
-        "記録票のページから最新の版を開いて、入力してください。"
-    )
 
 
 class ChangeTooEarly(DomainError):

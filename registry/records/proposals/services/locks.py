@@ -2,11 +2,11 @@
 
 from typing import TypeVar
 
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.locks import lock_parents
 from registry.records.models import Proposal, RecordVersion
-from registry.records.proposals.services.errors import Superseded
 
 Version = TypeVar("Version", bound=RecordVersion)
 # These concern the whole record, whichever of its versions they are called with.
@@ -27,9 +27,12 @@ def lock_record(record: Version) -> Version:
 
 
 def locked_record(record: Version, actor: Actor, action: str) -> Version:
-    """`lock_record`, for an `action` that `actor` may take on the record. Raises NotPermitted, Superseded."""
+    """`lock_record`, for an `action` that `actor` may take on the record. Raises NotPermitted, DomainError."""
     record = lock_record(record)
     rules.require(actor, action, record)
     if record.is_superseded and action not in OPEN_TO_SUPERSEDED:
-        raise Superseded
+        raise DomainError(
+            "この記録票は、効力が生じる前に、変更または終了により置き換えられています。"
+            "記録票のページから最新の版を開いて、入力してください。"
+        )
     return record

@@ -14,7 +14,7 @@ from nerima_core.organization.paper_approvals import PaperApproval
 from registry.activities.cells.services import notify_of_comments
 from registry.records.models import Confirmation, OutOfPurposeUseVersion, Party, Proposal, RecordVersion
 from registry.records.proposals.services.authorship import is_own_work
-from registry.records.proposals.services.errors import WrittenByAnother
+from registry.records.proposals.services.errors import WRITTEN_BY_ANOTHER
 from registry.records.proposals.services.locks import locked_record
 from registry.records.proposals.services.notifications import notify
 from registry.records.proposals.services.routes import suggested_route
@@ -55,7 +55,7 @@ def move(
 
 @transaction.atomic
 def request_approval(proposal: Proposal, *, actor: Actor, late_reason: str = "") -> Proposal:
-    """課長の確認に出す: the clerk hands a complete file to the head. Raises RecordIncomplete, DomainError."""
+    """課長の確認に出す: the clerk hands a complete file to the head. Raises DomainError."""
     proposal = locked(proposal, actor, "request_approval")
     records = proposal.records()
     require_complete(records)
@@ -88,10 +88,10 @@ def submit_proposal(
     late_reason: str = "",
     on_paper: PaperApproval | None = None,
 ) -> Proposal:
-    """自ら起案した案件の提出: what a head wrote, or took over; the trail says so. Raises WrittenByAnother."""
+    """自ら起案した案件の提出: what a head wrote, or took over; the trail says so. Raises DomainError."""
     proposal = locked(proposal, actor, "submit_proposal")
     if not is_own_work(proposal, actor):
-        raise WrittenByAnother
+        raise DomainError(WRITTEN_BY_ANOTHER)
     proposal.return_reason = ""
     return _submit(proposal, actor=actor, action="submit_proposal", on=on, late_reason=late_reason, on_paper=on_paper)
 

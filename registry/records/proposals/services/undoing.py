@@ -17,7 +17,7 @@ from registry.activities.cells.states import CommentState
 from registry.records.models import Precedent, Proposal, RecordVersion
 from registry.records.proposals import undo_signals
 from registry.records.proposals.services.conditions import restore_fulfilment, set_conditions
-from registry.records.proposals.services.errors import AlreadyChanged, SamePairInForce
+from registry.records.proposals.services.errors import SamePairInForce
 from registry.records.proposals.services.locks import lock_proposal
 from registry.records.proposals.services.routes import suggested_route
 from registry.records.proposals.services.settling import bracket_of
@@ -28,27 +28,13 @@ from registry.records.sheets.kinds import kind_of
 from registry.records.states import RESULTS, UNDECIDED, WAITING, Route, Status
 
 
-class HasSuccessor(AlreadyChanged):
-    """A later change or end was built on the record."""
-
-    def __init__(self, record: RecordVersion, later: Proposal) -> None:
-        cause = f"後続の案件「{later}」（{later.get_status_display()}）があります。"
-        if later == record.proposal:
-            cause = "後から受理された変更の案件が引き継がれています。"
-        DomainError.__init__(
-            self,
-            f"記録票「{record}」には、{cause}"
-            "先にその案件の結果や受理を取り消し、取り下げてください。取り下げた案件の内容は残ります。",
-        )
-
-
 @transaction.atomic
 def undo_decision(proposal: Proposal, *, reason: str, actor: Actor, route: Route | None = None) -> Proposal:
     """結果の取消し of the records that went by `route` (None: by any), and of the meeting's outcome with them.
 
     Date and number leave the bracket that they filled, the version before is in force again. A reported record stays
     in force, as before its report. Of a proposal that was merely notified the acceptance is undone.
-    Raises DomainError, HasSuccessor.
+    Raises DomainError.
     """
     action = "undo_decision"
     proposal = locked(proposal, actor, action)
@@ -84,7 +70,7 @@ def undo_decision(proposal: Proposal, *, reason: str, actor: Actor, route: Route
 def undo_acceptance(proposal: Proposal, *, reason: str, actor: Actor) -> Proposal:
     """受理の取消し, by whichever route: nothing of the proposal is in force or on an agenda, and it is 提出済 again.
 
-    Raises HasSuccessor, DomainError.
+    Raises DomainError.
     """
     proposal = locked(proposal, actor, "undo_acceptance")
     return _undo_acceptance(proposal, reason, actor, "undo_acceptance")
@@ -157,7 +143,13 @@ def _take_back(record: RecordVersion, status: str, reason: str, actor: Actor) ->
 def end_force(record: RecordVersion, actor: Actor, action: str, reason: str) -> None:
     """The version before goes on, unless something has followed this one or taken the place of that one."""
     if later := leave_line(record, Write(actor, action, reason)):
-        raise HasSuccessor(record, later.proposal)
+        cause = f"後続の案件「{later.proposal}」（{later.proposal.get_status_display()}）があります。"
+        if later.proposal == record.proposal:
+            cause = "後から受理された変更の案件が引き継がれています。"
+        raise DomainError(
+            f"記録票「{record}」には、{cause}"
+            "先にその案件の結果や受理を取り消し、取り下げてください。取り下げた案件の内容は残ります。"
+        )
     try:
         take_back_force(record, actor=actor, action=action, reason=reason)
     except SamePairInForce as refusal:

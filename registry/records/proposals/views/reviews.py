@@ -36,7 +36,7 @@ from registry.records.proposals.late_filings import LateFiling, late_filing
 from registry.records.proposals.self_approvals import HANDING_ON, self_approver_of, was_requested_by
 from registry.records.proposals.services import settling, steps
 from registry.records.proposals.services.authorship import is_own_work
-from registry.records.proposals.services.errors import WrittenByAnother
+from registry.records.proposals.services.errors import WRITTEN_BY_ANOTHER
 from registry.records.proposals.views.step_base import StepView
 from registry.records.register.facts import require_current
 from registry.records.register.services.revisions import is_untouched
@@ -171,7 +171,7 @@ class SubmitProposalView(PaperApprovalMixin, HandOnView):
     success_message = "情報公開課へ提出しました。"
 
     def get_obstacle(self) -> Obstacle | None:
-        return super().get_obstacle() if is_own_work(self.proposal, self.user) else Obstacle(str(WrittenByAnother()))
+        return super().get_obstacle() if is_own_work(self.proposal, self.user) else Obstacle(WRITTEN_BY_ANOTHER)
 
     def get_next_url(self, result: object) -> str:
         """The only officer would wait for their own acceptance."""

@@ -20,7 +20,7 @@ from registry.records.models.record_versions import end_in_effect, under_way
 from registry.records.partners.links import follow_correction
 from registry.records.planning.services.activity_transfers import follow_link
 from registry.records.proposals.services.drafting import create_proposal
-from registry.records.proposals.services.errors import AlreadyChanged, Ended
+from registry.records.proposals.services.errors import Ended
 from registry.records.proposals.services.locks import locked_record
 from registry.records.proposals.services.routes import offered_routes
 from registry.records.register import facts
@@ -54,7 +54,7 @@ def revise_record(
 
     `starts_on`: the day from which the change holds, and whose version it copies. With None the draft names no day
     yet, like a change in a copied proposal.
-    Raises DomainError, AlreadyChanged, Ended, ChangeTooEarly.
+    Raises DomainError, Ended, ChangeTooEarly.
     """
     record = locked_record(record, actor, "revise_record")
     require_latest(record)
@@ -121,7 +121,7 @@ def copy_for_change(record: RecordVersion, proposal: Proposal, *, position: int)
 def require_latest(
     record: RecordVersion, *, revived: RecordVersion | None = None, is_end: bool = False, today: date | None = None
 ) -> None:
-    """Raise AlreadyChanged, Ended or DomainError unless a change, or with `is_end` an end, may follow `record`.
+    """Raise DomainError unless a change, or with `is_end` an end, may follow `record`.
 
     `revived`: one that was given up. If it went on after the consent was withdrawn, it may do so again.
     """
@@ -134,7 +134,7 @@ def require_latest(
         later = record.replaced_by.filter(valid_from__lte=max(first, today), pk__gt=revived.pk)
         ends = ends.filter(pk__gt=revived.pk)
     if record.is_superseded or later.exists():
-        raise AlreadyChanged
+        raise DomainError("この記録票は既に変更されています。最新の記録票から変更を起案してください。")
     if record.consent_ends_on is not None and not (revived and _outlived_consent(revived, record)):
         raise Ended(record.consent_ends_on)
     if (end := ends.first()) and (end.ends_on < today or is_end):
@@ -169,7 +169,7 @@ def correct_record(
 
     Boxes that say what the council was asked need `evidence`: the document which shows that the decision said so.
     `partner_change`: whether a corrected name means the partner that stood there, a `PartnerChange`.
-    Raises StaleEdit, DomainError, NothingToCorrect, NotASlip, RecordIncomplete, ChangeTooEarly.
+    Raises StaleEdit, DomainError, NotASlip, ChangeTooEarly.
     """
     record = locked_record(record, actor, "correct_record")
     record.check_lock(lock)

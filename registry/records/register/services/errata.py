@@ -22,12 +22,7 @@ from registry.records.sheets.kinds import kind_of, sheet_name
 from registry.records.states import FINAL, UNDECIDED, Route
 
 CARRY = "carry_correction"
-
-
-class NothingToCorrect(DomainError):
-    """直したところのない正誤."""
-
-    default_message = "訂正した箇所がありません。訂正する欄を書き換えてください。"
+NOTHING_CORRECTED = "訂正した箇所がありません。訂正する欄を書き換えてください。"
 
 
 class NotASlip(DomainError):
@@ -68,14 +63,14 @@ def fill_in(record: RecordVersion, values: Mapping[str, Any], before: Mapping[st
 
 
 def require_slip(record: RecordVersion, before: Mapping[str, Any], evidence: str) -> list[str]:
-    """The names of the boxes that `record` now says otherwise. Raises NothingToCorrect, NotASlip.
+    """The names of the boxes that `record` now says otherwise. Raises DomainError, NotASlip.
 
     A number that leads from one business to another is no slip of the pen, whatever the box.
     """
     after = columns_of(record)
     changed = [name for name, value in after.items() if value != before[name]]
     if not changed:
-        raise NothingToCorrect
+        raise DomainError(NOTHING_CORRECTED)
     kind = kind_of(record)
     moved = {link for link in ("activity", "providing_activity") if before.get(link) is None}
     beyond = [name for name in changed if name not in kind.slips and name not in moved]

@@ -61,7 +61,7 @@ def end_record(
 ) -> Proposal:
     """記録の終了の起案: a new file with the end of one record; `ends_on` is its last day in force.
 
-    Raises AlreadyChanged, Ended, DomainError, NotInForce, RecordContradictory (a day on which the record is not in
+    Raises DomainError, Ended, NotInForce, RecordContradictory (a day on which the record is not in
     force).
     """
     record = locked_record(record, actor, "end_record")

@@ -3,7 +3,7 @@
 from nerima_core.history.errors import DomainError
 from registry.records.models import RecordVersion
 from registry.records.proposals.services.criteria import require_open
-from registry.records.proposals.services.errors import RecordContradictory, RecordIncomplete
+from registry.records.proposals.services.errors import RecordContradictory
 from registry.records.register.facts import require_current
 from registry.records.review.services.contradictions import contradictions
 from registry.records.sheets.kinds import kind_of, sheet_name
@@ -25,11 +25,11 @@ def missing_labels(record: RecordVersion) -> list[str]:
 
 
 def require_complete(records: list[RecordVersion]) -> None:
-    """Raise DomainError, RecordIncomplete, RecordContradictory or FactsChanged, if need be."""
+    """Raise DomainError, RecordContradictory or FactsChanged, if need be."""
     if not records:
         raise DomainError("記録票が1枚もありません。記録票を追加してください。")
     if missing := [f"{sheet_name(record)}の「{label}」" for record in records for label in missing_labels(record)]:
-        raise RecordIncomplete(missing)
+        raise DomainError("つぎの項目を入力してください：" + "、".join(missing))
     require_open(records)
     if problems := [f"{sheet_name(record)}：{problem}" for record in records for problem in contradictions(record)]:
         raise RecordContradictory(problems)

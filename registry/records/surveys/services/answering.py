@@ -46,23 +46,6 @@ class StaleAnswers(DomainError):
         )
 
 
-class AnswersRefused(DomainError):
-    """回答の誤り: `faults` are (row, field, sentence)."""
-
-    def __init__(self, faults: list[tuple[SurveyRow, str, str]]) -> None:
-        self.faults = faults
-        super().__init__("／".join(f"{row}：{words}" for row, _, words in faults))
-
-
-class AnswersMissing(DomainError):
-    """未記入の行: the sheet cannot be submitted before each row has its 延べ人数."""
-
-    def __init__(self, rows: list[SurveyRow]) -> None:
-        more = f"ほか{len(rows) - _NAMED}行" if len(rows) > _NAMED else ""
-        names = "、".join([*(f"{row.kind_label}「{row}」" for row in rows[:_NAMED]), *filter(None, [more])])
-        super().__init__(f"延べ人数が未入力の行があります（該当がない場合は0）：{names}")
-
-
 @dataclass(frozen=True)
 class Limits:
     """What an answer is held against: last year's figures, and from which difference a reason is asked."""
@@ -111,7 +94,7 @@ def answer_survey(sheet: SurveySheet, *, answers: Mapping[int, Answer], actor: A
     """状況調査の回答: save the rows that the person changed; answers how many.
 
     A row that somebody else changed meanwhile and this person did not touch keeps what the other wrote. Raises
-    DomainError, AnswersRefused, StaleAnswers; then nothing is written.
+    DomainError, StaleAnswers; then nothing is written.
     """
     sheet = lock_sheet(sheet)
     rules.require(actor, "answer_survey", sheet)
@@ -121,9 +104,9 @@ def answer_survey(sheet: SurveySheet, *, answers: Mapping[int, Answer], actor: A
     changed = [row for pk, row in rows.items() if _values(row) != answers[pk].values()]
     changed = [row for row in changed if not _was_left_alone(row, answers[row.pk])]
     limits = Limits.of(sheet, changed)
-    wrong = [(row, *fault) for row in changed for fault in faults(row, answers[row.pk].values(), limits)]
+    wrong = [f"{row}：{words}" for row in changed for _, words in faults(row, answers[row.pk].values(), limits)]
     if wrong:
-        raise AnswersRefused(wrong)
+        raise DomainError("／".join(wrong))
     if stale := [row for row in changed if answers[row.pk].lock != row.lock]:
         raise StaleAnswers(stale)
     for row in changed:
@@ -150,13 +133,15 @@ def _values(row: SurveyRow) -> dict[str, object]:
 def submit_survey(sheet: SurveySheet, *, actor: Actor, on: date) -> SurveySheet:
     """状況調査票の提出: by the department itself, as 業務登録 is; no source asks for the head's approval.
 
-    Raises AnswersMissing. Rows by 本人の同意 alone may stay empty.
+    Raises DomainError. Rows by 本人の同意 alone may stay empty.
     """
     sheet = lock_sheet(sheet)
     rules.require(actor, "submit_survey", sheet)
     missing = list(sheet.rows.filter(in_scope=True, by_consent=False, persons__isnull=True))
     if missing:
-        raise AnswersMissing(missing)
+        names = "、".join(f"{row.kind_label}「{row}」" for row in missing[:_NAMED])
+        more = f"、ほか{len(missing) - _NAMED}行" if len(missing) > _NAMED else ""
+        raise DomainError(f"延べ人数が未入力の行があります（該当がない場合は0）：{names}{more}")
     sheet.status, sheet.submitted_on, sheet.return_reason = SheetStatus.SUBMITTED, on, ""
     return sheet.store_as(actor, action="submit_survey")
 

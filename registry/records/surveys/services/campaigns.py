@@ -17,14 +17,6 @@ from nerima_core.notices.services import tell
 from nerima_core.organization.charge_holders import holders, roles_for
 
 
-class NobodyToRemind(DomainError):
-    """督促する相手なし: every department has answered or was reminded today, or has nobody who could be told."""
-
-    def __init__(self, without: Sequence[str] = ()) -> None:
-        already = "回答していない課には、本日既に督促しています。"
-        super().__init__(f"督促する課がありません。{_without(without) or already}")
-
-
 class Reminded(NamedTuple):
     """督促の結果: how many departments were told, and the names of those `without` a clerk or a head."""
 
@@ -66,7 +58,7 @@ def due_words(due_on: date, on: date) -> str:
 def remind(waiting: QuerySet, words: str, *, action: str, actor: Actor, on: date, task: str = "") -> Reminded:
     """督促: tell `words` to the departments of `waiting` that were not reminded on the day.
 
-    Where nobody could be told, nobody was reminded. Raises NobodyToRemind.
+    Where nobody could be told, nobody was reminded. Raises DomainError.
     """
     rows = waiting.exclude(reminded_on=on).select_related("department__parent")
     told, without = 0, []
@@ -77,7 +69,8 @@ def remind(waiting: QuerySet, words: str, *, action: str, actor: Actor, on: date
         row.store_as(actor, action=action, reminded_on=on)
         told += 1
     if not told:
-        raise NobodyToRemind(without)
+        why = _without(without) or "回答していない課には、本日既に督促しています。"
+        raise DomainError(f"督促する課がありません。{why}")
     return Reminded(told, without)
 
 

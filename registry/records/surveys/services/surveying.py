@@ -112,7 +112,7 @@ def _add_rows(sheet: SurveySheet, found: Iterable[Due], actor: Actor, action: st
 def remind_survey(survey: Survey, *, actor: Actor, on: date) -> Reminded:
     """督促: a notice to the departments that have not submitted, once a day.
 
-    Raises NobodyToRemind.
+    Raises DomainError.
     """
     survey = locked(survey, actor, "remind_survey")
     (waiting,) = open_rows("surveys", on)

@@ -45,9 +45,9 @@ class CouncilsConfig(AppConfig):
         from nerima_core.organization.renaming import ward_renamed
         from oversight.assessments.standing import REVIEW_MEETINGS
         from registry.records.demo.demo import register_part
-        from registry.records.planning.deadlines import register_schedule
+        from registry.records.planning.deadlines import SCHEDULES
         from registry.records.proposals import mentions
-        from registry.records.proposals.services.routes import register_meetings
+        from registry.records.proposals.services.routes import ASKED_MEETINGS
 
         register_agenda()
         register_agenda_items(coming_items_without_paper)
@@ -66,11 +66,11 @@ class CouncilsConfig(AppConfig):
         search_meetings.register_documents()
         search_minutes.register_documents()
         register_members()
-        mentions.register(awaited_meeting)
+        mentions.MENTIONS.append(awaited_meeting)
         register_mentions()
         register_part(load_council)
-        register_meetings(is_asked_under_the_act)
-        register_schedule(planned_meetings)
+        ASKED_MEETINGS.append(is_asked_under_the_act)
+        SCHEDULES.append(planned_meetings)
         REVIEW_MEETINGS.extend([review_meetings, review_deadline])
         register_shares()
         register_work()

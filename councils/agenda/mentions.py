@@ -46,10 +46,10 @@ class ItemMention:
 
 def register_mentions() -> None:
     """Called once, while the application starts."""
-    mentions.register(on_agendas)
-    mentions.register(owed)
-    mentions.register_note(on_proposal)
-    mentions.register_for_records(on_record)
+    mentions.MENTIONS.append(on_agendas)
+    mentions.MENTIONS.append(owed)
+    mentions.NOTES.append(on_proposal)
+    mentions.RECORD_MENTIONS.append(on_record)
     mentions.CLOSED_SESSIONS.append(was_closed_to)
 
 

@@ -14,6 +14,7 @@ class RegistryConfig(AppConfig):
     def ready(self) -> None:
         from django.utils import timezone
 
+        from nerima_core.exchange import registers
         from nerima_core.history import actions
         from nerima_core.history.call_offs import CALL_OFF_START
         from nerima_core.history.signals import rows_written
@@ -34,7 +35,7 @@ class RegistryConfig(AppConfig):
         from registry.activities.plans.services import CALL_OFF, LAPSE, MOVE, lapse_outdated
         from registry.activities.procedure import effects, filings
         from registry.activities.reorganizations import move_back
-        from registry.activities.resources import register_resource
+        from registry.activities.resources import ActivityResource
         from registry.activities.scans import SCANS
         from registry.activities.search import register_documents
         from registry.activities.sheets import register_sheets
@@ -50,7 +51,7 @@ class RegistryConfig(AppConfig):
         register_shares()
         cancellations.register(move_back)
         register_sheets()
-        register_resource()
+        registers.register(registers.Register("registry", "業務登録", ActivityResource, "activity_list"))
         register_subjects()
         register_documents()
         SCANS.register()

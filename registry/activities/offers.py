@@ -13,14 +13,9 @@ from registry.activities.models import ActivityVersion
 # (who looks, the business) → a piece of the page, empty where there is nothing to offer
 Offer = Callable[[User, ActivityVersion], SafeString]
 
-_OFFERS: dict[str, Offer] = {}
-
-
-def register(offer: Offer) -> None:
-    """Make an offer known; the same one registered again replaces itself."""
-    _OFFERS[f"{offer.__module__}.{offer.__qualname__}"] = offer
+OFFERS: list[Offer] = []
 
 
 def shown(user: User, version: ActivityVersion) -> list[SafeString]:
     """The pieces of all applications, in the order of their registration, without the empty ones."""
-    return [piece for piece in (offer(user, version) for offer in _OFFERS.values()) if piece]
+    return [piece for piece in (offer(user, version) for offer in OFFERS) if piece]

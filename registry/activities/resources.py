@@ -10,7 +10,6 @@ from django.db.models import QuerySet
 from nerima_core.common import municipality
 from nerima_core.common.business_number import BusinessNumberError, parse, parse_as
 from nerima_core.common.values import joined, listed, without_note
-from nerima_core.exchange import registers
 from nerima_core.exchange.cells import Answer, Choices, Day, Days, Lines, Name, PartialDay, Text, plain
 from nerima_core.exchange.columns import Column, model_column
 from nerima_core.exchange.departments import HEADINGS, DepartmentName
@@ -329,8 +328,3 @@ def _number(text: str, number_format: str) -> str:
         return parse_as(text, number_format).number if text else ""
     except BusinessNumberError:
         return ""
-
-
-def register_resource() -> None:
-    """Called when the application starts."""
-    registers.register(registers.Register("registry", "業務登録", ActivityResource, "activity_list"))

@@ -5,7 +5,6 @@ from typing import Any
 
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
-from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.common.views import as_of
@@ -48,9 +47,6 @@ class VersionFormView(ServiceFormView):
 
     queryset = VERSION_ROWS
     context_object_name = "version"
-
-    def get_back_url(self) -> str:
-        return reverse("view_activity", args=[self.object.activity_id])
 
 
 class ActivityStepView(VersionFormView):

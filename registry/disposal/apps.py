@@ -22,7 +22,7 @@ class DisposalConfig(AppConfig):
 
         register_part(load_retention)
         register_proposals()
-        mentions.register(disposal_of)
+        mentions.MENTIONS.append(disposal_of)
         register_shares()
         register_record()
         jobs.register(KIND, work, name=NAME, resumable=True)

@@ -8,10 +8,11 @@ class FileRegisterConfig(AppConfig):
     verbose_name = "個人情報ファイル"
 
     def ready(self) -> None:
+        from nerima_core.exchange import registers
         from registry.file_register import copies  # noqa: F401  declares its sources
         from registry.file_register.impact import register_impact
         from registry.file_register.links import register_links
-        from registry.file_register.resources import register_resource
+        from registry.file_register.resources import PersonalFileResource
         from registry.file_register.scans import SCANS
         from registry.file_register.search import register_documents
         from registry.file_register.services.corrections import register_effects
@@ -22,7 +23,7 @@ class FileRegisterConfig(AppConfig):
         register_shares()
         register_effects()
         register_links()
-        register_resource()
+        registers.register(registers.Register("files", "個人情報ファイル", PersonalFileResource, "personal_file_list"))
         register_impact()
         register_documents()
         SCANS.register()

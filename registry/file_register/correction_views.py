@@ -10,9 +10,10 @@ from nerima_core.history.conflicts import Difference
 from nerima_core.history.errors import StaleEdit
 from registry.activities.procedure import views
 from registry.activities.procedure.forms import correction_reason
-from registry.file_register import reading, services
+from registry.file_register import reading
 from registry.file_register.forms import EditPersonalFileForm
 from registry.file_register.models import PersonalFileVersion
+from registry.file_register.services.corrections import correct_personal_file
 from registry.file_register.step_views import VersionStepView
 
 
@@ -25,7 +26,7 @@ class CorrectPersonalFileForm(EditPersonalFileForm):
 class CorrectPersonalFileView(views.CorrectView, VersionStepView):
     template_name = "registry/correct_entry.html"
     form_class = CorrectPersonalFileForm
-    service = services.correct_personal_file
+    service = correct_personal_file
     success_message = "誤記を訂正しました。公表している記載が変わる場合は、続けて修正を記録してください。"
 
     def form_options(self) -> dict[str, Any]:

@@ -8,8 +8,8 @@ from django.db.models import Count, QuerySet
 from nerima_core.common import counter
 from nerima_core.common.municipality import Municipality, current
 from nerima_core.common.text import name_key
-from nerima_core.organization import municipality
 from nerima_core.organization.models import Department
+from nerima_core.organization.municipality import organ_name
 from registry.file_register.models import FilePolicy, PersonalFileVersion, PublicEntry
 
 COUNTERS = ("request_office", "proposal_office", "anonymised_office")  # of a file and of the policy alike
@@ -94,8 +94,3 @@ def _common_office(files: QuerySet) -> str:
     """Empty where they differ."""
     texts = list(files.order_by().values_list("request_office", flat=True).distinct()[:2])
     return str(texts[0]) if len(texts) == 1 else ""
-
-
-def organ_name(department: Department) -> str:
-    """「練馬区長」「札幌市教育委員会」: the 実施機関 above the department, as the municipality's letters name it."""
-    return municipality.organ_name(department)

@@ -12,13 +12,15 @@ from nerima_core.exchange.lives import Life
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.demo import SAMPLE
 from nerima_core.organization.models import Department
+from nerima_core.organization.municipality import organ_name
 from registry.activities.demo import ALL_FIELDS_NOTE, MARK, Sample
 from registry.activities.models import Activity, ActivityVersion
-from registry.file_register import services
-from registry.file_register.defaults import organ_name
 from registry.file_register.kinds import FileKind, PublicRegister
 from registry.file_register.migrating import migrate_files
-from registry.file_register.models import PersonalFileVersion
+from registry.file_register.services.counting import count_personal_file
+from registry.file_register.services.drafting import create_personal_file
+from registry.file_register.services.publishing import publish_file_entry
+from registry.file_register.services.steps import register_personal_file, submit_personal_file
 
 COUNTED = ("2022-03-31", "2026-03-31")
 PUBLISHED = date(2023, 4, 1)
@@ -38,21 +40,17 @@ def load_files(
 
 def _load_file(item: Mapping[str, Any], department: Department, used: list[Activity]) -> None:
     starts = date.fromisoformat(item["valid_from"])
-    version = services.create_personal_file(
+    version = create_personal_file(
         department=department,
         values=dict(item),
         activities=used,
         actor=SYSTEM,
         source_note=f"{SAMPLE}：名称を含むすべての項目。{item['note']}",
     )
-    version = services.submit_personal_file(version, actor=SYSTEM)
-    version = services.register_personal_file(version, on=starts, actor=SYSTEM)
-    _count_and_publish(version, item)
-
-
-def _count_and_publish(version: PersonalFileVersion, item: Mapping[str, Any]) -> None:
+    version = submit_personal_file(version, actor=SYSTEM)
+    version = register_personal_file(version, on=starts, actor=SYSTEM)
     for count in item["counts"]:
-        services.count_personal_file(
+        count_personal_file(
             version.file,
             counted_on=date.fromisoformat(count["counted_on"]),
             text=count["text"],
@@ -60,9 +58,7 @@ def _count_and_publish(version: PersonalFileVersion, item: Mapping[str, Any]) ->
             actor=SYSTEM,
         )
     if published := item.get("published"):
-        services.publish_file_entry(
-            version.file, register=PublicRegister.ACT, on=date.fromisoformat(published), actor=SYSTEM
-        )
+        publish_file_entry(version.file, register=PublicRegister.ACT, on=date.fromisoformat(published), actor=SYSTEM)
 
 
 def load_sample_files(data: Mapping[str, Any], businesses: list[tuple[Sample, Life]]) -> None:
@@ -74,7 +70,7 @@ def load_sample_files(data: Mapping[str, Any], businesses: list[tuple[Sample, Li
     migrate_files(made, actor=SYSTEM, reason=SAMPLE)
     large = [life for index, life in enumerate(made) if _persons(index) >= PUBLISHED_PERSONS]
     for life in large[: wanted["published"]]:
-        services.publish_file_entry(life.newest.file, register=PublicRegister.ACT, on=PUBLISHED, actor=SYSTEM)
+        publish_file_entry(life.newest.file, register=PublicRegister.ACT, on=PUBLISHED, actor=SYSTEM)
 
 
 def _persons(index: int) -> int:

@@ -72,7 +72,10 @@ def withheld_lines(version: PersonalFileVersion) -> list[Line]:
 
 def differences(before: PersonalFileVersion, after: PersonalFileVersion) -> list[Difference]:
     """What a change changes, in the order of the form; the businesses of the file last."""
-    pairs = [(str(_field(name).verbose_name), *_both(name, before, after)) for name in EDITABLE]
+    pairs = [
+        (str(_field(name).verbose_name), shown(name, getattr(before, name)), shown(name, getattr(after, name)))
+        for name in EDITABLE
+    ]
     pairs.append(("ファイルを利用する業務", _businesses(before), _businesses(after)))
     if coming := after.coming_count:
         counted = after.file.counts.as_of(after.starts_on or timezone.localdate()).first()
@@ -91,10 +94,6 @@ def conflicts(form: Any, current: PersonalFileVersion) -> list[Difference]:
 
 def _field(name: str) -> Any:
     return PersonalFileVersion._meta.get_field(name)
-
-
-def _both(name: str, before: PersonalFileVersion, after: PersonalFileVersion) -> tuple[str, str]:
-    return shown(name, getattr(before, name)), shown(name, getattr(after, name))
 
 
 def _businesses(version: PersonalFileVersion) -> str:

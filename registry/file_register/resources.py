@@ -13,7 +13,6 @@ from tablib import Dataset
 from nerima_core.common.business_number import BusinessNumberError, parse
 from nerima_core.common.plausibility.kinds import Kind
 from nerima_core.common.wareki import format_date
-from nerima_core.exchange import registers
 from nerima_core.exchange.cells import (
     Answer,
     Choice,
@@ -346,8 +345,3 @@ def _canonical(text: str) -> str:
         return parse(text).number
     except BusinessNumberError:
         return text.replace("＃", BY_ID)
-
-
-def register_resource() -> None:
-    """Called when the application starts."""
-    registers.register(registers.Register("files", "個人情報ファイル", PersonalFileResource, "personal_file_list"))

@@ -3,7 +3,6 @@
 from typing import Any
 
 from django.shortcuts import get_object_or_404
-from django.urls import reverse
 from django.utils.functional import cached_property
 
 from nerima_core.common.municipality import localize_lazy
@@ -11,11 +10,17 @@ from nerima_core.common.wareki import format_date
 from nerima_core.web.editing import ServiceFormView
 from registry.activities import impact_paper
 from registry.activities.procedure import views as steps
-from registry.file_register import duties, presenting, reading, services
+from registry.file_register import duties, presenting, reading
 from registry.file_register.impact import of_file
 from registry.file_register.kinds import PublicRegister
 from registry.file_register.models import FileCount, PersonalFile, PersonalFileVersion, PublicEntry
 from registry.file_register.publication import Outcome
+from registry.file_register.services.counting import correct_file_count, count_personal_file
+from registry.file_register.services.drafting import link_file_activity
+from registry.file_register.services.entry_days import correct_entry_days
+from registry.file_register.services.publishing import correct_file_entry, publish_file_entry, remove_file_entry
+from registry.file_register.services.renaming import rename_file_section
+from registry.file_register.services.steps import abolish_personal_file, request_file_abolition
 from registry.file_register.step_forms import (
     AbolishPersonalFileForm,
     CorrectCountForm,
@@ -36,9 +41,6 @@ class VersionStepView(ServiceFormView):
     template_name = "file_register/step.html"
     queryset = VERSION_ROWS
     shows_impact = False
-
-    def get_back_url(self) -> str:
-        return reverse("view_personalfile", args=[self.subject.file_id])
 
     def page_context(self, form: Any) -> dict[str, Any]:
         version = self.subject
@@ -68,7 +70,7 @@ class FileStepView(VersionStepView):
 class LinkFileActivityView(VersionStepView):
     form_class = LinkActivityForm
     form_takes = {"version": "object", "today": "today"}
-    service = services.link_file_activity
+    service = link_file_activity
     submit_label = "業務に関連付け"
     explanation = "このファイルを利用する業務を選択します。その業務登録票の「個人情報ファイル」が「有」になります。"
     success_message = "業務に関連付けました。"
@@ -77,7 +79,7 @@ class LinkFileActivityView(VersionStepView):
 class RenameFileSectionView(VersionStepView):
     form_class = RenameSectionForm
     form_takes = {"version": "object", "today": "today"}
-    service = services.rename_file_section
+    service = rename_file_section
     submit_label = "名称を変更"
     explanation = (
         "組織改正後の所管課と名称を登録します。"
@@ -89,7 +91,7 @@ class RenameFileSectionView(VersionStepView):
 
 class AbolishPersonalFileView(steps.AbolishView, VersionStepView):
     form_class = AbolishPersonalFileForm
-    service = services.abolish_personal_file
+    service = abolish_personal_file
     explanation = localize_lazy(
         "区がこのファイルを保有しなくなったときに行います。公表しているときは、記載の消除も必要です。"
         "誤って廃止した場合は、取り消せます。"
@@ -98,13 +100,13 @@ class AbolishPersonalFileView(steps.AbolishView, VersionStepView):
 
 
 class RequestFileAbolitionView(steps.RequestAbolitionView, AbolishPersonalFileView):
-    service = services.request_file_abolition
+    service = request_file_abolition
     explanation = "このファイルを保有しなくなるときに申請します。業務の登録は、そのまま残ります。"
 
 
 class CountPersonalFileView(FileStepView):
     form_class = CountPersonsForm
-    service = services.count_personal_file
+    service = count_personal_file
     submit_label = "人数を入力"
     explanation = "記録されている本人の数を、調査日とともに入力します。掲載の要否は、この数から判断します。"
     success_message = "本人の数を登録しました。"
@@ -112,7 +114,7 @@ class CountPersonalFileView(FileStepView):
 
 class CorrectFileCountView(FileStepView):
     form_class = CorrectCountForm
-    service = services.correct_file_count
+    service = correct_file_count
     submit_label = "訂正"
     success_message = "本人の数を訂正しました。"
 
@@ -129,7 +131,7 @@ class CorrectFileCountView(FileStepView):
 
 class PublishFileEntryView(FileStepView):
     form_class = PublishEntryForm
-    service = services.publish_file_entry
+    service = publish_file_entry
     submit_label = "公表を記録"
     explanation = "公表した日と帳簿を記録します。その日に効力のある登録の内容が、公表した内容になります。"
     success_message = "公表を記録しました。"
@@ -155,7 +157,7 @@ class PublishFileEntryView(FileStepView):
 
 class CorrectFileEntryView(FileStepView):
     form_class = CorrectEntryForm
-    service = services.correct_file_entry
+    service = correct_file_entry
     submit_label = "修正を記録"
     explanation = (
         "公表している記載を、その日に効力のある登録の内容に修正したことを記録します。"
@@ -170,7 +172,7 @@ class CorrectFileEntryView(FileStepView):
 
 class RemoveFileEntryView(FileStepView):
     form_class = RemoveEntryForm
-    service = services.remove_file_entry
+    service = remove_file_entry
     submit_label = "消除を記録"
     explanation = "公表していた記載を消除したことを、日付と理由とともに記録します。"
     success_message = "消除を記録しました。"
@@ -185,7 +187,7 @@ class RemoveFileEntryView(FileStepView):
 class CorrectEntryDaysView(FileStepView):
     form_class = CorrectEntryDaysForm
     form_takes = {"entry": "object"}
-    service = services.correct_entry_days
+    service = correct_entry_days
     submit_label = "公表日を訂正"
     success_message = "公表日を訂正しました。"
 

@@ -13,6 +13,7 @@ class RecordsConfig(AppConfig):
         from nerima_core.history import actions
         from nerima_core.organization.signals import cancellation_shown, work_moved
         from registry.activities.coming import TIMELINES
+        from registry.activities.offers import OFFERS
         from registry.activities.signals import activity_moved, activity_numbered, activity_registered, activity_split
         from registry.activities.transfers.splits import follow_registered
         from registry.file_register.interview.subjects import RECORD_CHOICES
@@ -24,7 +25,7 @@ class RecordsConfig(AppConfig):
         from registry.records.papers.attaching import register_attachments
         from registry.records.papers.sheets import register_papers
         from registry.records.partners import copies, recipient_names  # noqa: F401  they declare their sources
-        from registry.records.planning.offers import register_offers
+        from registry.records.planning.offers import offer_ends
         from registry.records.planning.services.activity_transfers import follow_split, follow_transfer
         from registry.records.planning.services.activity_undos import register_effects
         from registry.records.planning.services.linking import link_registered, number_sheets
@@ -53,7 +54,7 @@ class RecordsConfig(AppConfig):
         register_impact()
         register_documents()
         register_resources()
-        register_offers()
+        OFFERS.append(offer_ends)
         RECORD_CHOICES.append(record_choices)
         register_effects()
         activity_registered.connect(link_registered)

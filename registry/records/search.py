@@ -50,7 +50,7 @@ def register_documents() -> None:
             touched={
                 Proposal: lambda rows: [row.pk for row in rows],
                 Paper: lambda rows: [row.proposal_id for row in rows],
-                PaperSection: _of_sections,
+                PaperSection: lambda rows: {row.paper.proposal_id for row in rows},
                 Department: lambda rows: _of_departments([row.pk for row in rows]),
                 Succession: lambda rows: _of_departments([row.before_id for row in rows]),
             },
@@ -205,10 +205,6 @@ def _papers(proposals: Collection[int]) -> Mapping[int, list[Line]]:
         if section.text.strip():
             lines.append(Line("資料の文", section.text))
     return found
-
-
-def _of_sections(rows: Sequence[PaperSection]) -> set[int]:
-    return {row.paper.proposal_id for row in rows}
 
 
 def _of_departments(departments: Collection[int]) -> set[int]:

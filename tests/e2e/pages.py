@@ -36,7 +36,8 @@ from registry.activities.services import withdraw_activity
 from registry.activities.transfers.services import transfer_activity
 from registry.file_register.interview.cells import AnswerSheet
 from registry.file_register.scans import attach_file_scan
-from registry.file_register.services import remove_file_entry, withdraw_personal_file
+from registry.file_register.services.publishing import remove_file_entry
+from registry.file_register.services.steps import withdraw_personal_file
 from registry.records.contracts.services.supervision import add_supervision
 from registry.records.importing.businesses import Business
 from registry.records.importing.services.completing import complete_record

@@ -25,8 +25,9 @@ from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from registry.activities import services as activity_services
 from registry.activities.forms import EditActivityForm
-from registry.file_register import services as file_services
 from registry.file_register.forms import EditPersonalFileForm
+from registry.file_register.services.drafting import edit_personal_file
+from registry.file_register.services.steps import register_personal_file, submit_personal_file
 from registry.records.proposals.services import drafting
 from registry.records.sheets.forms.by_kind import FORMS
 from registry.records.sheets.kinds import KINDS, OUTSOURCING
@@ -100,10 +101,8 @@ def save_activity(draft, form):
 
 def save_file(draft, form):
     given = {"values": form.values(), "activities": form.chosen_activities(), "lock": draft.lock}
-    draft = file_services.edit_personal_file(draft, actor=SYSTEM, **given)
-    return file_services.register_personal_file(
-        file_services.submit_personal_file(draft, actor=SYSTEM), on=TODAY, actor=SYSTEM
-    )
+    draft = edit_personal_file(draft, actor=SYSTEM, **given)
+    return register_personal_file(submit_personal_file(draft, actor=SYSTEM), on=TODAY, actor=SYSTEM)
 
 
 TABLES = {register.list_url: register for register in registers.every()}

@@ -9,9 +9,17 @@ from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Department, Role
 from registry.activities.models import ActivityStatus
 from registry.activities.procedure import filings
-from registry.file_register import services
 from registry.file_register.kinds import PublicRegister
 from registry.file_register.models import FilePolicy, PersonalFileVersion, PublicEntry, PublishedState
+from registry.file_register.services.counting import count_personal_file
+from registry.file_register.services.drafting import create_personal_file, edit_personal_file
+from registry.file_register.services.publishing import publish_file_entry
+from registry.file_register.services.steps import (
+    register_personal_file,
+    revise_personal_file,
+    submit_personal_file,
+    withdraw_personal_file,
+)
 from tests.organization.factories import DepartmentFactory, person
 
 STARTS = date(2023, 4, 1)
@@ -53,7 +61,7 @@ def token() -> uuid.UUID:
 
 def file_draft(department: Department | None = None, activities: Any = (), **values: Any) -> PersonalFileVersion:
     """下書き: a draft with everything that a submission needs."""
-    return services.create_personal_file(
+    return create_personal_file(
         department=department or DepartmentFactory(),
         values=VALUES | values,
         activities=activities,
@@ -63,17 +71,17 @@ def file_draft(department: Department | None = None, activities: Any = (), **val
 
 def submitted_file(department: Department | None = None, **values: Any) -> PersonalFileVersion:
     """提出済."""
-    return services.submit_personal_file(file_draft(department, **values), actor=SYSTEM)
+    return submit_personal_file(file_draft(department, **values), actor=SYSTEM)
 
 
 def registered_file(department: Department | None = None, on: date = STARTS, **values: Any) -> PersonalFileVersion:
     """登録済, in force from `on`."""
-    return services.register_personal_file(submitted_file(department, **values), on=on, actor=SYSTEM)
+    return register_personal_file(submitted_file(department, **values), on=on, actor=SYSTEM)
 
 
 def withdrawn_file(department: Department | None = None, **values: Any) -> PersonalFileVersion:
     """取下げ: a first draft that never became a file."""
-    return services.withdraw_personal_file(file_draft(department, **values), reason="中止のため", actor=SYSTEM)
+    return withdraw_personal_file(file_draft(department, **values), reason="中止のため", actor=SYSTEM)
 
 
 def awaiting_file(department: Department | None = None, **values: Any) -> PersonalFileVersion:
@@ -97,27 +105,25 @@ def file_in(status: str, department: Department | None = None, **values: Any) ->
 
 def change_of(version: PersonalFileVersion, **values: Any) -> PersonalFileVersion:
     """手続中の変更: a draft that follows `version`, with other `values`."""
-    draft = services.revise_personal_file(version, reason="内容の変更", actor=person(Role.OFFICE))
-    return services.edit_personal_file(draft, values=values, lock=draft.lock, actor=SYSTEM)
+    draft = revise_personal_file(version, reason="内容の変更", actor=person(Role.OFFICE))
+    return edit_personal_file(draft, values=values, lock=draft.lock, actor=SYSTEM)
 
 
 def changed_file(version: PersonalFileVersion, on: date, **values: Any) -> PersonalFileVersion:
     """A change that is registered: in force from `on`, in place of `version`."""
-    draft = services.submit_personal_file(change_of(version, **values), actor=SYSTEM)
-    return services.register_personal_file(draft, on=on, actor=SYSTEM)
+    draft = submit_personal_file(change_of(version, **values), actor=SYSTEM)
+    return register_personal_file(draft, on=on, actor=SYSTEM)
 
 
 def counted(version: PersonalFileVersion, text: str, on: date = STARTS) -> PersonalFileVersion:
     """The file with a count of persons."""
-    services.count_personal_file(version.file, counted_on=on, text=text, actor=SYSTEM)
+    count_personal_file(version.file, counted_on=on, text=text, actor=SYSTEM)
     return version
 
 
 def published(version: PersonalFileVersion, on: date = STARTS, register: str = PublicRegister.ACT) -> PublicEntry:
     """The open entry of a file in a public register, on purpose where the rule does not ask for it."""
-    return services.publish_file_entry(
-        version.file, register=register, on=on, actor=SYSTEM, confirmed=True, reason="区の判断"
-    )
+    return publish_file_entry(version.file, register=register, on=on, actor=SYSTEM, confirmed=True, reason="区の判断")
 
 
 def entry_of_old(

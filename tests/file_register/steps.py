@@ -5,8 +5,15 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from registry.file_register import services
 from registry.file_register.models import PersonalFileVersion
+from registry.file_register.services.steps import (
+    abolish_personal_file,
+    register_personal_file,
+    return_personal_file,
+    revise_personal_file,
+    submit_personal_file,
+    withdraw_personal_file,
+)
 
 REASON = "記入もれのため"
 
@@ -29,14 +36,12 @@ class Step:
 
 ON = date(2026, 4, 1)
 STEPS = {
-    "submit_personal_file": Step(
-        services.submit_personal_file, {}, ("draft",), ("担当", "課長", "情報公開課"), {}, writes=1
-    ),
+    "submit_personal_file": Step(submit_personal_file, {}, ("draft",), ("担当", "課長", "情報公開課"), {}, writes=1),
     "return_personal_file": Step(
-        services.return_personal_file, {"reason": REASON}, ("submitted",), ("情報公開課",), {"reason": REASON}, writes=1
+        return_personal_file, {"reason": REASON}, ("submitted",), ("情報公開課",), {"reason": REASON}, writes=1
     ),
     "withdraw_personal_file": Step(
-        services.withdraw_personal_file,
+        withdraw_personal_file,
         {"reason": REASON},
         ("submitted",),
         ("担当", "課長", "情報公開課"),
@@ -44,10 +49,10 @@ STEPS = {
         writes=1,
     ),
     "register_personal_file": Step(
-        services.register_personal_file, {"on": ON}, ("submitted",), ("情報公開課",), {"on": "R8.4.1"}, writes=1
+        register_personal_file, {"on": ON}, ("submitted",), ("情報公開課",), {"on": "R8.4.1"}, writes=1
     ),
     "revise_personal_file": Step(
-        services.revise_personal_file,
+        revise_personal_file,
         {"reason": REASON},
         ("registered",),
         ("担当", "課長", "情報公開課"),
@@ -55,7 +60,7 @@ STEPS = {
         writes=1,
     ),
     "abolish_personal_file": Step(
-        services.abolish_personal_file,
+        abolish_personal_file,
         {"on": ON, "reason": REASON},
         ("registered",),
         ("情報公開課",),

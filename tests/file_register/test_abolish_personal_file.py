@@ -10,7 +10,7 @@ from django.urls import reverse
 from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.writing import SYSTEM
 from registry.file_register.models import PersonalFile, PersonalFileVersion
-from registry.file_register.services import abolish_personal_file, revise_personal_file
+from registry.file_register.services.steps import abolish_personal_file, revise_personal_file
 from tests.file_register.factories import STARTS, change_of, changed_file, file_in, token
 from tests.registry.small_ward import SmallWard
 from tests.wards import shared

@@ -15,7 +15,7 @@ from registry.activities.procedure.corrections import undo_registration
 from registry.file_register import duties
 from registry.file_register.duties import DutyKind
 from registry.file_register.interview.services import answer_cell, change_cell
-from registry.file_register.services import count_personal_file
+from registry.file_register.services.counting import count_personal_file
 from tests.file_register.factories import registered_file
 from tests.file_register.test_interview import change, send
 from tests.organization.factories import person

@@ -10,7 +10,8 @@ from django.utils import timezone
 from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.rules import NotPermitted
-from registry.file_register.services import correct_entry_days, correct_file_entry
+from registry.file_register.services.entry_days import correct_entry_days
+from registry.file_register.services.publishing import correct_file_entry
 from tests.file_register.factories import (
     STARTS,
     changed_file,

@@ -11,8 +11,12 @@ from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from registry.activities.procedure.corrections import correct_abolition, correct_day, undo_abolition, undo_registration
 from registry.activities.procedure.effects import BuiltUpon
-from registry.file_register import duties, services
+from registry.file_register import duties
 from registry.file_register.duties import DutyKind
+from registry.file_register.services.corrections import correct_personal_file
+from registry.file_register.services.drafting import edit_personal_file
+from registry.file_register.services.publishing import correct_file_entry, remove_file_entry
+from registry.file_register.services.steps import abolish_personal_file, return_personal_file
 from tests.audits.sheet_history.pages import history_of
 from tests.file_register.factories import STARTS, changed_file, counted, published, registered_file
 from tests.home.dashboards import tasks
@@ -42,7 +46,7 @@ def said(version):
 
 
 def rename(version, name):
-    return services.correct_personal_file(version, values={"name": name}, lock=version.lock, **WHY)
+    return correct_personal_file(version, values={"name": name}, lock=version.lock, **WHY)
 
 
 def test_a_corrected_typo_is_published_by_a_recorded_correction(version, layouts, client, sign_in):
@@ -54,22 +58,22 @@ def test_a_corrected_typo_is_published_by_a_recorded_correction(version, layouts
     with rolled_back():
         rename(version, "誤字のファイル")
         assert duty(version) is None
-    services.correct_file_entry(version.file, on=TODAY, actor=SYSTEM)
+    correct_file_entry(version.file, on=TODAY, actor=SYSTEM)
     assert (said(version), duty(version)) == (["誤字のファイル", "正しいファイル"], None)
     assert "正しいファイル" in client.get(url).text
 
 
 def test_a_correction_of_what_is_not_public_brings_no_duty(version):
-    services.correct_personal_file(version, values={"held_from": "令和4年4月"}, lock=version.lock, **WHY)
+    correct_personal_file(version, values={"held_from": "令和4年4月"}, lock=version.lock, **WHY)
     assert duty(version) is None
 
 
 def test_a_published_change_that_is_undone_and_edited_stays_as_published_until_corrected(version):
     change = changed_file(version, LATER, name="変更後")
-    services.correct_file_entry(version.file, on=LATER, actor=SYSTEM)
+    correct_file_entry(version.file, on=LATER, actor=SYSTEM)
     undo_registration(change, **WHY)
-    draft = services.return_personal_file(change, reason="再検討", actor=person(Role.OFFICE))
-    services.edit_personal_file(draft, values={"name": "下書きの名称"}, lock=draft.lock, actor=SYSTEM)
+    draft = return_personal_file(change, reason="再検討", actor=person(Role.OFFICE))
+    edit_personal_file(draft, values={"name": "下書きの名称"}, lock=draft.lock, actor=SYSTEM)
     assert (said(version), duty(version)) == (["誤字のファイル", "変更後"], DutyKind.CORRECT)
 
 
@@ -87,15 +91,15 @@ def test_an_undone_abolition_publishes_again_what_was_struck_out_because_of_it(v
         (STARTS, False, DutyKind.PUBLISH),
     ]:
         with rolled_back((removed_on, alone)):
-            services.abolish_personal_file(version, on=LATER, **WHY)
-            services.remove_file_entry(version.file, on=removed_on, **WHY)
+            abolish_personal_file(version, on=LATER, **WHY)
+            remove_file_entry(version.file, on=removed_on, **WHY)
             undo_abolition(version, alone=alone, **WHY)
             assert duty(version) == expected
 
 
 def test_an_undone_abolition_publishes_again_also_after_its_day_was_corrected(version):
-    services.abolish_personal_file(version, on=LATER, **WHY)
-    services.remove_file_entry(version.file, on=LATER, **WHY)
+    abolish_personal_file(version, on=LATER, **WHY)
+    remove_file_entry(version.file, on=LATER, **WHY)
     correct_abolition(version, on=LATER.replace(year=LATER.year + 1), abolition_reason="終了", **WHY)
     undo_abolition(version, **WHY)
     assert duty(version) is None
@@ -105,7 +109,7 @@ def test_an_undone_abolition_publishes_again_also_after_its_day_was_corrected(ve
 def test_a_removal_takes_mistaken_words_off_the_past_days_too(version, layouts, client, keeps_names):
     public_policy(keeps_names=keeps_names)
     version = rename(version, "正しいファイル")
-    services.remove_file_entry(version.file, on=TODAY, **WHY)
+    remove_file_entry(version.file, on=TODAY, **WHY)
     own = reverse("public_entry", args=["files", version.file.token])
     past = reverse("public_register", args=["files"], query={"as_of": LATER})
     assert "誤字" not in client.get(own).text

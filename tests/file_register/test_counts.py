@@ -12,7 +12,7 @@ from nerima_core.history.errors import ReasonRequired
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.rules import NotPermitted
 from registry.file_register.models import FileCount
-from registry.file_register.services import correct_file_count, count_personal_file
+from registry.file_register.services.counting import correct_file_count, count_personal_file
 from tests.file_register.factories import file_in, registered_file
 from tests.records.cast import all_but
 from tests.registry.small_ward import SmallWard

@@ -7,7 +7,7 @@ from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role, Ward
 from nerima_core.organization.rules import NotPermitted
 from registry.file_register.models import PersonalFile
-from registry.file_register.services import create_personal_file
+from registry.file_register.services.drafting import create_personal_file
 from tests.file_register.factories import VALUES, policy
 from tests.organization.factories import DepartmentFactory, person
 from tests.records.cast import all_but

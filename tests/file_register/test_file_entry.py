@@ -18,7 +18,7 @@ from nerima_core.printing import sheets
 from nerima_core.web.sheets import sheet_html
 from registry.file_register import sheets as file_entry
 from registry.file_register.models import PersonalFileVersion
-from registry.file_register.services import abolish_personal_file
+from registry.file_register.services.steps import abolish_personal_file
 from tests.file_register.factories import VALUES, file_draft, registered_file
 from tests.printing.forms import LAYOUTS, fragment
 from tests.printing.papers import text_of

@@ -21,8 +21,16 @@ from registry.activities.numbering import next_number
 from registry.activities.procedure import filings
 from registry.activities.procedure.corrections import correct_day, undo_registration
 from registry.activities.procedure.withdrawals import undo_withdrawal
-from registry.file_register import services as files
 from registry.file_register.models import PersonalFileVersion
+from registry.file_register.services.drafting import create_personal_file
+from registry.file_register.services.steps import (
+    register_personal_file,
+    request_file_abolition,
+    return_personal_file,
+    revise_personal_file,
+    submit_personal_file,
+    withdraw_personal_file,
+)
 from tests.dispatches.desk import browser
 from tests.file_register.factories import VALUES, counted, published, registered_file, submitted_file
 from tests.home.dashboards import groups, tasks
@@ -39,7 +47,7 @@ REASON = {"reason": "見本の理由"}
 
 def file_with(activity, **values):
     given = {"values": VALUES | values, "activities": [activity.activity], "actor": SYSTEM}
-    return counted(files.create_personal_file(department=activity.department, **given), "12,000人")
+    return counted(create_personal_file(department=activity.department, **given), "12,000人")
 
 
 @pytest.fixture
@@ -104,16 +112,16 @@ def test_an_incomplete_file_holds_all_back_and_is_named(w):
 
 
 def test_is_returned_withdrawn_and_revived_as_one_but_a_draft_file_is_dropped_alone(w):
-    dropped = files.withdraw_personal_file(file_with(w.activity), actor=w.clerk, **REASON)
+    dropped = withdraw_personal_file(file_with(w.activity), actor=w.clerk, **REASON)
     filings.hand_on(w.activity, actor=w.clerk)
-    files.return_personal_file(w.file, actor=w.head, **REASON)
+    return_personal_file(w.file, actor=w.head, **REASON)
     assert states(w.activity, w.file) == ["draft"] * 2
     assert Notice.objects.filter(user=w.clerk, text__contains="差し戻されました").exists()
     to_the_office(w)
     activities.return_activity(w.activity, actor=w.office, **REASON)
     assert states(w.activity, w.file) == ["draft"] * 2
     to_the_office(w)
-    files.withdraw_personal_file(w.file, actor=w.clerk, **REASON)
+    withdraw_personal_file(w.file, actor=w.clerk, **REASON)
     assert states(w.activity, w.file) == ["withdrawn"] * 2
     undo_withdrawal(w.file, actor=w.clerk, **REASON)
     assert states(w.activity, w.file, dropped) == ["submitted", "submitted", "withdrawn"]
@@ -123,10 +131,10 @@ def test_no_file_takes_effect_before_its_activity(w):
     to_the_office(w)
     late, on = file_with(w.activity), date(2025, 4, 1)
     with refused(DomainError, match="業務と合わせて"):
-        files.register_personal_file(w.file, on=on, actor=w.office)
+        register_personal_file(w.file, on=on, actor=w.office)
     activities.register_activity(w.activity, on=on, actor=w.office)
     assert states(w.activity, w.file, late) == ["registered", "registered", "draft"]
-    files.submit_personal_file(late, actor=SYSTEM)
+    submit_personal_file(late, actor=SYSTEM)
     for too_early in (
         lambda: filings.register(late, on=on - timedelta(1), actor=w.office),
         lambda: correct_day(w.file, on=on - timedelta(1), actor=w.office, **REASON),
@@ -172,7 +180,7 @@ def test_a_change_of_both_corrects_the_public_entry(w):
     file = counted(registered_file(activity.department, activities=[activity.activity]), "2,000人")
     entry = published(file)
     change = activities.revise_activity(activity, actor=w.clerk, **REASON)
-    file_change = files.revise_personal_file(file, filed_with=change, actor=w.clerk, **REASON)
+    file_change = revise_personal_file(file, filed_with=change, actor=w.clerk, **REASON)
     filings.register(filings.hand_on(change, actor=w.head), on=timezone.localdate(), actor=w.office, publish=True)
     entry.refresh_from_db()
     assert entry.version == file_change
@@ -207,8 +215,8 @@ def test_a_department_asks_for_the_end_of_a_file_alone(w):
     file, on = registered_file(w.activity.department), date(2025, 4, 1)
     stranger = person(Role.CLERK)
     with refused(NotPermitted):
-        files.request_file_abolition(file, on=on, actor=stranger, **REASON)
-    request = files.request_file_abolition(file, on=on, actor=w.clerk, **REASON)
+        request_file_abolition(file, on=on, actor=stranger, **REASON)
+    request = request_file_abolition(file, on=on, actor=w.clerk, **REASON)
     assert tasks(w.head, "files_to_approve")[0].detail.startswith("廃止")
     filings.register(filings.approve(request, actor=w.head), on=on, actor=w.office)
     assert PersonalFileVersion.objects.get(pk=file.pk).file.abolished_on == on

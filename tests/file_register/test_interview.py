@@ -21,7 +21,7 @@ from registry.activities.procedure import filings
 from registry.activities.services import request_activity_abolition
 from registry.file_register.interview.steps import GROUPS, kind_of, url_for
 from registry.file_register.models import PersonalFileVersion
-from registry.file_register.services import count_personal_file
+from registry.file_register.services.counting import count_personal_file
 from tests.file_register.factories import file_draft, policy, registered_file
 from tests.interviews import drawn_questions
 from tests.organization.factories import person

@@ -10,7 +10,7 @@ from django.urls import reverse
 from nerima_core.exchange.lives import Life
 from nerima_core.history.writing import SYSTEM
 from registry.file_register.migrating import migrate_files
-from registry.file_register.services import abolish_personal_file
+from registry.file_register.services.steps import abolish_personal_file
 from tests.exported import read_table
 from tests.file_register.factories import (
     change_of,

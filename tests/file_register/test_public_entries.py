@@ -14,12 +14,8 @@ from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from nerima_core.organization.rules import NotPermitted
 from registry.file_register.models import PublicEntry
-from registry.file_register.services import (
-    correct_file_entry,
-    publish_file_entry,
-    remove_file_entry,
-    rename_file_section,
-)
+from registry.file_register.services.publishing import correct_file_entry, publish_file_entry, remove_file_entry
+from registry.file_register.services.renaming import rename_file_section
 from tests.file_register.factories import (
     STARTS,
     changed_file,

@@ -9,7 +9,7 @@ from django.urls import reverse
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from registry.file_register.models import PersonalFileVersion
-from registry.file_register.services import register_personal_file, submit_personal_file
+from registry.file_register.services.steps import register_personal_file, submit_personal_file
 from tests.file_register.factories import STARTS, change_of, registered_file, submitted_file
 from tests.organization.factories import person
 from tests.writes import refused, rolled_back, trail_breaks

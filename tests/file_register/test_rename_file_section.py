@@ -10,13 +10,15 @@ from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization import reassignment
 from nerima_core.organization.models import Assignment, Role
+from nerima_core.organization.municipality import organ_name
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from nerima_core.organization.rules import NotPermitted
 from registry.file_register import duties
-from registry.file_register.defaults import organ_name
 from registry.file_register.duties import DutyKind
 from registry.file_register.models import PersonalFileVersion
-from registry.file_register.services import correct_file_entry, rename_file_section, revise_personal_file
+from registry.file_register.services.publishing import correct_file_entry
+from registry.file_register.services.renaming import rename_file_section
+from registry.file_register.services.steps import revise_personal_file
 from tests.file_register.factories import change_of, changed_file, counted, file_in, published, registered_file
 from tests.organization.factories import DepartmentFactory, DivisionFactory, OrganFactory, person
 from tests.records.cast import all_but

@@ -5,7 +5,7 @@ from django.urls import reverse
 
 from nerima_core.history.errors import ReasonRequired
 from nerima_core.organization.models import Role
-from registry.file_register.services import return_personal_file
+from registry.file_register.services.steps import return_personal_file
 from tests.file_register.factories import submitted_file
 from tests.organization.factories import person
 from tests.writes import refused

@@ -13,7 +13,8 @@ from nerima_core.organization.models import Role, Ward
 from nerima_core.organization.services import name_ward
 from registry.activities import services as activities
 from registry.activities.procedure import filings
-from registry.file_register import services as files
+from registry.file_register.services.drafting import edit_personal_file
+from registry.file_register.services.steps import abolish_personal_file, revise_personal_file
 from registry.records.proposals.services import steps
 from registry.records.register.services.record_ends import end_record
 from registry.records.sheets.kinds import OUTSOURCING
@@ -51,7 +52,7 @@ def scheduled(client, url):
     ("register", "revise", "edit"),
     [
         (registered_activity, activities.revise_activity, activities.edit_activity),
-        (registered_file, files.revise_personal_file, files.edit_personal_file),
+        (registered_file, revise_personal_file, edit_personal_file),
     ],
     ids=["activity", "file"],
 )
@@ -93,7 +94,7 @@ def test_an_activity_and_a_file_say_what_changes_or_ends_on_a_later_day(office, 
     assert [scheduled(office, filings.page_of(one)) for one in (activity, file)] == [("", [])] * 2
     activity = activities.register_activity(submitted_change_of(activity, items=NEW), on=later, actor=SYSTEM)
     file = changed_file(file, later, items=NEW)
-    for version, abolish in ((activity, activities.abolish_activity), (file, files.abolish_personal_file)):
+    for version, abolish in ((activity, activities.abolish_activity), (file, abolish_personal_file)):
         url = filings.page_of(version)
         words, (link,) = scheduled(office, url)
         assert f"{format_date(later)}から、記録項目が変わります" in words

@@ -6,8 +6,8 @@ import pytest
 
 from nerima_core.history.errors import DomainError
 from nerima_core.organization.models import Role
-from registry.file_register.services import revise_personal_file
 from registry.file_register.services.drafting import EDITABLE
+from registry.file_register.services.steps import revise_personal_file
 from tests.file_register.factories import changed_file, registered_file
 from tests.organization.factories import person
 from tests.registry.factories import registered_activity

@@ -10,7 +10,7 @@ from django.utils import timezone
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
-from registry.file_register.services import return_personal_file, submit_personal_file
+from registry.file_register.services.steps import return_personal_file, submit_personal_file
 from tests.file_register.factories import file_draft, submitted_file
 from tests.organization.factories import DepartmentFactory, person
 from tests.reverses.running import clock

@@ -9,7 +9,7 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
 from nerima_core.history.writing import SYSTEM
-from registry.file_register.services import abolish_personal_file
+from registry.file_register.services.steps import abolish_personal_file
 from tests.audits.sheet_history.pages import HistoryPage
 from tests.file_register.factories import change_of, changed_file, counted, file_in, published, registered_file
 from tests.registry.factories import registered_activity

@@ -10,7 +10,7 @@ from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.reorganizing import reorganize
 from nerima_core.organization.rules import NotPermitted
 from registry.file_register.models import PersonalFileVersion
-from registry.file_register.services import (
+from registry.file_register.services.steps import (
     abolish_personal_file,
     register_personal_file,
     revise_personal_file,

@@ -10,7 +10,8 @@ from django.urls import reverse
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
-from registry.file_register.services import abolish_personal_file, remove_file_entry, return_personal_file
+from registry.file_register.services.publishing import remove_file_entry
+from registry.file_register.services.steps import abolish_personal_file, return_personal_file
 from tests.client import Client
 from tests.file_register.factories import counted, file_draft, published, registered_file, submitted_file
 from tests.home.dashboards import groups

@@ -18,7 +18,7 @@ from nerima_privacy.home.inbox import inbox_of
 from registry.records.contracts import yearly_contracts
 from registry.records.contracts.services import renewals
 from registry.records.models import LeadTime
-from registry.records.planning.deadlines import submission_deadline
+from registry.records.planning.deadlines import Deadlines
 from registry.records.proposals.services.steps import request_approval
 from registry.records.sheets.kinds import LINKAGE
 from tests.audits.factories import eight_items, found, planned
@@ -150,7 +150,7 @@ def test_a_draft_is_not_late_before_its_deadline(department):
 
     assert draft_row(20).days < 0  # no 提出期限 is known
     LeadTime(days=30, basis="見本の要綱").save_as(SYSTEM, action="edit_reference")
-    deadline = submission_deadline([LINKAGE], typed_date(str(start)), timezone.localdate()).day
+    deadline = Deadlines(timezone.localdate()).of([LINKAGE], typed_date(str(start))).day
     assert (draft_row(20).day, draft_row(20).task.detail[:4]) == (deadline, "提出期限")
     assert draft_row(0).days <= 7  # one that was just broken off stays near
     assert draft_row(70).days < 0

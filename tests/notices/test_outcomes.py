@@ -22,7 +22,7 @@ from oversight.audits.services.planning import drop_audit, plan_audit
 from oversight.safeguards.services.plans import send_self_checks
 from registry.activities.procedure import filings
 from registry.activities.services import register_activity, request_activity_abolition, return_activity, submit_activity
-from registry.file_register.services import create_personal_file
+from registry.file_register.services.drafting import create_personal_file
 from registry.records.proposals.services.steps import withdraw_proposal
 from registry.records.sheets.kinds import OUT_OF_PURPOSE
 from tests.disclosures.factories import RECEIVED_ON, received

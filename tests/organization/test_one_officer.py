@@ -16,7 +16,7 @@ from nerima_core.organization.models import Role, User
 from nerima_core.organization.paper_approvals import SKIPPED, PaperApproval, PaperApprovalMissing
 from oversight.safeguards.services import self_checks
 from registry.activities.services import register_activity, submit_activity
-from registry.file_register.services import register_personal_file, submit_personal_file
+from registry.file_register.services.steps import register_personal_file, submit_personal_file
 from registry.records.proposals.services.conditions import fulfil_conditions
 from registry.records.proposals.services.settling import accept_proposal, decide_proposal
 from registry.records.proposals.services.steps import request_approval, submit_proposal

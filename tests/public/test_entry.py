@@ -15,7 +15,7 @@ from registry.activities.sheets import CODE
 from registry.activities.transfers.services import transfer_activity
 from registry.file_register.kinds import PublicRegister
 from registry.file_register.models import PublishedState
-from registry.file_register.services import correct_file_entry, remove_file_entry
+from registry.file_register.services.publishing import correct_file_entry, remove_file_entry
 from tests.ending import end_transaction
 from tests.file_register.factories import changed_file, entry_of_old, policy, published, registered_file
 from tests.organization.factories import DepartmentFactory

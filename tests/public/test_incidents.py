@@ -15,7 +15,7 @@ from incidents.publication.services.yearly_tables import edit_yearly_table
 from nerima_core.history.writing import SYSTEM
 from nerima_core.search import writing
 from nerima_privacy.bench.timing import statements
-from registry.file_register.services import correct_file_entry
+from registry.file_register.services.publishing import correct_file_entry
 from tests.exported import read_table
 from tests.file_register import factories as files
 from tests.incidents.factories import confirmed, edited, reported

@@ -33,7 +33,7 @@ from nerima_privacy.reports.corrections import corrections
 from nerima_privacy.reports.services.errata import publish_errata
 from oversight.assessments.services.public_entries import show_assessment
 from registry.activities.services import register_activity
-from registry.file_register.services import correct_file_entry
+from registry.file_register.services.publishing import correct_file_entry
 from tests.assessments import factories as works
 from tests.client import Client
 from tests.councils import letters as council_letters

@@ -10,7 +10,8 @@ from django.utils import timezone
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from registry.activities.services import abolish_activity, register_activity
-from registry.file_register.services import abolish_personal_file, correct_file_entry, remove_file_entry
+from registry.file_register.services.publishing import correct_file_entry, remove_file_entry
+from registry.file_register.services.steps import abolish_personal_file
 from tests.file_register.factories import changed_file, entry_of_old, published, registered_file
 from tests.markup import unindented
 from tests.organization.factories import person

@@ -28,7 +28,7 @@ from nerima_core.notices.models import Job
 from nerima_core.organization.models import Role
 from nerima_privacy.public.models import SiteExport
 from nerima_privacy.public.site import services
-from registry.file_register.services import correct_file_entry, remove_file_entry
+from registry.file_register.services.publishing import correct_file_entry, remove_file_entry
 from tests.ending import end_transaction
 from tests.exported import read_table
 from tests.file_register.factories import changed_file, published, registered_file

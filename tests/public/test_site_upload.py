@@ -17,7 +17,8 @@ from nerima_privacy.public.models import PublicPolicy
 from nerima_privacy.public.site import changes, services
 from nerima_privacy.reports.facts import facts_of
 from registry.activities.corrections import correct_activity
-from registry.file_register.services import correct_file_entry, correct_personal_file, remove_file_entry
+from registry.file_register.services.corrections import correct_personal_file
+from registry.file_register.services.publishing import correct_file_entry, remove_file_entry
 from tests.councils.minutes import FIRST, corrected, published_minutes
 from tests.councils.sittings import sitting
 from tests.ending import end_transaction

@@ -15,7 +15,7 @@ from oversight.assessments.models import WorkDepartment
 from registry.file_register.models import FileActivity
 from registry.records.contracts.services.partners import create_partner
 from registry.records.models import LeadTime, Partner, Proposal
-from registry.records.planning.deadlines import submission_deadline
+from registry.records.planning.deadlines import Deadlines
 from registry.records.planning.procedures import PERSONS, Plan, further_procedures
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING
 from tests.assessments.factories import work
@@ -165,7 +165,7 @@ def test_the_day_to_submit_comes_from_the_lead_times_and_the_meetings_or_is_not_
     today = date(2026, 12, 1)
 
     def deadline(start="R9.4.1", kind=OUTSOURCING):
-        found = submission_deadline([kind], typed_date(start), today)
+        found = Deadlines(today).of([kind], typed_date(start))
         return found.day, found.is_missed, "".join(found.reasons)
 
     assert deadline("")[:2] == deadline()[:2] == deadline("R8.12")[:2] == (None, False)

@@ -12,10 +12,10 @@ from nerima_core.history.models import TrackedWrites
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization import demo
 from nerima_core.organization.models import Department, Role, User, Ward
+from nerima_core.organization.municipality import organ_name
 from nerima_core.organization.roles import Post
 from registry.activities.models import Activity, ActivityVersion
 from registry.activities.statistics import registration_status
-from registry.file_register.defaults import organ_name
 from registry.file_register.models import PersonalFileVersion
 from registry.records.models import (
     LinkageVersion,

@@ -24,7 +24,7 @@ from registry.activities.procedure.corrections import correct_abolition, undo_ab
 from registry.activities.services import abolish_activity, register_activity, revise_activity
 from registry.activities.signals import activity_moved
 from registry.activities.transfers.services import complete_due_transfers, transfer_activity, undo_activity_transfer
-from registry.file_register import services as files
+from registry.file_register.services.steps import abolish_personal_file, revise_personal_file
 from registry.records import upgrading
 from registry.records.contracts.services import renewals
 from registry.records.importing.businesses import Business
@@ -243,11 +243,11 @@ def test_a_change_that_a_coming_successor_has_begun_goes_with_a_transfer_and_com
 
 def test_a_files_abolition_is_corrected_past_a_transfer_and_back_which_can_still_be_undone(ward):
     version = registered_file(ward.old, activities=[ward.version.activity])
-    files.abolish_personal_file(version, on=TODAY - DAY, **WHY)
+    abolish_personal_file(version, on=TODAY - DAY, **WHY)
     transfer = move(ward)
     moved = correct_abolition(version, on=TODAY + DAY, abolition_reason=REASON, **WHY)
     with rolled_back():
-        draft = files.revise_personal_file(moved, reason=REASON, actor=person(Role.CLERK, ward.new))
+        draft = revise_personal_file(moved, reason=REASON, actor=person(Role.CLERK, ward.new))
         correct_abolition(moved, on=TODAY - DAY, abolition_reason=REASON, **WHY)
         assert fresh(draft).replaces == version
     back = correct_abolition(moved, on=TODAY - DAY, abolition_reason=REASON, **WHY)

@@ -25,7 +25,9 @@ from registry.activities.transfers.holders import split_heirs_of_each
 from registry.activities.transfers.services import transfer_activity, undo_activity_transfer
 from registry.activities.transfers.splits import follow_splits
 from registry.file_register import duties
-from registry.file_register import services as file_services
+from registry.file_register.services.corrections import correct_personal_file
+from registry.file_register.services.drafting import link_file_activity
+from registry.file_register.services.steps import abolish_personal_file
 from registry.records import upgrading
 from registry.records.contracts.yearly_contracts import marked_lines, open_batch
 from registry.records.importing.businesses import Business
@@ -223,7 +225,7 @@ def test_what_came_by_a_transfer_goes_to_the_half_too(ward):
 def test_an_activity_that_is_registered_after_the_split_takes_its_file_along(ward):
     version = submitted_activity(ward.old, number_as_printed="9005-02")
     file = files.registered_file(ward.old, name="新しいファイル")
-    file_services.correct_personal_file(file, values={}, activities=[version.activity], lock=file.lock, **WHY)
+    correct_personal_file(file, values={}, activities=[version.activity], lock=file.lock, **WHY)
     _, second = split(ward)
     register_activity(version, on=TODAY, actor=SYSTEM, heir=second)
     assert now(file).department == second
@@ -233,13 +235,13 @@ def test_an_activity_that_is_registered_after_the_split_takes_its_file_along(war
 def test_a_file_that_gets_its_activity_after_the_split_follows_at_once(ward, way):
     activity = ward.business.activity
     if way == "revival":
-        file_services.link_file_activity(ward.loose, activity=activity, actor=SYSTEM)
-        file_services.abolish_personal_file(ward.loose, on=APRIL - timedelta(days=5), **WHY)
+        link_file_activity(ward.loose, activity=activity, actor=SYSTEM)
+        abolish_personal_file(ward.loose, on=APRIL - timedelta(days=5), **WHY)
     first, _ = split(ward)
     if way == "link":
-        file_services.link_file_activity(ward.loose, activity=activity, actor=SYSTEM)
+        link_file_activity(ward.loose, activity=activity, actor=SYSTEM)
     elif way == "correction":
-        file_services.correct_personal_file(ward.loose, values={}, activities=[activity], lock=ward.loose.lock, **WHY)
+        correct_personal_file(ward.loose, values={}, activities=[activity], lock=ward.loose.lock, **WHY)
     else:
         undo_abolition(ward.loose, **WHY)
     assert (now(ward.loose).department, now(ward.loose).activities) == (first, [activity])

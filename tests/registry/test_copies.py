@@ -32,9 +32,9 @@ from registry.activities.models import ActivityVersion, EntryUpdate
 from registry.activities.procedure.corrections import undo_registration
 from registry.activities.procedure.effects import BuiltUpon
 from registry.activities.transfers.services import complete_due_transfers, transfer_activity
-from registry.file_register import services as files
 from registry.file_register.defaults import starting_values
 from registry.file_register.models import PersonalFileVersion, PublicEntry, PublishedState
+from registry.file_register.services.publishing import correct_file_entry
 from registry.records.contracts.services.partners import create_partner, edit_partner
 from registry.records.contracts.services.successions import succeed_partner
 from tests.ending import end_transaction
@@ -165,7 +165,7 @@ def test_a_section_moves_to_another_division_on_a_day_to_come(ward, travel):
     update(ward, on=APRIL)
     assert waiting() == {}
     changed_file(ward.first, TODAY, scope="滞納者")  # nothing is frozen until then
-    files.correct_file_entry(ward.first.file, on=TODAY, actor=SYSTEM)
+    correct_file_entry(ward.first.file, on=TODAY, actor=SYSTEM)
     travel(APRIL)
     for _ in range(2):
         assert UNFINISHED in Visitor(ward.clerk).open(reverse("home")).response.text

@@ -15,7 +15,8 @@ from nerima_privacy.reports.holdings import holdings
 from registry.activities import corrections, services
 from registry.activities.corrections import ACTIVITIES
 from registry.activities.procedure.effects import BuiltUpon
-from registry.file_register import services as files
+from registry.file_register.services import corrections as file_corrections
+from registry.file_register.services import steps as file_steps
 from registry.file_register.services.corrections import FILES
 from tests.file_register import factories as file_factories
 from tests.registry import factories
@@ -58,7 +59,7 @@ class Kind:
 
 KINDS = {
     "activity": Kind(ACTIVITIES, corrections, services, "activity", factories),
-    "file": Kind(FILES, files, files, "personal_file", file_factories),
+    "file": Kind(FILES, file_corrections, file_steps, "personal_file", file_factories),
 }
 
 

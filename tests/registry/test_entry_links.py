@@ -11,7 +11,7 @@ from registry.activities import services
 from registry.activities.coming import timeline_of
 from registry.activities.procedure import filings
 from registry.activities.transfers.services import transfer_activity
-from registry.file_register import services as file_services
+from registry.file_register.services.steps import request_file_abolition
 from registry.records.proposals.services import steps
 from registry.records.register.services.record_ends import end_record
 from registry.records.sheets.kinds import KINDS
@@ -74,7 +74,7 @@ def ending(ward, row):
     options = {"reason": WHY, "actor": ward.clerk}
     if hasattr(row, "proposal"):
         return made.the_record(end_record(row, title="終了", ends_on=MARCH, **options))
-    request = file_services.request_file_abolition if hasattr(row, "file") else services.request_activity_abolition
+    request = request_file_abolition if hasattr(row, "file") else services.request_activity_abolition
     return request(row, on=MARCH, **options)
 
 

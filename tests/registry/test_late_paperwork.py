@@ -21,7 +21,7 @@ from registry.activities.models import PlanChange
 from registry.activities.plans import services as plans
 from registry.activities.plans.members import PlanGone
 from registry.activities.transfers.services import transfer_activity
-from registry.file_register.services import publish_file_entry
+from registry.file_register.services.publishing import publish_file_entry
 from registry.records.misfits import MissingCertificates
 from registry.records.models import SurveyRow
 from registry.records.proposals.services import settling, steps

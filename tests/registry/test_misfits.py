@@ -24,7 +24,7 @@ from registry.activities.models import Dismissal
 from registry.activities.procedure.corrections import correct_abolition, correct_day, undo_abolition
 from registry.activities.services import abolish_activity, register_activity, withdraw_activity
 from registry.activities.transfers.services import transfer_activity
-from registry.file_register.services import abolish_personal_file
+from registry.file_register.services.steps import abolish_personal_file
 from registry.records.contracts.services import contracts
 from registry.records.importing.businesses import Business
 from registry.records.models import Partner

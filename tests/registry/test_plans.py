@@ -25,7 +25,8 @@ from registry.activities.models import ActivityVersion, PlanChange
 from registry.activities.plans import services as plans
 from registry.activities.procedure import filings
 from registry.activities.procedure.corrections import undo_abolition, undo_registration
-from registry.file_register import services as file_services
+from registry.file_register.services.drafting import create_personal_file, edit_personal_file
+from registry.file_register.services.steps import abolish_personal_file, revise_personal_file
 from registry.records.misfits import MissingCertificates
 from registry.records.proposals.services import settling, steps, undoing
 from registry.records.register.services.amending import revise_record
@@ -99,8 +100,8 @@ def change(ward, row, day, **values):
         draft = services.revise_activity(row, reason=WHY, actor=ward.clerk, starts_on=day)
         services.edit_activity(draft, values=values, lock=draft.lock, actor=ward.clerk)
     elif hasattr(row, "file"):
-        draft = file_services.revise_personal_file(row, reason=WHY, actor=ward.clerk, starts_on=day)
-        file_services.edit_personal_file(draft, values=values, lock=draft.lock, actor=ward.clerk)
+        draft = revise_personal_file(row, reason=WHY, actor=ward.clerk, starts_on=day)
+        edit_personal_file(draft, values=values, lock=draft.lock, actor=ward.clerk)
     else:
         return made.the_record(notified(draft_change(ward, row, day, **values).proposal))
     return filings.register(filings.submit(draft, actor=SYSTEM), on=day, actor=ward.office)
@@ -111,7 +112,7 @@ def end(ward, row, day, route=Route.NOTIFICATION):
     if isinstance(row, ActivityVersion):
         return services.abolish_activity(row, on=day, reason=WHY, actor=ward.office)
     if hasattr(row, "file"):
-        return file_services.abolish_personal_file(row, on=day, reason=WHY, actor=ward.office)
+        return abolish_personal_file(row, on=day, reason=WHY, actor=ward.office)
     proposal = end_record(row, title="終了", ends_on=day - DAY, reason=WHY, actor=ward.clerk)
     return made.the_record(made.accepted_under_the_act(proposal, route))
 
@@ -314,7 +315,7 @@ def coming_activity(ward):
     lead = submitted_activity(
         ward.department, name="新しい業務", number_as_printed="1303-04", started_on=format_date(FEBRUARY)
     )
-    file = file_services.create_personal_file(
+    file = create_personal_file(
         department=ward.department,
         values=files.VALUES,
         actor=SYSTEM,

@@ -14,7 +14,8 @@ from registry.activities.procedure.corrections import undo_abolition
 from registry.activities.procedure.remainders import Scope, remainders
 from registry.activities.services import abolish_activity
 from registry.activities.transfers.services import transfer_activity
-from registry.file_register import services as files
+from registry.file_register.services.publishing import remove_file_entry
+from registry.file_register.services.steps import abolish_personal_file
 from registry.records.contracts.services.contracts import record_contract
 from registry.records.proposals.services import steps, undoing
 from registry.records.register.services import record_ends, reversals
@@ -71,8 +72,8 @@ def certify(record):
 def test_a_file_that_was_abolished_with_its_activity_is_named_before_the_undo_and_is_a_task_after_it(ward):
     abolish_activity(ward.version, on=ON, **WHY)
     assert listed(ward.office, "undo_activity_abolition", ward.version.pk) == ("", set())
-    files.abolish_personal_file(ward.file, on=ON, **WHY)
-    files.remove_file_entry(ward.file.file, on=ON, **WHY)
+    abolish_personal_file(ward.file, on=ON, **WHY)
+    remove_file_entry(ward.file.file, on=ON, **WHY)
     undo = reverse("undo_file_abolition", args=[ward.file.pk])
 
     text, links = listed(ward.office, "undo_activity_abolition", ward.version.pk)
@@ -91,13 +92,13 @@ def test_a_file_that_was_abolished_with_its_activity_is_named_before_the_undo_an
 def test_a_file_that_was_abolished_first_counts_only_if_it_ended_on_the_same_day(ward):
     for on, counts in [(ON, True), (date(2024, 1, 1), False), (date(2024, 6, 1), False)]:
         with rolled_back(on):
-            files.abolish_personal_file(ward.file, on=on, **WHY)
+            abolish_personal_file(ward.file, on=on, **WHY)
             abolish_activity(ward.version, on=ON, **WHY)
             assert bool(listed(ward.office, "undo_activity_abolition", ward.version.pk)[1]) == counts
             undo_abolition(ward.version, **WHY)
             assert (url_of(ward.file) in tasks(ward.office)) == counts
     undo_abolition(abolish_activity(ward.version, on=ON, **WHY), **WHY)
-    files.abolish_personal_file(ward.file, on=ON, **WHY)
+    abolish_personal_file(ward.file, on=ON, **WHY)
     assert tasks(ward.office) == {}
 
 

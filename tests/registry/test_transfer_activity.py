@@ -22,7 +22,7 @@ from registry.activities.procedure.corrections import correct_abolition, undo_ab
 from registry.activities.procedure.effects import BuiltUpon
 from registry.activities.services import abolish_activity, register_activity
 from registry.activities.transfers.services import NotTransferable, transfer_activity, undo_activity_transfer
-from registry.file_register import services as files
+from registry.file_register.services.steps import abolish_personal_file
 from registry.records.register.services.amending import revise_record
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from tests.assessments.factories import work
@@ -185,7 +185,7 @@ def test_a_file_that_was_abolished_before_the_day_follows_when_it_lasts_again(wa
         lambda: correct_abolition(ward.file, on=LATER, abolition_reason="終了", **WHY),
     ):
         with rolled_back():
-            files.abolish_personal_file(ward.file, on=PAST, **WHY)
+            abolish_personal_file(ward.file, on=PAST, **WHY)
             moved = transfer(ward, TODAY)
             last = revive()
             assert (last.department, last.valid_from, last.replaces.department) == (ward.new, TODAY, ward.old)
@@ -234,7 +234,7 @@ def test_it_is_not_undone_once_the_new_department_has_gone_on(ward):
             lambda: revise_record(ward.record, title="変更の案件", reason="変更", actor=ward.taker, starts_on=None),
         ),
         ("変更されています", lambda: records.carry_on(ward.draft, "accepted")),
-        ("変更されています", lambda: files.abolish_personal_file(ward.file.replaced_by.get(), on=TODAY, **WHY)),
+        ("変更されています", lambda: abolish_personal_file(ward.file.replaced_by.get(), on=TODAY, **WHY)),
     ]:
         with rolled_back(words):
             go_on()

@@ -23,7 +23,8 @@ from registry.activities.plans import services as plans
 from registry.activities.procedure import corrections, filings
 from registry.activities.scans import attach_activity_scan
 from registry.activities.transfers.services import transfer_activity
-from registry.file_register import services as file_services
+from registry.file_register.services.drafting import edit_personal_file
+from registry.file_register.services.steps import request_file_abolition, revise_personal_file
 from registry.records.models import Proposal
 from registry.records.proposals.services import settling, steps
 from registry.records.register.services.amending import correct_record
@@ -119,8 +120,8 @@ class Entry:
         if self.code in KINDS:
             return self.submit(draft_change(self.ward, self.row, MARCH, purpose=FILED).proposal)
         is_file = self.code == "file"
-        revise = file_services.revise_personal_file if is_file else services.revise_activity
-        edit = file_services.edit_personal_file if is_file else services.edit_activity
+        revise = revise_personal_file if is_file else services.revise_activity
+        edit = edit_personal_file if is_file else services.edit_activity
         draft = revise(self.row, reason=WHY, actor=clerk, starts_on=MARCH)
         edit(draft, values={"purpose": FILED}, lock=draft.lock, actor=clerk)
         return partial(self.register, filings.hand_on(draft, actor=clerk))
@@ -129,7 +130,7 @@ class Entry:
         options = {"reason": WHY, "actor": self.ward.clerk if self.awaits_head else self.ward.head}
         if self.code in KINDS:
             return self.submit(end_record(self.row, title="終了", ends_on=MARCH - DAY, **options))
-        request = file_services.request_file_abolition if self.code == "file" else services.request_activity_abolition
+        request = request_file_abolition if self.code == "file" else services.request_activity_abolition
         return partial(self.register, request(self.row, on=MARCH, **options))
 
     def submit(self, proposal):

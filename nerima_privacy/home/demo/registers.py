@@ -14,11 +14,11 @@ from nerima_core.exchange.lives import Life
 from nerima_core.history.writing import SYSTEM, Actor
 from nerima_core.organization.demo import SAMPLE
 from nerima_core.organization.models import Role
+from nerima_core.organization.municipality import organ_name
 from nerima_privacy.home.demo.scenario import ACTION, Scenario, letter, token
 from nerima_privacy.home.demo.timeline import Story, Turn
 from registry.activities.demo import ALL_FIELDS_NOTE, MARK
 from registry.activities.models import ActivityVersion
-from registry.file_register.defaults import organ_name
 from registry.file_register.kinds import FileKind, PublicRegister
 from registry.file_register.migrating import migrate_files
 from registry.file_register.models import PersonalFileVersion, PublicEntry

@@ -18,5 +18,4 @@ class PlanChangesToApprove(TaskSource):
 
 class PlanChangesToAccept(PlanChangesToApprove):
     code, title = "plan_changes_to_accept", "審査待ちの予定の変更"
-    priority = Priority.REVIEW
     verb, button, form, actions = "予定の変更を審査する", "審査", "accept_plan_change", ("accept_plan_change",)

@@ -74,9 +74,6 @@ class VersionStep(ServiceFormView):
     def register(self) -> Register:
         return filings.register_of(self.object)
 
-    def get_back_url(self) -> str:
-        return filings.page_of(self.object)
-
     def page_context(self, form: BaseForm) -> dict[str, Any]:
         return {"lines": self.read_lines and self.read_lines(self.object)}
 

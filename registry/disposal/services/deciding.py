@@ -13,12 +13,12 @@ from nerima_core.history.bulk import save_all_as
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from nerima_core.organization import paper_approvals, rules
+from nerima_core.organization.locks import locked
 from nerima_core.organization.paper_approvals import PaperApproval
 from registry.disposal import kinds
 from registry.disposal.models import Disposal, DisposalItem, DisposalStatus
 from registry.disposal.running_out import Key, RunOut, run_out
 from registry.disposal.services.destruction import ACTION, destroy
-from registry.disposal.services.drawing_up import locked
 from registry.disposal.sheets import CODE
 
 NAME = "文書の廃棄"
@@ -28,7 +28,7 @@ _LIST_CHANGED = "確認中に一覧が更新されました。件数をもう一
 def require_confirmations(disposal: Disposal, on: date) -> None:
     """Raise DomainError. A list without a day, as earlier releases made them, waits for nobody."""
     if disposal.due_on and on <= disposal.due_on and (waiting := disposal.unconfirmed_departments()):
-        named = "、".join(one.name for one in waiting[:5]) + ("など" if len(waiting) > 5 else "")
+        named = "、".join(department.name for department in waiting[:5]) + ("など" if len(waiting) > 5 else "")
         raise DomainError(
             f"確認していない課が{len(waiting)}課あります（{named}）。"
             f"全ての課が確認するか、確認期限（{format_date(disposal.due_on)}）が経過した後に、決定してください。"

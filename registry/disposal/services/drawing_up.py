@@ -8,7 +8,8 @@ from django.db import IntegrityError, transaction
 from nerima_core.common import fiscal_year
 from nerima_core.history.bulk import create_all_as, save_all_as
 from nerima_core.history.writing import Actor
-from nerima_core.organization import locks, rules
+from nerima_core.organization import rules
+from nerima_core.organization.locks import locked
 from nerima_core.organization.models import User
 from registry.disposal.models import Disposal, DisposalItem, ItemStatus
 from registry.disposal.running_out import RunOut, run_out
@@ -60,11 +61,6 @@ def await_departments(disposal: Disposal, items: Iterable[DisposalItem], actor: 
     if disposal.due_on and disposal.due_on <= on and disposal.items.unconfirmed().filter(pk__in=[i.pk for i in items]):
         reason = "廃棄予定の文書が追加または変更されたため"
         move_due(disposal, on + TIME_TO_CONFIRM, action="move_disposal_due", reason=reason, actor=actor, on=on)
-
-
-def locked(disposal: Disposal, actor: Actor, action: str) -> Disposal:
-    """The list as it stands now, which nobody else changes until the transaction ends. Raises NotPermitted."""
-    return locks.locked(disposal, actor, action)
 
 
 def _read(disposal: Disposal, actor: Actor, action: str, on: date) -> list[DisposalItem]:

@@ -49,13 +49,10 @@ class FilingView(NumberOfferView):
     template_name = "file_register/filing.html"
 
     def get_object(self) -> Version:
-        rows = self.kind.model.objects.select_related("department__parent", "replaces", self.identity)
+        identity = filings.REGISTERS[self.kind.model].identity
+        rows = self.kind.model.objects.select_related("department__parent", "replaces", identity)
         version: Version = self.find(rows)
         return version
-
-    @property
-    def identity(self) -> str:
-        return "activity" if self.kind is ACTIVITY else "file"
 
     @cached_property
     def parts(self) -> list[Version]:
@@ -63,9 +60,6 @@ class FilingView(NumberOfferView):
 
     def get_shown_rows(self) -> list[Any]:
         return [*self.parts, *(getattr(part, filings.register_of(part).identity) for part in self.parts)]
-
-    def get_back_url(self) -> str:
-        return filings.page_of(self.object)
 
     def get_submission(self) -> list[Line]:
         lead = self.parts[0]

@@ -18,7 +18,6 @@ from registry.activities.cells.guards import version_to_change
 from registry.activities.coming import timeline_of
 from registry.activities.models import UNNAMED, Activity, ActivityStatus, ActivityVersion
 from registry.activities.procedure import filings
-from registry.file_register import services as files
 from registry.file_register.interview.facts import (
     KEEPING,
     Version,
@@ -33,6 +32,8 @@ from registry.file_register.interview.facts import (
 from registry.file_register.interview.steps import QUESTIONS, companion_of, is_new, kind_of, label_of
 from registry.file_register.models import PersonalFileVersion
 from registry.file_register.services.counting import count_on, hold_count
+from registry.file_register.services.drafting import create_personal_file, edit_personal_file
+from registry.file_register.services.steps import revise_personal_file, withdraw_personal_file
 
 Facts = Mapping[str, Any]
 
@@ -54,7 +55,7 @@ def start_file(
         if activity.sensitive_label != regime.on(timezone.localdate()).sensitive_data:
             del facts["has_sensitive"]  # it answers another question
         given = facts | {name: value for name, value in given.items() if value not in ("", None)}
-    file = files.create_personal_file(department=department, values=given, activities=used_by, actor=actor)
+    file = create_personal_file(department=department, values=given, activities=used_by, actor=actor)
     _count(file, given.get("persons", ""), actor)
     return file
 
@@ -194,7 +195,7 @@ def _change(
     if version.status == ActivityStatus.REGISTERED and isinstance(version, ActivityVersion):
         version = activities.revise_activity(version, reason=reason, actor=actor, starts_on=day)
     elif version.status == ActivityStatus.REGISTERED and isinstance(version, PersonalFileVersion):
-        version = files.revise_personal_file(version, reason=reason, filed_with=lead, actor=actor, starts_on=day)
+        version = revise_personal_file(version, reason=reason, filed_with=lead, actor=actor, starts_on=day)
     return _save(version, values, version.lock, actor) if values else version
 
 
@@ -202,7 +203,7 @@ def _save(draft: Version, values: Mapping[str, Any], lock: int, actor: Actor) ->
     if isinstance(draft, ActivityVersion):
         return activities.edit_activity(draft, values=dict(values), lock=lock, actor=actor)
     used_by = values.get("activities")
-    saved = files.edit_personal_file(draft, values=_with_kind(values), activities=used_by, lock=lock, actor=actor)
+    saved = edit_personal_file(draft, values=_with_kind(values), activities=used_by, lock=lock, actor=actor)
     _count(saved, values.get("persons", ""), actor)
     return saved
 
@@ -259,7 +260,7 @@ def _keep(activity: ActivityVersion, keeping: str, actor: Actor) -> None:
     own = [one for one in used if one.filed_with_id == activity.pk and not one.replaces_id]
     if is_searchable is False:
         for file in own:
-            files.withdraw_personal_file(file, reason="検索できる形では保有しないため", actor=actor)
+            withdraw_personal_file(file, reason="検索できる形では保有しないため", actor=actor)
     elif is_searchable and not used:
         values = {"name": _file_name(activity), "keeping": keeping, "held_from": _coming_start(activity)}
         start_file(department=activity.department, values=values, used_by=[activity.activity], actor=actor)

@@ -247,9 +247,6 @@ class VersionView(QuestionsView):
     def form_options(self) -> dict[str, Any]:
         return {"instance": copy(self.object)}
 
-    def get_back_url(self) -> str:
-        return filings.page_of(self.object)
-
 
 class AnswerView(PageView, VersionView):
     """The page of a draft."""

@@ -10,8 +10,8 @@ from nerima_core.history.writing import Actor
 from nerima_core.organization.locks import locked
 from nerima_core.organization.models import Department
 from nerima_core.organization.models.departments import successors_on
-from registry.activities.models import UNDECIDED, ActivityStatus
-from registry.file_register.defaults import organ_name as default_organ_name
+from nerima_core.organization.municipality import organ_name
+from registry.activities.models import ActivityStatus
 from registry.file_register.models import PersonalFileVersion
 from registry.file_register.services.drafting import COPIED, link_activities
 from registry.file_register.services.locks import locked_file
@@ -39,7 +39,7 @@ def rename_file_section(
     """
     file = locked_file(version.file)
     version = locked(version, actor, ACTION, ["file", "replaces"])
-    refuse_unless_newest(version, file.versions.filter(status__in=UNDECIDED).first())
+    refuse_unless_newest(version)
     if department not in successors(version, on):
         raise DomainError("その日に、このファイルの所管課を引き継いでいる組織ではありません。")
     names = _checked_names(department, section_name, organ_name)
@@ -67,7 +67,7 @@ def successors(version: PersonalFileVersion, day: date) -> list[Department]:
 
 def names_of(department: Department) -> dict[str, str]:
     """行政機関等の名称 and 組織の名称 as a new file of the department would say them."""
-    return {"organ_name": default_organ_name(department), "section_name": department.full_name}
+    return {"organ_name": organ_name(department), "section_name": department.full_name}
 
 
 def _checked_names(department: Department, section_name: str, organ_name: str) -> dict[str, str]:

@@ -16,16 +16,16 @@ from nerima_core.history.writing import SYSTEM, Actor, Write
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
 from nerima_core.organization.models.departments import heir_for
+from nerima_core.organization.municipality import organ_name
 from nerima_core.organization.paper_approvals import PaperApproval
 from registry.activities.coming import lasting
 from registry.activities.models import UNDECIDED, Activity, ActivityStatus, ActivityVersion
 from registry.activities.procedure import filings, steps
 from registry.activities.procedure.registers import notify_departments
-from registry.file_register.defaults import organ_name
 from registry.file_register.models import PersonalFileVersion
 from registry.file_register.services.counting import hold_count, inherit_counts
 from registry.file_register.services.drafting import COPIED, EDITABLE, follow_split, link_activities
-from registry.file_register.services.locks import locked_file, locked_version
+from registry.file_register.services.locks import locked_file
 
 # What a draft may leave empty but a submitted one may not: the four items of the ordinance (domain §1.9), …
 REQUIRED_TO_SUBMIT = ["name", "purpose", "items", "scope"]
@@ -140,7 +140,7 @@ def request_file_abolition(version: PersonalFileVersion, *, on: date, reason: st
     """個人情報ファイルの廃止の申請: from `on`; handed on. Raises as `revise_personal_file`, and ValidationError."""
     locked_file(version.file)
     version = locked(version, actor, "request_file_abolition", ["file", "replaces"])
-    refuse_unless_newest(version, version.file.versions.filter(status__in=UNDECIDED).first())
+    refuse_unless_newest(version)
     request = _draft_after(version, Write(actor, "request_file_abolition", reason), version.activities, ends_on=on)
     return filings.hand_on(request, actor=actor)
 
@@ -207,10 +207,9 @@ def abolish_personal_file(
     not after the version's start.
     """
     file = locked_file(version.file)
-    version = locked_version(version)
+    version = locked(version, actor, "abolish_personal_file", ["file", "replaces"])
     version.file = file  # the locked row, so that the caller sees what was written
-    rules.require(actor, "abolish_personal_file", version)
-    refuse_unless_newest(version, file.versions.filter(status__in=UNDECIDED).first())
+    refuse_unless_newest(version)
     version.store_as(actor, action="abolish_personal_file", reason=reason, valid_to=on)
     file.abolished_on, file.abolition_reason = on, reason.strip()
     file.store_as(actor, action="abolish_personal_file", reason=reason)
@@ -227,11 +226,11 @@ def _require_lasting(version: PersonalFileVersion) -> None:
         raise DomainError(_CHANGED)
 
 
-def refuse_unless_newest(version: PersonalFileVersion, under_way: PersonalFileVersion | None) -> None:
+def refuse_unless_newest(version: PersonalFileVersion) -> None:
     """A step starts from the last version of a file that still exists, with nothing else under way."""
     if version.file.abolished_on is not None:
         raise DomainError(_ABOLISHED)
-    if under_way is not None:
+    if version.file.versions.filter(status__in=UNDECIDED).exists():
         raise DomainError(_UNDER_WAY)
     if version.replaced_by.exclude(status=ActivityStatus.WITHDRAWN).exists():
         raise DomainError(_CHANGED)

@@ -27,7 +27,7 @@ from registry.records.demo.demo_surveys import load_survey
 from registry.records.models import Criterion, Partner, Proposal, RecordVersion
 from registry.records.proposals.services import criteria, documents, drafting, settling, steps
 from registry.records.register.services import amending
-from registry.records.sheets.kinds import KINDS, OUT_OF_PURPOSE, RecordKind, kind_of
+from registry.records.sheets.kinds import KINDS, OUT_OF_PURPOSE
 from registry.records.sheets.services import templates
 
 
@@ -114,17 +114,21 @@ def _load_proposal(
     item: Mapping[str, Any], known: Known, loaded: Mapping[str, Proposal], data: Mapping[str, Any]
 ) -> Proposal:
     """One file with its sheets and papers, as far as its source says: a draft, accepted, or decided."""
+    title = item["title"]
+    note = _note(item, data)
     if "change_of" in item:
         (changed,) = loaded[item["change_of"]].records()
-        proposal = _begin_change(item, changed, data)
-        records = proposal.records()
-        _fill(records, kind_of(records[0]), _values(item["values"], known), item["templates"])
+        proposal = amending.revise_record(
+            changed, title=title, reason=item["reason"], actor=SYSTEM, source_note=note, starts_on=None
+        )
+        _fill(proposal.records(), _values(item["values"], known), item["templates"])
     else:
-        proposal = _begin_file(item, known, data)
+        department = known.departments[item["department"]]
+        activities = [known.activities[key] for key in item["activities"]]
+        proposal = drafting.create_proposal(title=title, department=department, actor=SYSTEM, source_note=note)
         for sheet in item.get("sheets", [item]):
-            kind = KINDS[sheet["kind"]]
-            records = _add_sheets(proposal, kind, item, known, data)
-            _fill(records, kind, _values(sheet["values"], known), sheet["templates"])
+            records = drafting.add_records(proposal, kind=KINDS[sheet["kind"]], activities=activities, actor=SYSTEM)
+            _fill(records, _values(sheet["values"], known), sheet["templates"])
     known.papers.load(proposal, item["key"])
     if item.get("state") != "draft":
         _carry_to_acceptance(proposal, on=date.fromisoformat(item["form_date"]))
@@ -138,42 +142,11 @@ def _load_proposal(
     return Proposal.objects.get(pk=proposal.pk)
 
 
-def _begin_file(item: Mapping[str, Any], known: Known, data: Mapping[str, Any]) -> Proposal:
-    return drafting.create_proposal(
-        title=item["title"],
-        department=known.departments[item["department"]],
-        actor=SYSTEM,
-        source_note=_note(item, data),
-    )
-
-
-def _begin_change(item: Mapping[str, Any], changed: RecordVersion, data: Mapping[str, Any]) -> Proposal:
-    return amending.revise_record(
-        changed,
-        title=item["title"],
-        reason=item["reason"],
-        actor=SYSTEM,
-        source_note=_note(item, data),
-        starts_on=None,
-    )
-
-
 def _note(item: Mapping[str, Any], data: Mapping[str, Any]) -> str:
     labels = field_labels(Proposal)
     for kind in KINDS.values():
         labels |= field_labels(kind.model)
     return source_note(item, data["sources"], labels)
-
-
-def _add_sheets(
-    proposal: Proposal, kind: RecordKind, item: Mapping[str, Any], known: Known, data: Mapping[str, Any]
-) -> list[RecordVersion]:
-    return drafting.add_records(
-        proposal,
-        kind=kind,
-        activities=[known.activities[key] for key in item["activities"]],
-        actor=SYSTEM,
-    )
 
 
 def _values(texts: Mapping[str, Any], known: Known) -> dict[str, Any]:
@@ -205,7 +178,7 @@ def load_partners(data: Mapping[str, Any]) -> None:
         partners.create_partner(values=item, actor=SYSTEM, source_note=note)
 
 
-def _fill(records: list[RecordVersion], kind: RecordKind, values: Mapping[str, Any], blanks: Mapping[str, str]) -> None:
+def _fill(records: list[RecordVersion], values: Mapping[str, Any], blanks: Mapping[str, str]) -> None:
     """Several sheets of a file differ only in their business (収納課: three sheets, one text)."""
     for record in records:
         drafting.edit_record(record, values=dict(values), lock=record.lock, actor=SYSTEM)

@@ -27,11 +27,6 @@ def printed_values(paper: Paper) -> Mapping[str, Any]:
     return {**values, "figures": figures_in_print(paper, values["sections"])}
 
 
-def paper_pictures(paper: Paper) -> Mapping[str, bytes]:
-    """The pictures that its text shows, by their digests."""
-    return pictures(paper, _values(paper)["sections"])
-
-
 def _values(paper: Paper) -> dict[str, Any]:
     sections = list(paper.sections.all())
     return {
@@ -114,7 +109,7 @@ def register_papers() -> None:
                 .prefetch_related("sections")
             ),
             values=printed_values,
-            pictures=paper_pictures,
+            pictures=lambda paper: pictures(paper, _values(paper)["sections"]),
             context=paper_context,
             form_date=_form_date,
             label=str,

@@ -31,12 +31,7 @@ class PlannedMeeting(NamedTuple):
 
 # (first day, first day too late) → the meetings between, in their order
 Schedule = Callable[[date, date], list[PlannedMeeting]]
-_SCHEDULES: list[Schedule] = []
-
-
-def register_schedule(schedule: Schedule) -> None:
-    """Called by the app above that knows the meetings."""
-    _SCHEDULES.append(schedule)
+SCHEDULES: list[Schedule] = []  # filled by the app above that knows the meetings
 
 
 @dataclass(frozen=True)
@@ -61,7 +56,7 @@ class Deadlines:
 
     @cached_property
     def _meetings(self) -> list[PlannedMeeting]:
-        return [meeting for schedule in _SCHEDULES for meeting in schedule(self.today, date.max)]
+        return [meeting for schedule in SCHEDULES for meeting in schedule(self.today, date.max)]
 
     def _is_consulted(self, kind: RecordKind) -> bool:
         if kind.code not in self._consulted:
@@ -90,10 +85,6 @@ class Deadlines:
         if day and start.end not in (None, first):
             reasons.append(f"開始予定日は、最も早い{format_date(first)}として計算しました。")
         return Deadline(day, reasons, day is not None and day < today)
-
-
-def submission_deadline(kinds: Sequence[RecordKind], start: PartialDate, today: date) -> Deadline:
-    return Deadlines(today).of(kinds, start)
 
 
 def _by_lead_time(rule: LeadTime | None, first: date) -> tuple[date | None, str]:

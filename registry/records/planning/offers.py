@@ -6,14 +6,8 @@ from django.utils.safestring import SafeString, mark_safe
 
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
-from registry.activities import offers
 from registry.activities.models import ActivityVersion
 from registry.records.register.services.record_ends import records_of_activity
-
-
-def register_offers() -> None:
-    """Called once, while the application starts."""
-    offers.register(offer_ends)
 
 
 def offer_ends(user: User, version: ActivityVersion) -> SafeString:

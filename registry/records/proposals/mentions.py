@@ -15,9 +15,9 @@ Mention = Callable[[User, Proposal], SafeString]
 
 RecordMention = Callable[[User, RecordVersion], SafeString]
 
-_MENTIONS: dict[str, Mention] = {}
-_NOTES: dict[str, Mention] = {}
-_RECORD_MENTIONS: dict[str, RecordMention] = {}
+MENTIONS: list[Mention] = []
+NOTES: list[Mention] = []  # for the top of the page
+RECORD_MENTIONS: list[RecordMention] = []
 # (who looks, the proposal) → whether the council heard it in a session that is closed to them
 CLOSED_SESSIONS: list[Callable[[User, Proposal], bool]] = []
 
@@ -26,29 +26,14 @@ def is_closed_to(user: User, proposal: Proposal) -> bool:
     return any(is_closed(user, proposal) for is_closed in CLOSED_SESSIONS)
 
 
-def register(mention: Mention) -> None:
-    """Make a mention known; the same one registered again replaces itself."""
-    _MENTIONS[f"{mention.__module__}.{mention.__qualname__}"] = mention
-
-
-def register_note(mention: Mention) -> None:
-    """Make known a note for the top of a proposal's page."""
-    _NOTES[f"{mention.__module__}.{mention.__qualname__}"] = mention
-
-
 def notes(user: User, proposal: Proposal) -> list[SafeString]:
-    return [mention(user, proposal) for mention in _NOTES.values()]
-
-
-def register_for_records(mention: RecordMention) -> None:
-    """Make known a note for the page of a record."""
-    _RECORD_MENTIONS[f"{mention.__module__}.{mention.__qualname__}"] = mention
+    return [mention(user, proposal) for mention in NOTES]
 
 
 def shown_on_record(user: User, record: RecordVersion) -> list[SafeString]:
-    return [mention(user, record) for mention in _RECORD_MENTIONS.values()]
+    return [mention(user, record) for mention in RECORD_MENTIONS]
 
 
 def shown(user: User, proposal: Proposal) -> list[SafeString]:
     """The lines of all applications, in the order of their registration, without the empty ones."""
-    return [piece for piece in (mention(user, proposal) for mention in _MENTIONS.values()) if piece]
+    return [piece for piece in (mention(user, proposal) for mention in MENTIONS) if piece]

@@ -92,7 +92,8 @@ def _lines(code: str, user: User, identities: Collection[int], versions: Collect
         subject = F("subject") if hasattr(kind.model, "subject") else Value("", output_field=CharField())
         special = {"identity": F(f"{kind.identity}_id"), "start": F("valid_from"), "end": F("valid_to")}
         special |= {"subject": subject, "other": F(other_side(kind.model)), "title_": F("activity_name")}
-        special |= {"number": _or_empty("activity__number"), "typed": F("activity_number")}
+        number = Coalesce(F("activity__number"), Value(""), output_field=CharField())
+        special |= {"number": number, "typed": F("activity_number")}
         special["unit"] = full_name_of(Case(When(valid_from=None, then=OWNER), default=holder_on(day)))
     shared = {
         "code": Value(code, output_field=CharField()),
@@ -102,10 +103,6 @@ def _lines(code: str, user: User, identities: Collection[int], versions: Collect
     named = {f"line_{name}": expression for name, expression in (special | shared).items()}
     columns = ["pk" if name == "pk" else f"line_{'title_' if name == 'title' else name}" for name in _COLUMNS]
     return rows.order_by().annotate(**named).values_list(*columns)
-
-
-def _or_empty(path: str) -> Coalesce:
-    return Coalesce(F(path), Value(""), output_field=CharField())
 
 
 def _of_line(row: Any, day: date) -> Shown:

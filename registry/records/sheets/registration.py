@@ -15,15 +15,6 @@ from registry.records.sheets.values import linkage_values, out_of_purpose_values
 from registry.records.states import WAITING
 
 
-def _form_date(record: RecordVersion) -> date | None:
-    """提出日 chooses the layout, so that an old sheet reprints unchanged."""
-    return record.proposal.form_date
-
-
-def _label(record: RecordVersion) -> str:
-    return f"{record.department_name} {record}".strip()
-
-
 def _standing(record: RecordVersion, day: date) -> str:
     """An end has no period of its own: it is marked until it takes effect.
 
@@ -81,8 +72,9 @@ def register_sheets() -> None:
                 queryset=kind.model.objects.select_related("proposal").order_by("pk").all,
                 values=values,
                 context=module.context,
-                form_date=_form_date,
-                label=_label,
+                # 提出日 chooses the layout, so that an old sheet reprints unchanged.
+                form_date=lambda record: record.proposal.form_date,
+                label=lambda record: f"{record.department_name} {record}".strip(),
                 standing=_standing,
             )
         )

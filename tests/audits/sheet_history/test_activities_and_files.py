@@ -18,10 +18,11 @@ from registry.activities.copies.services import undo_entry_update, update_entrie
 from registry.activities.migrating import ActivityWriter
 from registry.activities.procedure import filings
 from registry.activities.transfers.services import complete_due_transfers, transfer_activity
-from registry.file_register import services as files
 from registry.file_register.interview.comment_services import reply_to_comment
 from registry.file_register.migrating import FileWriter
 from registry.file_register.services.corrections import correct_personal_file
+from registry.file_register.services.drafting import edit_personal_file
+from registry.file_register.services.steps import register_personal_file, revise_personal_file
 from tests.audits.sheet_history.pages import history_of
 from tests.file_register.factories import changed_file, policy, registered_file
 from tests.registry.answers import return_filing
@@ -111,14 +112,14 @@ def test_each_cell_of_a_file(ward, travel):
     activity = registered_activity(ward.department)
     counter = policy(publishes_small=False, request_office="本庁舎")
     first = registered_file(ward.department, activities=[activity.activity], kind="manual", has_manual_twin=None)
-    draft = files.revise_personal_file(first, reason="法改正のため", actor=ward.clerk)
+    draft = revise_personal_file(first, reason="法改正のため", actor=ward.clerk)
     texts = "name organ_name purpose items scope collection_method recipients special_procedure proposal_office"
     texts += " anonymised_summary anonymised_office anonymised_period remarks"
     values = dict.fromkeys([*texts.split(), *own], "別の記載")
     values |= dict.fromkeys(["has_sensitive", "has_ordinance_sensitive", "has_manual_twin", "invites_proposals"], True)
     values |= {"kind": "computer", "request_office": "本庁舎", "section_name": ward.department.full_name}
-    files.edit_personal_file(draft, values=values, lock=draft.lock, actor=ward.clerk)
-    second = files.register_personal_file(approved(ward, draft), on=APRIL, actor=ward.office)
+    edit_personal_file(draft, values=values, lock=draft.lock, actor=ward.clerk)
+    second = register_personal_file(approved(ward, draft), on=APRIL, actor=ward.office)
     page = history_of(second, ward.auditor)
     assert {*own, "twin"} < set(page.printed)
     assert {key: page.credit(key) for key in page.printed} == dict.fromkeys(page.printed, CHANGED)

@@ -10,8 +10,9 @@ from nerima_core.organization.models import Role
 from registry.activities import corrections
 from registry.activities import services as activities
 from registry.activities.collecting import FormEntry, edit_collecting_forms
-from registry.file_register import services as files
 from registry.file_register.interview.comment_services import reply_to_comment
+from registry.file_register.services.drafting import edit_personal_file
+from registry.file_register.services.steps import register_personal_file, revise_personal_file
 from registry.records.proposals.services import steps
 from registry.records.review.services.comments import Place, comment_on_proposal
 from tests.audits.sheet_history import test_records as records
@@ -57,11 +58,11 @@ def activity(ward):
 
 
 def file(ward):
-    draft = files.revise_personal_file(registered_file(ward.department), reason="見直し", actor=ward.clerk)
-    draft = files.edit_personal_file(draft, values={"purpose": RETURNED}, lock=draft.lock, actor=ward.clerk)
+    draft = revise_personal_file(registered_file(ward.department), reason="見直し", actor=ward.clerk)
+    draft = edit_personal_file(draft, values={"purpose": RETURNED}, lock=draft.lock, actor=ward.clerk)
     draft = returned(ward, draft)
-    draft = files.edit_personal_file(draft, values={"purpose": ACCEPTED}, lock=draft.lock, actor=ward.clerk)
-    return files.register_personal_file(approved(ward, draft), on=DAY, actor=ward.office)
+    draft = edit_personal_file(draft, values={"purpose": ACCEPTED}, lock=draft.lock, actor=ward.clerk)
+    return register_personal_file(approved(ward, draft), on=DAY, actor=ward.office)
 
 
 def everything_on(page):

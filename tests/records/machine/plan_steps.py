@@ -9,7 +9,8 @@ from registry.activities import services as activities
 from registry.activities.models import HANDED_ON
 from registry.activities.plans import services
 from registry.activities.procedure import filings
-from registry.file_register import services as files
+from registry.file_register.services.drafting import edit_personal_file
+from registry.file_register.services.steps import revise_personal_file
 from registry.records.proposals.services import drafting
 from registry.records.register.services import amending
 from registry.records.states import Route
@@ -111,7 +112,7 @@ def change_before(table, revise, edit, abolish):
 
 
 change_before("activities", activities.revise_activity, activities.edit_activity, "abolish_activity")
-change_before("files", files.revise_personal_file, files.edit_personal_file, "abolish_personal_file")
+change_before("files", revise_personal_file, edit_personal_file, "abolish_personal_file")
 
 
 @transaction.atomic

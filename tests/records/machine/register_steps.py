@@ -10,9 +10,19 @@ from registry.activities.misfits import services as misfits
 from registry.activities.models import UNDECIDED, ActivityStatus, ActivityTransfer
 from registry.activities.procedure import filings
 from registry.activities.procedure.corrections import correct_abolition, correct_day, undo_abolition, undo_registration
-from registry.file_register import services as files
 from registry.file_register.kinds import PublicRegister
-from registry.file_register.services.corrections import FILES
+from registry.file_register.services import drafting as file_drafting
+from registry.file_register.services import publishing
+from registry.file_register.services import steps as file_steps
+from registry.file_register.services.corrections import FILES, correct_personal_file
+from registry.file_register.services.steps import (
+    abolish_personal_file,
+    register_personal_file,
+    return_personal_file,
+    revise_personal_file,
+    submit_personal_file,
+    withdraw_personal_file,
+)
 from tests.file_register.factories import VALUES as FILE
 from tests.records.machine.steps import REASON, by, plain, result, step
 from tests.records.machine.ward import TODAY
@@ -132,9 +142,9 @@ shared_steps(
     corrections.correct_activity, corrections.ACTIVITIES,
 )  # fmt: skip
 shared_steps(
-    "files", "create_personal_file", files.submit_personal_file, files.return_personal_file,
-    files.withdraw_personal_file, files.register_personal_file, files.revise_personal_file, files.abolish_personal_file,
-    files.correct_personal_file, FILES,
+    "files", "create_personal_file", submit_personal_file, return_personal_file,
+    withdraw_personal_file, register_personal_file, revise_personal_file, abolish_personal_file,
+    correct_personal_file, FILES,
 )  # fmt: skip
 
 
@@ -159,17 +169,17 @@ def edit_activity(ward, version):
     )
 
 
-@step("activities", asked=department, weight=0.3, undo=by(files.withdraw_personal_file, result))
+@step("activities", asked=department, weight=0.3, undo=by(withdraw_personal_file, result))
 def create_personal_file(ward, beside):
     values = {"values": new_file(ward), "activities": [beside.activity]}
-    return partial(files.create_personal_file, department=beside.department, **values)
+    return partial(file_drafting.create_personal_file, department=beside.department, **values)
 
 
 @step("files", weight=2, after=["create_personal_file"])
 def edit_personal_file(ward, version):
     values = {"recipients": ward.one_of("", *(one.name for one in ward.rows.partners))}
     linked = some_activities(ward) if ward.chance(0.5) else None
-    return partial(files.edit_personal_file, version, values=values, activities=linked, lock=version.lock)
+    return partial(file_drafting.edit_personal_file, version, values=values, activities=linked, lock=version.lock)
 
 
 def is_new(rows, version):
@@ -179,7 +189,7 @@ def is_new(rows, version):
 @step("activities", action="create_personal_file", when=is_new, asked=department, weight=3, after=["create_activity"])
 def file_together(ward, draft):
     values = {"values": new_file(ward), "activities": [draft.activity]}
-    return partial(files.create_personal_file, department=draft.department, **values)
+    return partial(file_drafting.create_personal_file, department=draft.department, **values)
 
 
 def change_beside(rows, file):
@@ -196,7 +206,7 @@ def change_beside(rows, file):
     after=["revise_activity"],
 )
 def revise_together(ward, file):
-    return partial(files.revise_personal_file, file, reason=REASON, filed_with=change_beside(ward.rows, file))
+    return partial(revise_personal_file, file, reason=REASON, filed_with=change_beside(ward.rows, file))
 
 
 @step("activities", action="submit_activity", after=["create_activity", "file_together"])
@@ -221,7 +231,7 @@ def request_activity_abolition(ward, version):
 
 @step("files", when=can_change, weight=0.5, undo=by(filings.withdraw, result))
 def request_file_abolition(ward, version):
-    return partial(files.request_file_abolition, version, on=ward.day(), reason=REASON)
+    return partial(file_steps.request_file_abolition, version, on=ward.day(), reason=REASON)
 
 
 def is_published(rows, file):
@@ -231,7 +241,7 @@ def is_published(rows, file):
 @step("personal_files", when=lambda rows, file: not is_published(rows, file))
 def publish_file_entry(ward, file):
     values = {"register": PublicRegister.ACT, "on": ward.day(-7, 0, 0), "confirmed": True, "reason": REASON}
-    return partial(files.publish_file_entry, file, **values)
+    return partial(publishing.publish_file_entry, file, **values)
 
 
 def is_outdated(rows, file):
@@ -249,12 +259,12 @@ def is_outdated(rows, file):
     wishes=[TODAY],
 )
 def correct_file_entry(ward, file):
-    return partial(files.correct_file_entry, file, on=ward.today)
+    return partial(publishing.correct_file_entry, file, on=ward.today)
 
 
 @step("personal_files", when=is_published, weight=0.4, after=["publish_file_entry"])
 def remove_file_entry(ward, file):
-    return partial(files.remove_file_entry, file, on=ward.today, reason=REASON)
+    return partial(publishing.remove_file_entry, file, on=ward.today, reason=REASON)
 
 
 def undismiss(misfit, dismissal):

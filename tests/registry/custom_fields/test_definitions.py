@@ -10,7 +10,7 @@ from nerima_core.history.bulk import create_all_as
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from registry.activities.models import CustomField
-from registry.file_register import services
+from registry.file_register.services.corrections import correct_personal_file
 from tests.file_register import factories as files
 from tests.organization.factories import person
 from tests.printing.papers import fold, pages_of
@@ -46,9 +46,7 @@ def test_only_a_public_value_is_part_of_a_files_entry(office):
 
     def correct(values):
         version.refresh_from_db()
-        services.correct_personal_file(
-            version, values=values, lock=version.lock, reason="誤記", actor=person(Role.OFFICE)
-        )
+        correct_personal_file(version, values=values, lock=version.lock, reason="誤記", actor=person(Role.OFFICE))
         entry.refresh_from_db()
 
     correct({internal.name: "地下書庫"})

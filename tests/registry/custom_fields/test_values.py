@@ -20,7 +20,9 @@ from nerima_core.organization.models import Role
 from registry.activities import corrections, services
 from registry.activities.coming import merge_notes
 from registry.activities.procedure import filings
-from registry.file_register import services as file_services
+from registry.file_register.services.corrections import correct_personal_file
+from registry.file_register.services.drafting import edit_personal_file
+from registry.file_register.services.steps import revise_personal_file
 from tests.audits.sheet_history.pages import HistoryPage
 from tests.ending import end_transaction
 from tests.file_register import factories as files
@@ -39,8 +41,8 @@ ACTIVITY = SimpleNamespace(
 )  # fmt: skip
 FILE = SimpleNamespace(
     register="file", route="personal_file", sheet="file-entry", public="files",
-    draft=files.file_draft, registered=files.registered_file, correct=file_services.correct_personal_file,
-    revise=file_services.revise_personal_file, edit=file_services.edit_personal_file,
+    draft=files.file_draft, registered=files.registered_file, correct=correct_personal_file,
+    revise=revise_personal_file, edit=edit_personal_file,
 )  # fmt: skip
 
 pytestmark = [pytest.mark.django_db, pytest.mark.parametrize("kind", [ACTIVITY, FILE], ids=["activity", "file"])]

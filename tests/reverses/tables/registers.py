@@ -17,8 +17,20 @@ from registry.activities.procedure.corrections import undo_abolition, undo_regis
 from registry.activities.procedure.withdrawals import undo_withdrawal
 from registry.activities.scans import attach_activity_scan, remove_activity_scan
 from registry.activities.transfers import services as transfers
-from registry.file_register import services as files
 from registry.file_register.scans import attach_file_scan, remove_file_scan
+from registry.file_register.services import drafting
+from registry.file_register.services.entry_days import correct_entry_days
+from registry.file_register.services.publishing import remove_file_entry
+from registry.file_register.services.renaming import rename_file_section
+from registry.file_register.services.steps import (
+    abolish_personal_file,
+    register_personal_file,
+    request_file_abolition,
+    return_personal_file,
+    revise_personal_file,
+    submit_personal_file,
+    withdraw_personal_file,
+)
 from registry.records.sheets.kinds import OUTSOURCING
 from tests.file_register.factories import VALUES as FILE
 from tests.file_register.factories import counted, policy, published, registered_file
@@ -40,7 +52,7 @@ def create_activity(w):
 
 
 def create_personal_file(w):
-    return files.create_personal_file(department=w.department, values=FILE, actor=w.clerk)
+    return drafting.create_personal_file(department=w.department, values=FILE, actor=w.clerk)
 
 
 def shared_pairs(model, create, services, furnish, first_registration_leaves):
@@ -147,9 +159,9 @@ file, FILE_PAIRS = shared_pairs(
     "PersonalFile",
     create_personal_file,
     [
-        attach_file_scan, remove_file_scan, files.submit_personal_file, files.return_personal_file,
-        files.withdraw_personal_file, undo_withdrawal, files.register_personal_file,
-        undo_registration, files.revise_personal_file, files.abolish_personal_file,
+        attach_file_scan, remove_file_scan, submit_personal_file, return_personal_file,
+        withdraw_personal_file, undo_withdrawal, register_personal_file,
+        undo_registration, revise_personal_file, abolish_personal_file,
         undo_abolition,
     ],
     publish,
@@ -181,15 +193,13 @@ def department_merged(w):
 
 def rename_section(w):
     names = {"section_name": "", "organ_name": ""}
-    return files.rename_file_section(
-        w.version, department=w.other_department, on=DAY, **names, reason=REASON, actor=w.office
-    )
+    return rename_file_section(w.version, department=w.other_department, on=DAY, **names, reason=REASON, actor=w.office)
 
 
 def undo_renaming(w):
     """As every undone registration, the change waits for the office again, which withdraws it."""
     change = undo_registration(w.result, reason=REASON, actor=w.office)
-    files.withdraw_personal_file(change, reason=REASON, actor=w.office)
+    withdraw_personal_file(change, reason=REASON, actor=w.office)
 
 
 @start(on=DAY)
@@ -230,7 +240,7 @@ def head_pairs(model, create, approve, request, registered):
 
 PAIRS = [
     *head_pairs("Activity", create_activity, "approve_activity", activities.request_activity_abolition, activity),
-    *head_pairs("PersonalFile", create_personal_file, "approve_personal_file", files.request_file_abolition, file),
+    *head_pairs("PersonalFile", create_personal_file, "approve_personal_file", request_file_abolition, file),
     *ACTIVITY_PAIRS,
     Pair("transfer_activity", activity, transfer, undo_transfer, stays=withdrawn_version("Activity")),
     Pair(
@@ -259,7 +269,7 @@ PAIRS = [
     Pair(
         "remove_file_entry",
         file,
-        lambda w: files.remove_file_entry(w.version.file, on=DAY, reason=REASON, actor=w.office),
-        lambda w: files.correct_entry_days(w.entry, published_on=SINCE, removed_on=None, reason=REASON, actor=w.office),
+        lambda w: remove_file_entry(w.version.file, on=DAY, reason=REASON, actor=w.office),
+        lambda w: correct_entry_days(w.entry, published_on=SINCE, removed_on=None, reason=REASON, actor=w.office),
     ),
 ]

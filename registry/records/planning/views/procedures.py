@@ -13,7 +13,7 @@ from nerima_core.organization.models import User
 from nerima_core.web.refusals import refusals_in
 from nerima_core.web.second_presses import create_once
 from registry.records.models import Partner
-from registry.records.planning.deadlines import submission_deadline
+from registry.records.planning.deadlines import Deadlines
 from registry.records.planning.forms import QuestionsForm, StartProposalForm, intentions
 from registry.records.planning.procedures import further_procedures, open_sheets
 from registry.records.planning.services import planning
@@ -57,7 +57,7 @@ def _result(request: HttpRequest, questions: QuestionsForm) -> HttpResponse:
         "form": form,
         "sheets": [(kind.label, questions.reason_for(kind)) for kind in plan.kinds],
         "open_sheets": open_sheets(plan),
-        "deadline": submission_deadline(plan.kinds, plan.start, timezone.localdate()) if plan.kinds else None,
+        "deadline": Deadlines(timezone.localdate()).of(plan.kinds, plan.start) if plan.kinds else None,
         "procedures": procedures,
         "first_needed": None if plan.kinds else next((one for one in procedures if one.is_needed), None),
         "answers": answers.urlencode(),

@@ -29,12 +29,8 @@ _ASK_BY_KIND = {
     "outsourcing": "旧条例第13条により、外部委託は審議会に諮問します。",
 }
 
-_MEETINGS: list[Callable[[date], bool]] = []
-
-
-def register_meetings(are_asked: Callable[[date], bool]) -> None:
-    """Told by the application above that knows the ward's bodies: whether one is asked about files under the Act."""
-    _MEETINGS.append(are_asked)
+# Filled by the app above that knows the ward's bodies: whether one is asked about files under the Act.
+ASKED_MEETINGS: list[Callable[[date], bool]] = []
 
 
 def offered_routes(record: RecordVersion, form_date: date) -> dict[Route, str]:
@@ -62,7 +58,7 @@ def _under_the_act(told: dict[Route, str]) -> dict[Route, str]:
 
 def _is_anybody_asked() -> bool:
     # A municipality that records 諮問 alone registers no body to ask.
-    return not modules.is_on("councils") or any(are_asked(timezone.localdate()) for are_asked in _MEETINGS)
+    return not modules.is_on("councils") or any(are_asked(timezone.localdate()) for are_asked in ASKED_MEETINGS)
 
 
 def suggested_route(record: RecordVersion, form_date: date) -> Route:

@@ -22,7 +22,7 @@ from nerima_core.web.routes import link_to
 from registry.records.importing.identifying import subject_of
 from registry.records.models import RecordVersion
 from registry.records.models.grounds import NumberData, SensitiveData
-from registry.records.models.parts import GROUND_CODES, WithPeriod
+from registry.records.models.parts import GROUND_CODES
 from registry.records.proposals import late_filings
 from registry.records.register.hits import state_of
 from registry.records.register.holders import holder_name, holder_on, provider_name
@@ -64,10 +64,6 @@ def _shown_period(record: RecordVersion) -> str:
     return _period(record) + ("（変更後）" if is_later_part else "")
 
 
-def _exported_period(record: WithPeriod) -> str:
-    return _period(record, record.period_began)
-
-
 def _first_day(kind: RecordKind) -> Coalesce:
     """Return the day on which the period began, which for a change may be before its own."""
     began = NullIf("linked_on__start" if kind is LINKAGE else "period_began__start", Value(""))
@@ -96,7 +92,7 @@ _NUMBER = Column(
 )
 # By its first day; both fields of the sheet are blank but one.
 _PERIOD = Column(
-    "期間", _shown_period, "num", export_value=_exported_period,
+    "期間", _shown_period, "num", export_value=lambda record: _period(record, record.period_began),
     expression=Coalesce(
         NullIf("period_began__start", Value("")), Concat("period_from__start", "continues_from__start"),
         output_field=_DAY,

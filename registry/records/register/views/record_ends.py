@@ -3,7 +3,6 @@
 from datetime import timedelta
 from typing import Any
 
-from django.urls import reverse
 from django.utils.functional import cached_property
 
 from nerima_core.organization import rules
@@ -58,9 +57,6 @@ class EndActivityRecordsView(ServiceFormView):
 
     def get_initial(self) -> dict[str, Any]:
         return _first_words(self.object)
-
-    def get_back_url(self) -> str:
-        return reverse("view_activity", args=[self.object.activity_id])
 
     def get_success_message(self, result: Any) -> str:
         return FILED if rules.may_on(self.user, "edit_proposal", result) else FILED_FOR_ANOTHER

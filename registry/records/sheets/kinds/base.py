@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
 from datetime import date, timedelta
 from functools import cached_property
+from typing import Any
 
 from django.db import models
 from django.db.models import Q
@@ -15,7 +16,7 @@ from registry.activities.explanations import Explanation
 from registry.activities.models import Activity
 from registry.records.models import ActGround, Ground, Partner, RecordVersion
 from registry.records.models.grounds import NEED_LAW, NEED_REASON, ForeignBasis
-from registry.records.models.parts import WithGrounds, WithPeriod
+from registry.records.models.parts import WithPeriod
 from registry.records.partners.names import is_same_name, partner_key, partner_named
 from registry.records.sheets.fields import Owner, SheetField
 from registry.records.states import SETTLED, WAITING
@@ -170,6 +171,11 @@ def derive_partner(record: RecordVersion) -> None:
         record.partner_id = former.partner_id
 
 
+def derive_sides(record: RecordVersion) -> None:
+    record.activity = own_activity(record)
+    derive_partner(record)
+
+
 def partner_spelt_like(name: str, *, but: int | None) -> Partner | None:
     """The partner whose name is the same but for its spelling (㈱, blanks, widths), other than the one of key `but`."""
     others = Partner.objects.exclude(pk=but).order_by("pk")
@@ -192,8 +198,9 @@ def missing_period(record: WithPeriod) -> Iterator[str]:
 OTHERS = (("kinds", "kinds_other"), ("use_forms", "use_forms_other"))
 
 
-def missing_grounds(record: WithGrounds) -> Iterator[str]:
-    """The words that a ticked box asks for."""
+def missing_period_or_grounds(record: Any) -> Iterator[str]:
+    """The period, and the words that a ticked box asks for."""
+    yield from missing_period(record)
     for explanation in _REQUIRED_TEXTS:
         if explanation.ticked(record) and is_empty(getattr(record, explanation.text)):
             yield explanation.text

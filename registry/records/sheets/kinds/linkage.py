@@ -10,15 +10,9 @@ from registry.records.sheets.kinds.base import (
     NAMES,
     Period,
     RecordKind,
-    derive_partner,
-    own_activity,
+    derive_sides,
     same_partner,
 )
-
-
-def _derive(record: LinkageVersion) -> None:
-    record.activity = own_activity(record)
-    derive_partner(record)
 
 
 def _period(record: LinkageVersion) -> Period:
@@ -90,7 +84,7 @@ LINKAGE = RecordKind(
         "received_items",
         "responsible",
     ),
-    derive=_derive,
+    derive=derive_sides,
     period=_period,
     same_pair=same_partner,
     also_missing=_also_missing,

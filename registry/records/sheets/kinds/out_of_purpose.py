@@ -1,7 +1,6 @@
 """目的外利用: one kind of record (第3号様式, domain §1.5)."""
 
 from collections.abc import Iterator
-from itertools import chain
 
 from django.db.models import Q
 from django.utils import timezone
@@ -18,8 +17,7 @@ from registry.records.sheets.kinds.base import (
     applied_outside,
     find_activity,
     from_applied_day,
-    missing_grounds,
-    missing_period,
+    missing_period_or_grounds,
     own_activity,
 )
 from registry.records.sheets.regimes import derive_criterion, provisional_route
@@ -62,10 +60,6 @@ def _link_namesake(record: OutOfPurposeUseVersion) -> bool:
     record.providing_activity = named[0].activity
     record.providing_number = named[0].activity.number or ""
     return True
-
-
-def _also_missing(use: OutOfPurposeUseVersion) -> Iterator[str]:
-    yield from chain(missing_period(use), missing_grounds(use))
 
 
 def _contradictions(use: OutOfPurposeUseVersion) -> Iterator[str]:
@@ -175,7 +169,7 @@ OUT_OF_PURPOSE = RecordKind(
     derive=_derive,
     period=from_applied_day,
     same_pair=_same_pair,
-    also_missing=_also_missing,
+    also_missing=missing_period_or_grounds,
     contradictions=_contradictions,
     not_copied=("applied_on",),
     related=("activity", "replaces", "providing_department__parent", "providing_activity"),

@@ -11,19 +11,13 @@ from registry.records.sheets.kinds.base import (
     NAMES,
     Period,
     RecordKind,
-    derive_partner,
+    derive_sides,
     missing_period,
-    own_activity,
     period_of_lines,
     same_partner,
 )
 
 CONTRACT_BACKWARDS = "契約期間の末日が、初日より前になっています。"
-
-
-def _derive(record: OutsourcingVersion) -> None:
-    record.activity = own_activity(record)
-    derive_partner(record)
 
 
 def _period(record: OutsourcingVersion) -> Period:
@@ -109,7 +103,7 @@ OUTSOURCING = RecordKind(
         "protection",
         "responsible",
     ),
-    derive=_derive,
+    derive=derive_sides,
     period=_period,
     same_pair=_same_pair,
     also_missing=missing_period,

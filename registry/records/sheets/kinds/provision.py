@@ -1,7 +1,6 @@
 """外部提供: one kind of record; no source shows its form, its fields mirror 第3号様式 (domain §1.6)."""
 
 from collections.abc import Iterator
-from itertools import chain
 
 from registry.records.models import ActGround, CriterionScope, Provision, ProvisionVersion
 from registry.records.models.grounds import MEDICAL_PROVISION, AssemblyGround, NumberGround
@@ -12,19 +11,16 @@ from registry.records.sheets.kinds.base import (
     Period,
     RecordKind,
     applied_outside,
-    derive_partner,
+    derive_sides,
     from_applied_day,
-    missing_grounds,
-    missing_period,
-    own_activity,
+    missing_period_or_grounds,
     same_partner,
 )
 from registry.records.sheets.regimes import derive_criterion, provisional_route
 
 
 def _derive(record: ProvisionVersion) -> None:
-    record.activity = own_activity(record)
-    derive_partner(record)
+    derive_sides(record)
     record.route = provisional_route(record)
     derive_criterion(record, CriterionScope.PROVISION)
 
@@ -33,10 +29,6 @@ def _period(record: ProvisionVersion) -> Period:
     """As written; 「次年度以降も、同様」 takes the end away."""
     first, end = from_applied_day(record)
     return first, None if record.continuing_clause.strip() else end
-
-
-def _also_missing(record: ProvisionVersion) -> Iterator[str]:
-    yield from chain(missing_period(record), missing_grounds(record))
 
 
 def _contradictions(record: ProvisionVersion) -> Iterator[str]:
@@ -105,7 +97,7 @@ PROVISION = RecordKind(
     derive=_derive,
     period=_period,
     same_pair=same_partner,
-    also_missing=_also_missing,
+    also_missing=missing_period_or_grounds,
     contradictions=_contradictions,
     not_copied=("applied_on",),
     related=("activity", "replaces", "partner"),

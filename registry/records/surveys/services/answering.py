@@ -11,9 +11,9 @@ from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
-from registry.records.models import SheetStatus, SurveyPolicy, SurveyRow, SurveySheet
+from registry.records.models import SheetStatus, Survey, SurveyPolicy, SurveyRow, SurveySheet
 from registry.records.surveys import surveys
-from registry.records.surveys.services.surveying import lock_survey, tell_returned
+from registry.records.surveys.services.campaigns import tell_department
 
 ANSWERED = ("persons", "times", "ended_on", "note", "jump_reason")
 _NAMED = 5
@@ -158,12 +158,12 @@ def return_survey(sheet: SurveySheet, *, reason: str, actor: Actor, on: date) ->
         raise DomainError("この状況調査は締め切られています。回答するには、調査の担当に再開を依頼してください。")
     sheet.status, sheet.submitted_on, sheet.return_reason = SheetStatus.DRAFT, None, reason
     sheet.store_as(actor, action="return_survey", reason=reason)
-    tell_returned(sheet, reason, on, actor)
+    tell_department(sheet, f"{sheet.survey}の調査票が返却されました。理由：{reason}", on, actor, task="surveys")
     return sheet
 
 
 def lock_sheet(sheet: SurveySheet) -> SurveySheet:
     """The sheet as it stands now, its survey locked with it, so that no answer crosses the closing."""
-    lock_survey(sheet.survey)
+    Survey.objects.select_for_update().get(pk=sheet.survey_id)
     rows = SurveySheet.objects.select_for_update(of=("self",)).select_related("survey", "department__parent")
     return rows.get(pk=sheet.pk)

@@ -156,13 +156,3 @@ def _set_due(survey: Survey, due_on: date, action: str, reason: str, actor: Acto
         words = f"{survey}の回答期限は、{format_date(due_on)}になりました。理由：{reason}"
         tell_department(sheet, words, on, actor, task="surveys")
     return survey
-
-
-def lock_survey(survey: Survey) -> Survey:
-    """The survey as it stands now; nobody else moves it or one of its sheets until the transaction ends."""
-    return Survey.objects.select_for_update().get(pk=survey.pk)
-
-
-def tell_returned(sheet: SurveySheet, reason: str, on: date, actor: Actor | None = None) -> None:
-    """返却の知らせ."""
-    tell_department(sheet, f"{sheet.survey}の調査票が返却されました。理由：{reason}", on, actor, task="surveys")

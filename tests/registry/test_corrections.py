@@ -14,7 +14,9 @@ from nerima_core.organization.rules import NotPermitted
 from nerima_privacy.reports.holdings import holdings
 from registry.activities import corrections, services
 from registry.activities.corrections import ACTIVITIES
+from registry.activities.procedure import corrections as procedure
 from registry.activities.procedure.effects import BuiltUpon
+from registry.activities.procedure.withdrawals import undo_withdrawal
 from registry.file_register.services import corrections as file_corrections
 from registry.file_register.services import steps as file_steps
 from registry.file_register.services.corrections import FILES
@@ -27,6 +29,13 @@ from tests.writes import refused, rolled_back, trail_breaks
 pytestmark = pytest.mark.django_db
 FIRST, CHANGED, ENDED = date(2023, 4, 1), date(2024, 4, 1), date(2025, 4, 1)
 WHY = {"reason": "入力の誤りのため", "actor": SYSTEM}
+SHARED = {
+    "correct_day": procedure.correct_day,
+    "correct_abolition": procedure.correct_abolition,
+    "undo_abolition": procedure.undo_abolition,
+    "undo_registration": procedure.undo_registration,
+    "undo_withdrawal": undo_withdrawal,
+}
 
 
 @dataclass
@@ -38,7 +47,8 @@ class Kind:
     factories: Any
 
     def __call__(self, action, version, **arguments):
-        return getattr(self.services, getattr(self.register, action))(version, **WHY | arguments)
+        service = SHARED.get(action) or getattr(self.services, getattr(self.register, action))
+        return service(version, **WHY | arguments)
 
     def step(self, verb, version, **arguments):
         return getattr(self.steps, f"{verb}_{self.word}")(version, actor=SYSTEM, **arguments)

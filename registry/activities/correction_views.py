@@ -8,9 +8,10 @@ from django.forms import BaseForm
 from nerima_core.history import conflicts
 from nerima_core.history.conflicts import Difference
 from nerima_core.history.errors import StaleEdit
+from nerima_core.web.forms import RowForm
 from registry.activities import corrections, reading
 from registry.activities.custom_fields.forms import custom_conflicts
-from registry.activities.forms import EditActivityForm, LockForm
+from registry.activities.forms import EditActivityForm
 from registry.activities.models import ActivityVersion
 from registry.activities.paper_views import EditCollectingFormsView
 from registry.activities.procedure import views
@@ -25,7 +26,7 @@ class CorrectActivityForm(EditActivityForm):
     field_order = ["reason"]
 
 
-class CorrectCollectingFormsForm(LockForm):
+class CorrectCollectingFormsForm(RowForm):
     reason = correction_reason()
 
 

@@ -7,7 +7,7 @@ from django import forms
 from django.utils import timezone
 
 from nerima_core.common.business_number import validate_business_number, with_example_lazy
-from nerima_core.common.forms import WardForm, WardModelForm
+from nerima_core.common.forms import WardModelForm
 from nerima_core.common.municipality import localize_lazy
 from nerima_core.common.wareki import format_date
 from nerima_core.organization import rules
@@ -261,9 +261,3 @@ class CollectingFormLine(NoticeFields):
 
 NEW_LINES = 3
 CollectingForms = forms.formset_factory(CollectingFormLine, extra=NEW_LINES, max_num=60, absolute_max=60)
-
-
-class LockForm(WardForm):
-    """The count of saves that the page was opened at."""
-
-    lock = forms.IntegerField(widget=forms.HiddenInput)

@@ -12,9 +12,10 @@ from nerima_core.history.errors import StaleEdit
 from nerima_core.organization import rules
 from nerima_core.printing import sheets
 from nerima_core.web.batches import print_as_job
+from nerima_core.web.forms import RowForm
 from nerima_core.web.sheets import sheet_pdf
 from registry.activities import collecting
-from registry.activities.forms import NOTICE, CollectingForms, LockForm
+from registry.activities.forms import NOTICE, CollectingForms
 from registry.activities.models import ActivityVersion
 from registry.activities.sheets import BATCH, CODE
 from registry.activities.views import VersionFormView
@@ -35,7 +36,7 @@ class EditCollectingFormsView(VersionFormView):
     """帳票の編集: all lines of a draft on one page."""
 
     template_name = "registry/edit_collecting_forms.html"
-    form_class = LockForm
+    form_class = RowForm
     service = collecting.edit_collecting_forms
     success_message = "帳票を保存しました。"
 
@@ -48,9 +49,6 @@ class EditCollectingFormsView(VersionFormView):
             query = {"sheet": f"activity-{self.object.pk}"}
             return reverse("submit_activity", args=[self.object.pk], query=query, fragment="cell-forms")
         return super().get_back_url()
-
-    def get_initial(self) -> dict[str, Any]:
-        return {"lock": self.object.lock}
 
     def form_valid(self, form: Any) -> HttpResponse:
         return super().form_valid(form) if self.lines.is_valid() else self.form_invalid(form)

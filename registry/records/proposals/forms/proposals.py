@@ -24,8 +24,6 @@ class CreateProposalForm(WardForm):
     title = forms.CharField(label="件名", max_length=200, help_text="例：財産調査システムに係る電子計算組織の結合")
     department = forms.ModelChoiceField(label="所管課", queryset=Department.objects.none(), empty_label=None)
 
-    field_order = ["title", "department"]
-
     def __init__(self, *args: Any, actor: User, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         sections = Department.objects.sections().as_of(timezone.localdate()).select_related("parent")
@@ -46,7 +44,7 @@ class EditProposalForm(RowForm):
     lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)
 
 
-class NumberForm(WardForm):
+class NumberForm(RowForm):
     """文書番号・保存年限."""
 
     document_number = forms.CharField(label="文書番号", max_length=60, required=False, help_text="例：6総第123号")
@@ -57,8 +55,6 @@ class NumberForm(WardForm):
 
     def __init__(self, *args: Any, proposal: Proposal, day: date, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        for name in self.fields:
-            self.fields[name].initial = getattr(proposal, name)
         # The class that the file was given stays to be chosen, also when it is no longer in use.
         in_use = RetentionPeriod.objects.as_of(day) | RetentionPeriod.objects.filter(pk=proposal.retention_id)
         self.fields["retention"].queryset = in_use
@@ -79,8 +75,6 @@ class AddRecordsForm(WardForm):
         required=False,
         help_text="選択した業務ごとに1枚作成します。選択しない場合は、業務が未入力の記録票を1枚作成します。",
     )
-
-    field_order = ["kind", "activities"]
 
     def __init__(self, *args: Any, department: Department, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

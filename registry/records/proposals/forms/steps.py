@@ -17,13 +17,7 @@ from registry.records.states import Route
 
 
 def _late_reason(**options: Any) -> forms.CharField:
-    return forms.CharField(
-        label="事後届出の理由",
-        widget=area(3),
-        validators=[reason_text],
-        help_text="提出より前に開始した事情を入力します。",
-        **options,
-    )
+    return text_box("事後届出の理由", help_text="提出より前に開始した事情を入力します。", **options)
 
 
 class HandOnForm(StepForm):

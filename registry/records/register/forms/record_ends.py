@@ -7,8 +7,7 @@ from django import forms
 
 from nerima_core.common.formfields import WholeDateField
 from nerima_core.common.forms import WardForm
-from nerima_core.common.validators import reason_text
-from nerima_core.web.forms import area, day_box
+from nerima_core.web.forms import day_box, text_box
 from registry.records.models import RecordVersion
 from registry.records.pairs.forms import offer_pair
 from registry.records.sheets.kinds import kind_of
@@ -18,18 +17,12 @@ def _last_day() -> WholeDateField:
     return day_box("終了する日（最終日）", help_text="利用・提供・委託・結合を行う最終日")
 
 
-def _reason() -> forms.CharField:
-    return forms.CharField(label="終了の理由", widget=area(3), validators=[reason_text])
-
-
 class EndRecordForm(WardForm):
     """記録の終了の起案."""
 
     title = forms.CharField(label="件名", max_length=200)
     ends_on = _last_day()
-    reason = _reason()
-
-    field_order = ["title", "ends_on", "reason"]
+    reason = text_box("終了の理由")
 
     def __init__(self, *args: Any, other: Any = None, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -65,5 +58,5 @@ class EditEndForm(WardForm):
     """終了の編集."""
 
     ends_on = _last_day()
-    reason = _reason()
+    reason = text_box("終了の理由")
     lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)

@@ -222,9 +222,12 @@ def test_a_file_alone_takes_what_its_activity_says_to_the_same_question(clerk, d
     activity.store_as(SYSTEM, action="correct_activity", reason="見本", registered_on=asked_on)
     page = clerk.get(reverse("create_personal_file"))
     page = send(clerk, page, activity=activity.pk, name="相談台帳", keeping="computer", persons="800人", **ENTRY)
-    ((file, decision),) = page.context["decisions"]
+    file = PersonalFileVersion.objects.get()
     assert (file.scope, file.activities, file.has_sensitive) == (VALUES["subjects"], [activity.activity], taken)
-    assert decision.outcome == "not_required"
+    if taken is None:
+        assert page.request["PATH_INFO"] == reverse("answer_personal_file", args=[file.pk])
+    else:
+        assert [decision.outcome for _, decision in page.context["decisions"]] == ["not_required"]
 
 
 @pytest.fixture

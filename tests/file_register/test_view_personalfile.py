@@ -87,7 +87,7 @@ def test_links_the_businesses_by_number_and_name(ward):
     nameless = registered_activity(ward.department, name="番号のない業務").activity
     version = registered_file(ward.department, activities=[numbered, nameless])
     page = ward.client("担当").get(url(version))
-    assert [name for _, name in page.context["page"].businesses] == ["1309-14　指導の業務", "番号のない業務"]
+    assert page.text.index(">1309-14　指導の業務</a>") < page.text.index(">番号のない業務</a>")
     assert reverse("view_activity", args=[numbered.pk]) in page.content.decode()
 
 

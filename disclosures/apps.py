@@ -14,6 +14,7 @@ class DisclosuresConfig(AppConfig):
         from disclosures.cases.sheets.erasure import register_erasure
         from disclosures.cases.sheets.request_form import register_request_form
         from disclosures.deadlines.services.deadlines import recount_all, recount_rolling
+        from disclosures.decisions.services.answering import DRAFTING
         from disclosures.demo.demo import load_terms
         from disclosures.demo.demo_requests import load_requests
         from disclosures.disposing import register_requests
@@ -31,11 +32,13 @@ class DisclosuresConfig(AppConfig):
         from disclosures.upgrading import after_migrate
         from nerima_core.common import counter
         from nerima_core.dispatches import kinds
+        from nerima_core.history import actions
         from nerima_core.history.signals import rows_written
         from nerima_core.organization import modules
         from registry.records.demo.demo import register_part
 
         modules.OF_THE_ORDINANCE.update(f"kind={kind}" for kind in RequestKind if kind not in kinds_on(ACT_BEGINS))
+        actions.register(DRAFTING, "照会への回答の一時保存")
         counter.register("place", counter_place)
         counter.PLACE_TRAILS.append(counter_places)
         rows_written.connect(recount_all, sender=TermPolicy)

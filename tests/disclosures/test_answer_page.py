@@ -145,6 +145,7 @@ def test_a_department_that_holds_nothing_tells_the_office_why(referral):
 def test_a_refused_form_keeps_its_attachment(referral, pdf):
     page = AnswerPage(referral)
     assert page.post(page.plain | document(1, has_withheld="", originals=upload(pdf))) == 422
+    assert referral.history.latest().action == "save_answer_draft"
     assert page.post(document(1, has_withheld="no")) == 303
     assert (Original.objects.get().opened("name"), waiting_files()) == ("記録.pdf", 0)
 
@@ -154,6 +155,7 @@ def test_a_draft_keeps_what_was_typed_and_attached_and_is_no_answer(referral, pd
     files = [upload(pdf), upload(pdf, "誤り.pdf")]
     assert page.post({"draft": "1"} | document(1, title=TITLE, originals=files)) == 303
     assert (Referral.objects.get().answered_on, Document.objects.count(), waiting_files()) == (None, 0, 2)
+    assert not referral.history.filter(action="answer_referral").exists()
     page = AnswerPage(referral)
     assert page.form.fields["document-1-title"] == TITLE
     first = page.form.xpath("//input[@name='document-1-kept']/@value")[0]

@@ -21,6 +21,7 @@ from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 
 _ACTION = "answer_referral"
+DRAFTING = "save_answer_draft"  # or the trail would show an answer that was not given
 
 
 @transaction.atomic
@@ -40,7 +41,7 @@ def save_answer_draft(
     _discard([file for file in earlier if file.pk not in kept], actor)
     files = [file for file in earlier if file.pk in kept] + _store(referral, uploads, actor)
     referral.seal(draft=AnswerDraft(dict(typed), files).to_json())
-    referral.store_as(actor, action=_ACTION)
+    referral.store_as(actor, action=DRAFTING)
     return referral
 
 
@@ -50,7 +51,7 @@ def keep_uploads(referral: Referral, *, uploads: Sequence[Upload], actor: Actor)
     referral = _unanswered(referral, actor)
     draft = answer_draft_of(referral)
     added = _store(referral, uploads, actor)
-    write(referral, actor, _ACTION, {}, {"draft": replace(draft, files=draft.files + added).to_json()})
+    write(referral, actor, DRAFTING, {}, {"draft": replace(draft, files=draft.files + added).to_json()})
     return added
 
 

@@ -116,7 +116,7 @@ def test_of_all_others_shows_none(role, department):
     assert waiting(person(role)) == {}
 
 
-def test_takes_seven_statements_for_all_files_however_many(department):
+def test_takes_eight_statements_for_all_files_however_many(department):
     office, figures = person(Role.OFFICE), []
     for more in (1, 15):
         for _ in range(more):
@@ -125,9 +125,9 @@ def test_takes_seven_statements_for_all_files_however_many(department):
         with CaptureQueriesContext(connection) as statements:
             home(office)
         figures.append(len([one for one in statements if "file_register" in one["sql"]]))
-    # Whether anything waits for anybody, and for the user; duties, submitted, without an activity; the misfits;
-    # the policy's texts, which the memo keeps.
-    assert figures == [7, 7]
+    # Whether anything waits for anybody; for the user, in each of two groups that are kept apart; duties, submitted,
+    # without an activity; the misfits; the policy's texts, which the memo keeps.
+    assert figures == [8, 8]
 
 
 def test_an_entry_of_a_file_that_is_held_no_longer_waits_until_it_is_struck_out(department):

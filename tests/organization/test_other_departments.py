@@ -46,7 +46,7 @@ drafted_change_of_record    o    -    -     o        -       -       -         o
 drafted_change_of_activity  o    -    -     o        -       -       -         o      -
 drafted_change_of_file      o    -    -     o        -       -       -         o      -
 comment_on_returned_record  o    -    -     o        -       -       -         o      -
-comment_on_record_in_force  o    -    -     o        -       o       o         o      -
+comment_on_record_in_force  o    -    -     o        -       -       -         o      -
 comment_on_listed_activity  o    -    -     o        -       -       -         o      -
 incident                    o    -    -     o        o       -       -         o      -
 request                     o    -    -     o        o       -       -         o      -

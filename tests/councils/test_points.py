@@ -203,6 +203,13 @@ def test_the_point_and_its_conditions_are_in_the_department_s_notices_and_in_no_
         assert not any(words in notice.mail_text for notice in notices)
 
 
+def test_why_a_point_is_withdrawn_is_in_the_department_s_notice_and_in_no_mail(item):
+    clerk = person(Role.CLERK, item.proposal.department)
+    withdraw_point(asked(item), reason="誤りのため", actor=person(Role.SECRETARIAT))
+    notice = Notice.objects.get(user=clerk, text__contains="誤りのため")
+    assert notice.mail_text.endswith("取りやめになりました。")
+
+
 def test_the_letter_follows_its_paper_in_the_packet_and_is_sent_with_it(item):
     add_filing_papers(item, actor=SYSTEM)
     add_paper(told(item.meeting), title="別の資料", text="本文", is_ready=True, actor=SYSTEM)

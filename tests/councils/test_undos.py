@@ -92,7 +92,7 @@ def test_a_result_is_undone_on_both_sides_from_either_and_the_department_is_told
                     assert "案件のページで取り消されました" in last_notice(secretary)
                 assert (Outcome.objects.get().is_undone, state(item.proposal)) == (True, "scheduled")
                 assert not Vote.objects.filter(is_removed=False).exists()
-                assert last_notice(clerk).endswith(f"結果が取り消されました。理由：{REASON}")
+                assert last_notice(clerk).endswith(f"結果が取り消されました。\n{Notice.QUOTE}理由：{REASON}")
 
 
 def test_a_result_entered_by_hand_is_contradicted_by_no_other_at_the_meeting(ward):

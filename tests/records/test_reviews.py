@@ -7,6 +7,7 @@ from nerima_core.history.writing import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from nerima_core.signin.models import FormBuffer
+from registry.records.proposals.services.steps import return_proposal, withdraw_proposal
 from registry.records.sheets.kinds import LINKAGE, kind_of
 from tests.ending import end_transaction
 from tests.organization.factories import person
@@ -97,6 +98,14 @@ def test_only_the_department_and_its_reviewers_read_the_review_in_a_proposal_s_h
         assert [page.status for page in pages] == [200, 200]
         shown = [COMMENT in page.response.text for page in pages] + [REASON in pages[0].response.text]
         assert shown == [reads] * 3
+
+
+def test_only_the_department_and_its_reviewers_read_why_a_withdrawn_proposal_had_been_returned(office):
+    returned = return_proposal(made.submitted(), reason=REASON, actor=person(Role.OFFICE))
+    clerk = person(Role.CLERK, returned.department)
+    url = withdraw_proposal(returned, reason="中止のため", actor=clerk).get_absolute_url()
+    pages = [reader.open(url) for reader in (Visitor(clerk), office, Visitor(person(Role.IT)))]
+    assert [(page.status, REASON in page.response.text) for page in pages] == [(200, True), (200, True), (200, False)]
 
 
 def test_a_typed_reason_for_a_return_is_not_dropped_by_the_acceptance(entry, office):

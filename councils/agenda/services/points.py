@@ -68,7 +68,8 @@ def withdraw_point(item: AgendaItem, *, reason: str, actor: Actor) -> AgendaItem
     move_to_kind(item, BlockKind.REPORT, actor=actor, action=action, reason=reason)
     if consultation is not None:
         _give_up(consultation, reason, actor)
-    tell_department(item.proposal, f"の論点の諮問は、取りやめになりました。理由：{reason}", actor=actor)
+    words = Notice.quoting("の論点の諮問は、取りやめになりました。", f"理由：{reason}")
+    tell_department(item.proposal, words, actor=actor)
     return item
 
 

@@ -17,6 +17,7 @@ from councils.models.votes import APPROVALS, FITTING, NO_DECISION, result_label
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
+from nerima_core.notices.models import Notice
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
 from registry.records.models import Proposal
@@ -305,7 +306,8 @@ def take_back(outcome: Outcome, *, actor: Actor, action: str, reason: str) -> No
         return
     align(proposal, actor=actor, action=action, reason=reason)
     if outcome.result == Result.CONTINUED:
-        tell_department(proposal, f"の継続審議（持越し）が取り消されました。理由：{reason}", actor=actor)
+        words = Notice.quoting("の継続審議（持越し）が取り消されました。", f"理由：{reason}")
+        tell_department(proposal, words, actor=actor)
 
 
 def _call_back(outcome: Outcome, actor: Actor, reason: str) -> None:

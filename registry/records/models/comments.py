@@ -17,7 +17,7 @@ class CommentQuerySet(TrackedQuerySet):
     """Reads of comments; one that was emptied again says nothing."""
 
     def told(self) -> Self:
-        """Those of a review that is over: whoever sees the file may read them."""
+        """Return those of a review that is over. The caller asks for `read_cell_comments`."""
         return self.exclude(state=CommentState.UNDER_REVIEW)
 
     def with_subjects(self) -> Self:

@@ -10,6 +10,7 @@ from django.db import transaction
 from nerima_core.common.municipality import localize
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor, Write
+from nerima_core.notices.models import Notice
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
 from nerima_core.organization.models import User
@@ -59,7 +60,7 @@ def undo_decision(proposal: Proposal, *, reason: str, actor: Actor, route: Route
     if Route.CONSULTATION in routes:
         proposal.rejection_reason = ""
     proposal.store_as(actor, action=action, reason=reason)
-    tell_department(proposal, f"の審議会の結果が取り消されました。理由：{reason}", actor=actor)
+    tell_department(proposal, Notice.quoting("の審議会の結果が取り消されました。", f"理由：{reason}"), actor=actor)
     undo_signals.result_undone.send(
         Proposal, proposal=proposal, routes=routes, actor=actor, action=action, reason=reason
     )

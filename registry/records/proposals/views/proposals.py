@@ -1,6 +1,8 @@
 """案件のページ: detail, history, and the first steps of a draft."""
 
+from collections.abc import Collection
 from dataclasses import replace
+from functools import partial
 from typing import Any
 
 from django.db.models import Exists, OuterRef
@@ -43,6 +45,18 @@ from registry.records.review.services.inquiries import sides_of
 from registry.records.sheets import buffering
 from registry.records.sheets.kinds import kind_of
 
+_RETURNS = ["return_proposal", "send_back_proposal"]
+_COUNCIL_FIELDS = ["conditions", "report_conditions", "conditions_report", "rejection_reason"]
+# Their reason is the wording of a result, or speaks of one. Undoing a 継続審議 also unschedules, with the same reason.
+_COUNCIL_STEPS = [
+    "record_outcome",
+    "reject_proposal",
+    "undo_outcome",
+    "undo_decision",
+    "undo_fulfilment",
+    "unschedule_proposal",
+]
+
 
 def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
     """案件: its state, its sheets, and what may be done next."""
@@ -51,7 +65,9 @@ def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
     kept = ReviewComment.objects.filter(state=CommentState.KEPT)
     rows = rows.annotate(clauses_id=clauses.attached("pk"), has_comments=Exists(kept.filter(proposal=OuterRef("pk"))))
     proposal = rules.find(rows, request.user, "view_proposal", pk=pk)
-    shows_comments = proposal.has_comments and rules.may_on(request.user, "read_cell_comments", proposal)
+    has_review = proposal.has_comments or proposal.return_reason
+    shows_review = has_review and rules.may_on(request.user, "read_cell_comments", proposal)
+    has_result = proposal.all_conditions or proposal.rejection_reason
     records = proposal.records()
     rights = open_actions(request.user, proposal, records)
     papers = list(proposal.papers.in_use())
@@ -66,7 +82,8 @@ def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
         "proposal": proposal,
         "misfits": marks(request.user, proposal, today, records),
         "cards": sheets,
-        "comments": kept.filter(proposal=proposal).with_subjects() if shows_comments else [],
+        "comments": kept.filter(proposal=proposal).with_subjects() if shows_review and proposal.has_comments else [],
+        "shows_review": shows_review,
         "papers": papers,
         "late": late_filing(proposal, records),
         "may_explain": "explain_late_filing" in rights,
@@ -77,7 +94,7 @@ def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
         "may_edit": may_edit,
         "earlier_parts": earlier_parts(request.user, records),
         "inquiries": of_file(request.user, proposal, records),
-        "shows_conditions": proposal.all_conditions and not mentions.is_closed_to(request.user, proposal),
+        "shows_result": has_result and not mentions.is_closed_to(request.user, proposal),
         "mention_notes": mentions.notes(request.user, proposal),
         "mentions": mentions.shown(request.user, proposal),
         "may_number": "number_proposal" in rights,
@@ -114,31 +131,33 @@ def _with_cut_offs_named(entries: list[changes.Entry]) -> list[changes.Entry]:
     ]
 
 
-def _without_fields(entries: list[changes.Entry], *names: str) -> list[changes.Entry]:
-    labels = [field.verbose_name for field in Proposal._meta.fields if field.name in names]
-    return [
-        replace(entry, changes=[change for change in entry.changes if change.label not in labels]) for entry in entries
-    ]
+def _without(fields: Collection[str], steps: Collection[str], entry: changes.Entry) -> changes.Entry:
+    """Return one row's entry without the proposal's `fields`. One of the `steps` stays, without its reason."""
+    if isinstance(entry.row, Proposal):
+        labels = [changes.label_of(Proposal, field) for field in Proposal._meta.fields if field.name in fields]
+        entry = replace(entry, changes=[change for change in entry.changes if change.label not in labels])
+    return replace(entry, reason="") if entry.action in steps else entry
 
 
-def _without_review(entries: list[changes.Entry]) -> list[changes.Entry]:
-    """A return stays as a step, without its comments and its reason."""
-    return [
-        replace(entry, reason="") if entry.action in ("return_proposal", "send_back_proposal") else entry
-        for entry in _without_fields(entries, "return_reason")
-        if not isinstance(entry.row, ReviewComment)
-    ]
+def _readable_entries(user: Any, proposal: Proposal) -> list[changes.Entry]:
+    """Words are taken out before the rows of one request are joined, which renames their changes."""
+    subjects = trail_subjects(proposal)
+    fields: list[str] = []
+    steps: list[str] = []
+    if not rules.may_on(user, "read_cell_comments", proposal):
+        subjects = {row: words for row, words in subjects.items() if not isinstance(row, ReviewComment)}
+        fields.append("return_reason")
+        steps += _RETURNS
+    if mentions.is_closed_to(user, proposal):
+        fields += _COUNCIL_FIELDS
+        steps += _COUNCIL_STEPS
+    return changes.entries(subjects, subjects, partial(_without, fields, steps))
 
 
 def proposal_history(request: HttpRequest, pk: int) -> HttpResponse:
     """案件の履歴: of the file and of every sheet in it."""
     proposal = rules.find(PROPOSALS, request.user, "proposal_history", pk=pk)
-    subjects = trail_subjects(proposal)
-    entries = _with_cut_offs_named(_with_last_words(changes.entries(subjects, subjects)))
-    if not rules.may_on(request.user, "read_cell_comments", proposal):
-        entries = _without_review(entries)
-    if mentions.is_closed_to(request.user, proposal):
-        entries = _without_fields(entries, "conditions", "report_conditions", "conditions_report")
+    entries = _with_cut_offs_named(_with_last_words(_readable_entries(request.user, proposal)))
     may_restore = rules.may_on(request.user, "edit_proposal", proposal)
     removed = [(kind_of(record), record) for record in proposal.removed_records()] if may_restore else []
     context = {"proposal": proposal, "entries": entries, "removed": removed}

@@ -196,9 +196,9 @@ def test_a_point_can_be_reworded_and_withdrawn_until_its_letter_is_issued(item):
 def test_the_point_and_its_conditions_are_in_the_department_s_notices_and_in_no_mail(item):
     clerk, secretary = person(Role.CLERK, item.proposal.department), person(Role.SECRETARIAT)
     item = consult_on_point(item, point=POINT, actor=secretary)
-    record_outcome(item, result=Result.CONDITIONAL, conditions=OPINION, actor=secretary)
+    outcome = record_outcome(item, result=Result.CONDITIONAL, conditions=OPINION, actor=secretary)
     notices = Notice.objects.filter(user=clerk)
-    for words in (POINT, OPINION):
+    for words in (POINT, OPINION, outcome.result_words):
         assert any(words in notice.text for notice in notices)
         assert not any(words in notice.mail_text for notice in notices)
 

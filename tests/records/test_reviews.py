@@ -110,6 +110,7 @@ def test_only_the_department_and_its_reviewers_read_why_a_withdrawn_proposal_had
 
 def test_a_typed_reason_for_a_return_is_not_dropped_by_the_acceptance(entry, office):
     entry.hand_in()
+    end_transaction()
     refused = press(office, office.open(entry.url("accept")), entry.accept_label, return_reason=REASON)
     assert (refused.status, typed_in(refused, "return_reason")) == (422, REASON)
     press(office, refused, entry.accept_label, return_reason="")

@@ -154,6 +154,7 @@ def test_conditions_stand_on_the_record_and_in_the_notice_until_they_are_met(kin
     assert "点検した" in client.get(record.get_absolute_url()).text
     undo_fulfilment(proposal, reason=REASON, actor=clerk)
     assert (unmet.exists(), office.notices.count()) == (True, 2)
+    assert not any(REASON in notice.mail_text for notice in office.notices.all())
     steps.withdraw_proposal(change, reason=REASON, actor=clerk)
     undo_decision(proposal, reason=REASON, actor=office)
     assert not unmet.exists()

@@ -24,7 +24,7 @@ def follow_result(outcome: Outcome, proposal: Proposal, actor: Actor) -> bool:
         report_proposal(proposal, on=outcome.decided_on, actor=actor)
     if outcome.result in DECISIONS and item.consultation is not None:
         points.note_consultation(proposal, day=outcome.decided_on, number=item.consultation.number, actor=actor)
-    words = f"の{item.consultation or '諮問'}の結果：{outcome.result_words}。"
+    words = Notice.quoting(f"の{item.consultation or '諮問'}の結果が記録されました。", f"結果：{outcome.result_words}")
     if outcome.conditions:
         words = Notice.quoting(words, f"条件：{outcome.conditions}")
     tell_department(proposal, words, actor=actor)

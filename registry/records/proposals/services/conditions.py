@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
+from nerima_core.notices.models import Notice
 from nerima_core.organization.locks import locked
 from nerima_core.organization.models import Role
 from registry.activities.coming import timeline_of
@@ -69,7 +70,7 @@ def undo_fulfilment(proposal: Proposal, *, reason: str, actor: Actor) -> Proposa
     if proposal.conditions_met_on is None:
         raise DomainError("この案件には、条件への対応の報告がありません。")
     proposal.conditions_met_on, proposal.conditions_report = None, ""
-    words = f"について、審議会の条件への対応の報告が取り消されました。理由：{reason}"
+    words = Notice.quoting("について、審議会の条件への対応の報告が取り消されました。", f"理由：{reason}")
     return _save(proposal, words, actor, "undo_fulfilment", reason)
 
 

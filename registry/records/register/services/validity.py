@@ -15,6 +15,7 @@ from nerima_core.common.municipality import localize
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor, Write
+from nerima_core.notices.models import Notice
 from registry.activities.coming import CARRY, timeline_of
 from registry.activities.models import Activity
 from registry.activities.procedure.steps import store
@@ -164,7 +165,7 @@ def take_back_force(record: RecordVersion, *, actor: Actor, action: str, reason:
     # The step itself notifies the department of its proposal or batch, which may be another.
     if record.transferred_to is not None and (was_in_force or (replaced is not None and replaced.valid_to != until)):
         outcome = "変更・終了の前の内容に戻りました" if replaced else "効力がなくなりました"
-        text = f"移管された業務の記録票「{replaced or record}」は、{outcome}。理由：{reason}"
+        text = Notice.quoting(f"移管された業務の記録票「{replaced or record}」は、{outcome}。", f"理由：{reason}")
         notify([record.transferred_to], text, replaced.get_absolute_url() if replaced else "", actor=actor)
 
 

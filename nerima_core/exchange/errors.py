@@ -22,14 +22,6 @@ class ColumnsMissing(DomainError):
         )
 
 
-class NothingToImport(DomainError):
-    """行なし: a header alone, or only rows that are left out."""
-
-    def __init__(self, *, left_out: int = 0) -> None:
-        more = f"表題、取消線、非表示、記入例などの{left_out:,}件は、取り込まない行としました。" if left_out else ""
-        super().__init__(f"見出しの下に行がありません。{more}")
-
-
 class Unreadable(DomainError):
     """読み取れないファイル: what common.tables says of it."""
 
@@ -67,18 +59,6 @@ class NotConfirmed(DomainError):
     """確認されていない取込み: it was cancelled, or is done already."""
 
     default_message = "この取込みは、中止されたか、既に完了しています。"
-
-
-class BeingChecked(DomainError):
-    """The matching cannot change under a check that is running."""
-
-    default_message = "ファイルを確認しています。完了後に、もう一度保存してください。"
-
-
-class NothingToUndo(DomainError):
-    """No earlier state of the options is kept."""
-
-    default_message = "元に戻せる指定はありません。"
 
 
 class NotImported(DomainError):

@@ -16,7 +16,7 @@ from nerima_core.common.tables.shapes import TableError
 from nerima_core.common.tables.sheets import Book
 from nerima_core.exchange import importing, registers
 from nerima_core.exchange.applying import ACTION, apply_run, check_run, forget_cells, locked
-from nerima_core.exchange.errors import BeingChecked, HoldsPasswords, NotConfirmed, NothingToUndo
+from nerima_core.exchange.errors import HoldsPasswords, NotConfirmed
 from nerima_core.exchange.holding import is_at_work, is_broken_off, refuse_second, refuse_while_written, release
 from nerima_core.exchange.importing import passwords
 from nerima_core.exchange.importing.matchings import remember
@@ -28,6 +28,7 @@ from nerima_core.files.errors import FileRefused
 from nerima_core.files.kinds import FileType
 from nerima_core.files.models import StoredFile
 from nerima_core.files.services import content_of, require_acceptable, store
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from nerima_core.notices import jobs
 from nerima_core.organization import modules, rules
@@ -156,12 +157,12 @@ def _unplaced_cells(run: ImportRun, heading: str) -> Iterator[str]:
 
 
 def step_back(run: ImportRun, *, actor: User) -> ImportRun:
-    """元に戻す: the Options as they were before the last change. Raises as `match`, and NothingToUndo."""
+    """元に戻す: the Options as they were before the last change. Raises as `match`, and DomainError."""
 
     def before(options: Options, earlier: list[Any]) -> Options:
         earlier.pop()  # the present ones
         if not earlier:
-            raise NothingToUndo
+            raise DomainError("元に戻せる指定はありません。")
         return Options(**earlier.pop())
 
     return _change_options(run, actor, "指定を元に戻す", before)
@@ -175,7 +176,7 @@ def _change_options(
         run = locked(run)
         rules.require(actor, "import_columns", run)
         if is_at_work(run):
-            raise BeingChecked
+            raise DomainError("ファイルを確認しています。完了後に、もう一度保存してください。")
         reading, _ = ImportReading.objects.get_or_create(run=run)
         earlier = reading.report["earlier"] = [*reading.report.get("earlier", [])[-STEPS_BACK:], run.options]
         options = replace(change(Options(**run.options), earlier), is_remembered=False)

@@ -34,12 +34,6 @@ class WardKeyMissing(DomainError):
         super().__init__("CASE_KEYS のいずれの鍵でも復号できません。システムの管理者に連絡してください。")
 
 
-class PurgePostponed(DomainError):
-    """A long read, such as a backup, still uses the pages that hold an erased key. The chore is tried again."""
-
-    default_message = "バックアップなどの実行中のため、消去した鍵を削除できませんでした。自動で再実行します。"
-
-
 def new_secret() -> bytes:
     """The key of a new case, under the first of the ward's keys."""
     return _ward_keys().encrypt(Fernet.generate_key())
@@ -142,7 +136,7 @@ def bind_ward_keys() -> None:
 
 
 def purge_erased(now: datetime) -> None:
-    """Remove the former rows of erased keys from the database's files. Raises PurgePostponed."""
+    """Remove the former rows of erased keys from the database's files. Raises DomainError."""
     if not CaseKey.objects.filter(erased_at__lte=now).exists():
         return
     if connection.vendor == "sqlite":
@@ -161,8 +155,8 @@ def _empty_write_ahead_log() -> None:
             is_busy, _, _ = cursor.execute("PRAGMA wal_checkpoint(TRUNCATE)").fetchone()
         finally:
             cursor.execute(f"PRAGMA busy_timeout = {usual_wait}")
-    if is_busy:
-        raise PurgePostponed
+    if is_busy:  # a long read, such as a backup, still uses the pages that hold an erased key
+        raise DomainError("バックアップなどの実行中のため、消去した鍵を削除できませんでした。自動で再実行します。")
 
 
 def encrypt(text: str) -> str:

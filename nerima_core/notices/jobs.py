@@ -22,7 +22,7 @@ from nerima_core.common import failures, municipality, write_lock
 from nerima_core.common.shutdown import Stopped, stoppable
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import request_id
-from nerima_core.notices.errors import Cancelled, NotCancellable, NotRepeatable
+from nerima_core.notices.errors import Cancelled
 from nerima_core.notices.life import signs
 from nerima_core.notices.models import Job, JobState
 from nerima_core.notices.progress import Progress, alive, standing
@@ -113,11 +113,13 @@ def start(kind: str, *, title: str, owner: User, arguments: dict[str, Any] | Non
 
 @transaction.atomic
 def restart(job: Job, *, actor: User) -> Job:
-    """やり直し: put a failed or broken-off job back into the queue. Raises NotRepeatable, NotPermitted."""
+    """やり直し: put a failed or broken-off job back into the queue. Raises DomainError, NotPermitted."""
     job = Job.objects.select_for_update().get(pk=job.pk)
     rules.require(actor, "restart_job", job)
     if not can_restart(job):
-        raise NotRepeatable
+        raise DomainError(
+            "この処理は、この画面からは再実行できません。処理を依頼した画面から、もう一度実行してください。"
+        )
     job.tries = 0
     _wait(job, message="")
     return job
@@ -132,12 +134,12 @@ def can_restart(job: Job) -> bool:
 def cancel(job: Job, *, actor: User) -> Job:
     """取消し: what waits is not begun; what runs stops at its next step and keeps nothing.
 
-    Raises NotCancellable, NotPermitted.
+    Raises DomainError, NotPermitted.
     """
     job = Job.objects.select_for_update().get(pk=job.pk)
     rules.require(actor, "cancel_job", job)
     if not can_cancel(job):
-        raise NotCancellable
+        raise DomainError("この処理は、既に取り消せない段階です。")
     job.state, job.message, job.finished_at = JobState.CANCELLED, "", timezone.now()
     job.save()
     return job

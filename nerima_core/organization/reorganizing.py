@@ -8,19 +8,12 @@ from django.db.models import Model, Q
 
 from nerima_core.common import write_lock
 from nerima_core.common.text import name_key
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor, Write
 from nerima_core.organization import reassignment, rules
 from nerima_core.organization.administrators import keeping_an_administrator
-from nerima_core.organization.errors import (
-    HasSections,
-    KindsDiffer,
-    NamedTwice,
-    NameTaken,
-    NoDepartment,
-    NotThere,
-    SuccessorNotChosen,
-    WorkWithoutKeeper,
-)
+from nerima_core.organization.errors import NamedTwice, NameTaken
 from nerima_core.organization.models import ChangeKind, Department, OrganizationChange
 from nerima_core.organization.models.changes import SPLIT_WAITS
 from nerima_core.organization.moves import undo_log
@@ -91,18 +84,22 @@ def reorganize(
 def check(before: Sequence[Department], after: Sequence[Department | NewDepartment], *, on: date) -> None:
     """Raise what refuses this change, short of the choices of a split; for the preview and for the change itself."""
     if not before:
-        raise NoDepartment
+        raise DomainError("改正前の組織を選択してください。")
     existing = [one for one in after if isinstance(one, Department)]
     gone = [one for one in before if not _can_end(one, on)] + [one for one in existing if not one.exists_on(on)]
     if gone:
-        raise NotThere([one.full_name for one in gone], on)
+        names = "、".join(one.full_name for one in gone)
+        raise DomainError(f"{format_date(on)}の改正の対象にできない組織があります：{names}（既に廃止、または設置前）")
     if len({one.kind for one in [*before, *existing]}) > 1:
-        raise KindsDiffer
+        raise DomainError("改正の前後には、同じ段階の組織（課と課、部と部など）を選択してください。")
     if len(after) != 1 and (children := [one.full_name for one in children_of(before, on)]):
-        raise HasSections(children)
+        raise DomainError(
+            f"下位の組織が残っているため、分割と廃止はできません。先に下位の組織を改正してください：{'、'.join(children)}"
+        )
     _check_names(before, after, on)
     if not after and (left := _without_keeper(before, on)):
-        raise WorkWithoutKeeper(left)
+        words = "、".join(f"{label} {count:,}件" for label, count in left.items())
+        raise DomainError(f"承継する組織がないと廃止できません。承継が必要な記録：{words}")
 
 
 def _record(before: Sequence[Department], after: Sequence[Department | NewDepartment], on: date) -> OrganizationChange:
@@ -212,7 +209,7 @@ def _reassign(change: _Change, choices: Mapping[str, int]) -> None:
                 continue
             share.move(row, chosen, on=change.on, actor=change.actor, reason=change.reason)
     if missing:
-        raise SuccessorNotChosen(len(missing))
+        raise DomainError(f"承継先が未選択の記録が{len(missing):,}件あります。")
 
 
 def _chosen(share: Share, row: Model, after: list[Department], choices: Mapping[str, int]) -> Department | None:

@@ -13,12 +13,6 @@ MOST = 20  # on one list: more would hide the list
 _PASSING = ("page", "export", "items", "format", "pick", "apply")  # of an address, what is no filter
 
 
-class TooManySaved(DomainError):
-    """残した条件が多すぎる."""
-
-    default_message = f"一つの一覧に保存できる条件は{MOST}件までです。不要な条件を削除してください。"
-
-
 @dataclass(frozen=True)
 class SavedLists:
     """What stands above a list: the person's own filters, and the present ones where they are not kept yet."""
@@ -49,10 +43,10 @@ def on_page(request: HttpRequest) -> SavedLists:
 
 
 def save_list(user: User, *, path: str, query: str, name: str) -> SavedList:
-    """条件を残す; under a name that the list has already, the new filters take the place of the old. TooManySaved."""
+    """条件を残す; under a name that the list has already, the new filters take the place of the old."""
     mine = SavedList.objects.filter(user=user, path=path)
     if mine.exclude(name=name).count() >= MOST:
-        raise TooManySaved
+        raise DomainError(f"一つの一覧に保存できる条件は{MOST}件までです。不要な条件を削除してください。")
     row, _ = SavedList.objects.update_or_create(user=user, path=path, name=name, defaults={"query": filters_of(query)})
     return row
 

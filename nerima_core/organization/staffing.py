@@ -5,9 +5,10 @@ from datetime import date, timedelta
 from django.db import transaction
 from django.db.models import Q, QuerySet
 
+from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor, Write
 from nerima_core.organization import rules
-from nerima_core.organization.errors import AlreadyStandsIn, NothingToHandOver, NotTheHead
 from nerima_core.organization.locks import lock_organization
 from nerima_core.organization.models import Assignment, Department, Role, User
 from nerima_core.organization.moves.plans import Line, Plan
@@ -49,13 +50,13 @@ def hand_over(
     """異動: all charges of `user` end on `on` and go on with `successor`, who continues the open work from that day.
 
     A 代理 that the person holds, or that others hold for them, ends. `new_department` and `new_role` are the charge
-    that the person begins on that day. Answers the charges that began. Raises NothingToHandOver, LastAdministrator,
+    that the person begins on that day. Answers the charges that began. Raises DomainError, LastAdministrator,
     ReasonRequired, ValidationError.
     """
     rules.require_action(actor, "hand_over")
     lock_organization()
     if not ending_charges(user, on).exists():
-        raise NothingToHandOver(user.name, on)
+        raise DomainError(f"{user.name}さんには、{format_date(on)}に終了できる担当がありません。")
     plan = plan_hand_over(
         user, on=on, actor=actor, successor=successor, new_department=new_department, new_role=new_role
     )
@@ -69,19 +70,19 @@ def stand_in(
 ) -> Assignment:
     """代理: `deputy` acts as the head of `charge` from `valid_from` to `last_day`, both inclusive.
 
-    Raises NotTheHead, AlreadyStandsIn, ReasonRequired, ValidationError.
+    Raises DomainError, ReasonRequired, ValidationError.
     """
     rules.require_action(actor, "stand_in")
     charge = Assignment.objects.select_for_update(of=("self",)).get(pk=charge.pk)
     end = last_day + timedelta(days=1)
     if not _is_head_throughout(charge, valid_from, end):
-        raise NotTheHead
+        raise DomainError("代理を登録できるのは、その期間を通じて課長である職員のみです。")
     standing = Assignment.objects.filter(
         user=deputy, department=charge.department, role=charge.role, stands_in_for=charge.user
     )
     begun = Q(valid_from__isnull=True) | Q(valid_from__lt=end)
     if standing.filter(begun, Q(valid_to__isnull=True) | Q(valid_to__gt=valid_from)).exists():
-        raise AlreadyStandsIn
+        raise DomainError("この職員は、同じ期間に既に代理として登録されています。")
     assignment = Assignment(
         user=deputy,
         department=charge.department,

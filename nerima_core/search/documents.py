@@ -104,14 +104,10 @@ class DocumentKind:
 _KINDS: dict[str, DocumentKind] = {}
 
 
-class PlaceTaken(ValueError):
-    """Two kinds with one place would write over each other's documents."""
-
-
 def register(kind: DocumentKind) -> None:
     """Make `kind` known, while the application starts; a second one of the same code replaces it."""
     if any(other.place == kind.place and other.code != kind.code for other in _KINDS.values()):
-        raise PlaceTaken(kind.code)
+        raise ValueError(f"{kind.code} would write over the documents of another kind")
     _KINDS[kind.code] = kind
 
 

@@ -11,18 +11,12 @@ from nerima_core.signin.methods import apply_local
 from nerima_core.signin.services import remove_factors
 
 
-class OwnRequest(DomainError):
-    """Nobody approves what they asked for."""
-
-    default_message = "自分の申請は承認できません。他の管理者に依頼してください。"
-
-
 @transaction.atomic
 def approve_access_change(change: AccessChange, *, actor: User) -> AccessChange:
-    """権限の変更の承認: it takes effect. Raises NotPermitted, OwnRequest, ValidationError."""
+    """権限の変更の承認: it takes effect. Raises NotPermitted, DomainError, ValidationError."""
     change = locked(change, actor, "approve_access_change")
     if change.actor == actor:
-        raise OwnRequest
+        raise DomainError("自分の申請は承認できません。他の管理者に依頼してください。")
     reason = f"{change.reason}（{change.actor_label}の申請を承認）"
     if change.batch:
         return first_passwords.decide_batch(change, approves=True, actor=actor, reason=reason)

@@ -14,12 +14,6 @@ from nerima_core.organization.models import AccessChange, AccessChangeKind, Dire
 from nerima_core.signin.models import Session
 
 
-class NoDirectory(DomainError):
-    """The account could not sign in at all."""
-
-    default_message = "認証基盤が設定されていません。先に、LDAP_SERVER または OIDC_SERVER を設定してください。"
-
-
 def record_directory_states(states: Mapping[User, DirectoryState]) -> None:
     """Store what the LDAP directory says of these users, and end the sessions of those whom it shuts out.
 
@@ -89,10 +83,10 @@ def apply_local(user: User, *, actor: Actor, reason: str) -> None:
 
 @keeping_an_administrator()
 def hand_to_directory(user: User, *, actor: Actor, reason: str) -> None:
-    """Reverse `make_local`. Raises NotPermitted, ReasonRequired, NoDirectory, LastAdministrator."""
+    """Reverse `make_local`. Raises NotPermitted, ReasonRequired, DomainError, LastAdministrator."""
     rules.require_action(actor, "change_credentials")
     if not (settings.LDAP_SERVER or settings.OIDC_SERVER):
-        raise NoDirectory
+        raise DomainError("認証基盤が設定されていません。先に、LDAP_SERVER または OIDC_SERVER を設定してください。")
     user = _locked(user)
     if user.uses_local_password:
         access_changes.record(AccessChangeKind.DIRECTORY, user, actor=actor, reason=reason)

@@ -11,11 +11,7 @@ from nerima_core.history.errors import DomainError, ReasonRequired, StaleEdit
 from nerima_core.history.writing import SYSTEM
 from oversight.assessments.models import Assessment, AssessmentStatus, Occasion
 from oversight.assessments.reading import reviewed_in
-from oversight.assessments.services.assessing import (
-    StepsMissing,
-    drop_assessment,
-    publish_assessment,
-)
+from oversight.assessments.services.assessing import drop_assessment, publish_assessment
 from oversight.assessments.services.past import correct_assessment, take_over_assessment
 from oversight.assessments.services.rows import NotRunning
 from oversight.assessments.services.works import end_assessed_work, remove_assessed_work
@@ -40,13 +36,13 @@ def test_an_assessment_of_all_items_from_the_judgement_to_the_publication():
     row = started(work(persons=300_000))
     assert (row.level, row.kind_words) == (Level.ALL, "全項目評価")
     assert "規則第7条" in row.judgement
-    with pytest.raises(StepsMissing, match="公示と住民等の意見聴取"):
+    with pytest.raises(DomainError, match="公示と住民等の意見聴取"):
         reviewed(row, TODAY)
     row = heard(row)
-    with pytest.raises(StepsMissing, match="公示と住民等の意見聴取"):  # it still runs
+    with pytest.raises(DomainError, match="公示と住民等の意見聴取"):  # it still runs
         reviewed(row, TODAY + timedelta(days=10))
     row = reviewed(row, LATER)
-    with pytest.raises(StepsMissing, match="全項目評価書の添付"):
+    with pytest.raises(DomainError, match="全項目評価書の添付"):
         submitted(row, LATER)
     row = submitted(with_sheet(row), LATER)
     row = published(row, LATER)
@@ -58,7 +54,7 @@ def test_an_assessment_of_all_items_from_the_judgement_to_the_publication():
 @pytest.mark.both_engines
 def test_nothing_is_published_before_it_was_submitted():
     row = with_sheet(started(work(persons=1_000)))
-    with pytest.raises(StepsMissing, match="個人情報保護委員会への提出"):
+    with pytest.raises(DomainError, match="個人情報保護委員会への提出"):
         published(row, TODAY)
     row.published_on = TODAY
     with pytest.raises(ValidationError, match="先に提出した日"):
@@ -94,7 +90,7 @@ def test_a_ward_may_ask_for_a_longer_hearing():
 def test_priority_items_are_reviewed_where_the_ward_says_so():
     row = with_sheet(started(work(persons=100_000)))
     policy(reviews_priority=True)
-    with pytest.raises(StepsMissing, match="第三者点検"):
+    with pytest.raises(DomainError, match="第三者点検"):
         submitted(row, TODAY)
     assert submitted(reviewed(row, TODAY), TODAY).submitted_on == TODAY
 

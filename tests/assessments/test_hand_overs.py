@@ -11,13 +11,13 @@ from councils.meetings.services.convening import convene_meeting
 from councils.models import Meeting
 from nerima_core.common.protection import Level
 from nerima_core.files.forms import Upload
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.notices.services import tell
 from nerima_core.organization.models import Role
 from oversight.assessments.models import Assessment, AssessmentStatus, Occasion
 from oversight.assessments.procedure import last_days
-from oversight.assessments.services.assessing import StepsMissing
 from oversight.assessments.services.public_entries import show_assessment
 from oversight.assessments.services.sheets import attach_assessment_sheet, remove_assessment_sheet
 from registry.records.planning.forms import QuestionsForm
@@ -118,7 +118,7 @@ def test_a_submission_asks_for_each_sheet_of_its_level(people):
     attach_assessment_sheet(
         row, level=Level.ALL, dated_on=DAY, note="", file=Upload("全項目.pdf", pdf()), on=DAY, actor=SYSTEM
     )
-    with pytest.raises(StepsMissing, match="基礎項目評価書の添付"):
+    with pytest.raises(DomainError, match="基礎項目評価書の添付"):
         submitted(row, DAY)
     client, url = Visitor(office).client, reverse("submit_assessment", args=[row.work_id])
     values = {"submitted_on": str(DAY), "lock": row.lock}

@@ -10,6 +10,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.common import fiscal_year
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization import rules
@@ -17,7 +18,7 @@ from nerima_core.organization.models import Role
 from oversight.audits.independence import OwnDepartment
 from oversight.audits.models import Audit, AuditItem, AuditStatus, Register
 from oversight.audits.services.findings import add_finding
-from oversight.audits.services.results import NotSettled, settle_audit
+from oversight.audits.services.results import settle_audit
 from oversight.audits.views.printouts import result_fragment
 from tests.audits.factories import HELD_ON, TODAY, AuditItemFactory, answered, eight_items, picture, planned, settled
 from tests.client import Client
@@ -115,11 +116,11 @@ def test_everything_that_is_missing_is_named_at_once():
     AuditItemFactory(mark="ア")
     AuditItemFactory(mark="イ", register=Register.FILES)
     audit = planned()
-    with pytest.raises(NotSettled, match="監査実施日が未入力です"):
+    with pytest.raises(DomainError, match="監査実施日が未入力です"):
         settle_audit(audit, actor=SYSTEM, on=TODAY)
     audit.auditors.get().save_as(SYSTEM, action="name_auditor")
     answered(audit, ア="unmet", イ="")
-    with pytest.raises(NotSettled) as refusal:
+    with pytest.raises(DomainError, match="結果を確定できません") as refusal:
         settle_audit(audit, actor=SYSTEM, on=TODAY)
     assert "結果が未入力の監査項目があります（イ）" in str(refusal.value)
     assert "指摘事項がありません（ア）" in str(refusal.value)
@@ -202,7 +203,7 @@ def test_an_item_with_a_finding_is_settled_only_as_unmet(office, reply):
     item, audit = AuditItemFactory(), planned()
     add_finding(audit, item=item, text="施錠の記録がない", due_on=None, actor=SYSTEM, on=TODAY)
     audit = answered(audit, ア=reply)
-    with pytest.raises(NotSettled, match="「行っていない」ではありません（ア）"):
+    with pytest.raises(DomainError, match="「行っていない」ではありません（ア）"):
         settle_audit(audit, actor=SYSTEM, on=TODAY)
     assert "指摘事項のある監査項目（ア）" in office.get(audit.get_absolute_url()).text
     assert "（指摘事項あり）" in result_fragment(audit)

@@ -15,7 +15,7 @@ from nerima_privacy.public.models import PublicPolicy
 from nerima_privacy.public.site import services
 from tests.e2e.access import RULES, axe_findings
 from tests.e2e.leading import Walk
-from tests.public.factories import listed_export, publishing_by
+from tests.public.factories import listed_export, publishing_by, site_zip
 from tests.public.test_site_export import broken_links, files_of
 from tests.unzipping import unzip
 
@@ -34,7 +34,7 @@ def site(ward, settings, tmp_path):
     settings.VAR_DIR = tmp_path
     loading.load_samples("nerima", today := timezone.localdate())
     loading.finish.call("nerima", today.isoformat())
-    content = services.build().content
+    content = site_zip()
     unzip(content, tmp_path / "www" / FOLDER)
     with ThreadingHTTPServer(("127.0.0.1", 0), partial(QuietHandler, directory=tmp_path / "www")) as server:
         threading.Thread(target=server.serve_forever, daemon=True).start()

@@ -15,7 +15,6 @@ from django_tasks_db.models import DBTaskResult
 from nerima_core.files.errors import StoreAway
 from nerima_core.history.errors import DomainError
 from nerima_core.notices import jobs, progress
-from nerima_core.notices.errors import NotRepeatable
 from nerima_core.notices.models import Job, JobState, Notice
 from nerima_core.organization.models import Department, Role
 from nerima_core.organization.rules import NotPermitted
@@ -343,7 +342,7 @@ def test_what_was_written_stays_when_the_worker_dies_right_after_it(kind, clerk)
 def test_what_may_not_be_done_twice_is_not_begun_again(broken_off, clerk):
     job = broken_off()
     jobs.note_interrupted()
-    with pytest.raises(NotRepeatable):
+    with pytest.raises(DomainError, match="再実行できません"):
         jobs.restart(job, actor=clerk)
 
 
@@ -352,7 +351,7 @@ def test_nothing_is_begun_again_that_did_not_stop_halfway(kind, worker, clerk, s
     job = start(kind(counted, repeatable=True), clerk, items=["一"])
     if state == JobState.DONE:
         worker()
-    with pytest.raises(NotRepeatable):
+    with pytest.raises(DomainError, match="再実行できません"):
         jobs.restart(job, actor=clerk)
 
 

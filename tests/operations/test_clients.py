@@ -10,8 +10,8 @@ import pytest
 from django.conf import settings
 from django.core.management import CommandError, call_command
 
+from nerima_core.history.errors import DomainError
 from nerima_privacy.operations.backups import clients, databases
-from nerima_privacy.operations.backups.errors import NewerDump
 from nerima_privacy.operations.backups.rehearsing import Rehearsal
 from nerima_privacy.operations.diagnosis.database import check_clients
 from tests.operations.test_backup import key
@@ -52,7 +52,7 @@ def test_without_that_version_backup_and_doctor_name_its_package(newer, key, tmp
 
 def test_a_dump_of_a_newer_format_is_refused_in_words(tmp_path):
     (tmp_path / "copy").write_bytes(b"PGDMP\x01\x63\x00" + bytes(100))
-    with pytest.raises(NewerDump, match="より新しい版の pg_dump"):
+    with pytest.raises(DomainError, match="より新しい版の pg_dump"):
         databases.load_from(tmp_path / "copy")
 
 

@@ -6,9 +6,9 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.writing import SYSTEM
-from nerima_core.organization.errors import LastAdministrator, NothingToHandOver
+from nerima_core.organization.errors import LastAdministrator
 from nerima_core.organization.models import Assignment, HandOver, Role, User
 from nerima_core.organization.rules import NotPermitted
 from nerima_core.organization.staffing import hand_over, stand_in
@@ -98,7 +98,7 @@ def test_is_refused_when_nothing_ends(department):
     nobody, gone = UserFactory(), UserFactory()
     AssignmentFactory(user=gone, department=department, valid_to=date(2022, 3, 1))
     for user in (nobody, gone):
-        with refused(NothingToHandOver):
+        with refused(DomainError, match="終了できる担当がありません"):
             call(user)
 
 

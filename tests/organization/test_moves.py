@@ -7,11 +7,11 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
-from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Assignment, Department, HandOver, OrganizationChange, Role, Succession, User
 from nerima_core.organization.moves import followers
-from nerima_core.organization.moves.cancellations import NotCancellable, cancel_change
+from nerima_core.organization.moves.cancellations import cancel_change
 from nerima_core.organization.moves.plans import Line, Plan
 from nerima_core.organization.moves.services import PlanChanged, move_staff
 from nerima_core.organization.reassignment import key_of_row, shares
@@ -77,7 +77,7 @@ def test_roles_end_and_begin_on_the_day_and_are_back_after_a_cancellation(w):
             preview_and_move(lines, on=ON, **BY)
         assert cancel_change(change, **BY) == []
         assert everything() == before
-    with refused(NotCancellable, "既に取り消されています"):
+    with refused(DomainError, "既に取り消されています"):
         cancel_change(change, **BY)
 
 
@@ -135,7 +135,7 @@ def test_what_is_refused_writes_nothing(w):
     with trail_breaks():
         preview_and_move(lines, on=ON, **BY)
     change = preview_and_move(lines, on=TODAY, **BY)
-    with refused(NotCancellable, "効力が生じている"):
+    with refused(DomainError, "効力が生じている"):
         cancel_change(change, **BY)
 
 
@@ -153,7 +153,7 @@ def test_a_move_voids_what_a_reorganisation_carries_over_and_follows_a_later_one
                 [],
             ]
             assert held(w.chief, LATER) == [("介護課", "head"), ("納税課", "head")]
-            with refused(NotCancellable, "異動（aほか1人）.*先にそちらを"):
+            with refused(DomainError, "異動（aほか1人）.*先にそちらを"):
                 cancel_change(OrganizationChange.objects.earliest("pk"), **BY)
             cancel_last(), cancel_last()
             assert everything() == reorganized
@@ -220,7 +220,7 @@ def test_what_was_entered_for_a_new_department_is_named(w):
     ]:
         with rolled_back(words):
             build()
-            with refused(NotCancellable, words):
+            with refused(DomainError, words):
                 cancel_last_reorganization(actor=User.objects.get(pk=admin.pk))
     cancel_last_reorganization(actor=admin)  # their own roles go back without an approval, as they were carried over
     assert held(admin) == [("税務課", "admin"), ("税務課", "office")]

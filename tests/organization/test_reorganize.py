@@ -7,20 +7,10 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from nerima_core.history import changes
-from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization import reassignment
-from nerima_core.organization.errors import (
-    HasSections,
-    KindsDiffer,
-    LastAdministrator,
-    NamedTwice,
-    NameTaken,
-    NoDepartment,
-    NotThere,
-    SuccessorNotChosen,
-    WorkWithoutKeeper,
-)
+from nerima_core.organization.errors import LastAdministrator, NamedTwice, NameTaken
 from nerima_core.organization.models import Assignment, Department, Role, Succession, User
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from nerima_core.organization.rules import NotPermitted
@@ -148,7 +138,7 @@ def test_a_split_waits_until_everything_has_its_successor(tax):
     for chosen in [{}, {"index": -1}, {"index": 2}]:
         with rolled_back(chosen):
             choices = {key: chosen["index"]} if chosen else {}
-            with refused(SuccessorNotChosen, match="1件"):
+            with refused(DomainError, match="承継先が未選択の記録が1件"):
                 call([tax], [new("第一課", tax), new("第二課", tax)], choices=choices)
 
 
@@ -172,29 +162,29 @@ def test_a_department_without_work_is_abolished_and_its_charges_end(tax):
 @pytest.mark.parametrize("make", [registered_activity, activity_draft])
 def test_nothing_is_abolished_whose_work_nobody_takes_over(tax, make):
     make(tax)
-    with refused(WorkWithoutKeeper, match="業務.* 1件"):
+    with refused(DomainError, match="業務.* 1件"):
         call([tax], [])
 
 
 def test_is_refused_for_what_cannot_be(tax):
     below, future = DivisionFactory(name="福祉部"), DepartmentFactory(name="新課", valid_from=date(2022, 5, 1))
     DepartmentFactory(name="福祉課", parent=below)
-    for refusal, before, after in [
-        (NoDepartment, [], [new(old=tax)]),
-        (NotThere, [future], [tax]),
-        (NotThere, [tax], [future]),
-        (KindsDiffer, [tax], [below]),
-        (HasSections, [below], []),
-        (HasSections, [below], [NewDepartment("一部", below.parent), NewDepartment("二部", below.parent)]),
+    for words, before, after in [
+        ("改正前の組織を選択", [], [new(old=tax)]),
+        ("改正の対象にできない", [future], [tax]),
+        ("改正の対象にできない", [tax], [future]),
+        ("同じ段階の組織", [tax], [below]),
+        ("下位の組織が残っている", [below], []),
+        ("下位の組織が残っている", [below], [NewDepartment("一部", below.parent), NewDepartment("二部", below.parent)]),
     ]:
-        with refused(refusal):
+        with refused(DomainError, words):
             call(before, after)
 
 
 def test_is_refused_a_second_time(tax):
     after = new(old=tax)
     call([tax], [after])
-    with refused(NotThere, match="税務課"):
+    with refused(DomainError, match="改正の対象にできない.*税務課"):
         call([tax], [after])
 
 

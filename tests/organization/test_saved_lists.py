@@ -3,8 +3,9 @@
 import pytest
 from django.urls import reverse
 
+from nerima_core.history.errors import DomainError
 from nerima_core.organization.models import Role, SavedList
-from nerima_core.organization.saved_lists import MOST, TooManySaved, save_list
+from nerima_core.organization.saved_lists import MOST, save_list
 from tests.organization.factories import person
 
 pytestmark = pytest.mark.django_db
@@ -61,7 +62,7 @@ def test_only_a_page_of_the_application_is_kept(address, officer):
 def test_there_is_an_end(officer):
     for number in range(MOST):
         save_list(officer.user, path=reverse(LIST), query=f"q={number}", name=str(number))
-    with pytest.raises(TooManySaved):
+    with pytest.raises(DomainError, match="保存できる条件は"):
         save_list(officer.user, path=reverse(LIST), query="q=a", name="もうひとつ")
     assert "条件を削除してください" in keep(officer, "q=a").content.decode()
     assert "条件の名称" in keep(officer, "q=a", name="").content.decode()

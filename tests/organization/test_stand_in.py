@@ -6,9 +6,8 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.writing import SYSTEM
-from nerima_core.organization.errors import AlreadyStandsIn, NotTheHead
 from nerima_core.organization.models import Assignment, Role, User
 from nerima_core.organization.rules import NotPermitted
 from nerima_core.organization.staffing import stand_in
@@ -57,20 +56,20 @@ def test_only_for_a_head_and_only_while_they_are_the_head(department, charge):
     charge.save_as(SYSTEM, action="edit_organization")
     coming = AssignmentFactory(department=department, role=Role.HEAD, valid_from=date(2022, 8, 10))
     for of in (clerk, charge, coming):
-        with refused(NotTheHead):
+        with refused(DomainError, match="期間を通じて課長である"):
             call(of, deputy)
 
 
 def test_nobody_stands_in_for_who_stands_in(charge):
     standing, other = call(charge, UserFactory()), UserFactory()
-    with refused(NotTheHead):
+    with refused(DomainError, match="期間を通じて課長である"):
         call(standing, other)
 
 
 def test_is_refused_twice_for_the_same_days_but_not_for_later_ones(charge):
     deputy = UserFactory()
     call(charge, deputy)
-    with refused(AlreadyStandsIn):
+    with refused(DomainError, match="既に代理として"):
         call(charge, deputy, valid_from=LAST, last_day=LAST)
     assert call(charge, deputy, valid_from=date(2022, 8, 13), last_day=date(2022, 8, 14)).pk
 

@@ -2,6 +2,7 @@
 
 import itertools
 from datetime import date
+from io import BytesIO
 from typing import Any
 
 from django.db import models
@@ -45,7 +46,7 @@ def publishing_by(method: str, **urls: str) -> Ward:
 def listed_export() -> SiteExport:
     """An export of what is public now, without the cost of its files."""
     pages = catalog.listing(setting.read(timezone.localdate()))
-    return services.store_export(services.Built(b"PK\x05\x06" + bytes(18), pages, 0), actor=SYSTEM)
+    return services.store_export(services.Written(BytesIO(b"PK\x05\x06" + bytes(18)), pages, 0), actor=SYSTEM)
 
 
 class Marks:
@@ -129,3 +130,8 @@ def stood(version: PersonalFileVersion, on: date = STARTS, removed_on: date | No
 def count(file: PersonalFile, **values: Any) -> FileCount:
     """本人の数."""
     return FileCount(file=file, counted_on=STARTS, **values).save_as(SYSTEM, action="count_personal_file")
+
+
+def site_zip(*report):
+    """The bytes of the public site as it is exported now."""
+    return services.write_zip(BytesIO(), *report).file.getvalue()

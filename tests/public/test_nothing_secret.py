@@ -64,6 +64,7 @@ from tests.public.factories import (
     file_version,
     listed_export,
     personal_file,
+    site_zip,
     stood,
     ward,
 )
@@ -385,7 +386,7 @@ def test_nothing_that_is_not_public_is_read_anywhere_and_all_that_is_public_is(s
 
 def exported():
     """{name: text} of every file of the site's ZIP."""
-    with ZipFile(BytesIO(site.build().content)) as archive:
+    with ZipFile(BytesIO(site_zip())) as archive:
         names = [entry.filename for entry in archive.infolist() if not entry.is_dir()]
         kinds = {name: "application/pdf" if name.endswith(".pdf") else "text/plain" for name in names}
         return {name: name + readable(HttpResponse(archive.read(name), kind)) for name, kind in kinds.items()}

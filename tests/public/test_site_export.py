@@ -34,7 +34,7 @@ from tests.exported import read_table
 from tests.file_register.factories import changed_file, published, registered_file
 from tests.organization.factories import DepartmentFactory, person
 from tests.printing.papers import fold, text_of
-from tests.public.factories import publishing_by
+from tests.public.factories import publishing_by, site_zip
 from tests.public.test_incidents import published as published_incident
 from tests.public.test_incidents import ward_with_criteria
 from tests.setup.ports import free_port
@@ -91,7 +91,7 @@ def broken_links(files):
 @pytest.mark.parametrize("address", [ADDRESS, ""])
 def test_every_link_stays_inside_and_the_data_names_the_public_address(entries, address):
     publishing_by("files", public_url=address.rstrip("/"))
-    files = files_of(services.build().content)
+    files = files_of(site_zip())
     page = f"files/{entries[1].file.token}/index.html"
     assert broken_links(files) == []
     assert [name for name in files if not re.fullmatch(r"[a-z0-9./_-]+", name)] == []
@@ -124,7 +124,7 @@ def test_nginx_serves_every_unzipped_file_as_another_user(tmp_path):
 def test_a_list_is_whole_and_each_register_is_also_one_pdf_and_one_spreadsheet():
     for _ in range(paging.PER_PAGE + 1):
         published_incident()
-    files = files_of(services.build().content)
+    files = files_of(site_zip())
     assert len(html.fromstring(files["incidents/index.html"]).xpath("//li[@data-words]")) == paging.PER_PAGE + 1
     with pikepdf.open(BytesIO(files["attachments/files.pdf"])) as volume, volume.open_outline() as outline:
         assert [item.title for item in outline.root] == ["目次", "相談ファイル", "課税台帳"]
@@ -135,14 +135,14 @@ def test_a_list_is_whole_and_each_register_is_also_one_pdf_and_one_spreadsheet()
 
 @pytest.mark.sweep
 def test_a_later_export_prints_only_what_has_changed(entries, monkeypatch):
-    first = files_of(services.build().content)
+    first = files_of(site_zip())
     now = timezone.now()
     monkeypatch.setattr(timezone, "now", lambda: now + timedelta(days=40))
-    assert services.build().printed == 0
+    assert services.write_zip(BytesIO()).printed == 0
     changed_file(entries[0].version, LATER, scope="納税義務者")
     correct_file_entry(entries[0].file, on=LATER, actor=SYSTEM)
-    built = services.build()
-    differing = {name for name, content in files_of(built.content).items() if content != first[name]}
+    built = services.write_zip(BytesIO())
+    differing = {name for name, content in files_of(built.file.getvalue()).items() if content != first[name]}
     assert {name for name in differing if name.endswith(".pdf")} == {
         f"files/{entries[0].file.token}.pdf",
         "attachments/files.pdf",
@@ -151,9 +151,9 @@ def test_a_later_export_prints_only_what_has_changed(entries, monkeypatch):
 
 
 def test_an_entry_that_was_up_leaves_only_the_page_that_says_so(entries):
-    services.record_site_upload(services.store_export(services.build(), actor=SYSTEM), actor=SYSTEM)
+    services.record_site_upload(services.store_export(services.write_zip(BytesIO()), actor=SYSTEM), actor=SYSTEM)
     remove_file_entry(entries[0].file, on=LATER, reason="保有をやめた", actor=SYSTEM)
-    files, key = files_of(services.build().content), entries[0].file.token
+    files, key = files_of(site_zip()), entries[0].file.token
     assert f"files/{key}.pdf" not in files
     assert "消除しました" in files[f"files/{key}/index.html"].decode()
     assert [name for name, content in files.items() if "課税台帳".encode() in content] == []
@@ -167,7 +167,7 @@ def test_what_is_withdrawn_while_the_export_runs_is_not_in_it(entries):
             remove_file_entry(waiting.pop(), on=LATER, reason="保有をやめた", actor=SYSTEM)
             end_transaction()
 
-    files = files_of(services.build(withdraw).content)
+    files = files_of(site_zip(withdraw))
     assert (f"files/{entries[0].file.token}.pdf" in files, broken_links(files)) == (False, [])
 
 

@@ -16,7 +16,7 @@ from nerima_core.common import fiscal_year
 from nerima_core.common.fields import typed_date
 from nerima_core.files.issued import content_of
 from nerima_core.files.models import KeptPaper
-from nerima_core.history.errors import IssuedIsFrozen, StaleEdit
+from nerima_core.history.errors import DomainError, IssuedIsFrozen, StaleEdit
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
@@ -24,7 +24,7 @@ from nerima_privacy.reports import sheets
 from nerima_privacy.reports.annual import annual_report
 from nerima_privacy.reports.corrections import NOTHING, corrections
 from nerima_privacy.reports.models import AnnualReport
-from nerima_privacy.reports.services.annual import AlreadyIssued, DoesNotAddUp, TableNotIssued, edit_annual_report
+from nerima_privacy.reports.services.annual import DoesNotAddUp, edit_annual_report
 from registry.activities.coming import Plan
 from registry.activities.plans.services import accept_plan_change, submit_plan_change
 from registry.activities.services import abolish_activity
@@ -80,7 +80,7 @@ def test_is_marked_as_a_draft_until_it_is_issued():
 
 
 def test_waits_for_the_end_of_the_year_and_for_the_table_of_incidents():
-    with pytest.raises(TableNotIssued):
+    with pytest.raises(DomainError, match="年度別一覧が公表されていません"):
         issued()
     table_issued()
     for day in (date(2025, 3, 31), TODAY + timedelta(days=1)):
@@ -102,9 +102,9 @@ def test_with_a_table_that_does_not_add_up_it_needs_a_reason_that_is_printed():
 def test_goes_out_once_and_its_words_are_edited_no_more():
     table_issued()
     issued()
-    with pytest.raises(AlreadyIssued):
+    with pytest.raises(DomainError, match="は発行済みです"):
         issued()
-    with pytest.raises(AlreadyIssued):
+    with pytest.raises(DomainError, match="は発行済みです"):
         edit_annual_report(2024, texts={}, lock=1, actor=SYSTEM)
 
 

@@ -12,6 +12,7 @@ from django.core.management import call_command
 from django.urls import reverse
 
 from incidents.cases.services.reporting import accept_incident
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.services import name_ward
@@ -21,7 +22,6 @@ from nerima_privacy.reports.annual import annual_report
 from nerima_privacy.reports.corrections import corrections
 from nerima_privacy.reports.models import AnnualReport, CarriedOverYear, PresumedCompletion
 from nerima_privacy.reports.pictures import pictures
-from nerima_privacy.reports.services.annual import TableNotIssued
 from tests.disclosures.factories import received
 from tests.exported import read_table
 from tests.incidents.factories import reported
@@ -112,7 +112,7 @@ def test_carried_over_figures_replace_the_counts_and_details_that_do_not_add_up_
 
 
 def test_a_year_from_before_the_move_is_issued_and_published_without_marks(client):
-    with pytest.raises(TableNotIssued):
+    with pytest.raises(DomainError, match="年度別一覧が公表されていません"):
         issued(2015)
     carried(2015, activities=480, incidents=28)
     issued(2015)

@@ -11,11 +11,12 @@ from nerima_core.common.tables.reading import read_as_seen
 from nerima_core.common.tables.shapes import TableError
 from nerima_core.common.tables.sheets import Book
 from nerima_core.exchange.drafts import Draft
-from nerima_core.exchange.errors import ColumnsMissing, NothingToImport, Unreadable
+from nerima_core.exchange.errors import ColumnsMissing, Unreadable
 from nerima_core.exchange.importing.books import Understood, understand
 from nerima_core.exchange.options import Options
 from nerima_core.exchange.registers import Register
 from nerima_core.exchange.resources import Checked, RegisterResource, Step, no_step
+from nerima_core.history.errors import DomainError
 
 
 def read(name: str, content: bytes) -> Book:
@@ -65,7 +66,9 @@ def check(
     if missing := resource.missing(labels):
         raise ColumnsMissing(missing, found=[*found.sources])
     if not found.records:
-        raise NothingToImport(left_out=len(found.omitted))
+        left_out = len(found.omitted)
+        more = f"表題、取消線、非表示、記入例などの{left_out:,}件は、取り込まない行としました。" if left_out else ""
+        raise DomainError(f"見出しの下に行がありません。{more}")
     checked = resource.check_records(
         found.records, labels, options, today=today, encoding=found.encoding, locking=locking, step=step
     )

@@ -17,15 +17,6 @@ from nerima_core.organization import rules
 from nerima_core.organization.models import Assignment, User
 
 
-class NoCopy(DomainError):
-    """The reader may not have the original, and nothing can stand in for it."""
-
-    template = (
-        "「{}」は、非表示の内容を含むおそれがあり、閲覧用の写しもありません。"
-        "内容が必要なときは、ファイルを登録した課に問い合わせてください。"
-    )
-
-
 def needs_original(user: User, stored: StoredFile) -> bool:
     """Say whether the user decides on the file, belongs to the 課 that uploaded it, or approves it."""
     return (
@@ -44,7 +35,7 @@ def _is_of_uploading_department(user: User, stored: StoredFile) -> bool:
 
 
 def open_for(user: User, stored: StoredFile) -> tuple[str, IO[bytes]]:
-    """Return the name and content that one of the file's readers gets. Raises NoCopy and StillInspecting."""
+    """Return the name and content that one of the file's readers gets. Raises DomainError and StillInspecting."""
     purpose = purposes.get(stored.purpose)
     if not purpose.is_gated or stored.discarded_at or needs_original(user, stored):
         return stored.name, open_content(stored)
@@ -60,7 +51,10 @@ def open_for(user: User, stored: StoredFile) -> tuple[str, IO[bytes]]:
             return copy_name(stored), open_content(inspection.copy)
     elif purpose.redraws:
         return copy_name(stored), BytesIO(purpose.redraws(stored))
-    raise NoCopy(stored.name)
+    raise DomainError(
+        f"「{stored.name}」は、非表示の内容を含むおそれがあり、閲覧用の写しもありません。"
+        "内容が必要なときは、ファイルを登録した課に問い合わせてください。"
+    )
 
 
 def _went_out_concealing(uploads: list[SentUpload]) -> bool:

@@ -28,10 +28,6 @@ _REVERSERS: list[Reverser] = []
 SHOWN = 3
 
 
-class NotCancellable(DomainError):
-    """取消し不可: the message says why, and what to do first."""
-
-
 def register(reverser: Reverser) -> None:
     """For an app with a `reassignment.Share` that MOVES; called in `AppConfig.ready`."""
     if reverser not in _REVERSERS:
@@ -53,12 +49,12 @@ def obstacle(change: OrganizationChange, today: date) -> str:
 @write_lock.named_transaction("組織改正・異動の取消し")
 @keeping_an_administrator()
 def cancel_change(change: OrganizationChange, *, actor: Actor, reason: str) -> list[Assignment]:
-    """Returns the roles that were left as they are. Raises NotCancellable, LastAdministrator, ApprovalRequired."""
+    """Returns the roles that were left as they are. Raises DomainError, LastAdministrator, ApprovalRequired."""
     write, today = Write(actor, change.cancel_action, reason), timezone.localdate()
     rules.require_action(actor, write.action)
     change = OrganizationChange.objects.select_for_update().get(pk=change.pk)
     if why := obstacle(change, today):
-        raise NotCancellable(why)
+        raise DomainError(why)
     change.is_cancelled = True
     change.save_as(actor, action=write.action, reason=reason)
     left = _restore_roles(change, today, write)
@@ -140,7 +136,7 @@ def _merge_carried(change: OrganizationChange, staff: Staff) -> set[Assignment]:
 
 def _require_unbegun(row: Assignment, today: date) -> None:
     if not row.is_cancelled and (row.valid_from or date.min) <= today:
-        raise NotCancellable(
+        raise DomainError(
             f"担当「{row}」は、開始日が変更され、既に始まっています。担当の編集で開始日を元に戻してから、取り消してください。"
         )
 
@@ -149,7 +145,7 @@ def _restore_departments(change: OrganizationChange, write: Write) -> None:
     logged = entries(change, Department)
     rows = list(Department.objects.filter(pk__in=logged).select_related("parent").order_by("pk"))
     if edited := [row for row in rows if values_of(row, Department) != logged[row.pk]["after"]]:
-        raise NotCancellable(
+        raise DomainError(
             f"{_named(edited)}の設置日または存続の最終日が、改正の後に変更されています。組織の編集で元に戻してから、取り消してください。"
         )
     created = [row for row in rows if logged[row.pk]["before"] is None]
@@ -166,7 +162,7 @@ def _restore_departments(change: OrganizationChange, write: Write) -> None:
         reverser(successors, change.on, write)
     _require_unused(created, change.on, write.actor)
     if taken := [row for row in ended if row.namesake()]:
-        raise NotCancellable(
+        raise DomainError(
             f"{_named(taken)}と同じ名称の組織が、改正の後に登録されています。その名称を変更してから、取り消してください。"
         )
 
@@ -181,7 +177,7 @@ def _require_unused(created: list[Department], on: date, actor: Actor) -> None:
             readable = rules.permitted(rows, actor, share.view)[:SHOWN] if share.view else ()
             found.append(f"{share.label} {count:,}件{_named(map(share.text, readable))}")
     if found:
-        raise NotCancellable(
+        raise DomainError(
             f"改正の後に、{_named(created)}を指定して登録されたものがあります：{'、'.join(found)}。"
             "別の組織に変更するか、その登録を取り消してから、もう一度操作してください。"
             "変更できない場合は、改正の日より後の日で、改めて組織改正を登録してください。"

@@ -27,12 +27,6 @@ _UNREADABLE = (
 )
 
 
-class UnreadableUpload(DomainError):
-    """A page cannot be drawn, so nobody knows how it would look in the packet."""
-
-    template = "「{}」のPDFを読み込めません。PDFを作成し直して、差し替えてください。"
-
-
 class ShownPages(NamedTuple):
     """Holds the new PDF, and the numbers of the pages from which a hidden layer was removed."""
 
@@ -59,7 +53,7 @@ def as_shown(content: bytes, reading: type[Layers] = BrowserLayers) -> ShownPage
 
 
 def for_packet(name: str, content: bytes, *, is_stamped: bool) -> bytes:
-    """Return the pages as they are shown, with room for the stamps if `is_stamped`. Raises UnreadableUpload."""
+    """Return the pages as they are shown, with room for the stamps if `is_stamped`. Raises DomainError."""
 
     def prepare() -> bytes:
         shown = as_shown(content).content
@@ -75,7 +69,7 @@ def for_packet(name: str, content: bytes, *, is_stamped: bool) -> bytes:
         try:
             prepared = prepare()
         except _UNREADABLE as error:
-            raise UnreadableUpload(name) from error
+            raise DomainError(f"「{name}」のPDFを読み込めません。PDFを作成し直して、差し替えてください。") from error
         caching.keep(key, prepared)
     return prepared
 

@@ -31,21 +31,10 @@ from nerima_core.common.scratch import folder as scratch_folder
 from nerima_core.files.models import StoredFile
 from nerima_core.files.storage import holds, place_of, store
 from nerima_core.history.anchors import Anchor, NotAnAnchor
+from nerima_core.history.errors import DomainError
 from nerima_core.history.keys import require_history_key
 from nerima_privacy.operations.backups import databases
-from nerima_privacy.operations.backups.errors import (
-    NotABackup,
-    NotEmpty,
-    NotWhole,
-    OtherEngine,
-    OtherIdentity,
-    OtherKeys,
-    OtherProgram,
-    OtherUser,
-    ToolFailed,
-    UnreadableBackup,
-    UnreadableIdentity,
-)
+from nerima_privacy.operations.backups.errors import NotABackup, NotEmpty, NotWhole, ToolFailed
 from nerima_privacy.operations.backups.rehearsing import Rehearsal
 
 FORMAT = 1
@@ -179,7 +168,7 @@ def _keep_newest(made: Path, number: int) -> None:
 def read(path: Path, identity: Path) -> str:
     """控えを戻す: into an empty database and an empty store; answers the anchor that the trail must reach.
 
-    `identity`: the file with age's private key. Raises what backups.errors holds, and leaves both empty then.
+    `identity`: the file with age's private key. Raises DomainError, and leaves both empty then.
     """
     _require_owner()
     databases.require_utf8()
@@ -193,28 +182,48 @@ def read(path: Path, identity: Path) -> str:
         if about["format"] != FORMAT:
             raise NotABackup
         if about["engine"] != connection.vendor:
-            raise OtherEngine(about["engine"])
+            raise DomainError(
+                f"このバックアップは {about['engine']} のものです。同じ種類のデータベースに復元してください。"
+            )
         if newer.unknown((app, name) for app, name in about.get("migrations", [])):  # the first backups name none
-            raise OtherProgram(about["program"])
+            raise DomainError(
+                f"このバックアップは、新しい版のプログラム（{about['program']}）で作成されています。"
+                "その版を導入してから、もう一度復元してください。"
+            )
         anchor = (scratch / "anchor.txt").read_text(encoding="utf-8")
         try:
             Anchor.read(anchor)
         except NotAnAnchor:
-            raise OtherKeys from None
+            raise DomainError(
+                "このバックアップの履歴は、この環境に登録されていない鍵で署名されています。"
+                f"バックアップを作成した環境で {settings.MANAGE_COMMAND} history_key public が示す公開鍵を、"
+                "HISTORY_PUBLIC_KEYS に設定してください。"
+                "鍵がファイルの環境では、代わりに元の VAR_DIR の history-key と case-key を"
+                "ここの VAR_DIR にコピーします。"
+            ) from None
         _load(scratch)
         return anchor
 
 
 def _decrypt(path: Path, identity: Path, target: Path) -> None:
     if not os.access(path, os.R_OK):
-        raise UnreadableBackup(path)
+        raise DomainError(
+            f"{path} がないか、読む権限がありません。サーバーでは、install --owner サービスの利用者 --mode 600 で"
+            "バックアップのフォルダーに写し、その絶対パスを指定してください。"
+        )
     if str(identity) != "-" and not os.access(identity, os.R_OK):
-        raise UnreadableIdentity(identity)
+        raise DomainError(
+            f"{identity} がないか、読む権限がありません。"
+            "秘密鍵は、--identity - <秘密鍵のファイル の形で渡してください。"
+        )
     try:
         databases.run(["age", "--decrypt", "--identity", str(identity), "--output", str(target), str(path)])
     except ToolFailed as failure:
         if "no identity matched" in failure.said:  # age has one exit status for all its errors
-            raise OtherIdentity from failure
+            raise DomainError(
+                "この秘密鍵では開けません。"
+                "age-keygen -y 秘密鍵 の表示が、作成時の BACKUP_KEY と同じものを指定してください。"
+            ) from failure
         raise
 
 
@@ -230,9 +239,10 @@ def _load(scratch: Path) -> None:
 
 def _require_owner() -> None:
     owner = Path(settings.VAR_DIR).stat().st_uid
-    if owner != os.geteuid():
+    if owner != os.geteuid():  # what another user restored, the service could not write
         names = {user.pw_uid: user.pw_name for user in pwd.getpwall()}
-        raise OtherUser(names.get(owner, str(owner)))
+        name = names.get(owner, str(owner))
+        raise DomainError(f"{settings.VAR_DIR} の所有者は {name} です。{name} として実行してください。")
 
 
 def _unpack(scratch: Path) -> None:

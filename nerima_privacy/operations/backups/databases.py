@@ -13,8 +13,9 @@ from django.db import connection
 
 from nerima_core.common import database_encoding
 from nerima_core.common.system_packages import PROGRAMS, install_hint
+from nerima_core.history.errors import DomainError
 from nerima_privacy.operations.backups import clients
-from nerima_privacy.operations.backups.errors import Damaged, NewerDump, NotEmpty, OtherEncoding, ToolFailed
+from nerima_privacy.operations.backups.errors import Damaged, NotEmpty, ToolFailed
 
 
 def copy_to(path: Path) -> None:
@@ -27,9 +28,9 @@ def copy_to(path: Path) -> None:
 
 
 def require_utf8() -> None:
-    """Raise OtherEncoding."""
+    """Raise DomainError."""
     for error in database_encoding.check([connection.alias]):
-        raise OtherEncoding(f"{error.msg}{error.hint}")
+        raise DomainError(f"{error.msg}{error.hint}")
 
 
 def require_empty() -> None:
@@ -39,7 +40,7 @@ def require_empty() -> None:
 
 
 def load_from(path: Path) -> None:
-    """Make the copy the database; all of it or nothing. Raises Damaged, NewerDump, OtherClient, ToolFailed."""
+    """Make the copy the database; all of it or nothing. Raises Damaged, DomainError, OtherClient, ToolFailed."""
     if connection.vendor == "postgresql":
         _restore(path)
         return
@@ -56,7 +57,10 @@ def _restore(path: Path) -> None:
     except ToolFailed as failure:
         # In any language: the number of a file format that it does not know, or a setting that the server does not.
         if re.search(r"\(1\.\d+\)|SET \w+_timeout", failure.said):
-            raise NewerDump(version) from failure
+            raise DomainError(
+                f"このバックアップは、復元先（PostgreSQL {version}）より新しい版の pg_dump で作成されています。"
+                "作成に使われた版以降の PostgreSQL に復元してください。"
+            ) from failure
         raise
 
 

@@ -2,7 +2,6 @@
 
 from collections.abc import Callable
 from datetime import date
-from io import BytesIO
 from pathlib import Path
 from tempfile import TemporaryFile
 from typing import IO, NamedTuple
@@ -39,16 +38,8 @@ KEEP_DAYS = 30
 _TRIES = 3
 
 
-class Built(NamedTuple):
-    """A ZIP, what it holds, and how many PDFs or parts of them had to be printed for it."""
-
-    content: bytes
-    pages: dict[str, catalog.Listed]
-    printed: int
-
-
 class Written(NamedTuple):
-    """As `Built`, with the ZIP in an open file or already in the store."""
+    """A ZIP, open or already in the store, what it holds, and how many PDFs or parts of them were printed for it."""
 
     file: IO[bytes] | files.StagedContent
     pages: dict[str, catalog.Listed]
@@ -125,13 +116,6 @@ def _work(job: Job, progress: Progress) -> None:
             job.result_url = reverse("site_status")
 
 
-def build(report: Callable[[int, int], None] = lambda done, total: None) -> Built:
-    """Do as `write_zip` in memory, which suits a small site."""
-    content = BytesIO()
-    written = write_zip(content, report)
-    return Built(content.getvalue(), written.pages, written.printed)
-
-
 def write_zip(file: IO[bytes], report: Callable[[int, int], None] = lambda done, total: None) -> Written:
     """Write the public pages of one moment: what was published or withdrawn meanwhile makes it begin again."""
     for stored in files_on_site(timezone.localdate()):  # an earlier release has put them up unexamined
@@ -152,16 +136,15 @@ def write_zip(file: IO[bytes], report: Callable[[int, int], None] = lambda done,
 
 
 @transaction.atomic
-def store_export(built: Built | Written, *, actor: Actor) -> SiteExport:
+def store_export(written: Written, *, actor: Actor) -> SiteExport:
     """Earlier ZIPs are discarded, so that nobody puts up what has been withdrawn since."""
     rules.require_action(actor, "export_site")
     now = timezone.now()
     earlier = StoredFile.objects.filter(purpose=PURPOSE, discarded_at=None)
     files.discard(earlier, action="export_site", actor=actor, at=now)
     name = f"public-site-{timezone.localtime(now):%Y%m%d-%H%M}.zip"
-    content = built.file if isinstance(built, Written) else built.content
-    stored = files.put(name, content, kind=FileType.ZIP, is_active=False, actor=actor, purpose=PURPOSE)
-    return SiteExport(exported_at=now, file=stored, pages=built.pages).store_as(actor, action="export_site")
+    stored = files.put(name, written.file, kind=FileType.ZIP, is_active=False, actor=actor, purpose=PURPOSE)
+    return SiteExport(exported_at=now, file=stored, pages=written.pages).store_as(actor, action="export_site")
 
 
 @transaction.atomic

@@ -28,21 +28,6 @@ from nerima_privacy.reports.texts import BLOCKS, unknown_places
 PAPER_KIND = "annual-report"
 
 
-class AlreadyIssued(DomainError):
-    """発行ずみの運用状況: what went out is not changed; what has become known since stands in its 正誤."""
-
-    def __init__(self, report: AnnualReport) -> None:
-        super().__init__(
-            f"{report}は発行済みです。発行後に変わった数は、正誤に表示します。誤りは「正誤表に掲載」で訂正します。"
-        )
-
-
-class TableNotIssued(DomainError):
-    """公表していない表6: its words are looked at when it is issued, and only then go out with the report."""
-
-    default_message = "事故の年度別一覧が公表されていません。先に「発行の手順」で公表してください。"
-
-
 class DoesNotAddUp(DomainError):
     """検算のあわない報告: issued only with a word of reason, which is printed as its note."""
 
@@ -56,7 +41,7 @@ class DoesNotAddUp(DomainError):
 def edit_annual_report(year: int, *, texts: Mapping[str, str], lock: int, actor: Actor) -> AnnualReport:
     """運用状況の文の編集: the blocks that this year says in other words than the layout.
 
-    Raises AlreadyIssued, StaleEdit, and ValidationError for a place in braces that stands for nothing.
+    Raises DomainError, StaleEdit, and ValidationError for a place in braces that stands for nothing.
     """
     rules.require_action(actor, "edit_annual_report")
     report = _locked(year)
@@ -101,7 +86,7 @@ def issue_annual_report(
 ) -> AnnualReport:
     """運用状況の発行: frozen with its figures, its words and the wording of the day, and kept as PDF; `on` is today.
 
-    Raises AlreadyIssued, StaleEdit, TableNotIssued, DoesNotAddUp, and ValidationError for a day before the year's end
+    Raises DomainError, StaleEdit, DoesNotAddUp, and ValidationError for a day before the year's end
     or in the future.
     """
     rules.require_action(actor, "issue_annual_report")
@@ -154,8 +139,8 @@ def awaits_table(facts: Facts) -> bool:
 
 
 def _require_ready(facts: Facts, found: Sequence[checks.Check], remark: str) -> None:
-    if awaits_table(facts):
-        raise TableNotIssued
+    if awaits_table(facts):  # the words of 表6 are looked at when it is published
+        raise DomainError("事故の年度別一覧が公表されていません。先に「発行の手順」で公表してください。")
     if (faults := checks.mismatches(found)) and not remark:
         raise DoesNotAddUp(faults)
 
@@ -163,5 +148,7 @@ def _require_ready(facts: Facts, found: Sequence[checks.Check], remark: str) -> 
 def _locked(year: int) -> AnnualReport:
     report = AnnualReport.objects.select_for_update().filter(fiscal_year=year).first() or AnnualReport(fiscal_year=year)
     if report.status == ReportStatus.ISSUED:
-        raise AlreadyIssued(report)
+        raise DomainError(
+            f"{report}は発行済みです。発行後に変わった数は、正誤に表示します。誤りは「正誤表に掲載」で訂正します。"
+        )
     return report

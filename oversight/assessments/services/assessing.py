@@ -1,6 +1,6 @@
 """評価の手順: judged, heard, reviewed, submitted, published; each step with its day, in this order."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from datetime import date
 from typing import Any
 
@@ -24,13 +24,6 @@ from oversight.assessments.standing import standings
 
 HEARING_FIELDS = ("heard_from", "heard_until", "short_hearing_reason", "heard_opinions")
 REVIEW_FIELDS = ("reviewed_on", "review_body", "review_opinions", "printed_name", "printed_departments")
-
-
-class StepsMissing(DomainError):
-    """済んでいない手順: a step is taken after those before it."""
-
-    def __init__(self, labels: Sequence[str]) -> None:
-        super().__init__(f"先につぎの手順が必要です：{'、'.join(labels)}")
 
 
 @transaction.atomic
@@ -96,7 +89,7 @@ def hear_assessment(row: Assessment, *, values: Mapping[str, Any], lock: int, on
 
 @transaction.atomic
 def review_assessment(row: Assessment, *, values: Mapping[str, Any], lock: int, on: date, actor: Actor) -> Assessment:
-    """第三者点検: `values` of REVIEW_FIELDS. Raises StepsMissing before the hearing is over."""
+    """第三者点検: `values` of REVIEW_FIELDS. Raises DomainError before the hearing is over."""
     row = locked_assessment(row, actor, "review_assessment", lock)
     _require_steps(row, "reviewed_on", on)
     set_values(row, values)
@@ -136,7 +129,7 @@ def printed_names(work: AssessedWork) -> dict[str, str]:
 def submit_assessment(
     row: Assessment, *, submitted_on: date, lock: int, on: date, actor: Actor, heard_opinions: str = ""
 ) -> Assessment:
-    """個人情報保護委員会への提出. Raises StepsMissing without the steps before it and each 評価書."""
+    """個人情報保護委員会への提出. Raises DomainError without the steps before it and each 評価書."""
     row = locked_assessment(row, actor, "submit_assessment", lock)
     _require_steps(row, "submitted_on", on)
     row.submitted_on, row.heard_opinions = submitted_on, heard_opinions or row.heard_opinions
@@ -147,7 +140,7 @@ def submit_assessment(
 
 @transaction.atomic
 def publish_assessment(row: Assessment, *, published_on: date, lock: int, on: date, actor: Actor) -> Assessment:
-    """評価書の公表: the round is over. Raises StepsMissing before the submission."""
+    """評価書の公表: the round is over. Raises DomainError before the submission."""
     row = locked_assessment(row, actor, "publish_assessment", lock)
     _require_steps(row, "published_on", on)
     row.published_on, row.status, row.shown = published_on, AssessmentStatus.DONE, None  # its 意見募集 is over
@@ -195,8 +188,8 @@ def _require_long_hearing(row: Assessment, least: int) -> None:
 
 
 def _require_steps(row: Assessment, field: str, on: date) -> None:
-    """Raise StepsMissing unless every step before that of `field` is over by `on`."""
+    """Raise DomainError unless every step before that of `field` is over by `on`."""
     policy = AssessmentPolicy.objects.as_of(on).first()
     sheets = [f"{sheet_name(level)}の添付" for level in missing_sheets(row)] if field == "submitted_on" else []
     if missing := [*missing_before(row, field, policy, on), *sheets]:
-        raise StepsMissing(missing)
+        raise DomainError(f"先につぎの手順が必要です：{'、'.join(missing)}")

@@ -53,13 +53,6 @@ class Gaps(NamedTuple):
         return [words for words, holds in sentences if holds]
 
 
-class NotSettled(DomainError):
-    """確定できない監査: what is still missing, all at once."""
-
-    def __init__(self, missing: Sequence[str]) -> None:
-        super().__init__(f"結果を確定できません。{''.join(missing)}")
-
-
 @transaction.atomic
 def answer_audit(
     audit: Audit,
@@ -110,11 +103,11 @@ def attach_audit_evidence(
 def settle_audit(audit: Audit, *, actor: Actor, on: date) -> Audit:
     """監査の結果の確定: from now on the department puts right what was found, and is told so.
 
-    Raises OwnDepartment (the actor's, or an auditor's who moved there meanwhile), NotSettled.
+    Raises OwnDepartment (the actor's, or an auditor's who moved there meanwhile), DomainError.
     """
     audit = locked_for_auditor(audit, actor, "settle_audit", on)
     if missing := gaps_of(audit).messages:
-        raise NotSettled(missing)
+        raise DomainError(f"結果を確定できません。{''.join(missing)}")
     require_independent_team(audit)
     audit.store_as(actor, action="settle_audit", status=AuditStatus.SETTLED)
     asked = [("audit_findings", one) for one in audit.findings.standing()]

@@ -16,7 +16,6 @@ from nerima_core.files.gate import services as gate
 from nerima_core.files.gate.models import Clearance
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Assignment, Role
-from nerima_privacy.public.site import services as site
 from oversight.assessments.keeping import SHEET
 from oversight.assessments.services.public_entries import show_assessment
 from registry.records.papers.attaching import PURPOSE
@@ -26,6 +25,7 @@ from tests.files.conftest import pdf
 from tests.files.gate.test_ways_out import BLACKED_OUT, assessment_with, open_meeting, uploaded_paper
 from tests.files.gate.uploads import SECRET, annotation, distributed_without_gate, page_with, unpacked
 from tests.organization.factories import DepartmentFactory, person
+from tests.public.factories import site_zip
 from tests.records.paper_factories import paper_draft
 from tests.records.test_paper_packet import fill
 from tests.visiting import Visitor
@@ -143,6 +143,6 @@ def test_a_resident_never_sees_the_name_of_an_upload(meeting, office, settings, 
         storage.store().delete(storage.place_of(stored.digest))
         check(url, 409)
     with pytest.raises(ContentChanged, match="Himitsu"):
-        site.build()
+        site_zip()
     sheet.file.store_as(SYSTEM, action="discard_file", discarded_at=timezone.now())
     check(reverse("public_assessment_file", args=[sheet.pk, "pdf"]), 409)

@@ -17,7 +17,6 @@ from nerima_core.files.gate.models import Clearance
 from nerima_core.files.services import content_of
 from nerima_core.organization.models import Role
 from nerima_core.printing import caching
-from nerima_privacy.public.site import services as site
 from oversight.assessments.services.public_entries import show_assessment
 from tests.client import Client
 from tests.councils import letters
@@ -25,6 +24,7 @@ from tests.files.gate.test_ways_out import assessment_with, download, open_meeti
 from tests.files.gate.test_workbooks import workbook
 from tests.files.gate.uploads import BOX, annotation, outside, page_with, pictures, unpacked
 from tests.organization.factories import person
+from tests.public.factories import site_zip
 
 pytestmark = pytest.mark.django_db
 FOLDER = b"""<fileSharing userName="Himitsu"/>
@@ -73,7 +73,7 @@ def workbook_with_author(comment):
 
 
 def exported(ending):
-    (content,) = [part for name, part in parts_of(site.build().content).items() if name.endswith(ending)]
+    (content,) = [part for name, part in parts_of(site_zip()).items() if name.endswith(ending)]
     return content
 
 

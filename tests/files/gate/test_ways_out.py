@@ -28,7 +28,6 @@ from nerima_core.files.services import content_of, discard, may_read, store
 from nerima_core.history.writing import SYSTEM
 from nerima_core.notices import jobs, queue
 from nerima_core.organization.models import Role
-from nerima_privacy.public.site import services as site
 from oversight.assessments.keeping import SHEET
 from oversight.assessments.services.public_entries import show_assessment
 from oversight.assessments.services.sheets import attach_assessment_sheet
@@ -43,6 +42,7 @@ from tests.files.gate.uploads import BOX, SECRET, annotation, look_alike, outsid
 from tests.home.dashboards import tasks
 from tests.organization.factories import DepartmentFactory, person
 from tests.printing.papers import text_of
+from tests.public.factories import site_zip
 from tests.records.paper_factories import paper_draft
 from tests.records.test_paper_packet import fill, printed
 from tests.seeds import seed_layouts
@@ -96,7 +96,7 @@ def on_the_public_pages(meeting, office):
     row, sheet = assessment_with("評価書.pdf", BLACKED_OUT)
     show_assessment(row, is_shown=True, actor=office)
     yield download(sheet).getvalue()
-    with ZipFile(BytesIO(site.build().content)) as archive:
+    with ZipFile(BytesIO(site_zip())) as archive:
         (name,) = [name for name in archive.namelist() if name.endswith(f"assessments/{sheet.pk}.pdf")]
         yield archive.read(name)
 
@@ -106,7 +106,7 @@ def as_an_opinion(meeting, office):
     key = council_letters.published(draft).publication.key
     url = reverse("public_opinion_pdf", args=[key])
     yield Client().get(url).getvalue()
-    with ZipFile(BytesIO(site.build().content)) as archive:
+    with ZipFile(BytesIO(site_zip())) as archive:
         (name,) = [name for name in archive.namelist() if name.endswith(f"/{key}.pdf")]
         yield archive.read(name)
     gate.clear_file(gate.inspect_file(draft.upload), clearance="", actor=office)

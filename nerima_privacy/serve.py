@@ -18,18 +18,23 @@ from django.urls import reverse
 from gunicorn.app.wsgiapp import WSGIApplication
 
 from nerima_core.common import newer, scratch
+from nerima_core.notices.workers.keeper import Keeper
 from nerima_privacy import paths
 from nerima_privacy.operations import static_files
 from nerima_privacy.settings import checks
-from nerima_privacy.worker import WorkerBeside
 
 CONFIGURATION = paths.BASE_DIR / "bin" / "gunicorn.conf.py"
+
+
+def _work() -> None:
+    os.nice(10)  # pages come first, as with deploy/nerima-privacy-worker.service
+    call_command("db_worker", reload=False)
 
 
 class ServedApplication(WSGIApplication):
     """gunicorn, which ends the worker when it ends."""
 
-    worker = WorkerBeside()
+    worker = Keeper(_work)  # started before gunicorn forks its own processes
 
     def chdir(self) -> None:
         """Nothing: gunicorn would put the current folder first on the import path."""
@@ -37,7 +42,7 @@ class ServedApplication(WSGIApplication):
     def load_config(self) -> None:
         """The file's settings and that hook."""
         super().load_config()
-        self.cfg.set("on_exit", self.worker.stop)
+        self.cfg.set("on_exit", lambda arbiter: self.worker.stop())
 
 
 def prepare(*, is_new_ward: bool = False) -> None:
@@ -127,10 +132,5 @@ def run(*, is_new_ward: bool) -> None:
     server.run()
 
 
-def main() -> None:
-    """`python -m nerima_privacy.serve`."""
-    run(is_new_ward="--new-ward" in sys.argv)
-
-
 if __name__ == "__main__":
-    main()
+    run(is_new_ward="--new-ward" in sys.argv)

@@ -1,7 +1,6 @@
 """見つかったことの中身: where two sides of a fault say different things, field by field as a person reads them."""
 
 import json
-from collections.abc import Mapping
 from typing import Any
 
 from django.db import models
@@ -35,8 +34,4 @@ def _last_and_live(history: Any, row: int) -> list[str]:
     names = [field.attname for field in history.tracked_fields]
     last: models.QuerySet = models.QuerySet(history).filter(**{live._meta.pk.attname: row}).order_by("-pk")[:1]
     now: models.QuerySet = models.QuerySet(live).filter(pk=row)
-    return [_content(values) for rows in (last, now) for values in rows.values(*names)]
-
-
-def _content(values: Mapping[str, Any]) -> str:
-    return content_of("", 0, values)
+    return [content_of("", 0, values) for rows in (last, now) for values in rows.values(*names)]

@@ -16,6 +16,7 @@ from django.db import connection
 from django.db.models import BooleanField, Exists, QuerySet
 from django.db.models.expressions import RawSQL
 
+from nerima_core.common.contexts import set_to
 from nerima_core.history import chain
 from nerima_core.history.dependencies import Position, by_trail, changed_by, named_in
 from nerima_core.history.links import Link
@@ -66,12 +67,9 @@ class Memo(Generic[T]):
             return compute()
         if IS_READING_PAST.get():
             return compute()
-        token = _READ.set(set())
-        try:
+        with set_to(_READ, set()):
             kept, last = _advanced(self._kept.pop(key, None), {} if trail is None else trail)
             kept = kept or _computed(compute, last, self._ignoring)
-        finally:
-            _READ.reset(token)
         self._keep(key, kept)
         return kept.result
 
@@ -90,14 +88,11 @@ class Probes(Memo[bool]):
         """An answer is found again by its queryset object, so callers keep those."""
         if connection.unlinked or IS_READING_PAST.get():  # type: ignore[attr-defined]
             return _with_rows(probes)
-        token = _READ.set(set())
-        try:
+        with set_to(_READ, set()):
             before = {one: self._kept.pop(one, None) for one in probes}
             # The oldest first: the links that are read for it serve all others.
             now = {one: _advanced(before[one], trail) for one in sorted(before, key=lambda one: _sequence(before[one]))}
             found = _with_rows([one for one, (kept, _) in now.items() if kept is None])
-        finally:
-            _READ.reset(token)
         answers = {
             one: kept or (before[one] or _unasked(one, last))._replace(result=one in found)
             for one, (kept, last) in now.items()

@@ -5,7 +5,7 @@ from typing import Any
 
 from django import forms
 from django.contrib.auth import forms as auth
-from django.db.models import Case, Q, QuerySet, When
+from django.db.models import Case, Q, When
 from django.urls import reverse_lazy
 
 from nerima_core.common.formfields import RowsChosenField, WholeDateField
@@ -47,6 +47,8 @@ class PasswordForm(WardFormMixin, auth.PasswordChangeForm):
 
 ECHO = {"data-date-echo": reverse_lazy("date_echo"), "class": "w-date"}
 NEW_PLACES = (1, 2, 3)
+_SECTIONS = Department.objects.sections().filter(valid_to__isnull=True).select_related("parent")
+_PEOPLE = User.objects.filter(is_active=True).order_by("name", "pk")
 
 
 def _day(label: str, help_text: str) -> WholeDateField:
@@ -129,21 +131,17 @@ class ReorganizeForm(WardForm):
         return found
 
 
-class _StaffForm(WardForm):
-    """People who are active, by name."""
-
-    def _people(self) -> QuerySet[User]:
-        return User.objects.filter(is_active=True).order_by("name", "pk")
-
-
-class HandOverForm(_StaffForm):
+class HandOverForm(WardForm):
     """異動: who moves on which day, who follows, and the new charge."""
 
-    user = forms.ModelChoiceField(label="異動者", queryset=User.objects.none(), empty_label="選択してください")
+    user = forms.ModelChoiceField(label="異動者", queryset=_PEOPLE, empty_label="選択してください")
     on = _day("異動の日", "例：R4.4.1。現在の担当は前日で終了します。")
-    successor = forms.ModelChoiceField(label="後任", queryset=User.objects.none(), required=False, empty_label="未定")
+    successor = forms.ModelChoiceField(label="後任", queryset=_PEOPLE, required=False, empty_label="未定")
     new_department = forms.ModelChoiceField(
-        label="異動先の組織", queryset=Department.objects.none(), required=False, empty_label="（指定しない）"
+        label="異動先の組織",
+        queryset=_SECTIONS.order_by("parent__name", "name", "pk"),
+        required=False,
+        empty_label="（指定しない）",
     )
     new_role = forms.ChoiceField(
         label="異動先の役割",
@@ -151,12 +149,6 @@ class HandOverForm(_StaffForm):
         required=False,
     )
     reason = _reason("例：令和4年4月1日付けの人事異動")
-
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        self.fields["user"].queryset = self.fields["successor"].queryset = self._people()
-        places = Department.objects.sections().filter(valid_to__isnull=True).select_related("parent")
-        self.fields["new_department"].queryset = places.order_by("parent__name", "name", "pk")
 
     def clean(self) -> dict[str, Any]:
         """Nobody follows themselves; a new charge is a department with a role."""
@@ -173,13 +165,13 @@ class HandOverForm(_StaffForm):
         return {**self.cleaned_data, "new_role": Role(role) if role else None}
 
 
-class StandInForm(_StaffForm):
+class StandInForm(WardForm):
     """代理: which head is absent, who acts, from when to when."""
 
     charge = forms.ModelChoiceField(
         label="不在の課長", queryset=Assignment.objects.none(), empty_label="選択してください"
     )
-    deputy = forms.ModelChoiceField(label="代理者", queryset=User.objects.none(), empty_label="選択してください")
+    deputy = forms.ModelChoiceField(label="代理者", queryset=_PEOPLE, empty_label="選択してください")
     valid_from = _day("代理の初日", "例：R4.8.1")
     last_day = _day("代理の最終日", "この日を含みます。")
     reason = _reason("例：出張のため")
@@ -189,7 +181,6 @@ class StandInForm(_StaffForm):
         heads = Assignment.objects.filter(role=Role.HEAD, stands_in_for__isnull=True)
         running = heads.filter(Q(valid_to__isnull=True) | Q(valid_to__gt=today))
         self.fields["charge"].queryset = running.select_related("user", "department__parent", "stands_in_for")
-        self.fields["deputy"].queryset = self._people()
 
     def clean(self) -> dict[str, Any]:
         """The last day is not before the first."""

@@ -103,7 +103,8 @@ class ServiceStep(PageMixin):
 
     def get_next_url(self, result: Any) -> Any:
         """A URL, a route's name or a row."""
-        return self.success_url or (result if self.opens_result or self.subject is None else self.get_back_url())
+        opens_result = result is not None and (self.opens_result or self.subject is None)
+        return self.success_url or (result if opens_result else self.get_back_url())
 
     def get_success_message(self, result: Any) -> str:
         """What the next page says."""

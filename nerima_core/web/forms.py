@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from django import forms
+from django.db import models
 from django.db.models import Model
 from django.forms.boundfield import BoundField
 from django.urls import reverse_lazy
@@ -31,6 +32,17 @@ def text_box(label: str, rows: int = 3, **options: Any) -> forms.CharField:
     """A text of several lines, no longer than a reason unless `validators` are given."""
     options.setdefault("validators", [reason_text])
     return forms.CharField(label=label, widget=area(rows), **options)
+
+
+def field_of(column: models.Field, rows: int = 4, **options: Any) -> forms.Field | None:
+    """A model's field in the application's look; for `formfield_callback`."""
+    if isinstance(column, models.DateField):
+        options |= {"form_class": WholeDateField, "widget": forms.TextInput(attrs=ECHO)}
+    elif isinstance(column, models.TextField):
+        options.setdefault("widget", area(rows))
+    elif isinstance(column, models.IntegerField) and not column.choices:
+        options.setdefault("widget", forms.TextInput(attrs={"inputmode": "numeric", "class": "w-date"}))
+    return column.formfield(**options)
 
 
 class StepForm(WardForm):

@@ -89,10 +89,6 @@ def _annual_report(layout: Layout) -> Values:
     }
 
 
-def _request_form(layout: Layout) -> Values:
-    return {"ward": municipality.last_read().name}
-
-
 def _fixed(values: Values) -> Callable[[Layout], Values]:
     return lambda layout: values
 
@@ -105,7 +101,7 @@ def register() -> None:
         "audit-paper": _audit_paper,
         "paper": _paper,
         "annual-report": _annual_report,
-        "request-form": _request_form,
+        "request-form": lambda layout: {"ward": municipality.last_read().name},
     }
     for code, sample in samples.items():
         sheet = sheets.get(code)

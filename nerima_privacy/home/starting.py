@@ -55,9 +55,7 @@ def enter_choices(actor: User) -> None:
     User.objects.select_for_update().earliest("pk")  # empty tables have no row to wait on for a second click
     for model, items in lacking().items():
         for values in items:
-            row = model(**values)
-            row.full_clean()
-            row.save_as(actor, action=ACTION)
+            model(**values).store_as(actor, action=ACTION)
 
 
 def starting_choices(request: HttpRequest) -> HttpResponse:

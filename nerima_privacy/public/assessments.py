@@ -24,12 +24,6 @@ TITLE = "特定個人情報保護評価"
 SEARCH_WORDS = "特定個人情報保護評価書 マイナンバー 意見募集"
 
 
-class _AssessmentRef(Ref):
-    @property
-    def url(self) -> str:
-        return reverse("public_assessments")
-
-
 def newest(known: Setting, limit: int) -> list[Event]:
     """Return those that were put on the page last, for 新着情報."""
     postings = Assessment.history.filter(id=OuterRef("pk"), action="show_assessment").order_by("-history_id")
@@ -43,7 +37,7 @@ def newest(known: Setting, limit: int) -> list[Event]:
         if standing.isdisjoint(row.shown["sheets"]):
             continue
         what = "意見募集" if row.shown.get("hearing") else "掲載"
-        ref = _AssessmentRef(KIND, UUID(int=row.pk), row.shown["name"])
+        ref = Ref(KIND, UUID(int=row.pk), row.shown["name"], reverse("public_assessments"))
         events.append(Event(timezone.localdate(row.posted_at), what, ref, TITLE))
     return events
 

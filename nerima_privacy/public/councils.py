@@ -28,18 +28,12 @@ def published_minutes() -> QuerySet[Minutes]:
     return rows.select_related("meeting__body", "meeting__term").order_by("-meeting__held_on", "-pk")
 
 
-class _MinutesRef(Ref):
-    @property
-    def url(self) -> str:
-        return reverse("public_minutes", args=[self.key])
-
-
 def newest(limit: int) -> list[Event]:
     """Return the latest publications, for 新着情報."""
     rows = published_minutes().exclude(published_on=None).order_by("-published_on", "-pk")[:limit]
     events = []
     for row in editions.as_published(rows):
-        ref = _MinutesRef("minutes", row.meeting.token, row.title)
+        ref = Ref("minutes", row.meeting.token, row.title, reverse("public_minutes", args=[row.meeting.token]))
         events.append(Event(cast(date, row.published_on), "公開", ref, "審議会の会議要録"))
     return events
 

@@ -25,12 +25,8 @@ from registry.file_register.search import KIND as FILE
 
 def register_documents() -> None:
     """Called when the application starts."""
-    register_public(FILE, _files, {PublicEntry: _of_entries, PublishedState: _of_states})
+    register_public(FILE, _files, {PublicEntry: lambda rows: {row.file_id for row in rows}, PublishedState: _of_states})
     register_public(ACTIVITY, _activities, {PublicPolicy: _all_activities})
-
-
-def _of_entries(rows: Sequence[PublicEntry]) -> set[int]:
-    return {row.file_id for row in rows}
 
 
 def _of_states(rows: Sequence[PublishedState]) -> set[int]:

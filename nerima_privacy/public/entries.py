@@ -19,6 +19,7 @@ class Ref:
     kind: str
     key: UUID
     name: str
+    page_url: str = ""  # of what is no entry of a register
 
     @property
     def title(self) -> str:
@@ -28,7 +29,7 @@ class Ref:
     @property
     def url(self) -> str:
         """The address that never changes."""
-        return reverse("public_entry", args=[self.kind, self.key])
+        return self.page_url or reverse("public_entry", args=[self.kind, self.key])
 
 
 # An empty box would say that there is nothing.

@@ -3,7 +3,7 @@
 import re
 import uuid
 from collections.abc import Callable
-from datetime import date, datetime, time
+from datetime import datetime, time
 from typing import Any
 
 from django.urls import reverse
@@ -41,11 +41,11 @@ def atom(setting: Setting, absolute: Callable[[str], str]) -> str:
 
 def _item(event: Event, absolute: Callable[[str], str]) -> dict[str, Any]:
     title = f"{event.label}：{event.ref.title}（{event.register}）"
-    link, when = absolute(event.ref.url), _morning(event.day)
+    when = timezone.make_aware(datetime.combine(event.day, time()))
     words = f"{event.what}した項目：{'、'.join(event.items)}" if event.items else title
     return {
         "title": _NOT_IN_XML.sub("", title),
-        "link": link,
+        "link": absolute(event.ref.url),
         # Readers take the summary for HTML, the title for text.
         "description": escape(_NOT_IN_XML.sub("", words)),
         "unique_id": _urn(event.ref.key, event.ref.kind, event.register, event.what, event.day.isoformat()),
@@ -57,7 +57,3 @@ def _item(event: Event, absolute: Callable[[str], str]) -> dict[str, Any]:
 def _urn(space: uuid.UUID, *parts: str) -> str:
     """The same for the same event for ever, on whatever host and port."""
     return uuid.uuid5(space, "|".join(parts)).urn
-
-
-def _morning(day: date) -> datetime:
-    return timezone.make_aware(datetime.combine(day, time()))

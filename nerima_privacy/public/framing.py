@@ -1,7 +1,7 @@
 """公表のページの枠: what every page for everybody shares."""
 
 import logging
-from collections.abc import Callable
+from collections.abc import Callable, Iterable, Sequence
 from contextvars import ContextVar
 from functools import wraps
 from hashlib import sha256
@@ -19,6 +19,7 @@ from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import conditional_page, require_safe
 
 from nerima_core.common.paging import ListPage, page_of
+from nerima_core.common.tables.writing import csv_bytes
 from nerima_core.files.kinds import MEDIA_TYPES, FileType
 from nerima_core.files.models import StoredFile
 from nerima_core.history.errors import DomainError
@@ -87,9 +88,9 @@ def inline_pdf(content: bytes, name: str) -> HttpResponse:
     return HttpResponse(content, content_type="application/pdf", headers=headers)
 
 
-def answer_csv(content: bytes, name: str) -> HttpResponse:
-    """Open data as a CSV file called `name`."""
-    answer = HttpResponse(content, content_type="text/csv; charset=utf-8")
+def answer_csv(headings: Sequence[str], rows: Iterable[Sequence[str]], name: str) -> HttpResponse:
+    """Open data as a CSV file called `name`, in UTF-8 with BOM."""
+    answer = HttpResponse(csv_bytes(headings, rows, "utf-8-sig").content, content_type="text/csv; charset=utf-8")
     answer.headers["Content-Disposition"] = f'attachment; filename="{name}.csv"'
     return answer
 

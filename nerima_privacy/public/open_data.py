@@ -8,7 +8,6 @@ from django.urls import reverse
 
 from nerima_core.common.municipality import localize
 from nerima_core.common.tables.figures import FigureText
-from nerima_core.common.tables.writing import csv_bytes
 from nerima_privacy.public import custom_fields
 from nerima_privacy.public.entries import Entry, Event, Page
 from nerima_privacy.public.fields import (
@@ -93,11 +92,6 @@ def _cell(key: str, text: str) -> str:
     return text
 
 
-def as_csv(register: Register, setting: Setting, absolute: Absolute) -> bytes:
-    """The same as UTF-8 with BOM."""
-    return csv_bytes(*as_table(register, setting, absolute), "utf-8-sig").content
-
-
 def twin(page: Page, setting: Setting, absolute: Absolute) -> dict[str, Any]:
     """One entry's page as JSON; of an entry that is over only its days."""
     return {
@@ -130,7 +124,10 @@ def licence(setting: Setting) -> dict[str, str] | None:
 def schema(register: Register, absolute: Absolute, custom: Iterable[CustomField] = ()) -> dict[str, Any]:
     """JSON Schema of `as_json`; every field that may ever be there, those of 業務登録 as far as they are published."""
     fields = _ALL_FIELDS[register.kind]
-    days = {key: _day(label) for key, label in _DAYS[register.kind].items()}
+    days = {
+        key: {"type": ["string", "null"], "format": "date", "title": label}
+        for key, label in _DAYS[register.kind].items()
+    }
     properties = {
         "id": {"type": "string", "format": "uuid", "title": _FRAME["id"]},
         "url": {"type": "string", "format": "uri", "title": _FRAME["url"]},
@@ -174,10 +171,6 @@ def schema(register: Register, absolute: Absolute, custom: Iterable[CustomField]
 def _text(field: PublicField) -> dict[str, Any]:
     kinds: Any = ["string", "null"] if field.key in MAY_BE_WITHHELD else "string"
     return {"type": kinds, "title": field.label}
-
-
-def _day(label: str) -> dict[str, Any]:
-    return {"type": ["string", "null"], "format": "date", "title": label}
 
 
 def dictionary(fields: tuple[PublicField, ...], kind: str) -> list[tuple[str, str]]:

@@ -26,17 +26,11 @@ LABEL = "審議会の答申書"
 _SEARCH_KEYS: Memo[dict[int, str]] = Memo(room=1)
 
 
-class _OpinionRef(Ref):
-    @property
-    def url(self) -> str:
-        return reverse("public_opinion", args=[self.key])
-
-
 def newest(limit: int) -> list[Event]:
     """Return the latest publications, for 新着情報."""
     events = []
     for opinion in queries.published().order_by("-publication__published_on", "-pk")[:limit]:
-        ref = _OpinionRef(KIND, opinion.publication.key, title_of(opinion))
+        ref = Ref(KIND, opinion.publication.key, title_of(opinion), url_of(opinion))
         events.append(Event(opinion.publication.published_on, "公開", ref, LABEL))
     return events
 

@@ -11,7 +11,6 @@ from django.urls import reverse
 from incidents.duties.holders import organ_key
 from nerima_core.common import fiscal_year
 from nerima_core.common.pictures import COLUMNS, Cell, Line, Picture, exported_label, rows
-from nerima_core.common.tables.writing import csv_bytes
 from nerima_core.common.wareki import format_date
 from nerima_privacy.public.annual import find_report, issued_reports, told
 from nerima_privacy.public.framing import answer_csv, answer_json, for_everybody, show, today
@@ -109,8 +108,7 @@ def report_csv(request: HttpRequest, year: int) -> HttpResponse:
     known = today()
     found = rows(pictures(find_report(year, known), known))
     lines = ([column.value(row) for column in COLUMNS] for row in found)
-    content = csv_bytes([column.label for column in COLUMNS], lines, "utf-8-sig").content
-    return answer_csv(content, f"annual-report-{year}")
+    return answer_csv([column.label for column in COLUMNS], lines, f"annual-report-{year}")
 
 
 @for_everybody

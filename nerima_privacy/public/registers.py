@@ -48,7 +48,7 @@ class Register:
     organs: Callable[[QuerySet, Setting], Mapping[str, int]]  # how many rows each 実施機関 has, where that is public
     narrowed: Callable[[QuerySet, Setting, Place], QuerySet]
     entries: Callable[[list[Any], Setting], list[Entry]]
-    updated: Callable[[list[Any], Setting], Mapping[UUID, date]]
+    updated: Callable[[list[Any], Setting], Mapping[UUID, date]] = lambda rows, setting: {}
 
 
 def _file_places(rows: QuerySet, setting: Setting) -> list[Place]:
@@ -117,10 +117,6 @@ def _activities_of(rows: QuerySet, setting: Setting, place: Place) -> QuerySet:
     return rows.filter(department__in=wanted)
 
 
-def _never(rows: list[Any], setting: Setting) -> Mapping[UUID, date]:
-    return {}
-
-
 REGISTERS = {
     register.code: register
     for register in (
@@ -154,7 +150,6 @@ REGISTERS = {
             organs=_activity_organs,
             narrowed=_activities_of,
             entries=lambda rows, setting: [activities.entry(row, setting) for row in rows],
-            updated=_never,
         ),
         Register(
             code=incidents.KIND,
@@ -176,7 +171,6 @@ REGISTERS = {
             organs=lambda rows, setting: {},
             narrowed=lambda rows, setting, place: incidents.of_section(rows, place.section) if place.section else rows,
             entries=lambda rows, setting: incidents.entries(rows),
-            updated=_never,
         ),
     )
 }

@@ -97,7 +97,7 @@ def find(text: str, setting: Setting, within: Register | None = None) -> Results
     """
     text = text[:LONGEST]
     vocabulary = SynonymList.current().synonyms if text else {}
-    readings = _readings(text, vocabulary)
+    readings = [(understand(words), official) for words, official in synonyms.readings(text, vocabulary)]
     indexed = _indexed(text, vocabulary, within and [within.found_as])
     hits: list[Hit | Match] = []
     if within is None:
@@ -115,8 +115,8 @@ def find(text: str, setting: Setting, within: Register | None = None) -> Results
         other_words = topics.MINUTES.other_words(text)
         found = _still_public(published_minutes(), indexed[MINUTES], MINUTES, other_words, vocabulary)
         hits += [Match(MINUTES, _MINUTES_LABEL, pk, *reading) for pk, reading in found.items()]
-        hits += _opinion_matches(readings)
         worded = [(query, official) for query, official in readings if query.phrases]
+        hits += _opinion_matches(worded)
         hits += _assessments(worded, setting)
         hits += _reports(worded, setting)
     return Results(hits, is_capped=sum(map(len, indexed.values())) >= MOST)
@@ -131,10 +131,6 @@ def shown(page: Sequence[Hit | Match], setting: Setting) -> list[Hit]:
     hits += _opinions({match.identity: match for match in matches if match.kind == opinions.KIND})
     order = [(hit.kind, hit.identity) for hit in page]
     return sorted(hits, key=lambda hit: order.index((hit.kind, hit.identity)))
-
-
-def _readings(text: str, vocabulary: synonyms.Synonyms) -> list[Reading]:
-    return [(understand(words), official) for words, official in synonyms.readings(text, vocabulary)]
 
 
 def _indexed(text: str, vocabulary: synonyms.Synonyms, kinds: list[str] | None) -> dict[str, dict[int, Reading]]:
@@ -263,7 +259,6 @@ def _of_minutes(minutes: Minutes, lines: list[tuple[str, str]], query: Query, of
 
 
 def _opinion_matches(readings: list[Reading]) -> Iterator[Match]:
-    readings = [(query, official) for query, official in readings if query.phrases]
     if not readings:
         return
     for pk, words in opinions.search_keys().items():

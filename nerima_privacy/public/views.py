@@ -118,8 +118,7 @@ def register_json(request: HttpRequest, register: str) -> HttpResponse:
 def register_csv(request: HttpRequest, register: str) -> HttpResponse:
     """帳簿のCSV (UTF-8 with BOM)."""
     known = today()
-    content = open_data.as_csv(_open(register, known), known, request.build_absolute_uri)
-    return answer_csv(content, register)
+    return answer_csv(*open_data.as_table(_open(register, known), known, request.build_absolute_uri), register)
 
 
 @for_everybody

@@ -10,7 +10,6 @@ from django.utils import timezone
 from incidents.models import YearlyTable
 from incidents.publication import sheets as sheet
 from nerima_core.common.municipality import localize
-from nerima_core.common.tables.writing import csv_bytes
 from nerima_core.printing import output, sheets
 from nerima_privacy.public.framing import answer_csv, answer_json, for_everybody, inline_pdf, show, today
 from nerima_privacy.public.open_data import licence
@@ -52,8 +51,7 @@ def incident_year_pdf(request: HttpRequest, year: int) -> HttpResponse:
 def incident_year_csv(request: HttpRequest, year: int) -> HttpResponse:
     """年度の表のCSV (UTF-8 with BOM)."""
     rows = ([_cell(row[key]) for key in COLUMNS] for row in sheet.values(_find(year))["rows"])
-    content = csv_bytes([localize(label) for label in COLUMNS.values()], rows, "utf-8-sig").content
-    return answer_csv(content, f"incidents-{year}")
+    return answer_csv([localize(label) for label in COLUMNS.values()], rows, f"incidents-{year}")
 
 
 @for_everybody

@@ -10,5 +10,4 @@ def load_reports(ward: DemoWard) -> None:
     for register in ReportedRegister:
         PresumedCompletion.objects.get_or_create(register=register)
     for item in ward.data.get("annual_reports", []):
-        report = AnnualReport(**item)
-        report.store_as(SYSTEM, action="load_demo")
+        AnnualReport(**item).store_as(SYSTEM, action="load_demo")

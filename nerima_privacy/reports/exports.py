@@ -65,8 +65,3 @@ def figure_rows(told: Mapping[str, Any], appeals: int | None) -> Iterator[Figure
         kind = marked(table["kind"], detail_mark(told, "reviews"))
         for row in table["rows"]:
             yield Figure(kind, "、".join(row["departments"]), row["name"], "点検実施日", row["day"])
-
-
-def incident_rows(told: Mapping[str, Any]) -> Iterator[Mapping[str, Any]]:
-    """表6."""
-    yield from told["incidents"]["rows"] if told["incidents"] else ()

@@ -14,10 +14,8 @@ from nerima_privacy.reports.services.annual import DoesNotAddUp
 from nerima_privacy.reports.texts import BLOCKS, FIGURES, WORDS, shown_text, stored_text
 
 
-class EditReportForm(CaseForm):
+class EditReportForm(LockedForm):
     """運用状況の文: a box for each block; the figures stand in it as places in braces."""
-
-    lock = forms.IntegerField(widget=forms.HiddenInput)
 
     def __init__(self, *args: Any, usual: Mapping[str, str], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -37,7 +35,7 @@ class EditReportForm(CaseForm):
         return {"texts": texts, "lock": self.cleaned_data["lock"]}
 
 
-class IssueReportForm(CaseForm):
+class IssueReportForm(LockedForm):
     """運用状況の発行."""
 
     issued_on = day_box("発行日")
@@ -46,7 +44,6 @@ class IssueReportForm(CaseForm):
         required=False,
         help_text="検算が一致しないまま発行する場合は、その理由を入力します。報告の末尾に掲載します。",
     )
-    lock = forms.IntegerField(widget=forms.HiddenInput)
 
     def __init__(self, *args: Any, mismatches: Sequence[str] = (), **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

@@ -8,7 +8,6 @@ from incidents.cases import figures
 from incidents.models import ActorKind, Certainty, Quantity, YearlyTable
 from incidents.publication import sheets as yearly_table
 from incidents.publication import told
-from nerima_core.common.wareki import PartialDate
 
 IS_AS_RECORDED = "公表した表6は、いまの記録と同じである"  # released
 
@@ -36,14 +35,6 @@ def _quantities(row: Mapping[str, Any]) -> list[dict[str, Any]]:
     return [dict(figure) for figure in row.get("quantities") or map(_quantity, row["figures"])]
 
 
-def month_in(day: PartialDate) -> str:
-    """「2022-01」; the year alone where no month is known."""
-    if day.start is None:
-        return ""
-    is_month = day.end is not None and (day.start.year, day.start.month) == (day.end.year, day.end.month)
-    return f"{day.start:%Y-%m}" if is_month else f"{day.start:%Y}"
-
-
 def checks(table: YearlyTable) -> list[dict[str, Any]]:
     """Whether an issued table still says what the log says: a case may have been cancelled or put right since."""
     if table.printed is None:
@@ -59,7 +50,12 @@ def _actor(words: str) -> str:
 # A table says the same few months and figures again and again.
 @lru_cache(maxsize=1024)
 def _month(words: str) -> str:
-    return month_in(told.day_in(words))
+    """「2022-01」; the year alone where no month is known."""
+    day = told.day_in(words)
+    if day.start is None:
+        return ""
+    is_month = day.end is not None and (day.start.year, day.start.month) == (day.end.year, day.end.month)
+    return f"{day.start:%Y-%m}" if is_month else f"{day.start:%Y}"
 
 
 @lru_cache(maxsize=1024)

@@ -307,11 +307,6 @@ class CommissionMatter(CountedSaves, TrackedModel, HasPage):
         return [one.department for one in self.visited.filter(is_removed=False).select_related("department__parent")]
 
     @property
-    def findings_in_use(self) -> list["VisitFinding"]:
-        """The findings of a visit; one query."""
-        return list(self.findings.filter(is_removed=False).select_related("department__parent"))
-
-    @property
     def is_waiting(self) -> bool:
         """回答待ち."""
         return self.needs_answer and self.answered_on is None

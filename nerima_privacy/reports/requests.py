@@ -6,7 +6,7 @@ from disclosures.kinds import RequestKind
 from disclosures.models import OutcomeKind
 from disclosures.statistics.checks import checks
 from disclosures.statistics.counting import Split
-from disclosures.statistics.tables import Figures, Group
+from disclosures.statistics.tables import Figures
 
 _KEYS = {OutcomeKind.DECLINED.value: "refused"}  # 応じられない; the others have the keys of their codes
 
@@ -41,9 +41,5 @@ def _split(split: Split) -> dict[str, int]:
 
 def _outcomes(found: Figures) -> dict[str, Any]:
     """Each kind of request; None for one that the year's regime does not know."""
-    known = {group.kind: _group(group) for group in found.groups}
+    known = {group.kind: {_KEYS.get(row.code, row.code): row.count for row in group.rows} for group in found.groups}
     return {kind.value: known.get(kind) for kind in RequestKind} | {"total": found.handled}
-
-
-def _group(group: Group) -> dict[str, int]:
-    return {_KEYS.get(row.code, row.code): row.count for row in group.rows}

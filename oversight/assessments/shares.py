@@ -21,7 +21,7 @@ def register_shares() -> None:
             Way.FOLLOWS,
             _works,
             "view_assessedwork",
-            _name,
+            lambda row: str(row.work),
             with_activity=WithActivity(shares_of, move_share),
         ),
     )
@@ -30,7 +30,3 @@ def register_shares() -> None:
 def _works(departments: Collection[int], on: date) -> QuerySet:
     rows = WorkDepartment.objects.standing().filter(department__in=departments, work__is_removed=False)
     return rows.select_related("work").order_by("pk")
-
-
-def _name(row: WorkDepartment) -> str:
-    return str(row.work)

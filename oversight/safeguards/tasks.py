@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 from datetime import date, timedelta
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.urls import reverse, reverse_lazy
@@ -234,16 +234,12 @@ def _key(kind: int, first: int, second: int) -> int:
     return (first * 1_000_000 + second) * 10 + kind
 
 
-def _url(page: str, scope: Scope, section: Any) -> str:
-    return f"{reverse(page)}?year={scope.year}&section={section.pk}"
-
-
 def _handlers(scope: Scope) -> Iterator[_Owed]:
     works = evidence.works(scope, lasting_on=scope.today) if scope.plan.handlers else []
     for section, line in scope.lines.items():
         due_on = handlers_deadline(scope.plan, [work for work in works if work.department_id in line])
         if due_on and (missing := [one.name for one in works if one.department_id in line and not one.has_handlers]):
-            url, names = _url("designate_staff", scope, section), "、".join(dict.fromkeys(missing))
+            url, names = scope.url("designate_staff", section), "、".join(dict.fromkeys(missing))
             yield _Owed(
                 _key(1, scope.year, section.pk), "事務取扱担当者の指定", names, due_on, url, "指定", str(section)
             )
@@ -255,7 +251,7 @@ def _absentees(scope: Scope) -> Iterator[_Owed]:
     for section, line in scope.lines.items():
         for course in courses:
             if count := sum(one.course is course and one.department_id in line for one in absent):
-                url, detail = _url("record_attendance", scope, section), f"{section.name}の未受講 {count:,}人"
+                url, detail = scope.url("record_attendance", section), f"{section.name}の未受講 {count:,}人"
                 yield _Owed(
                     _key(2, course.pk, section.pk), course.title, detail, course.due_on, url, "登録", str(section)
                 )

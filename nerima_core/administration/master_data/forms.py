@@ -6,18 +6,16 @@ from typing import Any
 
 from django import forms
 from django.core.exceptions import NON_FIELD_ERRORS, ValidationError
-from django.db import models
 from django.utils import timezone
 
 from nerima_core.administration.master_data.registry import Master
 from nerima_core.administration.master_data.services import lock_of
-from nerima_core.common.formfields import WholeDateField
 from nerima_core.common.forms import WardFormMixin
 from nerima_core.common.last_days import LastDayForm
 from nerima_core.organization.edit_effects import CONFIRMED, ConfirmingForm
 from nerima_core.organization.module_fields import hide_settings
 from nerima_core.organization.modules import is_on
-from nerima_core.web.forms import ECHO, area
+from nerima_core.web.forms import field_of
 
 REASON = "change_reason"  # as in the admin, whose forms ask for it under this name
 _LAST = ("position", "valid_from", "valid_to", "source_note", REASON, CONFIRMED)
@@ -97,23 +95,15 @@ def form_for(
     """The master's own form, with its checks, in the application's look."""
     own = getattr(master.form, "Meta", None)
     fields = master.fields or getattr(own, "fields", "__all__")
-    meta = type("Meta", (own,) if own else (), {"model": master.model, "fields": fields, "formfield_callback": _field})
+    meta = type(
+        "Meta", (own,) if own else (), {"model": master.model, "fields": fields, "formfield_callback": field_of}
+    )
     bases = (base,) if master.form is forms.ModelForm else (base, master.form)
     notes = {"valid_from": "空欄のときは当初から"} | dict(
         master.optional_notes or getattr(master.form, "optional_notes", {})
     )
     attributes = {"Meta": meta, "master": master, "shown": shown, "optional_notes": notes}
     return type(f"{master.model.__name__}Form", bases, attributes)
-
-
-def _field(column: models.Field, **kwargs: Any) -> forms.Field | None:
-    if isinstance(column, models.DateField):
-        kwargs |= {"form_class": WholeDateField, "widget": forms.TextInput(attrs=ECHO)}
-    elif isinstance(column, models.TextField):
-        kwargs.setdefault("widget", area(4))
-    elif isinstance(column, models.IntegerField) and not column.choices:
-        kwargs.setdefault("widget", forms.TextInput(attrs={"inputmode": "numeric", "class": "w-date"}))
-    return column.formfield(**kwargs)
 
 
 def _choice_label(row: Any) -> str:

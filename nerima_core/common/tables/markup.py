@@ -53,9 +53,9 @@ def read(name: str, text: str, budget: Budget | None = None) -> Book:
     return Book(name, "html", builder.sheets)
 
 
-def _number(said: dict[str, str], *names: str, default: int = 0) -> int:
+def _number(said: dict[str, str], *names: str) -> int:
     text = next((said[name].strip() for name in names if name in said), "")
-    return int(text) if text.isdecimal() and len(text) < 8 else default
+    return int(text) if text.isdecimal() and len(text) < 8 else 0
 
 
 class _Parser(HTMLParser):

@@ -75,7 +75,7 @@ def xlsx_bytes(
     for number, cells in enumerate(progress.tracked(rows), start=_FIRST_ROW):
         texts.append([_text(number, name, cell) for name, cell in zip(columns, cells, strict=True)])
     book = Workbook(write_only=True)
-    sheet = book.create_sheet(_sheet_title(title))
+    sheet = book.create_sheet(re.sub(r"[\[\]:*?/\\]", "・", title)[:31])  # what Excel allows in a sheet's name
     sheet.freeze_panes = "A2"
     for position, width in enumerate(_widths(columns, rows), start=1):
         dimension = sheet.column_dimensions[get_column_letter(position)]
@@ -162,8 +162,3 @@ def _widths(columns: Sequence[str], rows: Sequence[Sequence[str]]) -> list[int]:
 
 def _width(line: str) -> int:
     return sum(2 if unicodedata.east_asian_width(character) in "FWA" else 1 for character in line[:_WIDE])
-
-
-def _sheet_title(title: str) -> str:
-    """Excel's rule for the name of a sheet: 31 characters, none of []:*?/\\."""
-    return re.sub(r"[\[\]:*?/\\]", "・", title)[:31]

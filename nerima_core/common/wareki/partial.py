@@ -138,11 +138,6 @@ def blank() -> PartialDate:
     return BLANK
 
 
-def _third_name(day_of_month: int) -> str:
-    """上旬 (1–10), 中旬 (11–20) or 下旬 (21–end) for a day of the month."""
-    return ("上旬", "中旬", "下旬", "下旬")[(day_of_month - 1) // 10]
-
-
 def _year(start: date, end: date | None, long: bool) -> str:
     """令和4年 or R4; the western year when start and end are not of one era."""
     era = era_of(start)
@@ -160,7 +155,7 @@ def _fiscal_year(start: date, long: bool) -> str:
 
 def _suffix(start: date, basis: Precision | None) -> str:
     if basis == Precision.THIRD:
-        return _third_name(start.day)
+        return ("上旬", "中旬", "下旬", "下旬")[(start.day - 1) // 10]
     return "末" if basis == Precision.MONTH_END else ""
 
 

@@ -41,7 +41,6 @@ def flatten(
     *,
     colour: bool = False,
     mono: bool = False,
-    most_pages: int = MAX_PAGES,
     progress: Callable[[int, int], None] | None = None,
     is_limited: bool = False,
     allows_shades: bool = False,
@@ -52,7 +51,7 @@ def flatten(
     `is_limited` says that the caller is a limited process already, which cannot start another.
     `allows_shades` is for JPEG pages, and means what it does in `see_through_pages`.
     """
-    with opened(name, source, most_pages) as pdf:
+    with opened(name, source, MAX_PAGES) as pdf:
         count = len(pdf.pages)
         refuse_marked(name, pdf)
         if any(abs(float(side)) > _LONGEST for page in pdf.pages for side in page.mediabox):
@@ -74,7 +73,7 @@ def flatten(
     refuse_see_through(name, see_through)
     with (folder / "copy.pdf").open("wb") as out:
         write_pdf(out, zip(map(Path.read_bytes, pages), sizes, strict=True), count)
-    with opened(name, folder / "copy.pdf", most_pages) as copy:
+    with opened(name, folder / "copy.pdf", MAX_PAGES) as copy:
         if len(copy.pages) != count or any(accounting.unaccounted(copy, "")):
             raise BrokenFile(name)
     return Copy(folder / "copy.pdf", pages)

@@ -3,35 +3,31 @@
 A department sees only what was referred to it.
 """
 
-from nerima_core.organization.permissions.grants import DEPARTMENT, EDITS, READS, Grant, Rule, own, ward
+from nerima_core.organization.permissions.grants import DEPARTMENT, EDITS, READS, Rule, office, own, ward
 from nerima_core.organization.roles import Role
 
 OPEN, ANSWERED, CANCELLED = "open", "answered", "cancelled"
 
 
-def _office(*states: str) -> dict[Role, Grant]:
-    return {Role.OFFICE: ward(*states), Role.SYSTEM: ward(*states)}
-
-
-_SEE = {**_office(), Role.AUDITOR: ward()}
-_NOT_ERASED = _office(OPEN, ANSWERED, CANCELLED)
-_STANDING = _office(OPEN, ANSWERED)
+_SEE = {**office(), Role.AUDITOR: ward()}
+_NOT_ERASED = office(OPEN, ANSWERED, CANCELLED)
+_STANDING = office(OPEN, ANSWERED)
 
 COMPLAINTS: dict[str, Rule] = {
     "complaint_list": Rule("苦情の一覧", _SEE),
     "view_complaint": Rule("苦情の閲覧", _SEE),
     "read_complaint": Rule("苦情の内容の閲覧", _NOT_ERASED, only=READS),
     "look_at_complainant": Rule("申出者の閲覧", _NOT_ERASED, only=READS),
-    "receive_complaint": Rule("苦情の受付", _office(), reverse="cancel_complaint"),
-    "edit_complaint": Rule("苦情の編集", _office(OPEN), only=EDITS),
-    "edit_complainant": Rule("申出者の編集", _office(OPEN), only=EDITS),
-    "add_complaint_note": Rule("経過の追加", _office(OPEN), reverse="remove_complaint_note"),
-    "remove_complaint_note": Rule("経過の取消し", _office(OPEN), needs_reason=True, reverse="add_complaint_note"),
-    "answer_complaint": Rule("苦情への回答の登録", _office(OPEN), reverse="reopen_complaint"),
-    "cancel_complaint": Rule("苦情の取消し", _office(OPEN), needs_reason=True, reverse="reopen_complaint"),
-    "reopen_complaint": Rule("対応の再開", _office(ANSWERED, CANCELLED), needs_reason=True, reverse="answer_complaint"),
+    "receive_complaint": Rule("苦情の受付", office(), reverse="cancel_complaint"),
+    "edit_complaint": Rule("苦情の編集", office(OPEN), only=EDITS),
+    "edit_complainant": Rule("申出者の編集", office(OPEN), only=EDITS),
+    "add_complaint_note": Rule("経過の追加", office(OPEN), reverse="remove_complaint_note"),
+    "remove_complaint_note": Rule("経過の取消し", office(OPEN), needs_reason=True, reverse="add_complaint_note"),
+    "answer_complaint": Rule("苦情への回答の登録", office(OPEN), reverse="reopen_complaint"),
+    "cancel_complaint": Rule("苦情の取消し", office(OPEN), needs_reason=True, reverse="reopen_complaint"),
+    "reopen_complaint": Rule("対応の再開", office(ANSWERED, CANCELLED), needs_reason=True, reverse="answer_complaint"),
     "refer_complaint": Rule("苦情の所管課への照会", _STANDING, reverse="cancel_complaint_referral"),
-    "view_complaintreferral": Rule("苦情の照会の閲覧", {**dict.fromkeys(DEPARTMENT, own()), **_office()}),
+    "view_complaintreferral": Rule("苦情の照会の閲覧", {**dict.fromkeys(DEPARTMENT, own()), **office()}),
     "answer_complaint_referral": Rule(
         "苦情の照会への回答", {**dict.fromkeys(DEPARTMENT, own(OPEN, ANSWERED)), **_STANDING}, only=EDITS
     ),

@@ -1,7 +1,7 @@
 """権限表の中身（開示等請求）: the office works on a request, a department sees what it is asked, others nothing."""
 
 from nerima_core.organization.permissions import finals
-from nerima_core.organization.permissions.grants import EDITS, READS, Grant, Rule, Scope, own, page, ward
+from nerima_core.organization.permissions.grants import EDITS, READS, Grant, Rule, Scope, office, own, page, ward
 from nerima_core.organization.roles import Role
 
 OPEN = "open"
@@ -16,10 +16,6 @@ _SEE = {
     Role.HEAD: own(),
     **{role: ward() for role in (Role.OFFICE, Role.AUDITOR, Role.SYSTEM)},
 }
-
-
-def _office(*states: str) -> dict[Role, Grant]:
-    return {Role.OFFICE: ward(*states), Role.SYSTEM: ward(*states)}
 
 
 # Documents are looked for until the decision, and again once a ruling has quashed it.
@@ -37,42 +33,42 @@ DISCLOSURES: dict[str, Rule] = {
     "request_figures": page("開示等請求の状況", Role.OFFICE, Role.AUDITOR),
     "view_disclosurerequest": Rule("開示等請求の閲覧", _SEE),
     "view_referral": Rule("開示等請求の照会の閲覧", _SEE),
-    "receive_request": Rule("開示等請求の受付", _office(), reverse="strike_out_request"),
+    "receive_request": Rule("開示等請求の受付", office(), reverse="strike_out_request"),
     "strike_out_request": Rule(
         "開示等請求の受付の取消し",
-        _office(OPEN, DECIDED, WITHDRAWN, DECEASED),
+        office(OPEN, DECIDED, WITHDRAWN, DECEASED),
         needs_reason=True,
         final=finals.DESTROYED,
     ),
     # Each step that is taken there asks its own rule as well.
-    "advance_request": Rule("開示等請求の処理", {Role.HEAD: own(), **_office()}, only=EDITS),
-    "edit_request": Rule("開示等請求の編集", _office(OPEN), only=EDITS),
-    "correct_request_day": Rule("請求のあった日の訂正", _office(), needs_reason=True, only=EDITS),
-    "look_at_requester": Rule("請求者の閲覧", _office(), only=READS),
+    "advance_request": Rule("開示等請求の処理", {Role.HEAD: own(), **office()}, only=EDITS),
+    "edit_request": Rule("開示等請求の編集", office(OPEN), only=EDITS),
+    "correct_request_day": Rule("請求のあった日の訂正", office(), needs_reason=True, only=EDITS),
+    "look_at_requester": Rule("請求者の閲覧", office(), only=READS),
     "unlock_requester": Rule("請求者の閲覧（監査）", {Role.AUDITOR: ward()}, needs_reason=True, only=READS),
     # Letters bear name and address: they are read by whoever works on the request alone.
-    "view_letter": Rule("通知書等の閲覧", _office()),
-    "draft_letter": Rule("通知書等の作成", _office(OPEN, DECIDED, CLOSED), reverse="drop_letter"),
-    "edit_letter": Rule("通知書等の編集", _office(OPEN, DECIDED, CLOSED), only=EDITS),
+    "view_letter": Rule("通知書等の閲覧", office()),
+    "draft_letter": Rule("通知書等の作成", office(OPEN, DECIDED, CLOSED), reverse="drop_letter"),
+    "edit_letter": Rule("通知書等の編集", office(OPEN, DECIDED, CLOSED), only=EDITS),
     "redraft_letter": Rule(
         "通知書等の再作成",
-        _office(OPEN, DECIDED, CLOSED),
+        office(OPEN, DECIDED, CLOSED),
         final="現在の下書きは取りやめとなり、入力した内容は新しい下書きに引き継がれます。",
     ),
-    "issue_letter": Rule("通知書等の発出", _office(OPEN, DECIDED, CLOSED), final=finals.ISSUED),
-    "drop_letter": Rule("通知書等の取りやめ", _office(), reverse="draft_letter", caution=finals.DROPPED),
-    "print_letter": Rule("通知書等の印刷", _office()),
-    "export_letter": Rule("通知書等のWord出力", _office()),
-    "print_enclosure": Rule("通知書等に同封する用紙の印刷", _office()),
-    "print_address": Rule("宛名の印刷", _office()),
-    "print_request_form": Rule("請求書の印刷", _office()),
+    "issue_letter": Rule("通知書等の発出", office(OPEN, DECIDED, CLOSED), final=finals.ISSUED),
+    "drop_letter": Rule("通知書等の取りやめ", office(), reverse="draft_letter", caution=finals.DROPPED),
+    "print_letter": Rule("通知書等の印刷", office()),
+    "export_letter": Rule("通知書等のWord出力", office()),
+    "print_enclosure": Rule("通知書等に同封する用紙の印刷", office()),
+    "print_address": Rule("宛名の印刷", office()),
+    "print_request_form": Rule("請求書の印刷", office()),
     "export_blank_request_form": page("請求書の用紙のWord出力", Role.CLERK, Role.HEAD, Role.OFFICE),
     "blank_request_form": page("請求書の用紙", Role.CLERK, Role.HEAD, Role.OFFICE),
 }
 
 # 照会から決定、実施、審査請求まで. After the end of a request complaints and notices still come.
-_RUNNING = _office(OPEN, DECIDED)
-_AFTERWARDS = _office(OPEN, DECIDED, CLOSED)
+_RUNNING = office(OPEN, DECIDED)
+_AFTERWARDS = office(OPEN, DECIDED, CLOSED)
 _HOLDER = {role: own(OPEN, DECIDED, CLOSED) for role in (Role.CLERK, Role.HEAD)}
 DISCLOSURES |= {
     # Departments see what they were asked; the course of a request is the office's, and an auditor's without its texts.
@@ -91,30 +87,30 @@ DISCLOSURES |= {
         "所管課への照会の取消し", _SEARCH, needs_reason=True, reverse="refer_request", caution=finals.REMOVED
     ),
     "edit_documents": Rule("対象文書の編集", _SEARCH, only=EDITS),
-    "draft_decision": Rule("決定案の保存", _office(OPEN), only=EDITS),
-    "decide_request": Rule("開示等請求の決定", _office(OPEN), reverse="remove_outcome"),
-    "withdraw_request": Rule("開示等請求の取下げ", _office(OPEN), reverse="remove_outcome"),
+    "draft_decision": Rule("決定案の保存", office(OPEN), only=EDITS),
+    "decide_request": Rule("開示等請求の決定", office(OPEN), reverse="remove_outcome"),
+    "withdraw_request": Rule("開示等請求の取下げ", office(OPEN), reverse="remove_outcome"),
     "notify_outcome": Rule("決定の通知", _RUNNING, only=EDITS),
     "remove_outcome": Rule(
-        "決定の取消し", _office(OPEN, DECIDED, WITHDRAWN, DECEASED), needs_reason=True, reverse="decide_request"
+        "決定の取消し", office(OPEN, DECIDED, WITHDRAWN, DECEASED), needs_reason=True, reverse="decide_request"
     ),
     "revise_outcome": Rule("決定の見直し", _AFTERWARDS, reverse="abandon_revision"),
-    "abandon_revision": Rule("決定の見直しの取りやめ", _office(OPEN), needs_reason=True, reverse="revise_outcome"),
+    "abandon_revision": Rule("決定の見直しの取りやめ", office(OPEN), needs_reason=True, reverse="revise_outcome"),
     "report_authority_loss": Rule("代理人の資格喪失の届出の登録", _RUNNING, reverse="revoke_authority_loss"),
     "revoke_authority_loss": Rule(
         "代理人の資格喪失の届出の取消し",
-        _office(OPEN, DECIDED, WITHDRAWN),
+        office(OPEN, DECIDED, WITHDRAWN),
         needs_reason=True,
         reverse="report_authority_loss",
     ),
     "record_death": Rule("本人の死亡の登録", _RUNNING, reverse="revoke_death"),
     "revoke_death": Rule(
-        "本人の死亡の登録の取消し", _office(DECIDED, DECEASED), needs_reason=True, reverse="record_death"
+        "本人の死亡の登録の取消し", office(DECIDED, DECEASED), needs_reason=True, reverse="record_death"
     ),
-    "ask_third_party": Rule("第三者への意見照会", _office(OPEN), reverse="remove_third_party"),
+    "ask_third_party": Rule("第三者への意見照会", office(OPEN), reverse="remove_third_party"),
     "reschedule_hearing": Rule("意見照会の期限・送付日の登録", _RUNNING, only=EDITS),
     "answer_third_party": Rule("第三者の意見の登録", _RUNNING, only=EDITS),
-    "edit_third_party_address": Rule("第三者の住所の訂正", _office(), only=EDITS),
+    "edit_third_party_address": Rule("第三者の住所の訂正", office(), only=EDITS),
     "tell_third_party": Rule("第三者への開示決定の通知", _RUNNING, only=EDITS),
     "remove_third_party": Rule(
         "第三者への意見照会の取消し", _RUNNING, needs_reason=True, reverse="ask_third_party", caution=finals.REMOVED
@@ -126,7 +122,7 @@ DISCLOSURES |= {
     "remove_payment": Rule("費用の受領・減免・還付の取消し", _RUNNING, needs_reason=True, reverse="record_payment"),
     "tell_cost": Rule("費用のお知らせの記録", _RUNNING, only=EDITS),
     "print_cost_notice": Rule("費用のお知らせの印刷", _RUNNING),
-    "print_receipt": Rule("領収書の印刷", _office()),
+    "print_receipt": Rule("領収書の印刷", office()),
     "record_request_return": Rule("通知書等または写しの返戻の登録", _AFTERWARDS, reverse="revoke_copy_return"),
     "revoke_copy_return": Rule("写しの返戻の取消し", _RUNNING, needs_reason=True, reverse="record_request_return"),
     "pay_fee": Rule("費用の受領", _AFTERWARDS, only=EDITS),
@@ -140,7 +136,7 @@ DISCLOSURES |= {
     "notify_party": Rule("審査請求の関係人への通知", _AFTERWARDS, only=EDITS),
     "consult_appeal": Rule("審査請求の諮問", _AFTERWARDS, only=EDITS),
     "report_appeal": Rule("審査請求の答申", _AFTERWARDS, only=EDITS),
-    "appeal_report_pdf": Rule("答申書のダウンロード", _office()),
+    "appeal_report_pdf": Rule("答申書のダウンロード", office()),
     "rule_appeal": Rule("審査請求の裁決", _AFTERWARDS, reverse="undo_appeal_ruling"),
     "undo_appeal_ruling": Rule("裁決の登録の取消し", _AFTERWARDS, needs_reason=True, reverse="rule_appeal"),
     "record_appeal_event": Rule("審理の経過の登録", _AFTERWARDS, reverse="remove_appeal_event"),
@@ -163,34 +159,34 @@ DISCLOSURES |= {
 }
 
 # 受付から終了まで: what the office does about every request, whatever is decided.
-_NOT_CLOSED = _office(OPEN, DECIDED, WITHDRAWN, DECEASED)
+_NOT_CLOSED = office(OPEN, DECIDED, WITHDRAWN, DECEASED)
 DISCLOSURES |= {
     "request_list": Rule("開示等請求の一覧", _SEE),
     "find_requests": Rule("氏名による検索", {Role.OFFICE: ward()}, only=READS),
     "look_list": page("閲覧履歴", Role.AUDITOR),
-    "repeat_request": Rule("同一請求者の別の請求の受付", _office(), reverse="strike_out_request"),
+    "repeat_request": Rule("同一請求者の別の請求の受付", office(), reverse="strike_out_request"),
     "read_request_subject": Rule(
         "請求の内容の閲覧", {Role.CLERK: own(), Role.HEAD: own(), Role.OFFICE: ward(), Role.SYSTEM: ward()}, only=READS
     ),
     # Letters still go out after the closing.
-    "edit_requester": Rule("請求者の氏名・住所の編集", _office(OPEN, DECIDED, WITHDRAWN, DECEASED, CLOSED), only=EDITS),
-    "add_case_note": Rule("対応記録の追加", _office(), reverse="remove_case_note"),
-    "record_own_wish": Rule("本人の意思の確認の登録", _office(), reverse="remove_case_note"),
-    "remove_case_note": Rule("対応記録の取消し", _office(), needs_reason=True, reverse="add_case_note"),
+    "edit_requester": Rule("請求者の氏名・住所の編集", office(OPEN, DECIDED, WITHDRAWN, DECEASED, CLOSED), only=EDITS),
+    "add_case_note": Rule("対応記録の追加", office(), reverse="remove_case_note"),
+    "record_own_wish": Rule("本人の意思の確認の登録", office(), reverse="remove_case_note"),
+    "remove_case_note": Rule("対応記録の取消し", office(), needs_reason=True, reverse="add_case_note"),
     "record_request_fee": Rule("開示請求の手数料の登録", _NOT_CLOSED, only=EDITS),
-    "ask_request_correction": Rule("補正の求め", _office(OPEN), reverse="take_back_request_correction"),
-    "reschedule_correction": Rule("補正の期限・送付日の登録", _office(OPEN), only=EDITS),
-    "settle_request_correction": Rule("補正の完了", _office(OPEN), only=EDITS),
+    "ask_request_correction": Rule("補正の求め", office(OPEN), reverse="take_back_request_correction"),
+    "reschedule_correction": Rule("補正の期限・送付日の登録", office(OPEN), only=EDITS),
+    "settle_request_correction": Rule("補正の完了", office(OPEN), only=EDITS),
     "take_back_request_correction": Rule(
-        "補正の取消し", _office(OPEN), needs_reason=True, reverse="ask_request_correction"
+        "補正の取消し", office(OPEN), needs_reason=True, reverse="ask_request_correction"
     ),
-    "extend_request": Rule("決定の期限の延長", _office(OPEN), reverse="take_back_extension"),
-    "extend_again": Rule("決定の期限の再延長", _office(OPEN), reverse="take_back_extension"),
-    "notify_mass": Rule("期限の特例の通知", _office(OPEN), reverse="take_back_extension"),
-    "take_back_extension": Rule("延長・期限の特例の取消し", _office(OPEN), needs_reason=True, reverse="extend_request"),
+    "extend_request": Rule("決定の期限の延長", office(OPEN), reverse="take_back_extension"),
+    "extend_again": Rule("決定の期限の再延長", office(OPEN), reverse="take_back_extension"),
+    "notify_mass": Rule("期限の特例の通知", office(OPEN), reverse="take_back_extension"),
+    "take_back_extension": Rule("延長・期限の特例の取消し", office(OPEN), needs_reason=True, reverse="extend_request"),
     "remind_request_ends": Rule("開示等請求の期限の通知", {Role.SYSTEM: ward()}, final=finals.SENT),
     "close_request": Rule("開示等請求の終了", _NOT_CLOSED, reverse="reopen_request"),
-    "reopen_request": Rule("開示等請求の終了の取消し", _office(CLOSED), needs_reason=True, reverse="close_request"),
-    "erase_request": Rule("開示等請求の消去", _office(CLOSED), final=finals.DESTROYED),
+    "reopen_request": Rule("開示等請求の終了の取消し", office(CLOSED), needs_reason=True, reverse="close_request"),
+    "erase_request": Rule("開示等請求の消去", office(CLOSED), final=finals.DESTROYED),
     "print_erasure": Rule("消去証明の印刷", {role: ward(CLOSED) for role in (Role.OFFICE, Role.AUDITOR, Role.SYSTEM)}),
 }

@@ -97,3 +97,7 @@ def own(*states: str) -> Grant:
 def ward(*states: str) -> Grant:
     """On all rows of the ward, in `states` (else in all)."""
     return Grant(Scope.WARD, frozenset(states) if states else ANY)
+
+
+def office(*states: str) -> dict[Role, Grant]:
+    return {Role.OFFICE: ward(*states), Role.SYSTEM: ward(*states)}

@@ -54,8 +54,7 @@ def _end_known_term() -> None:
     term = Term.objects.get(body__key="council", number=KNOWN_TERM)
     term.ends_on = fiscal_year.last_day(KNOWN_YEAR + TERM_YEARS - 1)
     term.source_note += f"。{SAMPLE}：期の終期"
-    term.full_clean()
-    term.save_as(SYSTEM, action=ACTION)
+    term.store_as(SYSTEM, action=ACTION)
 
 
 def _term(scenario: Scenario) -> Term:
@@ -70,8 +69,7 @@ def _term(scenario: Scenario) -> Term:
         ends_on=fiscal_year.last_day(last),
         source_note=f"{SAMPLE}：期の番号、期間および委員",
     )
-    term.full_clean()
-    term.save_as(SYSTEM, action=ACTION)
+    term.store_as(SYSTEM, action=ACTION)
     categories = [category for category, count in scenario.data["members"].items() for _ in range(count)]
     people = [Member(body=term.body, surname=f"見本{letter(n)}", source_note=SAMPLE) for n in range(len(categories))]
     create_all_as(people, SYSTEM, action=ACTION)

@@ -9,7 +9,6 @@ Who makes it cannot read it again: the keys that open it lie elsewhere. What lie
 database itself, in VAR_DIR.
 """
 
-import fcntl
 import json
 import os
 import pwd
@@ -27,6 +26,7 @@ from django.db import connection
 from django.db.migrations.recorder import MigrationRecorder
 
 from nerima_core.common import newer
+from nerima_core.common.locks import file_lock
 from nerima_core.common.scratch import folder as scratch_folder
 from nerima_core.files.models import StoredFile
 from nerima_core.files.storage import holds, place_of, store
@@ -266,23 +266,14 @@ def _unpack(scratch: Path) -> None:
 @contextmanager
 def _scratch() -> Iterator[Path]:
     """A folder of this user alone, gone in the end; for one backup or restore at a time."""
-    with _opened(Path(settings.VAR_DIR)) as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)
-        with scratch_folder(is_large=True) as path:
-            yield path
+    with file_lock(Path(settings.VAR_DIR)), scratch_folder(is_large=True) as path:
+        yield path
 
 
 def _sync(path: Path) -> None:
-    with _opened(path) as descriptor:
-        os.fsync(descriptor)
-
-
-@contextmanager
-def _opened(path: Path) -> Iterator[int]:
-    """The descriptor of a file or a folder."""
     descriptor = os.open(path, os.O_RDONLY)
     try:
-        yield descriptor
+        os.fsync(descriptor)
     finally:
         os.close(descriptor)
 

@@ -65,18 +65,14 @@ def problems(now: datetime) -> list[Problem]:
     ]
 
 
-def is_demo() -> bool:
-    """Whether this is the demo ward on somebody's own machine, which nobody backs up or leaves running at night."""
-    return _demo_clerks().exists()
-
-
 def _demo_clerks() -> QuerySet:
+    """Of the demo ward on somebody's own machine, which nobody backs up or leaves running at night."""
     return demo.clerks().none() if getattr(settings, "REFUSE_UNSAFE_START", False) else demo.clerks()
 
 
 def remarks() -> list[str]:
     """What is no problem, but limits what the operator is told."""
-    if is_demo():
+    if _demo_clerks().exists():
         return [DEMO_IS_CALM]
     return [] if settings.EMAIL_HOST else ["メールサーバー（EMAIL_HOST）が未設定のため、メールでは通知しません。"]
 

@@ -21,6 +21,7 @@ from django.http import FileResponse, Http404, HttpRequest, QueryDict
 from django.urls import resolve
 
 from nerima_core.common import progress
+from nerima_core.common.contexts import set_to
 from nerima_core.common.tables.writing import xlsx_bytes
 from nerima_core.common.zip_entries import add_folders, copy_file
 from nerima_privacy.public import assessments, open_data
@@ -72,8 +73,7 @@ class Archive:
         """Write the front page, `pages`, the `former` URLs that still exist, all that they lead to, and attachments."""
         urls = [*pages, *former]
         self._expected = _FILES_A_PAGE * len(urls)
-        token = EXPORTED.set(self._setting)
-        try:
+        with set_to(EXPORTED, self._setting):
             with progress.listening(lambda done, total: self._report_progress()):
                 self._write_registers()
             for url in (ROOT, *urls):
@@ -82,8 +82,6 @@ class Archive:
                 self._write_page(self._waiting.popleft())
             self._write_attachments(pages)
             self._report(self._written, self._written)
-        finally:
-            EXPORTED.reset(token)
 
     def _write_registers(self) -> None:
         """First, so that the sheets are printed side by side and not one by one by their view."""

@@ -65,9 +65,6 @@ class PublishReportsView(ActionView):
         year, _error = requested_year(self.request.GET.get("year", ""), self.today)
         return reverse("annual_report", query={"year": year} if year else None)
 
-    def get_next_url(self, result: None) -> str:
-        return self.get_back_url()
-
 
 class ExportSiteView(ActionView):
     service = services.start_export

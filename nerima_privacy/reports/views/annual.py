@@ -32,7 +32,7 @@ from nerima_core.web.word import word_response
 from nerima_privacy.reports import errata, sheets, trends
 from nerima_privacy.reports.checks import checks, mismatches, open_figures
 from nerima_privacy.reports.corrections import corrections
-from nerima_privacy.reports.exports import FIGURES, INCIDENTS, figure_rows, incident_rows
+from nerima_privacy.reports.exports import FIGURES, INCIDENTS, figure_rows
 from nerima_privacy.reports.facts import Facts, facts_of
 from nerima_privacy.reports.forms import EditReportForm, IssueReportForm
 from nerima_privacy.reports.links import links_of
@@ -117,7 +117,8 @@ def _menu(request: HttpRequest) -> list[dict[str, Any]]:
 def _export(request: HttpRequest, told: dict[str, Any], appeals: int | None, year: int) -> Export:
     is_table_6 = request.GET.get("table") == _TABLE_6
     title, columns = ("事務処理ミスの年度の表", INCIDENTS) if is_table_6 else ("運用状況", FIGURES)  # released
-    rows = incident_rows(told) if is_table_6 else figure_rows(told, appeals)
+    incidents = told["incidents"]["rows"] if told["incidents"] else ()
+    rows = incidents if is_table_6 else figure_rows(told, appeals)
     return exporting.of(title, [Column(*one) for one in columns], rows, fiscal_year.last_day(year))
 
 

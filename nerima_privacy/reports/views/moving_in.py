@@ -103,8 +103,5 @@ class DeclareRegistersView(ServiceFormView):
         year, _error = requested_year(self.request.GET.get("year", ""), self.today)
         return reverse("annual_report", query={"year": year} if year else None)
 
-    def get_next_url(self, result: Any) -> str:
-        return self.get_back_url()
-
     def get_initial(self) -> dict[str, Any]:
         return DeclareRegistersForm.of(self.completions)

@@ -7,7 +7,8 @@ from nerima_privacy.reports.models import CommissionMatter
 def improvement_report(matter: CommissionMatter) -> str:
     """Each finding with what its department has entered; empty without findings."""
     parts = []
-    for number, one in enumerate(matter.findings_in_use, start=1):
+    findings = matter.findings.filter(is_removed=False).select_related("department__parent")
+    for number, one in enumerate(findings, start=1):
         state = f"{format_date(one.improved_on)}改善済" if one.improved_on else "対応中"
         improvement = one.improvement or "（未入力）"
         parts.append(f"{number}　指摘事項（{one.place}）：{one.text}\n　改善状況（{state}）：{improvement}")

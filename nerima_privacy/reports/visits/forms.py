@@ -18,7 +18,7 @@ def _sections(condition: Q) -> Any:
     return Department.objects.filter(condition).select_related("parent").order_by("parent__name", "name", "pk")
 
 
-class VisitForm(StepForm):
+class VisitForm(RowForm):
     """調査の内容."""
 
     visited_on = day_box(
@@ -29,7 +29,6 @@ class VisitForm(StepForm):
         label="立入検査（番号法第35条第1項）", required=False, help_text="根拠は、該当するものをすべて選択します。"
     )
     departments = RowsChosenField(label="対象の課", queryset=None, widget=forms.CheckboxSelectMultiple)
-    lock = forms.IntegerField(widget=forms.HiddenInput)
 
     def __init__(self, *args: Any, matter: CommissionMatter, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -38,11 +37,9 @@ class VisitForm(StepForm):
         offered = Q(pk__in=then_or_now) | Q(pk__in=matter.visited.values("department"))
         self.fields["departments"].queryset = _sections(offered)  # type: ignore[attr-defined]
 
-    @staticmethod
-    def of(matter: CommissionMatter) -> dict[str, Any]:
-        """What the fields hold."""
-        names = ("visited_on", "is_survey", "is_inspection", "lock")
-        return {name: getattr(matter, name) for name in names} | {"departments": matter.visited_departments}
+    @classmethod
+    def of(cls, matter: Any) -> dict[str, Any]:
+        return super().of(matter) | {"departments": matter.visited_departments}
 
 
 class FindingForm(StepForm):

@@ -55,8 +55,7 @@ def add_visit_finding(
     there: VisitFinding | None = VisitFinding.objects.filter(**given, is_removed=False).first()
     if there is not None:
         return there
-    row = VisitFinding(**given)
-    row.store_as(actor, action="add_visit_finding")
+    row = VisitFinding(**given).store_as(actor, action="add_visit_finding")
     _notify(row, on, actor)
     return row
 

@@ -125,11 +125,10 @@ class RegisterWorkForm(FiguresForm, AssessedWorkForm):
         return {name: given[name] for name in ("department", "files")} | {"values": self.values()}
 
 
-class EditWorkForm(AssessedWorkForm):
+class EditWorkForm(AssessedWorkForm, LockedForm):
     """事務の編集; the office names all departments."""
 
     departments = text_box("所管課", 2, help_text="連名の順に、改行か「、」で区切ります。")
-    lock = forms.IntegerField(widget=forms.HiddenInput)
     field_order = ("name", "departments")
 
     def __init__(self, *args: Any, for_office: bool, **kwargs: Any) -> None:
@@ -141,7 +140,7 @@ class EditWorkForm(AssessedWorkForm):
     def of(cls, work: AssessedWork) -> dict[str, Any]:
         """What the boxes show."""
         files = PersonalFile.objects.filter(pk__in=work.files.standing().values("file"))
-        return {name: getattr(work, name) for name in (*WORK_FIELDS, *PLAN_FIELDS, "lock")} | {
+        return super().of(work) | {
             "departments": "\n".join(share.name for share in work.departments.standing()),
             "files": list(files.order_by("pk")),
         }

@@ -72,14 +72,10 @@ def take_back(row: Any, actor: Actor, action: str, reason: str) -> Any:
 def require_past(row: Any, days: Mapping[str, date | None], today: date) -> None:
     """Raise ValidationError for each of `days` (by column of `row`) that is still to come."""
     coming = {
-        name: f"{label_of(row, name)}（{format_date(day)}）は、本日（{format_date(today)}）より後です。"
+        name: f"{row._meta.get_field(name).verbose_name}（{format_date(day)}）は、"
+        f"本日（{format_date(today)}）より後です。"
         for name, day in days.items()
         if day is not None and day > today
     }
     if coming:
         raise ValidationError(coming)
-
-
-def label_of(row: Any, name: str) -> str:
-    """What the column `name` is called."""
-    return str(row._meta.get_field(name).verbose_name)

@@ -38,8 +38,7 @@ def register_assessed_work(
     Raises NotPermitted, ValidationError.
     """
     rules.require(actor, "register_assessed_work", department)
-    work = AssessedWork(token=uuid4(), **values)
-    work.store_as(actor, action="register_assessed_work")
+    work = AssessedWork(token=uuid4(), **values).store_as(actor, action="register_assessed_work")
     share = WorkDepartment(work=work, department=department, name=department.name)
     share.store_as(actor, action="register_assessed_work")
     _require_free_number(work)
@@ -134,5 +133,4 @@ def _link_files(work: AssessedWork, files: Iterable[PersonalFile], actor: Actor,
         take_back(before[key], actor, action, "")
     for key, file in wanted.items():
         if key not in before:
-            row = WorkFile(work=work, file=file)
-            row.store_as(actor, action=action)
+            WorkFile(work=work, file=file).store_as(actor, action=action)

@@ -63,7 +63,7 @@ class NameAuditorForm(CaseForm):
 
     user = forms.ModelChoiceField(
         label="利用者から選択",
-        queryset=User.objects.none(),
+        queryset=User.objects.filter(is_active=True).order_by("name", "pk"),
         required=False,
         empty_label="（利用者以外）",
         help_text="監査対象の課の職員は指名できません。指名された利用者は、監査の結果を入力できます。",
@@ -85,7 +85,6 @@ class NameAuditorForm(CaseForm):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.fields["user"].queryset = User.objects.filter(is_active=True).order_by("name", "pk")
         self.fields["department"].queryset = sections_today()
 
     def clean(self) -> dict[str, Any]:

@@ -9,7 +9,7 @@ from nerima_core.common import fiscal_year
 from nerima_core.common.validators import long_text
 from nerima_core.printing.prose.cleaning import clean
 from nerima_core.web.forms import CaseForm, LockedForm, day_box, text_box
-from oversight.audits.models import Audit, AuditPaper
+from oversight.audits.models import Audit
 
 _CONVENTIONS = "⑴、ア、・で始まる行は箇条、「｜」は表の区切りです。Wordから貼り付けられます。"
 
@@ -42,13 +42,7 @@ class EditPaperForm(LockedForm):
         return given | {name: clean(given[name]) for name in ("overview", "results")}
 
 
-class IssuePaperForm(CaseForm):
+class IssuePaperForm(LockedForm):
     """監査の資料の発出."""
 
     allow_missing = forms.BooleanField(label="外字・未対応文字を〓で印刷する", required=False)
-    lock = forms.IntegerField(widget=forms.HiddenInput)
-
-    @staticmethod
-    def of(paper: AuditPaper) -> dict[str, Any]:
-        """What the fields hold when the page opens."""
-        return {"lock": paper.lock}

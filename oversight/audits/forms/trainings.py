@@ -38,7 +38,7 @@ class TrainingForm(CaseForm):
     )
     partner = forms.ModelChoiceField(
         label="相手方",
-        queryset=Partner.objects.none(),
+        queryset=Partner.objects.order_by("name", "pk"),
         required=False,
         empty_label=localize_lazy("（区の職員）"),
         help_text="受託者の従事者などを対象とした場合に選択します。",
@@ -63,7 +63,6 @@ class TrainingForm(CaseForm):
         cases = rules.permitted(Incident.objects.standing(), actor, "view_incident")
         self.fields["kind"].queryset = _or(TrainingKind.objects.as_of(today), kept.kind_id)
         self.fields["department"].queryset = _or(mine, kept.department_id).select_related("parent")
-        self.fields["partner"].queryset = Partner.objects.order_by("name", "pk")
         measures = _or(Measure.objects.in_use().filter(incident__in=cases), kept.measure_id)
         self.fields["measure"].queryset = measures.select_related("incident").order_by("-incident", "position", "pk")
         self.fields["measure"].label_from_instance = lambda row: f"{row.incident}：{row}"[:100]

@@ -1,6 +1,5 @@
 """研修: who was taught about the protection of personal information, when, and how many came."""
 
-from collections.abc import Iterable
 from datetime import date
 from typing import Self
 
@@ -111,11 +110,6 @@ class Training(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
 
     def __str__(self) -> str:
         return self.title
-
-    @classmethod
-    def owned_by(cls, departments: Iterable[int]) -> Q:
-        """Of the department that held it."""
-        return Q(department__in=departments)
 
     @property
     def whom(self) -> str:

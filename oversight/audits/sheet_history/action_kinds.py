@@ -60,8 +60,3 @@ _DECLARED = {
     """,
 }
 KIND_BY_ACTION = {action: kind for kind, actions in _DECLARED.items() for action in actions.split()}
-
-
-def kind_of_action(action: str) -> ActionKind:
-    """An action of another subject, such as an import or a reorganization, keeps its own name."""
-    return KIND_BY_ACTION.get(action, ActionKind.OTHER)

@@ -11,7 +11,7 @@ from nerima_core.history import actions
 from nerima_core.history.changes import Names
 from nerima_core.history.stories import VersionRow
 from nerima_core.history.versions import VersionModel
-from oversight.audits.sheet_history.action_kinds import ActionKind, kind_of_action
+from oversight.audits.sheet_history.action_kinds import KIND_BY_ACTION, ActionKind
 
 # Writes outside a request have no id to tie them together; a command's all have the same.
 _ONE_OPERATION = timedelta(minutes=1)
@@ -53,7 +53,7 @@ class Write:
 
     @property
     def kind(self) -> ActionKind:
-        return kind_of_action(self.action)
+        return KIND_BY_ACTION.get(self.action, ActionKind.OTHER)
 
     @property
     def is_of_version(self) -> bool:

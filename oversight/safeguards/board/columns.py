@@ -1,6 +1,6 @@
 """Each duty's column of the board: a cell for every 課 and a total, in a fixed number of queries."""
 
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Callable, Iterable, Mapping
 from datetime import date
 from typing import Any, NamedTuple
@@ -70,10 +70,6 @@ def worst(states: Iterable[str]) -> str:
     return next((one for one in (OVERDUE, OPEN, DONE) if one in found), NOT_APPLICABLE)
 
 
-def _url(page: str, scope: Scope, section: Department) -> str:
-    return f"{reverse(page)}?year={scope.year}&section={section.pk}"
-
-
 def _total(counts: Mapping[str, int], url: str, unit: str, rule: str) -> Total:
     figures = (Figure(sum(counts[one] for one in states), f"{url}&show={show}") for show, states in SHOWN.items())
     due, done, waiting, overdue = figures
@@ -86,13 +82,6 @@ def _by_section(scope: Scope, duty: str, cells: Cells, rule: str) -> Column:
     return cells, _total(counts, f"{reverse('safeguard_board')}?year={scope.year}&duty={duty}", "課", rule)
 
 
-def _grouped(scope: Scope, lines: Iterable[Any]) -> dict[Department, list[Any]]:
-    stored = defaultdict(list)
-    for line in lines:
-        stored[line.department_id].append(line)
-    return {section: [one for pk in sorted(line) for one in stored[pk]] for section, line in scope.lines.items()}
-
-
 def _deadline(day: Any) -> str:
     return f"期限 {format_date(day, 'short')}" if day else ""
 
@@ -100,7 +89,7 @@ def _deadline(day: Any) -> str:
 def _handlers(scope: Scope) -> Column:
     handlers = evidence.roster(scope).filter(kind=DesignationKind.HANDLER)
     counts, cells = dict(handlers.values_list("department").annotate(count=Count("pk"))), {}
-    for section, works in _grouped(scope, evidence.works(scope)).items():
+    for section, works in scope.grouped(evidence.works(scope)).items():
         count = sum(counts.get(pk, 0) for pk in scope.lines[section])
         listed = Figure(count, f"{reverse('designation_list')}?as_of={scope.day}&kind=handler&section={section.pk}")
         if missing := list(dict.fromkeys(work.name for work in works if not work.has_handlers)):
@@ -119,7 +108,7 @@ def _training(scope: Scope) -> Column:
     for section, line in scope.lines.items():
         own = sum((counts[pk] for pk in line), Counter[str]())
         done, total = own[DONE], own.total()
-        listed = Figure(total, _url("trainee_list", scope, section))
+        listed = Figure(total, scope.url("trainee_list", section))
         text = f"受講{'済' * (done == total)} {done:,}/{total:,}" if total else "対象外"
         cells[section] = Cell(worst(own), text, f"未受講 {total - done:,}人" if done < total else "", listed)
     coming = [one.due_on for one in courses if one.due_on >= scope.today] or [one.due_on for one in courses[-1:]]
@@ -129,8 +118,8 @@ def _training(scope: Scope) -> Column:
 
 def _self_check(scope: Scope) -> Column:
     cells, due_on = {}, scope.plan.self_check_due_on or scope.today
-    for section, checks in _grouped(scope, evidence.checks(scope)).items():
-        state, listed = worst(one.state for one in checks), Figure(len(checks), _url("self_check_list", scope, section))
+    for section, checks in scope.grouped(evidence.checks(scope)).items():
+        state, listed = worst(one.state for one in checks), Figure(len(checks), scope.url("self_check_list", section))
         if not checks:
             cells[section] = Cell(OPEN, "未送付", "", listed, is_offices=True)
         elif state == DONE:
@@ -143,10 +132,10 @@ def _self_check(scope: Scope) -> Column:
 
 def _log_review(scope: Scope) -> Column:
     systems, cells = evidence.systems(scope), {}
-    has_systems, has_works = _grouped(scope, systems), _grouped(scope, evidence.works(scope))
+    has_systems, has_works = scope.grouped(systems), scope.grouped(evidence.works(scope))
     suspect = set(evidence.reviews(scope.year).with_open_anomaly().values_list("system", flat=True))
-    for section, periods in _grouped(scope, evidence.periods(scope, systems)).items():
-        listed = Figure(len(periods), _url("log_period_list", scope, section))
+    for section, periods in scope.grouped(evidence.periods(scope, systems)).items():
+        listed = Figure(len(periods), scope.url("log_period_list", section))
         missing = sorted((one for one in periods if one.state != DONE), key=lambda one: one.last)
         if missing:
             is_early = missing[0].last >= scope.today

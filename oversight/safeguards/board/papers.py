@@ -65,10 +65,7 @@ def manager(section: Department, rows: Iterable[Designation]) -> str:
 
 
 def _rosters(scope: Scope) -> dict[Department, list[Designation]]:
-    stored = defaultdict(list)
-    for row in evidence.roster(scope).exclude(kind=DesignationKind.STAFF).order_by("work_name", "number"):
-        stored[row.department_id].append(row)
-    return {section: [row for pk in sorted(line) for row in stored[pk]] for section, line in scope.lines.items()}
+    return scope.grouped(evidence.roster(scope).exclude(kind=DesignationKind.STAFF).order_by("work_name", "number"))
 
 
 def designations_pdf(scope: Scope, allow_missing: bool) -> bytes:

@@ -6,7 +6,6 @@ from datetime import date
 from functools import cached_property
 
 from django.db.models import Max
-from django.urls import reverse
 
 from nerima_core.history.memo import Memo
 from nerima_core.organization.models import Department
@@ -79,7 +78,7 @@ def read_board(year: int, today: date) -> Board:
             section,
             {duty: columns[duty][0][section] if duty in columns else _OFF for duty in COLUMNS},
             max((reminded[pk] for pk in line if pk in reminded), default=None),
-            f"{reverse('safeguard_department')}?year={year}&section={section.pk}",
+            scope.url("safeguard_department", section),
         )
         for section, line in scope.lines.items()
     ]

@@ -1,8 +1,12 @@
 """The 課 of a fiscal year, each with its predecessors, whose rows count as its own."""
 
-from collections.abc import Collection
+from collections import defaultdict
+from collections.abc import Collection, Iterable
 from datetime import date
 from functools import cached_property
+from typing import Any
+
+from django.urls import reverse
 
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
@@ -53,6 +57,16 @@ class Scope:
     def state(self, is_done: bool, due_on: date | None) -> str:
         """Of something that is owed."""
         return DONE if is_done else OVERDUE if due_on and due_on < self.today else OPEN
+
+    def grouped(self, rows: Iterable[Any]) -> dict[Department, list[Any]]:
+        """By 課, its rows and those of its predecessors."""
+        stored = defaultdict(list)
+        for row in rows:
+            stored[row.department_id].append(row)
+        return {section: [row for pk in sorted(line) for row in stored[pk]] for section, line in self.lines.items()}
+
+    def url(self, page: str, section: Department) -> str:
+        return f"{reverse(page)}?year={self.year}&section={section.pk}"
 
     def name_of(self, department: int) -> str:
         """Who does that department's work on the day."""

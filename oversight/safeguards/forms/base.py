@@ -1,22 +1,16 @@
 """Forms whose fields are those of a model, and the field that reads a table."""
 
+from functools import partial
 from typing import Any
 
 from django import forms
-from django.db import models
 from django.forms.models import fields_for_model
 
-from nerima_core.common.formfields import WholeDateField
 from nerima_core.common.tables import limits
 from nerima_core.common.tables.reading import ACCEPTED
 from nerima_core.common.tables.shapes import TableError
-from nerima_core.web.forms import ECHO, CaseForm, ReasonForm, area
+from nerima_core.web.forms import CaseForm, ReasonForm, field_of
 from oversight.safeguards.imports import Headings, Lines, read_lines
-
-
-def lock_field() -> forms.IntegerField:
-    """The number of saves of the row as the page showed it."""
-    return forms.IntegerField(widget=forms.HiddenInput)
 
 
 class RowForm(CaseForm):
@@ -26,22 +20,14 @@ class RowForm(CaseForm):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.fields = fields_for_model(self.model, self.VALUES, formfield_callback=_field) | self.fields
+        self.fields = (
+            fields_for_model(self.model, self.VALUES, formfield_callback=partial(field_of, rows=2)) | self.fields
+        )
 
     @classmethod
     def of(cls, row: Any) -> dict[str, Any]:
         """What the fields hold at first; their defaults for a row of another table."""
         return {name: getattr(row, name) for name in (*cls.VALUES, "lock")} if isinstance(row, cls.model) else {}
-
-
-def _field(column: models.Field, **options: Any) -> forms.Field | None:
-    if isinstance(column, models.DateField):
-        options |= {"form_class": WholeDateField, "widget": forms.TextInput(attrs=ECHO)}
-    elif isinstance(column, models.TextField):
-        options["widget"] = area(2)
-    elif isinstance(column, models.IntegerField):
-        options["widget"] = forms.TextInput(attrs={"inputmode": "numeric", "class": "w-date"})
-    return column.formfield(**options)
 
 
 class TableField(forms.FileField):

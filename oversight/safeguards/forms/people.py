@@ -17,12 +17,12 @@ from nerima_core.common.values.dates import Side
 from nerima_core.exchange.forms import UploadForm
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department, User
-from nerima_core.web.forms import CaseForm, StepForm, day_box
+from nerima_core.web.forms import CaseForm, LockedForm, StepForm, day_box
 from oversight.assessments.models import AssessedWork
 from oversight.audits.forms.boxes import sections_today
 from oversight.safeguards import imports
 from oversight.safeguards.board.evidence import Trainee
-from oversight.safeguards.forms.base import RowForm, TableField, lock_field
+from oversight.safeguards.forms.base import RowForm, TableField
 from oversight.safeguards.imports import Line, Lines
 from oversight.safeguards.models import WARD_POSTS, Course, Designation, DesignationKind
 from oversight.safeguards.services import courses, roster
@@ -114,11 +114,10 @@ class DesignateForm(CaseForm):
         return {"lines": typed or given["file"].rows, "defaults": defaults}
 
 
-class DesignationForm(LastDayForm, RowForm):
+class DesignationForm(LastDayForm, RowForm, LockedForm):
     """指定の編集・解除."""
 
     model, VALUES = Designation, roster.FIELDS
-    lock = lock_field()
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -131,10 +130,8 @@ class CourseForm(RowForm):
     model, VALUES = Course, courses.FIELDS
 
 
-class EditCourseForm(CourseForm):
+class EditCourseForm(CourseForm, LockedForm):
     """A stored one."""
-
-    lock = lock_field()
 
 
 class ImportAttendanceForm(UploadForm):

@@ -7,20 +7,18 @@ from django import forms
 
 from nerima_core.common.explicit_answers import yes_or_no
 from nerima_core.organization import modules
-from nerima_core.web.forms import StepForm, text_box
+from nerima_core.web.forms import LockedForm, StepForm, text_box
 from oversight.safeguards.board.rows import Row
-from oversight.safeguards.forms.base import RowForm, lock_field
+from oversight.safeguards.forms.base import RowForm
 from oversight.safeguards.models import LogReview, SafeguardPlan
 from oversight.safeguards.services import logs, plans
 
 
-class PlanForm(RowForm):
+class PlanForm(RowForm, LockedForm):
     """計画と期限."""
 
     model, VALUES = SafeguardPlan, plans.FIELDS
     optional_notes = dict.fromkeys(("handlers_due_on", "self_check_due_on", "logs_from"), "開始する場合は必須")
-
-    lock = lock_field()
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -81,7 +79,5 @@ class RecordReviewForm(ReviewForm):
             )
 
 
-class EditReviewForm(ReviewForm):
+class EditReviewForm(ReviewForm, LockedForm):
     """A stored one."""
-
-    lock = lock_field()

@@ -8,17 +8,14 @@ from django.utils import timezone
 
 from nerima_core.common.values.dates import Side
 from nerima_core.files.forms import CheckedFileField
-from nerima_core.web.forms import StepForm, day_box, text_box
+from nerima_core.web.forms import RowForm, day_box, text_box
 from oversight.audits.models import FindingStatus
-from oversight.safeguards.forms.base import lock_field
 from oversight.safeguards.models import CheckReply, SelfCheckAnswer
 from oversight.safeguards.services.self_checks import PROOF, Said
 
 
-class AnswerForm(StepForm):
+class AnswerForm(RowForm):
     """Three fields an item. Until the first save they hold the adopted answers, `earlier` by the items' keys."""
-
-    lock = lock_field()
 
     def __init__(
         self, *args: Any, answers: Sequence[SelfCheckAnswer], earlier: Mapping[int, SelfCheckAnswer], **kwargs: Any
@@ -53,12 +50,11 @@ class AnswerForm(StepForm):
         return {"answers": answers, "lock": self.cleaned_data["lock"]}
 
 
-class RemedyForm(StepForm):
+class RemedyForm(RowForm):
     """改善の報告."""
 
     improvement = text_box("改善の内容")
     improved_on = day_box("改善した日", initial=timezone.localdate, side=Side.PAST)
-    lock = lock_field()
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

@@ -14,7 +14,7 @@ from nerima_core.organization import rules
 from oversight.safeguards.models import Course, CourseAttendance, Duty, SafeguardPlan
 from oversight.safeguards.models.roster import number_key
 from oversight.safeguards.services.attendance import Sheet
-from oversight.safeguards.services.rows import cancel, locked, require_open, write
+from oversight.safeguards.services.rows import cancel, locked, require_open
 
 FIELDS = ("title", "audience", "due_on")
 
@@ -40,14 +40,14 @@ def cancel_course(course: Course, *, reason: str, actor: Actor) -> Course:
     """研修の計画の取消し: its attendance counts no more."""
     course = locked(course, actor, "cancel_course")
     require_open(course.plan)
-    return write(course, {"is_removed": True}, actor, "cancel_course", reason)
+    return course.store_as(actor, action="cancel_course", reason=reason, is_removed=True)
 
 
 def _write(course: Course, values: Mapping[str, Any], actor: Actor, action: str) -> Course:
     require_open(course.plan, Duty.TRAINING)
     if fiscal_year.of(values["due_on"]) != course.plan.fiscal_year:
         raise ValidationError({"due_on": f"{course.plan.year_label}の日付を入力してください。"})
-    return write(course, values, actor, action)
+    return course.store_as(actor, action=action, **values)
 
 
 @transaction.atomic

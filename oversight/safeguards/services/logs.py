@@ -17,7 +17,7 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 from oversight.safeguards.models import LoggedSystem, LogReview
-from oversight.safeguards.services.rows import cancel, locked, require_past, write
+from oversight.safeguards.services.rows import cancel, locked, require_past
 
 FIELDS = ("first_day", "last_day", "reviewed_on", "reviewer", "method", "anomalies", "action_taken")
 _NO_ANOMALY = {name_key(words) for words in ("なし", "無し", "無", "異常なし", "異常無し", "特になし", "問題なし", "-")}
@@ -81,7 +81,7 @@ def _write(review: LogReview, values: Mapping[str, Any], actor: Actor, action: s
     require_past("reviewed_on", values["reviewed_on"], on)
     if name_key(values.get("anomalies", "")).rstrip("。") in _NO_ANOMALY:  # it would be counted as one
         raise ValidationError({"anomalies": "異常がない場合は、空欄にしてください。"})
-    return write(review, values, actor, action)
+    return review.store_as(actor, action=action, **values)
 
 
 def standing_incident(review: LogReview) -> Incident | None:
@@ -98,7 +98,7 @@ def report_log_incident(review: LogReview, *, actor: Actor, on: date, **report: 
     if standing_incident(review):
         raise DomainError("この異常は、事故として報告済みです。点検の記録から開いてください。")
     incident = report_incident(actor=actor, on=on, **report)
-    write(review, {"incident": incident, "dismissal_reason": ""}, actor, "report_log_incident")
+    review.store_as(actor, action="report_log_incident", incident=incident, dismissal_reason="")
     return incident
 
 

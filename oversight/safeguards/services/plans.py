@@ -16,7 +16,7 @@ from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from oversight.safeguards.board.scopes import Scope
 from oversight.safeguards.models import Duty, SafeguardPlan, SelfCheck, SelfCheckItem
-from oversight.safeguards.services.rows import locked, require_open, write
+from oversight.safeguards.services.rows import locked, require_open
 from oversight.safeguards.standard_items import standard_items
 from registry.records.surveys.services.campaigns import tell_department
 
@@ -46,7 +46,7 @@ def plan_safeguards(
     if plan.pk is None and not any(values.get(duty) for duty in Duty):
         raise DomainError("開始する措置を、1つ以上選択してください。")
     was_due = plan.self_check_due_on if plan.self_check else None
-    write(plan, values, actor, _ACTION)
+    plan.store_as(actor, action=_ACTION, **values)
     due_on = plan.self_check_due_on if plan.self_check else None
     if not SelfCheckItem.objects.exists():
         bulk.create_all_as([SelfCheckItem(**item) for item in standard_items()], actor, action=_ACTION)
@@ -81,7 +81,7 @@ def close_safeguards(plan: SafeguardPlan, *, actor: Actor, on: date) -> Safeguar
     """年度の締切り: what is open is nobody's task any more, but for the follow-up of a 否."""
     plan = locked(plan, actor, "close_safeguards")
     require_open(plan)
-    return write(plan, {"closed_on": on, "lock": plan.lock + 1}, actor, "close_safeguards")
+    return plan.store_as(actor, action="close_safeguards", closed_on=on, lock=plan.lock + 1)
 
 
 @transaction.atomic
@@ -90,4 +90,4 @@ def reopen_safeguards(plan: SafeguardPlan, *, reason: str, actor: Actor) -> Safe
     plan = locked(plan, actor, "reopen_safeguards")
     if plan.closed_on is None:
         raise DomainError(f"{plan}は、締め切られていません。")
-    return write(plan, {"closed_on": None}, actor, "reopen_safeguards", reason)
+    return plan.store_as(actor, action="reopen_safeguards", reason=reason, closed_on=None)

@@ -15,15 +15,10 @@ from nerima_core.organization.charge_holders import SECTION_STAFF, holders
 from oversight.safeguards.board.rows import Row, board_of
 from oversight.safeguards.models import Duty, SafeguardPlan, SafeguardReminder
 from oversight.safeguards.services.plans import send_self_checks
-from oversight.safeguards.services.rows import locked, require_open, write
+from oversight.safeguards.services.rows import locked, require_open
 from registry.records.surveys.services.campaigns import Reminded
 
 _ACTION = "remind_safeguards"
-
-
-def reminder_text(plan: SafeguardPlan, row: Row, note: str = "") -> str:
-    """What the department reads."""
-    return f"{plan}に、未完了のものがあります。{row.owed_words}。{note}"
 
 
 @transaction.atomic
@@ -58,14 +53,15 @@ def _follow_up(plan: SafeguardPlan, day: date) -> None:
 def _remind(plan: SafeguardPlan, rows: Iterable[Row], note: str, actor: Actor, on: date) -> Reminded:
     told, without = 0, []
     for row in rows:
-        people, text = holders(SECTION_STAFF, on, row.department), reminder_text(plan, row, note)
+        people = holders(SECTION_STAFF, on, row.department)
+        text = f"{plan}に、未完了のものがあります。{row.owed_words}。{note}"
         if not people:
             without.append(row.department.full_name)
             continue
         for user in (one for one in people if one != actor):
             tell(user, text, row.url)
-        write(
-            SafeguardReminder(plan=plan, department=row.department), {"reminded_on": on, "text": text}, actor, _ACTION
+        SafeguardReminder(plan=plan, department=row.department).store_as(
+            actor, action=_ACTION, reminded_on=on, text=text
         )
         told += 1
     return Reminded(told, without)

@@ -24,7 +24,7 @@ from oversight.assessments.models import AssessedWork
 from oversight.safeguards.imports import Line, day_in, each
 from oversight.safeguards.models import WARD_POSTS, Designation, DesignationKind, SafeguardPlan
 from oversight.safeguards.models.roster import number_key, plain_number
-from oversight.safeguards.services.rows import Entered, cancel, locked, write
+from oversight.safeguards.services.rows import Entered, cancel, locked
 
 FIELDS = ("name", "post", "valid_from", "valid_to")
 _ACTION = "designate_staff"
@@ -163,7 +163,7 @@ def edit_designation(row: Designation, *, values: Mapping[str, Any], lock: int, 
     """指定の編集; 解除 is its `valid_to`, and emptying that takes it back."""
     row = _locked(row, actor, "edit_designation")
     row.check_lock(lock)
-    write(row, values, actor, "edit_designation")
+    row.store_as(actor, action="edit_designation", **values)
     if row.department:
         _require_department(row.department, row.valid_from)
     others = Designation.objects.standing().filter(number=row.number).exclude(pk=row.pk)

@@ -1,6 +1,5 @@
-"""What the services share: locking a row, writing it, and cancelling it."""
+"""What the services share: locking a row, and cancelling it."""
 
-from collections.abc import Mapping
 from datetime import date
 from typing import Any, NamedTuple
 from uuid import UUID
@@ -29,11 +28,6 @@ def locked(row: Any, actor: Actor, action: str) -> Any:
     if getattr(row, "is_removed", False):
         raise DomainError(f"「{row}」は、取り消されています。")
     return row
-
-
-def write(row: Any, values: Mapping[str, Any], actor: Actor, action: str, reason: str = "") -> Any:
-    """Set, validate and save."""
-    return row.store_as(actor, action=action, reason=reason, **values)
 
 
 def cancel(row: Any, with_others: bool, actor: Actor, action: str, reason: str) -> int:

@@ -22,7 +22,7 @@ from nerima_core.organization.paper_approvals import PaperApproval
 from oversight.audits.independence import OwnReport, awaits_colleague
 from oversight.audits.models import FindingStatus
 from oversight.safeguards.models import CheckReply, CheckStatus, Duty, SelfCheck, SelfCheckAnswer, SelfCheckItem
-from oversight.safeguards.services.rows import locked, require_open, require_past, write
+from oversight.safeguards.services.rows import locked, require_open, require_past
 from registry.records.surveys.services.campaigns import tell_department
 
 PROOF = "self-check-proof"
@@ -60,7 +60,7 @@ def answer_self_check(sheet: SelfCheck, *, answers: Mapping[int, Said], lock: in
         (changed if row.pk else new).append(row)
     bulk.create_all_as(new, actor, action="answer_self_check")
     bulk.save_all_as(changed, actor, action="answer_self_check")
-    return write(sheet, {}, actor, "answer_self_check")
+    return sheet.store_as(actor, action="answer_self_check")
 
 
 @transaction.atomic
@@ -80,7 +80,7 @@ def submit_self_check(sheet: SelfCheck, *, actor: Actor, on: date) -> SelfCheck:
             faults[f"due_{row.item_id}"] = f"「否」とした項目{place}の改善の期限に、本日以後の日を入力してください。"
     if faults:
         raise ValidationError(faults)
-    write(sheet, {"status": CheckStatus.AWAITING_HEAD, "return_reason": ""}, actor, "submit_self_check")
+    sheet.store_as(actor, action="submit_self_check", status=CheckStatus.AWAITING_HEAD, return_reason="")
     for head in holders([Role.HEAD], on, sheet.department):
         if head != actor:
             tell(head, f"{sheet}の承認依頼があります。", sheet.get_absolute_url(), [("self_checks", sheet)])
@@ -93,15 +93,15 @@ def approve_self_check(sheet: SelfCheck, *, actor: Actor, on: date, on_paper: Pa
     sheet = _locked(sheet, actor, "approve_self_check")
     paper = paper_approvals.required_of(actor, "approve_self_check", sheet, on_paper)
     for row in sheet.answers.filter(reply=CheckReply.UNMET, status=""):
-        write(row, {"status": FindingStatus.OPEN}, actor, "approve_self_check")
+        row.store_as(actor, action="approve_self_check", status=FindingStatus.OPEN)
     for row in sheet.answers.exclude(reply=CheckReply.UNMET).exclude(status=""):  # a 否 before the sheet was returned
-        write(row, {"status": "", "return_reason": "", "improved_on": None}, actor, "approve_self_check")
+        row.store_as(actor, action="approve_self_check", status="", return_reason="", improved_on=None)
     values = {
         "status": CheckStatus.SUBMITTED,
         "submitted_on": on,
         "approver": paper.approver if paper else actor.acting_as().name,
     }
-    return write(sheet, values, actor, "approve_self_check", str(paper or ""))
+    return sheet.store_as(actor, action="approve_self_check", reason=str(paper or ""), **values)
 
 
 @transaction.atomic
@@ -109,7 +109,7 @@ def return_self_check(sheet: SelfCheck, *, reason: str, actor: Actor, on: date) 
     """差戻し, also by the department itself before the approval."""
     sheet = _locked(sheet, actor, "return_self_check")
     values = {"status": CheckStatus.DRAFT, "submitted_on": None, "approver": "", "return_reason": reason}
-    return write(sheet, values, actor, "return_self_check", reason)
+    return sheet.store_as(actor, action="return_self_check", reason=reason, **values)
 
 
 def _locked(sheet: SelfCheck, actor: Actor, action: str) -> SelfCheck:
@@ -136,7 +136,7 @@ def report_remedy(
     if proof is not None:
         row.proof = files.store(proof.name, proof.content, actor=actor, purpose=PROOF)
     values = {"improvement": improvement, "improved_on": improved_on, "return_reason": ""}
-    return write(row, values | {"status": FindingStatus.REPORTED}, actor, "report_remedy")
+    return row.store_as(actor, action="report_remedy", **values | {"status": FindingStatus.REPORTED})
 
 
 @transaction.atomic
@@ -145,7 +145,7 @@ def confirm_remedy(row: SelfCheckAnswer, *, actor: Actor) -> SelfCheckAnswer:
     row = _unmet(row, actor, "confirm_remedy")
     if is_own_report(row, actor, timezone.localdate()):
         raise OwnReport
-    return write(row, {"status": FindingStatus.DONE}, actor, "confirm_remedy")
+    return row.store_as(actor, action="confirm_remedy", status=FindingStatus.DONE)
 
 
 def is_own_report(row: SelfCheckAnswer, actor: Actor, on: date) -> bool:
@@ -157,7 +157,7 @@ def is_own_report(row: SelfCheckAnswer, actor: Actor, on: date) -> bool:
 def return_remedy(row: SelfCheckAnswer, *, reason: str, actor: Actor, on: date) -> SelfCheckAnswer:
     """改善の報告の差戻し, also after its confirmation."""
     values = {"status": FindingStatus.OPEN, "return_reason": reason, "improved_on": None}
-    return write(_unmet(row, actor, "return_remedy"), values, actor, "return_remedy", reason)
+    return _unmet(row, actor, "return_remedy").store_as(actor, action="return_remedy", reason=reason, **values)
 
 
 @transaction.atomic
@@ -166,7 +166,7 @@ def move_remedy_due(row: SelfCheckAnswer, *, due_on: date, reason: str, actor: A
     row = _unmet(row, actor, "move_remedy_due")
     if due_on < on:
         raise ValidationError({"due_on": "改善の期限は、本日以後の日にしてください。"})
-    write(row, {"due_on": due_on}, actor, "move_remedy_due", reason)
+    row.store_as(actor, action="move_remedy_due", reason=reason, due_on=due_on)
     words = f"自己点検の改善の期限は、{format_date(due_on)}になりました。"
     tell_department(row, words, on, actor, task="self_check_remedies")
     return row

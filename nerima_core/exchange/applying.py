@@ -16,7 +16,7 @@ from nerima_core.common.batches import batched
 from nerima_core.common.tables.sheets import Book
 from nerima_core.exchange import importing, registers
 from nerima_core.exchange.drafts import Draft, Outcome
-from nerima_core.exchange.errors import ColumnsMissing, NotConfirmed, NotImported, RegisterChanged
+from nerima_core.exchange.errors import ColumnsMissing, NotConfirmed, RegisterChanged
 from nerima_core.exchange.importing import matchings, open_cells, passwords, report
 from nerima_core.exchange.importing.books import Understood
 from nerima_core.exchange.importing.fates import Fates
@@ -186,7 +186,7 @@ def _released_on_failure(run: ImportRun, actor: Actor) -> Iterator[None]:
 def _refusal_of(error: Exception) -> Exception:
     """What to tell: a domain error for what a person can mend, else the error itself."""
     if isinstance(error, ValidationError):
-        return NotImported(error.messages)
+        return DomainError(f"何も取り込みませんでした。{' '.join(error.messages)}")
     # A row that came in between and no lock could hold: a number given out in this moment.
     return RegisterChanged() if _is_taken(error) else error
 

@@ -130,7 +130,14 @@ def spelling_key(name: Any) -> str:
     return "".join(unicodedata.normalize("NFKC", without_radicals(as_seen(plain(name)))).split())
 
 
-class Day(Text):
+class Value(Text):
+    """A cell that is read as something other than a text."""
+
+    def same(self, old: Any, new: Any) -> bool:
+        return old == new
+
+
+class Day(Value):
     """年月日: any spelling of a whole day, written as 2022-04-01."""
 
     kind = Kind.DATE
@@ -143,10 +150,6 @@ class Day(Text):
     def render(self, value: Any, obj: Any = None, **kwargs: Any) -> str:
         """The day as ISO text, which sorts in every spreadsheet."""
         return value.isoformat() if value else ""
-
-    def same(self, old: Any, new: Any) -> bool:
-        """Whether it is the same day."""
-        return old == new
 
 
 class Days(Day):
@@ -190,7 +193,7 @@ class PartialDay(Text):
         return same_text(plain(old), str(new), self.encoding)
 
 
-class Answer(Text):
+class Answer(Value):
     """二つの答え: true, false or (where it may be) nothing, in the register's own words."""
 
     kind = Kind.CHOICE
@@ -261,10 +264,6 @@ class Answer(Text):
     def render(self, value: Any, obj: Any = None, **kwargs: Any) -> str:
         """The register's word."""
         return self.words[value]
-
-    def same(self, old: Any, new: Any) -> bool:
-        """Whether it is the same answer."""
-        return old == new
 
 
 class Choice(Text):

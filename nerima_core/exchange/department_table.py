@@ -14,7 +14,7 @@ from nerima_core.common.tables.characters import same_text
 from nerima_core.exchange import department_chart as chart
 from nerima_core.exchange import department_offices as offices
 from nerima_core.exchange import doubts
-from nerima_core.exchange.cells import Answer, Choice, Day, Name, Text, day_of, plain
+from nerima_core.exchange.cells import Answer, Choice, Day, Name, Text, Value, day_of, plain
 from nerima_core.exchange.columns import Column, model_column
 from nerima_core.exchange.department_paths import path_column, spread_paths
 from nerima_core.exchange.department_places import Places
@@ -40,14 +40,11 @@ CIRCULAR = "上位の組織が、互いを指しています。"
 FIELDS = ("kind", "parent", "name", "head_title", "valid_from", "valid_to", "is_assembly", "is_medical", "source_note")
 
 
-class ParentName(Text):
+class ParentName(Value):
     """上位の組織: of the register, or of another row of the file."""
 
     kind = Kind.NAME
-
-    def __init__(self) -> None:
-        super().__init__()
-        self.resource: Any = None
+    resource: Any = None
 
     def clean(self, value: Any, row: Any = None, *, draft: Draft | None = None, **kwargs: Any) -> Any:
         """A Department, a Coming, or None for an empty cell."""
@@ -65,10 +62,6 @@ class ParentName(Text):
         if isinstance(value, Coming):
             return value.name
         return self.resource.book.label(value) if value else ""
-
-    def same(self, old: Any, new: Any) -> bool:
-        """Whether it is the same department."""
-        return old == new
 
 
 class LevelName(Text):

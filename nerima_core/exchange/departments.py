@@ -15,7 +15,7 @@ from nerima_core.common.plausibility.kinds import Kind
 from nerima_core.common.tables.characters import same_text
 from nerima_core.common.text import name_key
 from nerima_core.common.wareki import format_date
-from nerima_core.exchange.cells import Text, UnknownValueError, day_of, plain
+from nerima_core.exchange.cells import UnknownValueError, Value, day_of, plain
 from nerima_core.exchange.drafts import Remark
 from nerima_core.organization.models import Department, DepartmentKind, Succession
 
@@ -181,23 +181,16 @@ def _is_named_within(section: Department, key: str) -> bool:
     return bool(_MUNICIPALITY.fullmatch(before.strip(_JOINTS)))
 
 
-class DepartmentName(Text):
+class DepartmentName(Value):
     """所管課の名称: the cell of a department; `book` and `today` are set before the rows are read."""
 
     takes_parts = is_said_once = True
     kind = Kind.ORGANISATION
 
-    def __init__(self) -> None:
-        super().__init__()
-        self._book: DepartmentBook | None = None
-        self.today = date.max
-
-    @property
+    @cached_property
     def book(self) -> DepartmentBook:
         """The names, read when the first is asked for."""
-        if self._book is None:
-            self._book = DepartmentBook()
-        return self._book
+        return DepartmentBook()
 
     def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> Department | None:
         """The department on the last day of the row: the day before its abolition, else today or its later 開始日.
@@ -218,10 +211,6 @@ class DepartmentName(Text):
     def render(self, value: Any, obj: Any = None, **kwargs: Any) -> str:
         """Its shortest name that means no other."""
         return self.book.label(value) if value else ""
-
-    def same(self, old: Any, new: Any) -> bool:
-        """Whether it is the same department."""
-        return old == new
 
     def options(self) -> list[str]:
         """The 課 of today, each under a name that means no other."""

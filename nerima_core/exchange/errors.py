@@ -59,10 +59,3 @@ class NotConfirmed(DomainError):
     """確認されていない取込み: it was cancelled, or is done already."""
 
     default_message = "この取込みは、中止されたか、既に完了しています。"
-
-
-class NotImported(DomainError):
-    """取り込めない内容: what the register refused while it was written, in its own words."""
-
-    def __init__(self, messages: Iterable[str]) -> None:
-        super().__init__(f"何も取り込みませんでした。{' '.join(messages)}")

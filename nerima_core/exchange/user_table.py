@@ -2,7 +2,7 @@
 
 import unicodedata
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -12,7 +12,7 @@ from tablib import Dataset
 
 from nerima_core.common.municipality import localize, localize_lazy
 from nerima_core.common.plausibility.kinds import Kind
-from nerima_core.exchange.cells import Answer, Choice, Day, Text, plain
+from nerima_core.exchange.cells import Answer, Choice, Day, Text, Value, plain
 from nerima_core.exchange.columns import Column, model_column
 from nerima_core.exchange.departments import HEADINGS, DepartmentName
 from nerima_core.exchange.drafts import Change, Draft, Fault, Outcome, Remark
@@ -63,12 +63,10 @@ class SignInName(Text):
         return sign_in_name(value)
 
 
-class UserName(Text):
+class UserName(Value):
     """利用者名 of a person who is registered."""
 
-    def __init__(self) -> None:
-        super().__init__()
-        self.users: dict[str, User] = {}
+    users: Mapping[str, User] = {}
 
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> User | None:
         """The user. ValueError when there is none."""
@@ -80,10 +78,6 @@ class UserName(Text):
     def render(self, value: Any, obj: Any = None, **kwargs: Any) -> str:
         """The name that the person signs in with."""
         return value.username if value else ""
-
-    def same(self, old: Any, new: Any) -> bool:
-        """Whether it is the same person."""
-        return old == new
 
 
 class RoleName(Choice):

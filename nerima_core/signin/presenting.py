@@ -1,14 +1,15 @@
 """ログインの設定の行: sessions and sign-ins as the page shows them."""
 
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import UTC, datetime
 
+from axes.models import AccessFailureLog, AccessLog
 from django.conf import settings
 from django.http import HttpRequest
 from django.utils import timezone
 
 from nerima_core.organization.models import DirectoryState, SignInMethod, User
-from nerima_core.signin import services, visits
+from nerima_core.signin import visits
 from nerima_core.signin.models import Session
 from nerima_core.signin.sessions import row_key
 
@@ -40,18 +41,21 @@ def places(request: HttpRequest) -> list[Line]:
     """Where the person is signed in now, the newest first."""
     found = []
     for session in Session.objects.filter(user=request.user, expire_date__gt=timezone.now()):
-        if begin := visits.how_it_began(session.get_decoded()):
+        if begun := session.get_decoded().get(visits.BEGUN):
+            at, address, agent = begun
             here = session.pk == row_key(request.session.session_key)
-            found.append(Line(begin.at, begin.address, program_name(begin.program), is_here=here))
+            found.append(Line(datetime.fromtimestamp(at, UTC), address, program_name(agent), is_here=here))
     return sorted(found, key=lambda line: line.at, reverse=True)
 
 
 def sign_ins(user: User) -> list[Line]:
-    """The last sign-ins under the person's name, failed ones too."""
-    return [
-        Line(row["at"], row["address"] or "", program_name(row["program"]), failed=row["failed"])
-        for row in services.sign_ins(user, SHOWN)
+    """The last sign-ins under the person's name, failed ones too, the newest first."""
+    found = [
+        Line(row.attempt_time, row.ip_address or "", program_name(row.user_agent), failed=failed)
+        for table, failed in ((AccessLog, False), (AccessFailureLog, True))
+        for row in table.objects.filter(username=user.username).order_by("-attempt_time")[:SHOWN]
     ]
+    return sorted(found, key=lambda line: line.at, reverse=True)[:SHOWN]
 
 
 def program_name(agent: str) -> str:

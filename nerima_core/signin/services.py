@@ -1,11 +1,9 @@
 """ログインの手続: the second factor that the ward asks for, ending sessions, helping who cannot sign in."""
 
 from datetime import datetime
-from typing import Any
 
 from allauth.mfa.models import Authenticator
 from axes.handlers.proxy import AxesProxyHandler
-from axes.models import AccessFailureLog, AccessLog
 from django.db import transaction
 from django.http import HttpRequest
 from django.utils import timezone
@@ -95,13 +93,3 @@ def tidy(now: datetime) -> None:
     row_buffers.expired(now).delete()
     AxesProxyHandler.reset_logs(age_days=KEEP_LOGS)
     AxesProxyHandler.reset_failure_logs(age_days=KEEP_LOGS)
-
-
-def sign_ins(user: User, count: int) -> list[dict[str, Any]]:
-    """最近のログイン: the last `count` successes and failures under this name, the newest first."""
-    found = [
-        {"at": row.attempt_time, "address": row.ip_address, "program": row.user_agent, "failed": failed}
-        for table, failed in ((AccessLog, False), (AccessFailureLog, True))
-        for row in table.objects.filter(username=user.username).order_by("-attempt_time")[:count]
-    ]
-    return sorted(found, key=lambda row: row["at"], reverse=True)[:count]

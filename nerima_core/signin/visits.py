@@ -5,10 +5,7 @@ nothing, which matters while SQLite's one writer is busy. A browser that hides t
 in.
 """
 
-from dataclasses import dataclass
-from datetime import UTC, datetime
 from time import time
-from typing import Any
 
 from allauth.account.adapter import get_adapter
 from django.conf import settings
@@ -22,15 +19,6 @@ NOTED_EVERY = 60  # seconds: a minute more or less does not matter
 BEGUN = "signed_in"  # in the session: when, from which address, with which program
 
 
-@dataclass(frozen=True)
-class Begin:
-    """How a session began."""
-
-    at: datetime
-    address: str
-    program: str
-
-
 def address(request: HttpRequest) -> str:
     """Where a request comes from, behind as many proxies as the setting PROXIES says; empty when nothing tells."""
     try:
@@ -42,14 +30,6 @@ def address(request: HttpRequest) -> str:
 def begin(request: HttpRequest) -> None:
     """Note in the session that somebody has signed in now."""
     request.session[BEGUN] = [int(time()), address(request), request.META.get("HTTP_USER_AGENT", "")[:200]]
-
-
-def how_it_began(session: Any) -> Begin | None:
-    """What `begin` noted; None for a session of nobody."""
-    if BEGUN not in session:
-        return None
-    at, where, program = session[BEGUN]
-    return Begin(datetime.fromtimestamp(at, UTC), where, program)
 
 
 def seconds_since_sign_in(request: HttpRequest) -> float:

@@ -13,7 +13,7 @@ from nerima_core.common import fiscal_year
 from nerima_core.common.plausibility.kinds import Kind
 from nerima_core.common.year_input import parse_year
 from nerima_core.exchange import registers
-from nerima_core.exchange.cells import Text, plain
+from nerima_core.exchange.cells import Value, plain
 from nerima_core.exchange.columns import Column, model_column
 from nerima_core.exchange.drafts import Draft, Remark
 from nerima_core.exchange.resources import RegisterResource, Step, no_step
@@ -30,7 +30,7 @@ _NAMES = ("fiscal_year", *CARRIED_FIGURES, "source")
 Faults = dict[str, list[str]]
 
 
-class Count(Text):
+class Count(Value):
     """件数・人数; an empty cell is no figure."""
 
     kind = Kind.COUNT
@@ -38,10 +38,6 @@ class Count(Text):
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> int | None:
         """The number."""
         return parse_count(plain(value))
-
-    def same(self, old: Any, new: Any) -> bool:
-        """Whether it is the same number."""
-        return old == new
 
 
 class Year(Count):

@@ -13,10 +13,11 @@ from django.urls import reverse
 
 from nerima_core.exchange import applying, holding, services
 from nerima_core.exchange.applying import apply_run, check_run
-from nerima_core.exchange.errors import ImportUnderWay, NotConfirmed, NotImported, RegisterChanged, Unreadable
+from nerima_core.exchange.errors import ImportUnderWay, NotConfirmed, RegisterChanged, Unreadable
 from nerima_core.exchange.models import ImportRun, RunState
 from nerima_core.exchange.registers import get
 from nerima_core.history.bulk import create_all_as
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.notices import progress
 from nerima_core.notices.models import Job, JobState, Notice
@@ -124,7 +125,7 @@ def test_a_refusal_while_writing_keeps_its_own_words(office, monkeypatch):
         raise ValidationError("帳票の名称がありません。")
 
     monkeypatch.setattr("registry.activities.migrating.ActivityWriter.attach", refuses)
-    with pytest.raises(NotImported, match="帳票の名称がありません。"):
+    with pytest.raises(DomainError, match="何も取り込みませんでした。帳票の名称がありません。"):
         apply_run(run, actor=office)
     run.refresh_from_db()
     assert (run.status, run.message) == (RunState.UPLOADED, "何も取り込みませんでした。帳票の名称がありません。")

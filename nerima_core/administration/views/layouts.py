@@ -108,6 +108,7 @@ class _OfLayout(ServiceView):
 
     list_page = ("様式", "layout_list")
     versions: list[SheetLayout]
+    subject = None
 
     def get_object(self) -> SheetLayout:
         self.versions = list(SheetLayout.objects.filter(code=self.kwargs["code"]).exclude(code=OWN_LETTER))
@@ -115,10 +116,6 @@ class _OfLayout(ServiceView):
             raise Http404
         asked = (one for one in self.versions if str(one.pk) == self.request.GET.get("version"))
         return next(asked, None) or in_use_or_next(self.versions, self.today)
-
-    @property
-    def subject(self) -> None:
-        return None
 
     def get_next_url(self, result: Any) -> str:
         return reverse("layout_list")

@@ -66,7 +66,7 @@ def problems(now: datetime) -> list[Problem]:
 
 
 def _demo_clerks() -> QuerySet:
-    """Of the demo ward on somebody's own machine, which nobody backs up or leaves running at night."""
+    """Return the clerks of a demo on somebody's own machine, which nobody backs up or leaves running at night."""
     return demo.clerks().none() if getattr(settings, "REFUSE_UNSAFE_START", False) else demo.clerks()
 
 

@@ -125,13 +125,10 @@ def is_withheld(link: Link) -> bool:
     """Whether its content must not leave; of a table in which only some rows are encrypted, that of those rows."""
     if f'"{keyed_texts.PREFIX}' in link.content:
         return True
-    history = _histories().get(link.table)
+    history = tables().get(link.table)
     if history is not None and issubclass(history.instance_type, SealableRow):
         return '"sealed":"' in link.content and '"sealed":""' not in link.content
     return holds_sealed(link.table)
-
-
-_histories = cache(tables)
 
 
 @cache

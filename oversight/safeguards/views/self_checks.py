@@ -92,9 +92,6 @@ class AnswerView(SafeguardFormView):
         """Last year's answers are filled in only once the user has asked for them."""
         return self.earlier if "adopt" in self.request.GET else {}
 
-    def get_initial(self) -> dict[str, Any]:
-        return {"lock": self.object.lock}
-
     def compare(self, form: Any, conflict: Any) -> Any:
         del self.answers
         return super().compare(form, conflict)

@@ -4,10 +4,11 @@ from datetime import date
 
 from django.db.models import Max
 
-from councils.meetings.errors import NoBodyRule, TermNeeded
+from councils.meetings.errors import NoBodyRule
 from councils.models import Body, BodyRule, Consultation, Meeting, MeetingStatus, Restart, Term
 from nerima_core.common import fiscal_year
 from nerima_core.common.repeated_reads import read_once
+from nerima_core.history.errors import DomainError
 
 
 @read_once
@@ -20,10 +21,10 @@ def rule_of(body: Body, day: date) -> BodyRule:
 
 
 def series_of(restart: str, day: date, term: Term | None) -> str:
-    """Within what a number counts: "term:7", "year:2012" or "all"; raises TermNeeded without a 期 to count in."""
+    """Within what a number counts: "term:7", "year:2012" or "all"; raises DomainError without a 期 to count in."""
     if restart == Restart.TERM:
         if term is None:
-            raise TermNeeded
+            raise DomainError("この審議体は期ごとに数えます。期を選択してください。")
         return f"term:{term.number}"
     return f"year:{fiscal_year.of(day)}" if restart == Restart.FISCAL_YEAR else "all"
 

@@ -17,9 +17,3 @@ class NoBodyRule(DomainError):
         super().__init__(
             f"{body}の定め（回の数え方、定足数など）が、{format_date(day)}にはありません。管理者がマスタ管理で登録します。"
         )
-
-
-class TermNeeded(DomainError):
-    """期なし: the numbers of this body count within its 期."""
-
-    default_message = "この審議体は期ごとに数えます。期を選択してください。"

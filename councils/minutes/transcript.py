@@ -25,18 +25,6 @@ _MAX_REMARK = 300
 _NAMED_LINES = 5
 
 
-class UnassignedTextError(DomainError):
-    """Lines that belong to no speaker, and would be lost."""
-
-    def __init__(self, lines: Sequence[tuple[int, str]]) -> None:
-        named = "、".join(f"{number}行目「{text[:20]}」" for number, text in lines[:_NAMED_LINES])
-        more = f"ほか{len(lines) - _NAMED_LINES}行" if len(lines) > _NAMED_LINES else ""
-        super().__init__(
-            f"{named}{more}は、発言として読み取れません。"
-            "「（会長）開会します。」のように発言者と発言を続けて入力するか、その行を削除してください。"
-        )
-
-
 @dataclass
 class Speech:
     """An utterance that is not stored yet. `remark`: what is uncertain about it.
@@ -60,7 +48,7 @@ class Transcript:
 
 
 def read_transcript(text: str, meeting: Meeting, lines: Sequence[Line]) -> Transcript:
-    """`lines`: the agenda, whose titles divide the text. Raises UnassignedTextError, UnreadableFileError."""
+    """`lines`: the agenda, whose titles divide the text. Raises DomainError, UnreadableFileError."""
     source = source_of(split_lines(text), [])
     doubts = source.doubts
     speakers = speakers_of(meeting)
@@ -75,7 +63,12 @@ def read_transcript(text: str, meeting: Meeting, lines: Sequence[Line]) -> Trans
     doubts = [doubt for doubt in doubts if doubt.line not in headings]
     placed = {number for one in said for number in range(one.line, one.last_line + 1)} | headings.keys()
     if lost := [line for line in source.lines if line[0] not in placed]:
-        raise UnassignedTextError(lost)
+        named = "、".join(f"{number}行目「{text[:20]}」" for number, text in lost[:_NAMED_LINES])
+        more = f"ほか{len(lost) - _NAMED_LINES}行" if len(lost) > _NAMED_LINES else ""
+        raise DomainError(
+            f"{named}{more}は、発言として読み取れません。"
+            "「（会長）開会します。」のように発言者と発言を続けて入力するか、その行を削除してください。"
+        )
     found, renamed = Transcript(), {}
     closing_line = _closing_line(read)
     for one, subject in zip(said, _subjects(said, items), strict=True):

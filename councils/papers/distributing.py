@@ -53,7 +53,7 @@ def start(
 ) -> Job:
     """配布の依頼: the packet, or one `paper` alone; `allow_missing`: 〓 stands for what the fonts lack.
 
-    Raises NotDistributable at once, not only when the work begins.
+    Raises DomainError at once, not only when the work begins.
     """
     rules.require(owner, "distribute_papers", meeting)
     require_distributable(meeting, paper)

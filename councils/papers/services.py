@@ -1,6 +1,5 @@
 """会議資料を作る: what is laid before a meeting, and its 資料番号."""
 
-from collections.abc import Sequence
 from datetime import date
 
 from django.core.exceptions import ValidationError
@@ -22,13 +21,6 @@ from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
 from nerima_core.printing.binding import pages_of
 from registry.records.models import Paper
-
-
-class NotDistributable(DomainError):
-    """配布できない資料: what is still missing or a draft, named."""
-
-    def __init__(self, reasons: Sequence[str]) -> None:
-        super().__init__(f"配布できません。{''.join(reasons)}")
 
 
 @transaction.atomic
@@ -174,7 +166,7 @@ def distribute(
     """配布: what the members got, the PDF itself with its digest; `paper` None: the whole packet.
 
     `source_digest`: the `contents_digest` from before the packet was printed; empty for one paper.
-    Raises NotDistributable while a paper is missing or a draft.
+    Raises DomainError while a paper is missing or a draft.
     """
     rules.require(actor, "distribute_papers", meeting)
     require_distributable(meeting, paper)
@@ -192,10 +184,11 @@ def distribute(
 
 
 def require_distributable(meeting: Meeting, paper: MeetingPaper | None = None) -> None:
-    """Raise NotDistributable for what is missing or a draft: of the one `paper`, else of the whole packet."""
+    """Raise DomainError for what is missing or a draft: of the one `paper`, else of the whole packet."""
     parts = agenda.read(meeting)
     if remarks := [*outdated_contents(meeting, parts, paper), *distribution_obstacles(meeting, parts, paper)]:
-        raise NotDistributable([f"{remark.words.removesuffix('。')}。" for remark in remarks])
+        reasons = [f"{remark.words.removesuffix('。')}。" for remark in remarks]
+        raise DomainError(f"配布できません。{''.join(reasons)}")
 
 
 def _stored(name: str, content: bytes | None, actor: Actor) -> StoredFile | None:

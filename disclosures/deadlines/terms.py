@@ -31,14 +31,6 @@ class WrongTerm(DomainError):
     """期限の事実の誤り: days that cannot be; base of what the count refuses."""
 
 
-class CorrectionOutOfOrder(WrongTerm):
-    """補正の順の誤り: before the request, before it was asked for, within another one, or after the end."""
-
-
-class NoExtension(WrongTerm):
-    """延長なし: nothing lets the ward take longer."""
-
-
 class WrongExtensionDays(WrongTerm):
     """An extension of no day, or of more days than the policy allows."""
 
@@ -107,7 +99,7 @@ class Facts:
 def decision_deadline(policy: TermPolicy, facts: Facts) -> Deadline:
     """決定の期限 of a request under the policy of the day on which it was received.
 
-    Raises CorrectionOutOfOrder, NoExtension, WrongExtensionDays, NoticeTooLate.
+    Raises WrongTerm, WrongExtensionDays, NoticeTooLate.
     """
     return replace(_count(policy, facts), is_statutory_maximum=policy.is_statutory_maximum, notes=_notes(policy))
 
@@ -218,9 +210,9 @@ def _check_corrections(policy: TermPolicy, facts: Facts, last: date) -> None:
     before: date | None = facts.received_on
     for correction in facts.corrections:
         if before is None or correction.asked_on < before:
-            raise CorrectionOutOfOrder("補正を求めた日が、請求のあった日、または前の補正が完了した日より前です。")
+            raise WrongTerm("補正を求めた日が、請求のあった日、または前の補正が完了した日より前です。")
         if correction.corrected_on is not None and correction.corrected_on < correction.asked_on:
-            raise CorrectionOutOfOrder("補正された日が、補正を求めた日より前です。")
+            raise WrongTerm("補正された日が、補正を求めた日より前です。")
         longest = last
         if facts.extended_on is not None and facts.extended_on <= correction.asked_on:
             further = [days for notified_on, days in facts.further if notified_on <= correction.asked_on]
@@ -229,7 +221,7 @@ def _check_corrections(policy: TermPolicy, facts: Facts, last: date) -> None:
         if facts.mass is not None and facts.mass.notified_on <= correction.asked_on:
             longest = facts.mass.rest_by
         if correction.asked_on > longest:
-            raise CorrectionOutOfOrder(f"補正は、期限（{format_date(longest, 'weekday')}）までに求めます。")
+            raise WrongTerm(f"補正は、期限（{format_date(longest, 'weekday')}）までに求めます。")
         before = correction.corrected_on
         last = _stopped(policy, facts, last, correction) + ((before or correction.asked_on) - correction.asked_on)
 
@@ -242,7 +234,7 @@ def _corrected(asked_on: date, corrected_on: date, policy: TermPolicy, last: dat
 
 def _extension(policy: TermPolicy, facts: Facts, notified_on: date) -> timedelta:
     if not policy.extension_days:
-        raise NoExtension(f"「{policy}」には、延長の定めが登録されていません。")
+        raise WrongTerm(f"「{policy}」には、延長の定めが登録されていません。")
     _require_in_time(f"延長（{policy.extension_article}）", policy, facts, notified_on)
     days = policy.extension_days if facts.extension_days is None else facts.extension_days
     if not 1 <= days <= max([days, *(total for _, total in facts.further)]) <= policy.extension_days:
@@ -255,9 +247,9 @@ def _mass(policy: TermPolicy, facts: Facts, mass: MassNotice, last: date, steps:
     """相当の部分 within its days, with the same 補正, the rest by the day that the notice names."""
     article = policy.mass_article
     if not article:
-        raise NoExtension(f"「{policy}」には、期限の特例の定めが登録されていません。")
+        raise WrongTerm(f"「{policy}」には、期限の特例の定めが登録されていません。")
     if facts.extended_on is not None:
-        raise NoExtension(f"期限の特例（{article}）を通知した請求は、延長しません。")
+        raise WrongTerm(f"期限の特例（{article}）を通知した請求は、延長しません。")
     _require_in_time(f"期限の特例（{article}）", policy, facts, mass.notified_on)
     part_by = last + timedelta(days=policy.mass_days - policy.days) if policy.mass_days else None
     if mass.rest_by <= (part_by or last):

@@ -38,15 +38,6 @@ _AT_LEAST = (
 )
 
 
-class NoTermPolicy(DomainError):
-    """期限の方針なし: nothing says how many days a request of this kind has; nobody guesses."""
-
-    def __init__(self, kind: RequestKind, day: date) -> None:
-        super().__init__(
-            f"{day.isoformat()}の「{kind.label}」の期限の方針がありません。マスタ管理で、日数と根拠を登録してください。"
-        )
-
-
 class TermPolicyQuerySet(PeriodQuerySet):
     """Reads of the policies."""
 
@@ -55,10 +46,12 @@ class TermPolicyQuerySet(PeriodQuerySet):
         return self.filter(regime=Regime.ACT, is_confirmed=False, days=STATUTORY_DAYS)
 
     def of(self, kind: RequestKind, day: date) -> "TermPolicy":
-        """The policy for a request of `kind` received on `day`. Raises NoTermPolicy."""
+        """The policy for a request of `kind` received on `day`. Raises DomainError."""
         row: TermPolicy | None = self.as_of(day).filter(kind=kind).first()
         if row is None:
-            raise NoTermPolicy(kind, day)
+            raise DomainError(
+                f"{day.isoformat()}の「{kind.label}」の期限の方針がありません。マスタ管理で、日数と根拠を登録してください。"
+            )
         return row
 
 

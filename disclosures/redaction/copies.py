@@ -31,16 +31,6 @@ class FitCopy:
     is_approved: bool = False
 
 
-class CheckedElsewhere(FileRefused):
-    """The check of this PDF takes too long for a request."""
-
-    def __init__(self) -> None:
-        super().__init__(
-            "このPDFは検査に時間がかかります。先に「墨塗りの検査」で検査し、"
-            f"問題がなければ、{LIFETIME_WORDS}以内に同じファイルをもう一度選択してください。"
-        )
-
-
 def fit_copy(name: str, content: bytes, most_pages: int) -> FitCopy:
     """The copy, examined now or a short while ago; no transaction waits for it. Raises UnfitCopy, FileRefused."""
     digest = digest_of(content)
@@ -48,7 +38,10 @@ def fit_copy(name: str, content: bytes, most_pages: int) -> FitCopy:
         try:
             findings = examine(name, content, most_pages=most_pages, seconds=settings.REQUEST_WORK_SECONDS)
         except TooIntricate:
-            raise CheckedElsewhere from None
+            raise FileRefused(
+                "このPDFは検査に時間がかかります。先に「墨塗りの検査」で検査し、"
+                f"問題がなければ、{LIFETIME_WORDS}以内に同じファイルをもう一度選択してください。"
+            ) from None
         if findings:
             raise UnfitCopy(findings)
     return FitCopy(digest)

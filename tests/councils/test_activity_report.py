@@ -13,7 +13,7 @@ from councils.meetings.services.outcomes import record_outcome
 from councils.models import MeetingStatus, Result
 from councils.papers.packet import print_packet
 from councils.papers.packet_contents import contents_digest
-from councils.papers.services import NotDistributable, distribute, require_distributable
+from councils.papers.services import distribute, require_distributable
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
@@ -101,7 +101,7 @@ def test_the_list_follows_the_facts_until_the_packet_is_settled(meeting):
     undone = ActivityVersion.objects.get(name="給付金の業務")
     undone.store_as(SYSTEM, action="load_demo", valid_to=None, abolished_on=None, abolition_reason="")
     registered_activity(on=date(2024, 1, 10), name="後から登録した業務")
-    with pytest.raises(NotDistributable, match="対象の業務"):
+    with pytest.raises(DomainError, match="対象の業務"):
         require_distributable(meeting)
     refresh_agenda(meeting, actor=SYSTEM)
     text = packet_text(meeting)

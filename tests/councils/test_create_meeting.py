@@ -5,9 +5,10 @@ from datetime import date
 import pytest
 from django.core.exceptions import ValidationError
 
-from councils.meetings.errors import NoBodyRule, TermNeeded
+from councils.meetings.errors import NoBodyRule
 from councils.meetings.services.meetings import create_meeting
 from councils.models import Restart
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from tests.councils.factories import BodyFactory, BodyRuleFactory, TermFactory, meeting_of
 
@@ -37,7 +38,7 @@ def test_the_number_of_a_meeting_is_given_once():
 
 def test_a_body_that_counts_within_its_term_needs_one():
     body = BodyRuleFactory().body
-    with pytest.raises(TermNeeded):
+    with pytest.raises(DomainError, match="期を選択してください"):
         create_meeting(body=body, held_on=date(2013, 1, 17), actor=SYSTEM)
 
 

@@ -16,12 +16,13 @@ from docx import Document
 from councils.agenda import agenda
 from councils.meetings.quorum import has_quorum, members_present
 from councils.meetings.roster import roster_of
-from councils.minutes.importing import NotMinutes, UnknownBody, plan_of
+from councils.minutes.importing import UnknownBody, plan_of
 from councils.minutes.importing.minutes import parse, read_minutes
 from councils.minutes.importing.source import read_source
-from councils.minutes.services.importing import CannotImport, UnknownMembers, import_minutes, keep_file, refusals_of
+from councils.minutes.services.importing import UnknownMembers, import_minutes, keep_file, refusals_of
 from councils.models import Chairing, Extent, Meeting, MeetingStatus, Member, Method, Minutes, Result
 from nerima_core.files.models import StoredFile
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from tests.councils.factories import AppointmentFactory, BodyFactory, BodyRuleFactory, MemberFactory, TermFactory
@@ -178,7 +179,7 @@ class TestTheMinutesOf2013:
         assert Meeting.objects.count() == 1
 
     def test_a_session_that_is_here_already_and_a_number_in_use_are_refused(self):
-        with pytest.raises(CannotImport, match=r"第7期第7回審議会は、既に登録済みです。.*諮問第8号は、既に"):
+        with pytest.raises(DomainError, match=r"第7期第7回審議会は、既に登録済みです。.*諮問第8号は、既に"):
             taken_over(SOURCE.replace("（副会長） 会長は所用のため", "（副会長） 会長は公用のため"))
         assert Minutes.objects.count() == 1
 
@@ -227,7 +228,7 @@ def test_unknown_members_are_added_only_when_that_was_asked_for():
 
 def test_a_file_that_is_no_minutes_is_told_what_it_lacks():
     seventh_term()
-    with pytest.raises(NotMinutes, match=r"標題.*日時"):
+    with pytest.raises(DomainError, match=r"標題.*日時"):
         kept("あれこれ\nあれこれ話した。\n")
 
 

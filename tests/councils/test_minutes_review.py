@@ -9,8 +9,9 @@ from django.urls import reverse
 
 from councils.minutes.importing import plan_of
 from councils.minutes.importing.shapes import Weight
-from councils.minutes.services.importing import CannotImport, import_minutes
+from councils.minutes.services.importing import import_minutes
 from councils.models import Member, Minutes
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from tests.councils.test_import_minutes import NAME, SHORT, kept, roster, seventh_term
@@ -150,7 +151,7 @@ def test_the_command_adds_no_heading_as_a_member(run):
 def test_the_page_asks_about_a_line_that_looks_like_a_heading(client, headings):
     listed = f"出席者\n{headings[0]}\n内田会長、新井委員\n{headings[1]}\n中村委員"
     stored = kept(SHORT.replace("出席者 内田会長、中村（三）委員", listed))
-    with pytest.raises(CannotImport):
+    with pytest.raises(DomainError, match="行目"):
         import_minutes(stored, add_members=True, actor=SYSTEM)
     client.force_login(person(Role.SECRETARIAT))
     url = reverse("confirm_minutes_import", args=[stored.pk])

@@ -10,13 +10,7 @@ from councils.meetings.quorum import members_present
 from councils.meetings.services import meetings as meeting_services
 from councils.meetings.services import outcomes
 from councils.meetings.services.attendance import record_presence
-from councils.meetings.services.outcomes import (
-    NoQuorum,
-    OutsideMeeting,
-    VoteDoesNotFit,
-    settle_items,
-    undo_outcome,
-)
+from councils.meetings.services.outcomes import settle_items, undo_outcome
 from councils.models import BlockKind, Outcome, Result
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
@@ -53,7 +47,7 @@ def test_without_a_typed_time_the_vote_counts_who_was_there_when_the_item_was_be
     outcomes.begin_items(meeting, [item], at=time(11), actor=SYSTEM)
     item.refresh_from_db()
     assert (members_present(meeting, None), members_present(meeting, time(11))) == (7, 3)
-    with pytest.raises(NoQuorum):
+    with pytest.raises(DomainError, match="定足数"):
         settle_items(meeting, [item], result=Result.APPROVED, extent="unanimous", **HANDS)
     assert not Outcome.objects.exists()
 
@@ -64,7 +58,7 @@ def test_a_report_is_heard_once_enough_members_are_there(meeting):
         record_presence(row, came=True, stretches=[(time(10, 20), None)], actor=SYSTEM)
     item = told(meeting)
     given = {"result": Result.REPORTED, "method": "none", "actor": SYSTEM}
-    with pytest.raises(NoQuorum):
+    with pytest.raises(DomainError, match="定足数"):
         settle_items(meeting, [item], **given)
     settle_items(meeting, [item], taken_at=time(10, 30), **given)
     assert Outcome.objects.get().item == item
@@ -73,7 +67,7 @@ def test_a_report_is_heard_once_enough_members_are_there(meeting):
 def test_nobody_votes_after_the_close(meeting, proposal):
     timed(meeting, starts_at=time(10), ends_at=time(12))
     item = consulted(meeting, proposal)
-    with pytest.raises(OutsideMeeting):
+    with pytest.raises(DomainError, match="会議の時間"):
         settle_items(meeting, [item], result=Result.APPROVED, taken_at=time(23, 59), **HANDS)
 
 
@@ -82,7 +76,7 @@ def test_a_meeting_is_not_closed_before_what_was_dealt_with(meeting):
     item = told(meeting)
     outcomes.begin_items(meeting, [item], at=time(11), actor=SYSTEM)
     settle_items(meeting, [item], result=Result.REPORTED, method="none", actor=SYSTEM)
-    with pytest.raises(meeting_services.ClosedTooEarly):
+    with pytest.raises(DomainError, match="閉会の時刻"):
         meeting_services.close_meeting(meeting, starts_at=time(10), ends_at=time(10, 50), actor=SYSTEM)
 
 
@@ -98,7 +92,7 @@ def test_a_vote_and_its_result_say_the_same(meeting, proposal):
         ({"extent": "majority", "conditions": "委託先を確認事項"}, Result.APPROVED),
     ]:
         with rolled_back((vote, result)):
-            with pytest.raises(VoteDoesNotFit):
+            with pytest.raises(DomainError, match="賛成|付された条件"):
                 settle_items(meeting, [item], result=result, **HANDS | vote)
             proposal.refresh_from_db()
             assert proposal.status == "scheduled"
@@ -106,14 +100,14 @@ def test_a_vote_and_its_result_say_the_same(meeting, proposal):
 
 def test_a_tie_approves_nothing(meeting, proposal):
     item = consulted(meeting, proposal)
-    with refused(VoteDoesNotFit, "賛成が少数"):
+    with refused(DomainError, "賛成が少数"):
         settle_items(meeting, [item], result=Result.APPROVED, in_favour=3, against=3, **HANDS)
 
 
 def test_the_quorum_is_needed_in_the_room_at_the_time_of_the_vote(meeting):
     timed(meeting, starts_at=time(10))
     left(meeting, 4, time(10, 40))
-    with refused(NoQuorum):
+    with refused(DomainError, "定足数"):
         outcomes.take_vote(meeting, taken_at=time(11), **HANDS)
     assert outcomes.take_vote(meeting, taken_at=time(10, 30), **HANDS).present == 7
 

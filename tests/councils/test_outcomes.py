@@ -7,16 +7,7 @@ from django.core.exceptions import ValidationError
 from django.utils import timezone
 
 from councils.meetings.services.attendance import record_presence
-from councils.meetings.services.outcomes import (
-    NoQuorum,
-    NothingChosen,
-    NotWithdrawn,
-    begin_items,
-    record_outcome,
-    settle_items,
-    take_vote,
-    undo_outcome,
-)
+from councils.meetings.services.outcomes import begin_items, record_outcome, settle_items, take_vote, undo_outcome
 from councils.models import Extent, Method, Outcome, Result, Vote
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
@@ -87,7 +78,7 @@ def test_of_two_voted_on_together_neither_is_decided_when_one_cannot_be(meeting,
 
 def test_without_a_quorum_there_is_no_outcome(proposal):
     meeting = sitting(members=7, present=3)
-    with pytest.raises(NoQuorum, match="出席している委員が3名で、定足数4名に足りません"):
+    with pytest.raises(DomainError, match="出席している委員が3名で、定足数4名に足りません"):
         approve(meeting, consulted(meeting, proposal))
     assert state(proposal) == Status.SCHEDULED
 
@@ -97,7 +88,7 @@ def test_the_quorum_is_asked_of_the_moment_of_the_vote(proposal):
     item = consulted(meeting, proposal)
     late = meeting.attendances.filter(came=False).first()
     record_presence(late, came=True, stretches=[(time(10, 30), None)], actor=SYSTEM)
-    with pytest.raises(NoQuorum):
+    with pytest.raises(DomainError, match="定足数"):
         approve(meeting, item, taken_at=time(10, 15))
     approve(meeting, item, taken_at=time(10, 45))
     assert state(proposal) == Status.DECIDED
@@ -149,7 +140,7 @@ def test_a_report_makes_the_case_one_of_the_examples(meeting):
 
 def test_a_withdrawn_matter_must_have_been_withdrawn(meeting, proposal):
     item = consulted(meeting, proposal)
-    with pytest.raises(NotWithdrawn):
+    with pytest.raises(DomainError, match="取り下げられていません"):
         approve(meeting, item, result=Result.WITHDRAWN)
     proposal.refresh_from_db()
     withdraw_proposal(proposal, reason="見直しのため", actor=person(Role.OFFICE))
@@ -208,7 +199,7 @@ def test_items_dealt_with_together_are_in_progress_together(meeting):
     begin_items(meeting, [third], at=time(10, 30), actor=SYSTEM)
     begun = dict(meeting.items.values_list("title", "begun_at"))
     assert begun == {"一": time(10), "二": None, "三": time(10, 20)}
-    with pytest.raises(NothingChosen):
+    with pytest.raises(DomainError, match="議題を選択"):
         begin_items(meeting, [], at=time(11), actor=SYSTEM)
 
 

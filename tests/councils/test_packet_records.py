@@ -6,7 +6,8 @@ from django.utils import timezone
 
 from councils.papers.packet import papers_of, print_packet
 from councils.papers.packet_records import remaining_records
-from councils.papers.services import NotDistributable, add_paper, number_file_papers, require_distributable
+from councils.papers.services import add_paper, number_file_papers, require_distributable
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.papers.services import supplements
@@ -55,11 +56,11 @@ def test_records_alone_are_distributed_but_not_while_a_paper_is_awaited_or_has_n
     consulted(meeting, proposal)
     require_distributable(meeting)
     supplements.request_paper(proposal, due_on=timezone.localdate(), actor=SYSTEM)
-    with pytest.raises(NotDistributable, match="依頼した資料が提出されていません"):
+    with pytest.raises(DomainError, match="依頼した資料が提出されていません"):
         require_distributable(meeting)
     supplements.supplement_paper(proposal, layout=layout(), actor=SYSTEM)
     supplements.cancel_paper_request(proposal, actor=SYSTEM)
-    with pytest.raises(NotDistributable, match="資料番号がありません"):
+    with pytest.raises(DomainError, match="資料番号がありません"):
         require_distributable(meeting)
     number_file_papers(meeting, actor=SYSTEM)
     require_distributable(meeting)

@@ -15,7 +15,7 @@ from councils.meetings.services import meetings
 from councils.meetings.services.attendance import call_members, record_presence
 from councils.meetings.services.convening import preview_convocation
 from councils.meetings.services.meeting_undos import reopen_meeting, undo_cancellation
-from councils.meetings.services.outcomes import MovedOn, NoQuorum, TimeNeeded, begin_items, settle_items, undo_outcome
+from councils.meetings.services.outcomes import MovedOn, TimeNeeded, begin_items, settle_items, undo_outcome
 from councils.minutes.services.minutes import begin_minutes, publish_minutes, send_minutes, settle_minutes
 from councils.models import BlockKind, Meeting, Outcome, Result, Vote
 from councils.papers.services import add_paper, attach
@@ -66,7 +66,7 @@ def test_while_the_meeting_runs_a_result_has_the_time_of_the_clock(ward, monkeyp
     meeting, item, _ = ward
     two_leave(meeting)
     set_clock(monkeypatch, 11)
-    with refused(NoQuorum, "1名で"):
+    with refused(DomainError, "1名で"):
         settle(meeting, item)
     set_clock(monkeypatch, 10, 30)
     outcome = settle(meeting, item)
@@ -112,14 +112,14 @@ def test_an_attendance_that_no_longer_bears_a_decision_is_marked_and_stops_the_c
             two_leave(meeting)
             assert bool(discrepancies(meeting)) == is_doubtful
             if is_doubtful:
-                with refused(meetings.QuorumInDoubt):
+                with refused(DomainError, "結果の時点の定足数"):
                     meetings.close_meeting(meeting, **HOURS)
 
 
 def test_without_quorum_an_item_is_put_off_but_not_voted_on(ward):
     meeting, item, _ = ward
     two_leave(meeting)
-    with refused(NoQuorum):
+    with refused(DomainError, "定足数"):
         settle(meeting, item, Result.CONTINUED, method="hands", in_favour=1, taken_at=time(11))
     for at in (None, time(11)):
         with rolled_back(at):
@@ -192,7 +192,7 @@ def test_a_written_meeting_goes_from_its_notice_to_its_public_minutes(ward, clie
     assert "期限後の回答" in reply("R4.3.9")
     meeting = meetings.open_meeting(meeting, actor=SYSTEM)
     assert "期限内の回答が、定足数に足りません" in client.get(reverse("run_meeting", args=[meeting.pk])).text
-    with refused(NoQuorum):
+    with refused(DomainError, "定足数"):
         settle(meeting, item)
     reply("R4.3.8")
     vote = settle(meeting, item, in_favour=2, against=0).vote

@@ -18,7 +18,7 @@ from councils.follow_ups.services import (
 from councils.meetings.discrepancies import discrepancies
 from councils.meetings.services import meetings
 from councils.meetings.services.attendance import call_members, record_all_present, record_presence
-from councils.meetings.services.meeting_undos import CannotGoBack, reopen_meeting, undo_cancellation, undo_opening
+from councils.meetings.services.meeting_undos import reopen_meeting, undo_cancellation, undo_opening
 from councils.meetings.services.outcomes import MovedOn, settle_items, undo_outcome
 from councils.meetings.tasks import MeetingsToCorrect
 from councils.minutes.services.minutes import (
@@ -123,7 +123,7 @@ def test_published_minutes_need_correction_while_a_result_differs_from_what_they
     for row in (meeting, minutes):
         assert "会議要録の訂正が必要です" in client.get(row.get_absolute_url()).text
     assert "記録を訂正" in client.get(reverse("home")).text
-    with refused(CannotGoBack):
+    with refused(DomainError, "会議要録を公開しています"):
         reopen_meeting(meeting, reason=REASON, actor=secretary)
     with rolled_back():
         settle(meeting, item)
@@ -251,7 +251,7 @@ def test_an_attendance_that_loses_a_closed_meeting_its_quorum_is_a_task(ward):
 def test_an_undone_opening_frees_the_meeting_to_be_postponed(ward):
     held, proposal, *_, secretary = ward
     settle(held, consulted(held, proposal))
-    with refused(CannotGoBack):
+    with refused(DomainError, "結果が記録された議題"):
         undo_opening(held, reason=REASON, actor=secretary)
     meeting = meetings.open_meeting(meeting_of(held.term, timezone.localdate()), actor=SYSTEM)
     record_all_present(meeting, actor=SYSTEM)
@@ -305,7 +305,7 @@ def test_an_undone_close_opens_only_what_the_close_carried_over(ward):
     with rolled_back():
         later = meeting_of(meeting.term, COUNCIL_DATE + timedelta(days=30))
         put_on_agenda(later, proposal, kind=BlockKind.CONSULTATION, actor=SYSTEM)
-        with refused(CannotGoBack, "次第にあります"):
+        with refused(DomainError, "次第にあります"):
             reopen_meeting(meeting, reason=REASON, actor=secretary)
     meeting = reopen_meeting(meeting, reason=REASON, actor=secretary)
     assert (meeting.status, meeting.ends_at, state(proposal)) == ("open", None, "scheduled")

@@ -14,13 +14,7 @@ from disclosures.deadlines.services.corrections import ask_request_correction, s
 from disclosures.deadlines.services.extending import extend_request, notify_mass, take_back_extension
 from disclosures.deadlines.services.reminding import remind_request_ends
 from disclosures.deadlines.terms import NoticeTooLate
-from disclosures.decisions.services.deciding import (
-    AlreadySent,
-    NotYetDecidable,
-    Particulars,
-    remove_outcome,
-    withdraw_request,
-)
+from disclosures.decisions.services.deciding import AlreadySent, Particulars, remove_outcome, withdraw_request
 from disclosures.execution.services.third_parties import answer_third_party
 from disclosures.letters.services import issue_letter, redraft_letter, words_of
 from disclosures.models import Letter, LetterKind, OutcomeKind, RequestStatus
@@ -217,7 +211,7 @@ def test_a_correction_stops_the_term_from_its_sending_and_needs_a_new_period_onc
     row, letter = case.corrections.get(), written(case, LetterKind.CORRECTION, day(1, 19))
     approved(letter, desk, day(1, 19))
     assert again(case).due_on == FIRST_END
-    with refused(NotYetDecidable, "補正を求める通知が未送付"):
+    with refused(DomainError, "補正を求める通知が未送付"):
         decided(case, OutcomeKind.DISMISSED, reason="補正がないため。", decided_on=day(2, 2), on=day(2, 2))
     clerk = clerk_on(day(2, 2))
     response = post(clerk, "issue_letter", case.pk, letter.pk)
@@ -258,7 +252,7 @@ def test_nothing_is_disclosed_on_a_hearing_whose_letter_never_left(desk, clerk_o
     assert post(clerk_on(day(1, 19)), "ask_third_party", case.pk, **typed).status_code == 303
     row, letter = case.third_parties.get(), written(case, LetterKind.THIRD_PARTY, day(1, 19))
     special = {"reason": "保護のため。", "particulars": Particulars(basis="exception")}
-    with refused(NotYetDecidable, "意見照会書が未送付"):
+    with refused(DomainError, "意見照会書が未送付"):
         decided(case, decided_on=day(2, 4), on=day(2, 4), **special)
     with refused(ValidationError, "未送付"):
         answer_third_party(row, answered_on=day(2, 4), opposes=False, opinion="", **by(day(2, 4)))

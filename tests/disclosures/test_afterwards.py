@@ -5,25 +5,18 @@ from datetime import timedelta
 import pytest
 from django.core.exceptions import ValidationError
 
-from disclosures.appeals.services.course import (
-    OutOfTurn,
-    consult_appeal,
-    file_appeal,
-    report_appeal,
-    rule_appeal,
-    withdraw_appeal,
-)
+from disclosures.appeals.services.course import consult_appeal, file_appeal, report_appeal, rule_appeal, withdraw_appeal
 from disclosures.cases.services.entries import remove_row
 from disclosures.cases.services.rows import RowTakenBack, WrongDay
 from disclosures.decisions.services.deciding import withdraw_request
 from disclosures.execution.forms.afterwards import ListRecipientsForm
 from disclosures.execution.recipients import Recipient, recipients_of
-from disclosures.execution.services.executing import LateApplication, NotExecutable, pay_fee
+from disclosures.execution.services.executing import LateApplication, pay_fee
 from disclosures.execution.services.recipients import NothingCorrected, list_recipients, tell_recipient
-from disclosures.execution.services.third_parties import NothingShown, tell_third_party
+from disclosures.execution.services.third_parties import tell_third_party
 from disclosures.models import OutcomeKind, Ruling
 from disclosures.redaction.copies import FitCopy
-from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
@@ -49,13 +42,13 @@ _correction, to_correct = shared(correction)
 
 def test_who_objects_is_told_and_has_two_weeks(case):
     row = heard(case)
-    with pytest.raises(NothingShown):
+    with pytest.raises(DomainError, match="開示の決定がない"):
         tell_third_party(row, told_on=ON, on=ON, actor=SYSTEM)
     outcome = notified(case)
-    with pytest.raises(NotExecutable, match="通知していません"):
+    with pytest.raises(DomainError, match="通知していません"):
         executed(outcome)
     tell_third_party(row, told_on=ON, on=ON, actor=SYSTEM)
-    with pytest.raises(NotExecutable, match="令和6年6月28日"):
+    with pytest.raises(DomainError, match="令和6年6月28日"):
         executed(outcome, on=ON + 14 * DAY)
     assert executed(outcome, on=ON + 15 * DAY)
     tell_third_party(row, told_on=ON + 20 * DAY, on=ON + 20 * DAY, actor=SYSTEM)
@@ -116,9 +109,9 @@ def test_days_that_cannot_be_are_refused(values, refusal, outcome):
 
 
 def test_nothing_is_shown_before_the_notice_or_of_a_refusal(case):
-    with pytest.raises(NotExecutable, match="通知"):
+    with pytest.raises(DomainError, match="通知"):
         executed(decided(case))
-    with pytest.raises(NotExecutable, match="開示しない決定"):
+    with pytest.raises(DomainError, match="開示しない決定"):
         executed(notified(kind=OutcomeKind.REFUSED, reason="理由"))
 
 
@@ -134,18 +127,18 @@ def test_a_complaint_goes_to_the_council_and_is_ruled_upon_in_this_order(case):
     outcome = notified(case, kind=OutcomeKind.REFUSED, reason="理由")
     appeal = file_appeal(outcome, filed_on=ON, claim="開示を求める。", on=ON, actor=SYSTEM)
     given = {"on": ON + 9 * DAY, "actor": SYSTEM}
-    with pytest.raises(OutOfTurn, match="先に諮問"):
+    with pytest.raises(DomainError, match="先に諮問"):
         report_appeal(appeal, reported_on=ON, **given)
-    with pytest.raises(OutOfTurn, match="答申の後"):
+    with pytest.raises(DomainError, match="答申の後"):
         rule_appeal(appeal, ruled_on=ON, ruling=Ruling.REJECTED, **given)
     consult_appeal(appeal, consulted_on=ON + DAY, number="令和6年度第1号", **given)
     report_appeal(appeal, reported_on=ON + 3 * DAY, **given)
-    with pytest.raises(OutOfTurn):
+    with pytest.raises(DomainError, match="答申の後は"):
         consult_appeal(appeal, consulted_on=ON + DAY, number="2", **given)
     with pytest.raises(ValidationError, match="答申のあった日より前"):
         rule_appeal(appeal, ruled_on=ON + 2 * DAY, ruling=Ruling.REJECTED, **given)
     assert rule_appeal(appeal, ruled_on=ON + 4 * DAY, ruling=Ruling.REJECTED, **given).ruling == Ruling.REJECTED
-    with pytest.raises(OutOfTurn, match="裁決済み"):
+    with pytest.raises(DomainError, match="裁決済み"):
         report_appeal(appeal, reported_on=ON + 3 * DAY, **given)
 
 

@@ -358,7 +358,7 @@ def test_a_ruling_that_came_back_is_served_by_public_notice_and_the_report_is_pu
         page = press(form, happened_on=TODAY - 14 * DAY, note="転居先が不明")
         assert (present(page), home_row(w)[0]) == ("公示送達の期間の経過を待っています", True)
         assert tasks(w.people.clerk, "papers_to_send") == []
-        with refused(course.OutOfTurn, match="2週間"):
+        with refused(DomainError, match="2週間"):
             public_notices.complete_public_notice(w.appeal.parties.get(), **BY)
     page = press(form, happened_on=TODAY - 20 * DAY, note="転居先が不明")
     assert (effective_on(appeal_of(w)), home_row(w)) == (None, (False, "公示送達の完了を登録する"))

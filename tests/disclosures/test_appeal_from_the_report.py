@@ -236,7 +236,7 @@ def test_a_withdrawn_appeal_has_no_ruling_and_the_board_is_told(w):
         True,
     )
     assert (now(appeal).board_told_on, refusals(w.case), next_step(w.case)) == (REPORTED, [], "終了")
-    with refused(course.OutOfTurn, match="取下げに基づく発出済みの書類"):
+    with refused(DomainError, match="取下げに基づく発出済みの書類"):
         undo_appeal_ruling(appeal, reason="誤り", actor=SYSTEM)
 
 

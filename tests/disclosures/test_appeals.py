@@ -23,13 +23,13 @@ from disclosures.cases.services.closing import awaited_executions
 from disclosures.cases.steps import steps_of
 from disclosures.decisions.services.documents import Found
 from disclosures.execution.recipients import corrected_on
-from disclosures.execution.services.executing import NotExecutable
 from disclosures.execution.services.third_parties import tell_third_party
 from disclosures.letters import services as letters
 from disclosures.letters.gaps import gaps_of
 from disclosures.models import EventKind, LetterKind, Look, OutcomeKind, PartyRole, Ruling
 from nerima_core.common.wareki import format_date
 from nerima_core.files.services import raw_content
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role, Ward
 from nerima_core.organization.services import assign
@@ -183,7 +183,7 @@ def test_the_report_is_kept_encrypted_and_each_reading_is_noted(case, office):
 def test_the_requesters_win_does_not_lift_a_third_partys(case):
     outcome, _ = revoked(case, ON)
     ruled(filed(outcome), Ruling.UPHELD, ON + DAY)
-    with refused(NotExecutable, match="裁決により取り消され"):
+    with refused(DomainError, match="裁決により取り消され"):
         executed(outcome, on=ON + 30 * DAY)
 
 
@@ -234,7 +234,7 @@ def test_an_appeal_against_a_decided_request_is_a_task(case):
 def test_a_revoked_disclosure_is_not_carried_out_and_is_decided_again(case, office):
     day = FRIDAY
     outcome, appeal = revoked(case, day)
-    with refused(NotExecutable, match="裁決により取り消され"):
+    with refused(DomainError, match="裁決により取り消され"):
         executed(outcome, on=day + DAY)
     assert awaited_executions(again(case)) == []
     assert reverse("execute_disclosure", args=[case.pk, outcome.pk]) not in tab(office, case, "course")
@@ -252,7 +252,7 @@ def test_a_revoked_disclosure_is_not_carried_out_and_is_decided_again(case, offi
     redecide_appeal(appeal, kind=OutcomeKind.REFUSED, decided_on=day, reason="法人の利益を害するため。", **BY)
     assert "法人の利益を害するため。" in page(issued(drafted(case, paper_day=day, appeal=appeal)))
     assert refusals(case)[1:] == []
-    with refused(NotExecutable, match="開示しない決定"):
+    with refused(DomainError, match="開示しない決定"):
         executed(outcome, on=day + 30 * DAY)
     assert results_after_appeal(2024) == [("全部開示", "認容", "不開示", 1)]
     assert executed(outcome, on=day - DAY).pk, "one from before the ruling can still be recorded"
@@ -263,13 +263,13 @@ def test_a_third_party_has_two_weeks_before_what_is_disclosed_again(case):
     outcome, appeal = revoked(case, day)
     parts = [Part(outcome.documents.get(), "取引先", ground(), "法人の利益を害するため。")]
     redecide_appeal(appeal, kind=OutcomeKind.PARTIAL, decided_on=day, withheld=parts, notified_on=day, **BY)
-    with refused(NotExecutable, match="第三者が反対"):
+    with refused(DomainError, match="第三者が反対"):
         executed(outcome, on=day + 14 * DAY)
     assert [one.follows_ruling for one in awaited_executions(again(case))] == [True]
     appellant, _, objector = appeal.parties.order_by("pk")
     letter = issued(drafted(case, LetterKind.RULING_TOLD, day, party=appellant))
     assert (text(letter, "decided_on"), "第86条第3項の規定" in page(letter)) == (format_date(day), True)
-    with refused(NotExecutable, match="第三者に通知していません（法第86条第3項）"):
+    with refused(DomainError, match="第三者に通知していません（法第86条第3項）"):
         executed(outcome, on=day + 20 * DAY)
     notify_party(objector, days={"disclosure_told_on": day}, **BY)
     assert executed(outcome, on=day + 20 * DAY).pk
@@ -279,11 +279,11 @@ def test_what_the_requester_wins_waits_for_an_objector_who_did_not_join(case):
     heard(case, name="反対法人")
     outcome = notified(again(case), kind=OutcomeKind.REFUSED, reason="法人の利益を害するため。")
     appeal = ruled(filed(outcome), Ruling.UPHELD, day := date(2024, 9, 10))
-    with refused(NotExecutable, match="先に、裁決に基づく決定をして、第三者に通知"):
+    with refused(DomainError, match="先に、裁決に基づく決定をして、第三者に通知"):
         executed(outcome, on=day + 20 * DAY)
     redecide_appeal(appeal, kind=OutcomeKind.FULL, decided_on=day + DAY, notified_on=day + DAY, **BY)
     notify_party(appeal.parties.get(role=PartyRole.OBJECTOR), days={"disclosure_told_on": day + DAY}, **BY)
-    with refused(NotExecutable, match="第三者が反対"):
+    with refused(DomainError, match="第三者が反対"):
         executed(outcome, on=day + 14 * DAY)
     assert executed(outcome, on=day + 20 * DAY).pk
 
@@ -311,7 +311,7 @@ def test_the_new_decision_starts_from_the_old_parts_and_shows_what_is_newly_disc
     narrowed = [f"相談票：{part}（同席者の姓を除く。）" for part in ("同席者の氏名", "所見の欄")]
     assert changes(again(case).appeals.get()) == (narrowed, [])
     assert "同席者の姓" in page(issued(letters.redraft_letter(letter, actor=SYSTEM)))
-    with refused(appeals.OutOfTurn, match="発出済み"):
+    with refused(DomainError, match="発出済み"):
         redecide_appeal(appeal, kind=OutcomeKind.PARTIAL, decided_on=ON + DAY, withheld=parts, **BY)
     assert (in_force(again(case).outcomes.get()).appeal, case.withholdings.standing().count()) == (appeal, 2)
     assert "裁決後の決定" in office.get(reverse("request_figures"), {"year": 2024}).text
@@ -330,7 +330,7 @@ def test_an_objector_who_did_not_join_is_told_of_a_new_decision_to_disclose(case
     appeal = ruled(filed(outcome), Ruling.UPHELD, ON)
     redecide_appeal(appeal, kind=OutcomeKind.FULL, decided_on=ON + 7 * DAY, notified_on=ON + 7 * DAY, **BY)
     for after, words in ((21, "第三者が反対"), (22, "第三者に通知していません")):
-        with refused(NotExecutable, match=words):
+        with refused(DomainError, match=words):
             executed(outcome, on=ON + after * DAY)
     assert "裁決により開示する旨の通知（反対意見書を提出した第三者）" in open_steps(case)
 
@@ -365,7 +365,7 @@ def test_a_mistaken_ruling_is_undone_with_what_followed_until_a_paper_has_gone_o
     assert (case.new_withholdings.standing().count(), appeal.parties.first().ruling_told_on) == (0, None)
     appeals.rule_appeal(appeal, ruled_on=ON, ruling=Ruling.REJECTED, **BY)
     issued(drafted(case, LetterKind.RULING))
-    with refused(appeals.OutOfTurn, match="発出済みの書類"):
+    with refused(DomainError, match="発出済みの書類"):
         undo_appeal_ruling(appeal, reason="誤り", actor=SYSTEM)
 
 

@@ -11,7 +11,7 @@ from disclosures.deadlines.services.corrections import (
     settle_request_correction,
     take_back_request_correction,
 )
-from disclosures.deadlines.terms import CorrectionOutOfOrder
+from disclosures.deadlines.terms import WrongTerm
 from disclosures.models import RequestCorrection, RequestStatus
 from nerima_core.history.errors import ReasonRequired
 from nerima_core.history.writing import SYSTEM
@@ -67,7 +67,7 @@ def test_what_is_taken_back_counts_as_never_asked(case):
     [
         ({"asked_on": RECEIVED_ON - timedelta(days=1)}, WrongDay),
         ({"asked_on": TODAY + timedelta(days=1)}, WrongDay),
-        ({"asked_on": date(2024, 7, 4)}, CorrectionOutOfOrder),
+        ({"asked_on": date(2024, 7, 4)}, WrongTerm),
         ({"due_on": RECEIVED_ON}, ValidationError),
         ({"text": ""}, ValidationError),
         ({"text": "あ" * 2001}, ValidationError),

@@ -9,20 +9,13 @@ from disclosures.appeals.services.course import file_appeal
 from disclosures.cases.services.receiving import receive_request
 from disclosures.cases.services.rows import WrongDay
 from disclosures.decisions.outcomes import OUTCOMES, outcomes_of, words_of
-from disclosures.decisions.services.deciding import (
-    NothingToNotify,
-    NotYetDecidable,
-    OutcomeInUse,
-    notify_outcome,
-    remove_outcome,
-    withdraw_request,
-)
+from disclosures.decisions.services.deciding import OutcomeInUse, notify_outcome, remove_outcome, withdraw_request
 from disclosures.decisions.services.documents import Found, Held
 from disclosures.execution.services.third_parties import ask_third_party
 from disclosures.kinds import RequestKind
 from disclosures.models import Intake, Outcome, OutcomeKind, RequestCorrection, RequestStatus, TermPolicy
 from nerima_core.common.regime import Regime
-from nerima_core.history.errors import ReasonRequired, StaleEdit
+from nerima_core.history.errors import DomainError, ReasonRequired, StaleEdit
 from nerima_core.history.writing import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
@@ -138,7 +131,7 @@ def test_what_is_still_waited_for_is_named_and_only_a_dismissal_does_not_wait():
     ask_third_party(
         case, document=None, name="第三者", address="", asked_on=ON, due_on=ON, sends_later=False, on=ON, actor=SYSTEM
     )
-    with pytest.raises(NotYetDecidable) as refusal:
+    with pytest.raises(DomainError, match="決定できません") as refusal:
         decided(case)
     for words in ("補正が完了していません", "本人であること", "収納課の回答", "第三者の意見書"):
         assert words in str(refusal.value)
@@ -181,7 +174,7 @@ def test_a_part_is_withdrawn_and_the_rest_decided(case):
     assert state(case) == RequestStatus.OPEN
     decided(case)
     assert (state(case), case.outcomes.count()) == (RequestStatus.DECIDED, 3)
-    with pytest.raises(NothingToNotify):
+    with pytest.raises(DomainError, match="取下げには"):
         notify_outcome(outcome, notified_on=ON, on=ON, actor=SYSTEM)
 
 

@@ -16,7 +16,6 @@ from disclosures.cases.services.receiving import edit_request
 from disclosures.decisions.services.deciding import withdraw_request
 from disclosures.decisions.services.documents import Found, Held
 from disclosures.desk.services import remember_settings
-from disclosures.execution.services.executing import NotExecutable
 from disclosures.execution.services.third_parties import answer_third_party, tell_third_party
 from disclosures.letters import services as letters
 from disclosures.letters import waiting
@@ -29,6 +28,7 @@ from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.models import Mode
 from nerima_core.dispatches.services.approvals import record_approval, return_dispatch
 from nerima_core.dispatches.services.issues import Particulars
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Department, Role
 from nerima_core.printing.prose.filling import TO_FILL
@@ -160,7 +160,7 @@ def test_the_wait_of_a_third_party_and_the_figures_count_from_the_approval(desk,
     choose(Mode.NONE)
     posted = {"particulars": Particulars(sent_on=approved_on), "harmless": "題名の一部であるため。"}
     letters.issue_letter(told, lock=told.lock, on=approved_on, actor=SYSTEM, **posted)
-    with pytest.raises(NotExecutable, match="第三者が反対"):
+    with pytest.raises(DomainError, match="第三者が反対"):
         executed(outcome, on=approved_on + timedelta(14))
 
 
@@ -200,7 +200,7 @@ def test_an_approval_before_the_typing_dates_the_decision_and_leaves_a_third_par
         first
     )
     tell_third_party(case.third_parties.get(), told_on=approved_on, on=TODAY, actor=SYSTEM)
-    with pytest.raises(NotExecutable, match="第三者が反対"):
+    with pytest.raises(DomainError, match="第三者が反対"):
         executed(outcome, on=TODAY + timedelta(14))
 
 
@@ -267,7 +267,7 @@ def test_the_decision_after_a_ruling_is_changed_in_place_and_dated_by_its_approv
     assert desk.clerk.post(url, {"kind": "partial"} | parts).status_code == 303
     letter = edited(drafted(case, paper_day=TODAY, appeal=appeal), purpose="別の目的")
     assert "部分開示の案" in desk.clerk.get(case.get_absolute_url()).text
-    with pytest.raises(NotExecutable, match="決裁前の案"):
+    with pytest.raises(DomainError, match="決裁前の案"):
         executed(outcome, on=TODAY)
     if mode == Mode.IN_APPLICATION:
         dispatch = papers.approved(letter, desk.people)
@@ -297,7 +297,7 @@ def test_the_decision_after_a_ruling_is_changed_in_place_and_dated_by_its_approv
     decision, first = in_force(again(case).outcomes.get()), waiting.first_day(case.letters.get())
     assert (decision.kind, decision.decided_on, "全部を開示" in LETTERS.page(sent, {})) == ("full", day, True)
     assert [waiting.sentence(one) in text(sent, "execution") for one in (before, first)] == [False, True]
-    with pytest.raises(NotExecutable, match="第三者が反対"):
+    with pytest.raises(DomainError, match="第三者が反対"):
         executed(outcome, on=day + timedelta(14))
 
 

@@ -40,6 +40,7 @@ from disclosures.models import (
 from disclosures.redaction import storage
 from disclosures.requesters.services import names
 from disclosures.requesters.services.people import edit_requester, look_at_requester
+from nerima_core.history.errors import DomainError
 from nerima_core.history.models import Trail
 from nerima_core.history.sealed import SealedField
 from nerima_core.history.writing import SYSTEM
@@ -225,5 +226,5 @@ def test_a_name_typed_before_it_was_known_hinders_no_step_and_the_certificate_te
     case = erase_request(standing.closed(standing.decided(case)), on=date(2031, 4, 1), actor=SYSTEM)
     assert "「移送元」に入力された氏名等は" in erasure.values(case.erasure)["texts"]
     clerk = person(Role.OFFICE)
-    with refused(names.TextAfterErasure):
+    with refused(DomainError, "消去済みで"):
         RecipientNotice(case=case, name="架空太郎").save_as(clerk, action="list_recipients")

@@ -6,11 +6,11 @@ import pytest
 from django.core.exceptions import ValidationError
 
 from disclosures.cases.services.rows import WrongDay
-from disclosures.deadlines.services.extending import NothingExtended, extend_request, notify_mass, take_back_extension
-from disclosures.deadlines.terms import NoExtension, NoticeTooLate
+from disclosures.deadlines.services.extending import extend_request, notify_mass, take_back_extension
+from disclosures.deadlines.terms import NoticeTooLate, WrongTerm
 from disclosures.decisions.services.deciding import notify_outcome, remove_outcome
 from disclosures.models import RequestStatus
-from nerima_core.history.errors import ReasonRequired, StaleEdit
+from nerima_core.history.errors import DomainError, ReasonRequired, StaleEdit
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
@@ -85,13 +85,13 @@ def test_what_comes_too_late_or_without_a_reason_is_refused_and_nothing_changes(
 
 def test_who_was_told_of_one_is_not_told_of_the_other_until_it_is_taken_back(case):
     case = extended(case)
-    with pytest.raises(NoExtension):
+    with pytest.raises(WrongTerm, match="延長しません"):
         told_of_mass(case)
     with pytest.raises(ReasonRequired):
         take_back_extension(case, reason="", actor=SYSTEM)
     case = take_back_extension(case, reason="通知の前に気付いた誤り", actor=SYSTEM)
     assert (case.due_on, case.extension_reason) == (LAST, "")
-    with pytest.raises(NothingExtended):
+    with pytest.raises(DomainError, match="通知していません"):
         take_back_extension(case, reason="もういちど", actor=SYSTEM)
     assert told_of_mass(case).rest_by == date(2024, 12, 27)
 

@@ -17,10 +17,9 @@ from disclosures.cases.services.erasing import erase_request
 from disclosures.cases.sheets import erasure
 from disclosures.cases.sheets.request_form import blank_form
 from disclosures.deadlines.services.extending import extend_request
-from disclosures.decisions.services.deciding import NotYetDecidable, Particulars
+from disclosures.decisions.services.deciding import Particulars
 from disclosures.decisions.services.documents import Found, Held
 from disclosures.decisions.services.referring import answer_referral
-from disclosures.execution.services.executing import NotExecutable
 from disclosures.execution.services.third_parties import answer_third_party, ask_third_party, tell_third_party
 from disclosures.kinds import RequestKind
 from disclosures.letters import cautions, drafting
@@ -34,6 +33,7 @@ from disclosures.requesters.services.representation import report_authority_loss
 from disclosures.statistics.reading import figures_of
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.files import issued as kept
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import User
 from nerima_core.printing import sheets
@@ -119,7 +119,7 @@ def test_row_22_a_request_by_post_waits_for_a_recent_proof_of_residence(day, pap
     card, on = Proof(proof_kind(name=paper), day), {"decided_on": day, "on": day}
     residence = Proof(proof_kind(Proves.RESIDENCE, name="住民票の写し", fresh_days=30), day, day - 30 * DAY)
     for proofs, missing in (([card], "住民票の写し等"), ([residence], "本人であること")):
-        with pytest.raises(NotYetDecidable, match=missing):
+        with pytest.raises(DomainError, match=missing):
             decided(received(day, values={"intake": Intake.POST}, proofs=proofs), **on)
     assert decided(received(day, values={"intake": Intake.POST}, proofs=[card, residence]), **on).pk
 
@@ -195,7 +195,7 @@ def test_row_25_an_appeal_is_not_upheld_against_an_objection_without_the_board(d
     third = heard(case)
     outcome = notified(case, kind=OutcomeKind.REFUSED, reason="第三者の情報のため。")
     appeal = appeals.file_appeal(outcome, filed_on=day, claim="", **BY)
-    with pytest.raises(appeals.OutOfTurn, match="反対意見書"):
+    with pytest.raises(DomainError, match="反対意見書"):
         appeals.rule_appeal(appeal, ruled_on=day, ruling=Ruling.UPHELD, **BY)
     answer_third_party(third, answered_on=ON, opposes=False, opinion="", **BY)
     assert appeals.rule_appeal(appeal, ruled_on=day, ruling=Ruling.UPHELD, **BY).ruling == Ruling.UPHELD
@@ -290,7 +290,7 @@ def test_a_representative_who_loses_authority_gets_no_disclosure(office):
     outcome = notified(other)
     url = reverse("report_authority_loss", args=[other.pk])
     assert office.post(url, {"reported_on": ON}).status_code == 303
-    with pytest.raises(NotExecutable, match="令第22条第5項"):
+    with pytest.raises(DomainError, match="令第22条第5項"):
         executed(outcome)
     assert close_request(other, retention_years=1, on=ON, actor=SYSTEM).status == "closed"
 
@@ -302,7 +302,7 @@ def test_an_appeal_against_inaction_needs_no_decision_and_is_counted(office, cas
     assert text(letter, "decision").endswith("開示請求に係る不作為")
     assert PERSON["name"] in text(letter, "appellant")
     assert figures_of(2024)[2024].appeals == [("不作為", 1)]
-    with pytest.raises(appeals.OutOfTurn, match="全部に応じる"):
+    with pytest.raises(DomainError, match="全部に応じる"):
         appeals.rule_appeal(case.appeals.get(), ruled_on=ON, ruling=Ruling.UPHELD, **BY)
     assert appeals.rule_appeal(case.appeals.get(), ruled_on=ON, ruling=Ruling.UPHELD, grants_all=True, **BY).pk
 
@@ -346,7 +346,7 @@ def test_after_a_ruling_against_a_third_party_two_weeks_and_a_notice_come_again(
         join_appeal(appeal, person=Person(third), joined_on=ON, opposes=True, **BY)
     ruled(appeal, Ruling.REJECTED if by_third_party else Ruling.UPHELD, day)
     for after, words in ((14, "10月16日"), (15, "第三者に通知していません")):
-        with pytest.raises(NotExecutable, match=words):
+        with pytest.raises(DomainError, match=words):
             executed(outcome, on=day + after * DAY)
     assert text(issued(drafted(case, LetterKind.RULING_TOLD, day)), "execute_on") == "令和6年10月16日"
     assert executed(outcome, on=day + 15 * DAY).pk

@@ -16,6 +16,7 @@ from disclosures.requesters.services.people import Proof
 from disclosures.requesters.services.representation import report_authority_loss, revoke_authority_loss
 from nerima_core.dispatches.errors import NoLongerDraft
 from nerima_core.dispatches.papers import PaperStatus
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.printing.models import SheetLayout
@@ -80,7 +81,7 @@ def test_no_decision_is_sent_to_a_representative_who_has_lost_authority(office):
         issued(letter)
     assert url("issue_letter", letter) not in office.get(url("view_letter", letter)).text
     assert next_step(case, LATER) == "終了"
-    with pytest.raises(services.AuthorityLost, match="令第22条第5項"):
+    with pytest.raises(DomainError, match="令第22条第5項"):
         drafted(case)
     revoke_authority_loss(case, reason="誤り", actor=SYSTEM)
     assert issued(drafted(again(case))).status == PaperStatus.ISSUED

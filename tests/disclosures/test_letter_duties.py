@@ -18,7 +18,6 @@ from disclosures.deadlines.services.extending import extend_request
 from disclosures.deadlines.terms import application_deadline
 from disclosures.decisions.services.deciding import Particulars, notify_outcome
 from disclosures.decisions.services.documents import Found, Held
-from disclosures.execution.services.executing import NotExecutable
 from disclosures.kinds import RequestKind
 from disclosures.letters import services as letters
 from disclosures.letters.cautions import warnings_of
@@ -27,6 +26,7 @@ from disclosures.models import ClosedDay, FeeSchedule, LetterKind, OutcomeKind, 
 from disclosures.requesters.services.people import NotProven, Proof
 from disclosures.upgrading import update_reference_data
 from nerima_core.common.working_days import rolled
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.demo import read_fixture
 from nerima_core.printing.prose.filling import TO_FILL
@@ -116,7 +116,7 @@ def test_an_objector_is_told_an_open_day_and_nothing_is_disclosed_before_it(rows
         with pytest.raises(letters.Incomplete, match="開示を実施する日"):
             issued(letter, execute_on=wrong)
     issued(letter, execute_on=words)
-    with pytest.raises(NotExecutable, match=words):
+    with pytest.raises(DomainError, match=words):
         executed(outcome, on=first - DAY)
     assert executed(outcome, on=first).pk
 

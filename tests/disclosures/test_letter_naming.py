@@ -6,9 +6,9 @@ import pytest
 from django.urls import reverse
 
 from disclosures.letters.naming import telling
-from disclosures.letters.services import TellsWhoAsks
 from disclosures.models import LetterKind
 from nerima_core.dispatches.papers import PaperStatus
+from nerima_core.history.errors import DomainError
 from nerima_core.organization.models import Role
 from tests.disclosures.dump import whole_database
 from tests.disclosures.letters import drafted, edited, issued, on_the_way, ward
@@ -83,7 +83,7 @@ class TestALetterThatNamesWhoAsks:
         assert "見本　花子" not in whole_database()
 
     def test_once_the_name_is_taken_out_nothing_more_is_asked(self, letter, office):
-        with pytest.raises(TellsWhoAsks, match="記録されている情報の内容"):
+        with pytest.raises(DomainError, match="記録されている情報の内容"):
             issued(letter, harmless="")
         url = reverse("edit_letter", args=[letter.case_id, letter.pk])
         office.post(url, boxes(office, url) | {"text_information": "面談の記録"})

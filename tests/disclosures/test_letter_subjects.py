@@ -7,12 +7,12 @@ import pytest
 from django.urls import reverse
 
 from disclosures.decisions.services.deciding import remove_outcome
-from disclosures.execution.services.executing import NotExecutable
 from disclosures.kinds import RequestKind
 from disclosures.letters.services import words_of
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import Appeal, LetterKind, OutcomeKind, ThirdParty
 from nerima_core.dispatches.papers import PaperStatus
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.printing.prose.filling import TO_FILL
@@ -95,7 +95,7 @@ def test_who_was_told_of_one_decision_is_told_of_the_next_one_before_it_is_carri
     issued(drafted(case, LetterKind.THIRD_PARTY_TOLD, DECIDED_ON - timedelta(days=5), outcome=outcomes[0]))
     given = {"method": "reading", "sheets": None, "fee": 0, "on": LATER}
     executed(outcomes[0], **given)
-    with pytest.raises(NotExecutable, match="開示決定を通知していません"):
+    with pytest.raises(DomainError, match="開示決定を通知していません"):
         executed(outcomes[1], **given)
     page = tab(office, case, "course")
     assert reverse("tell_third_party", args=[case.pk, party.pk]) in page

@@ -12,7 +12,7 @@ from django.utils import timezone
 from disclosures.redaction import copies
 from disclosures.redaction.services import redacting
 from nerima_core.files import private
-from nerima_core.files.errors import TooIntricate
+from nerima_core.files.errors import FileRefused, TooIntricate
 from nerima_core.files.storage import store
 from nerima_core.notices import jobs
 from nerima_core.notices.models import Job, Notice
@@ -73,7 +73,7 @@ def test_the_copy_is_downloaded_once_each_page_is_confirmed(office, key, tone):
 
 def test_a_slow_check_is_a_job_whose_result_the_execution_accepts(office, slow):
     content = written()
-    with pytest.raises(copies.CheckedElsewhere):
+    with pytest.raises(FileRefused, match="検査に時間がかかります"):
         copies.fit_copy("写し.pdf", content, 100)
     response = send(office, content, name="見本太郎.pdf")
     job = finished_job()
@@ -87,7 +87,7 @@ def test_what_a_slow_check_has_found_unfit_is_not_accepted_afterwards(office, sl
     content = written(more=f'<div style="{BLACK}"></div>')
     send(office, content)
     assert "交付できません" in office.get(finished_job().result_url).text
-    with pytest.raises(copies.CheckedElsewhere):
+    with pytest.raises(FileRefused, match="検査に時間がかかります"):
         copies.fit_copy("写し.pdf", content, 100)
 
 

@@ -7,16 +7,9 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from disclosures.decisions.services.documents import Found, Held, NoSuchGround
-from disclosures.decisions.services.referring import (
-    AlreadyAnswered,
-    DocumentsDecided,
-    NotAnswered,
-    answer_referral,
-    remove_referral,
-    return_referral,
-)
+from disclosures.decisions.services.referring import AlreadyAnswered, answer_referral, remove_referral, return_referral
 from disclosures.models import DisclosureRequest, Referral
-from nerima_core.history.errors import ReasonRequired, StaleEdit
+from nerima_core.history.errors import DomainError, ReasonRequired, StaleEdit
 from nerima_core.history.writing import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization import rules
@@ -133,7 +126,7 @@ def test_a_ground_that_the_ward_does_not_have_is_refused_and_nothing_is_kept(cas
 def test_an_answer_changes_only_after_the_office_has_given_it_back(case):
     (referral,) = asked(case)
     clerk = person(Role.CLERK, referral.department)
-    with pytest.raises(NotAnswered):
+    with pytest.raises(DomainError, match="未回答です"):
         returned(referral)
     referral = answered(referral, actor=clerk)
     with pytest.raises(AlreadyAnswered):
@@ -178,7 +171,7 @@ def test_what_has_been_decided_upon_is_not_taken_from_under_the_decision(case):
     answered(referral, Found(TITLE), Found("もう一つの票"))
     decided(case, documents=[case.documents.first()])
     for step in (returned, lambda row: remove_referral(row, reason="誤り", on=ON, actor=SYSTEM)):
-        with pytest.raises(DocumentsDecided):
+        with pytest.raises(DomainError, match="この課の文書は決定済み"):
             step(referral)
 
 

@@ -22,7 +22,6 @@ from disclosures.decisions.services.referring import answer_referral, remove_ref
 from disclosures.decisions.services.revisions import abandon_revision, revise_outcome
 from disclosures.execution.recipients import Recipient
 from disclosures.execution.services import recipients, third_parties
-from disclosures.execution.services.executing import NotExecutable
 from disclosures.kinds import RequestKind
 from disclosures.letters.cautions import warnings_of
 from disclosures.letters.services import words_of
@@ -123,7 +122,7 @@ def test_a_change_has_its_own_day_reason_letter_and_advice_and_the_first_stays_i
     )
     assert (again(case).status, counted()) == (RequestStatus.DECIDED, before)
     assert [(one.outcome, one.apply_by) for one in awaited_executions(case)] == [(second, date(2024, 8, 13))]
-    with refused(NotExecutable, "見直し後の決定"):
+    with refused(DomainError, "見直し後の決定"):
         steps.executed(first, on=LATE)
     assert steps.executed(second, on=LATE)
 
@@ -286,10 +285,10 @@ def test_who_objected_is_told_again_and_has_two_weeks_from_the_further_decision(
     )
     third_parties.answer_third_party(third, answered_on=LATE, opposes=True, opinion="", **BY)
     second = further(case, PARTIAL)
-    with refused(NotExecutable, "通知していません"):
+    with refused(DomainError, "通知していません"):
         steps.executed(second, on=LATE + timedelta(days=20))
     third_parties.tell_third_party(third, told_on=LATE, **BY)
-    with refused(NotExecutable, "第三者が反対"):
+    with refused(DomainError, "第三者が反対"):
         steps.executed(second, on=LATE + timedelta(days=13))
     assert steps.executed(second, on=LATE + timedelta(days=20))
     assert objectors(course.file_appeal(first, filed_on=LATE, claim="", **BY)) == [third]
@@ -311,7 +310,7 @@ def test_a_ruling_binds_the_decision_as_it_was_changed_during_the_appeal(first):
     appeal = course.file_appeal(first, filed_on=ON, claim="", appellant=Person(name="不服法人"), **BY)
     second, before = further(steps.documented(again(revised(first)), Found(TITLE))), figures_of(2024)[2024].appeals
     upheld(appeal)
-    with refused(NotExecutable, "裁決により"):
+    with refused(DomainError, "裁決により"):
         steps.executed(second, on=LATE)
     assert figures_of(2024)[2024].appeals == before
     assert reversals.undo_appeal_ruling(appeal, reason="誤り", actor=SYSTEM).outcome == first

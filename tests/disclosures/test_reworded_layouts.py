@@ -9,7 +9,6 @@ from django.urls import reverse
 from disclosures.appeals.services.parties import Person, add_party
 from disclosures.decisions.services.documents import Found
 from disclosures.execution.plans import Plan
-from disclosures.execution.services.executing import NotExecutable
 from disclosures.letters.services import issue_letter, set_day
 from disclosures.models import Appeal, FeeSchedule, LetterKind, PartyRole
 from nerima_core.common.wareki import format_date
@@ -76,7 +75,7 @@ def day_told_to_a_third_party():
     outcome = notified(case)
     letter = drafted(again(case), LetterKind.THIRD_PARTY_TOLD, paper_day=ON)
     issued(edited(letter, execute_on=text(letter, "execute_on").replace("6月28日", "7月10日")))
-    with pytest.raises(NotExecutable) as refusal:
+    with pytest.raises(DomainError) as refusal:
         executed(outcome, on=date(2024, 7, 9))
     return format_date(date(2024, 7, 10)) in str(refusal.value)
 

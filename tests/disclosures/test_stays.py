@@ -13,7 +13,7 @@ from disclosures.cases.services.closing import awaited_executions
 from disclosures.cases.steps import steps_of
 from disclosures.decisions.services.documents import Found
 from disclosures.decisions.services.revisions import revise_outcome
-from disclosures.execution.services.executing import NotExecutable, earliest
+from disclosures.execution.services.executing import earliest
 from disclosures.execution.services.third_parties import tell_third_party
 from disclosures.models import LetterKind, PartyRole, Ruling
 from nerima_core.history.errors import DomainError
@@ -69,7 +69,7 @@ def test_while_a_third_partys_appeal_is_pending_the_execution_says_so_and_asks(w
 def test_a_stay_forbids_the_disclosure_is_told_and_keeps_the_right_to_the_copies(w):
     url = reverse("stay_disclosure", args=[w.case.pk, w.appeal.pk])
     assert w.office.post(url, {"happened_on": STAYED, "note": "回復できない損害のおそれ"}).status_code == 303
-    with refused(NotExecutable, match="執行停止中"):
+    with refused(DomainError, match="執行停止中"):
         executed(w.outcome, on=STAYED + 60 * DAY)
     step = execution_step(w)
     assert (step.button, "執行停止中" in step.note, current(steps(w)).title) == (None, True, "執行停止の通知（請求者）")
@@ -81,7 +81,7 @@ def test_a_stay_forbids_the_disclosure_is_told_and_keeps_the_right_to_the_copies
     assert ("令和6年11月18日以後" in ended, "令和6年12月2日までに" in ended) == (True, True)
     notify_party(w.appeal.parties.get(role=PartyRole.APPELLANT), days={"disclosure_told_on": RULED}, **BY)
     for day, words in ((RULED - DAY, "執行停止中"), (RULED + 14 * DAY, "第三者が反対")):
-        with refused(NotExecutable, match=words):
+        with refused(DomainError, match=words):
             executed(w.outcome, on=LATER, executed_on=day)
     assert executed(w.outcome, on=RULED + 20 * DAY, applied_on=RULED + 19 * DAY).pk
 
@@ -92,7 +92,7 @@ def test_a_stay_is_lifted_and_ordered_again_each_time_with_its_notices(w):
 
     for day in (STAYED, STAYED + 60 * DAY):
         hearing.stay_disclosure(w.appeal, happened_on=day, **BY)
-        with refused(course.OutOfTurn, match="登録済み"):
+        with refused(DomainError, match="登録済み"):
             hearing.stay_disclosure(w.appeal, happened_on=day, **BY)
         assert owed() == ["執行停止の通知（請求者）"]
         issued(drafted(again(w.case), LetterKind.STAY, day))
@@ -115,7 +115,7 @@ def test_no_correction_of_the_record_puts_a_disclosure_under_a_stay(w):
 def test_a_stay_that_was_lifted_by_mistake_is_ordered_again_on_the_same_day(w):
     for step in (hearing.stay_disclosure, hearing.lift_stay, hearing.stay_disclosure):
         step(w.appeal, happened_on=STAYED, **BY)
-    with refused(NotExecutable, match="執行停止中"):
+    with refused(DomainError, match="執行停止中"):
         executed(w.outcome, on=RULED)
 
 

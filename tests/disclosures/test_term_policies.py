@@ -12,7 +12,7 @@ from django.urls import reverse
 from disclosures.deadlines.services.extending import extend_request
 from disclosures.kinds import RequestKind
 from disclosures.models import TermPolicy
-from disclosures.models.policies import NoTermPolicy
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.edit_effects import Unconfirmed
 from nerima_core.organization.models import Role
@@ -43,7 +43,7 @@ def test_the_policy_is_that_of_the_day_of_receipt():
 def test_where_nothing_says_how_many_days_there_are_nobody_guesses():
     policy(valid_from=ACT)
     for kind, day in ((RequestKind.DISCLOSURE, date(2023, 3, 31)), (RequestKind.CORRECTION, ACT)):
-        with pytest.raises(NoTermPolicy, match="期限の方針がありません"):
+        with pytest.raises(DomainError, match="期限の方針がありません"):
             TermPolicy.objects.of(kind, day)
 
 

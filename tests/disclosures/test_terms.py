@@ -9,12 +9,11 @@ from hypothesis import strategies as st
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.deadlines.terms import (
     Correction,
-    CorrectionOutOfOrder,
     Facts,
     MassNotice,
-    NoExtension,
     NoticeTooLate,
     TooLongAfterDisclosure,
+    WrongTerm,
     application_deadline,
     decision_deadline,
     execution_earliest,
@@ -150,24 +149,24 @@ def test_a_mass_of_documents_has_a_day_for_its_part_and_one_for_the_rest():
     [
         (ACT, facts("2024-06-03", extended="2024-07-04"), NoticeTooLate, "期限（令和6年7月3日（水））までに通知"),
         (ACT, facts("2024-06-03", extended="2024-06-02"), NoticeTooLate, "請求のあった日から"),
-        (OLD, facts("2021-06-01", extended="2021-06-10"), NoExtension, "延長の定めが登録されていません"),
-        (OLD, facts("2021-06-01", mass=("2021-06-10", "2021-09-01")), NoExtension, "期限の特例の定め"),
+        (OLD, facts("2021-06-01", extended="2021-06-10"), WrongTerm, "延長の定めが登録されていません"),
+        (OLD, facts("2021-06-01", mass=("2021-06-10", "2021-09-01")), WrongTerm, "期限の特例の定め"),
         (ACT, facts("2024-06-03", mass=("2024-07-04", "2024-12-27")), NoticeTooLate, "法第84条"),
         (ACT, facts("2024-06-03", mass=("2024-07-03", "2024-08-02")), NoticeTooLate, "残りの期限は、令和6年8月2日"),
         (
             ACT, facts("2024-06-03", extended="2024-06-10", mass=("2024-06-10", "2024-12-27")),
-            NoExtension, "延長しません",
+            WrongTerm, "延長しません",
         ),
-        (ACT, facts("2024-06-03", [("2024-06-02", "2024-06-05")]), CorrectionOutOfOrder, "より前です"),
-        (ACT, facts("2024-06-03", [("2024-06-05", "2024-06-04")]), CorrectionOutOfOrder, "求めた日より前です"),
+        (ACT, facts("2024-06-03", [("2024-06-02", "2024-06-05")]), WrongTerm, "より前です"),
+        (ACT, facts("2024-06-03", [("2024-06-05", "2024-06-04")]), WrongTerm, "求めた日より前です"),
         (
             ACT, facts("2024-06-03", [("2024-07-04", "2024-07-05")]),
-            CorrectionOutOfOrder, "期限（令和6年7月3日（水））まで",
+            WrongTerm, "期限（令和6年7月3日（水））まで",
         ),
-        (ACT, facts("2024-06-03", [("2024-06-05", ""), ("2024-06-07", "")]), CorrectionOutOfOrder, "前の補正"),
+        (ACT, facts("2024-06-03", [("2024-06-05", ""), ("2024-06-07", "")]), WrongTerm, "前の補正"),
         (
             ACT, facts("2024-06-03", [("2024-06-05", "2024-06-10"), ("2024-06-09", "2024-06-12")]),
-            CorrectionOutOfOrder, "前の補正",
+            WrongTerm, "前の補正",
         ),
     ],
 )  # fmt: skip

@@ -14,7 +14,7 @@ from councils.meetings.services.convening import convene_meeting
 from councils.members.services.members import hold_office
 from councils.minutes.services.minutes import publish_minutes, send_minutes, settle_minutes
 from councils.models import BlockKind
-from councils.papers.services import NotDistributable, require_distributable
+from councils.papers.services import require_distributable
 from disclosures.decisions.services.deciding import withdraw_request
 from disclosures.letters.services import issue_letter
 from incidents.models import StatementKind
@@ -24,6 +24,7 @@ from nerima_core.dispatches.errors import NotApproved
 from nerima_core.dispatches.models import Dispatch, Mode
 from nerima_core.dispatches.services.afterwards import correct_dispatch
 from nerima_core.dispatches.services.approvals import Standing, lapse_if_changed, submit_paper
+from nerima_core.history.errors import DomainError
 from nerima_core.history.facts import REFRESH, FactsChanged
 from nerima_core.history.page_tokens import FIELD
 from nerima_core.history.writing import SYSTEM
@@ -287,7 +288,7 @@ def test_no_notice_or_packet_names_a_withdrawn_proposal_and_the_home_tells_of_th
     withdraw_proposal(proposal, reason="取りやめのため", actor=desk.clerk)
     with refused(FactsChanged, "の案件"):
         convene_meeting(meeting, actor=SYSTEM)
-    with pytest.raises(NotDistributable, match=REFRESH):
+    with pytest.raises(DomainError, match=REFRESH):
         require_distributable(meeting)
     lapse_if_changed(dispatch)
     (row,) = [row for row in inbox_of(secretary, TODAY).own.rows if row.task.url == meeting.get_absolute_url()]
@@ -314,7 +315,7 @@ def test_an_agenda_follows_its_proposals_and_the_organization(desk):
     rename(proposal.department, "後継課")
     with refused(FactsChanged, "説明担当課"):
         convene_meeting(meeting, actor=SYSTEM)
-    with pytest.raises(NotDistributable, match=REFRESH):
+    with pytest.raises(DomainError, match=REFRESH):
         require_distributable(meeting)
     clerk, button = browser(desk.clerk), reverse("refresh_agenda", args=[meeting.pk])
     page = clerk.get(reverse("view_agenda", args=[meeting.pk])).text

@@ -9,7 +9,6 @@ from lxml import html
 
 from councils.agenda.services.agenda import edit_agenda_item
 from councils.minutes.services.minutes import (
-    ClosedMeeting,
     begin_minutes,
     publish_minutes,
     return_minutes,
@@ -18,6 +17,7 @@ from councils.minutes.services.minutes import (
 )
 from councils.minutes.services.utterances import add_utterance
 from councils.models import Minutes, Utterance
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.services import choose_modules, name_ward
@@ -89,7 +89,7 @@ def test_the_minutes_of_a_closed_meeting_are_not_published(meeting):
     meeting.is_public, meeting.closed_ground = False, "個人が分かるため"
     meeting.save_as(SYSTEM, action="edit_meeting")
     minutes = settled(meeting)
-    with pytest.raises(ClosedMeeting):
+    with pytest.raises(DomainError, match="非公開の会議の要録"):
         publish_minutes(minutes, actor=SYSTEM)
 
 

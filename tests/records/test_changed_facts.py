@@ -11,7 +11,7 @@ from lxml import html
 from councils.agenda.services.agenda import put_on_agenda
 from councils.models import BlockKind
 from councils.papers.packet_contents import contents_digest
-from councils.papers.services import NotDistributable, distribute, require_distributable
+from councils.papers.services import distribute, require_distributable
 from nerima_core.common.countdown import Countdown
 from nerima_core.common.wareki import PartialDate
 from nerima_core.history.errors import DomainError
@@ -350,7 +350,7 @@ def test_no_packet_is_made_from_a_sheet_that_differs(ward, client):
     put_on_agenda(meeting, proposal, kind=BlockKind.REPORT, actor=SYSTEM)
     distribute(meeting, blank_pdf(), note="", source_digest=contents_digest(meeting), actor=SYSTEM)
     merge(ward)
-    with pytest.raises(NotDistributable, match="委託先の名称"):
+    with pytest.raises(DomainError, match="委託先の名称"):
         require_distributable(meeting)
     client.force_login(ward.office)
     step = client.get(meeting.get_absolute_url()).context["packet"].step

@@ -19,19 +19,15 @@ from nerima_core.history.writing import Actor
 from registry.records.states import Route
 
 
-class CannotGoBack(DomainError):
-    """A later step has to be undone first; the message says which."""
-
-
 @transaction.atomic
 def undo_opening(meeting: Meeting, *, reason: str, actor: Actor) -> Meeting:
-    """開会の取消し: nothing was begun; the members' answers and attendance stay. Raises CannotGoBack."""
+    """開会の取消し: nothing was begun; the members' answers and attendance stay. Raises DomainError."""
     action = "undo_opening"
     meeting = locked_meeting(meeting, actor, action)
     if Outcome.objects.filter(item__meeting=meeting, is_undone=False).exists():
-        raise CannotGoBack("結果が記録された議題があります。先に、「当日」で結果を取り消してください。")
+        raise DomainError("結果が記録された議題があります。先に、「当日」で結果を取り消してください。")
     if Minutes.objects.filter(meeting=meeting, settled_on__isnull=False).exists():
-        raise CannotGoBack("会議要録が確定しています。先に会議要録を差し戻してください。")
+        raise DomainError("会議要録が確定しています。先に会議要録を差し戻してください。")
     for item in meeting.items.filter(begun_at__isnull=False):
         item.begun_at = None
         item.save_as(actor, action=action, reason=reason)
@@ -45,11 +41,11 @@ def undo_opening(meeting: Meeting, *, reason: str, actor: Actor) -> Meeting:
 
 @transaction.atomic
 def reopen_meeting(meeting: Meeting, *, reason: str, actor: Actor) -> Meeting:
-    """閉会・流会の取消し: the items that its end carried over are open again. Raises CannotGoBack, MovedOn."""
+    """閉会・流会の取消し: the items that its end carried over are open again. Raises DomainError, MovedOn."""
     action = "reopen_meeting"
     meeting = locked_meeting(meeting, actor, action)
     if Minutes.objects.filter(meeting=meeting, published_on__isnull=False).exists():
-        raise CannotGoBack(
+        raise DomainError(
             "会議要録を公開しています。結果と出欠は閉会のまま訂正できます。閉会を取り消すには、先に公開を停止してください。"
         )
     for outcome in Outcome.objects.filter(item__meeting=meeting, is_undone=False):
@@ -104,7 +100,7 @@ def _planned_status(meeting: Meeting) -> MeetingStatus:
 def _require_not_listed_again(item: AgendaItem) -> None:
     kind = BlockKind.CONSULTATION if route_of(item) == Route.CONSULTATION else BlockKind.REPORT
     if item.proposal_id and (later := standing(kind).filter(proposal=item.proposal_id).first()):
-        raise CannotGoBack(
+        raise DomainError(
             f"持ち越した「{item}」は、{later.meeting}の次第にあります。"
             "その会議で扱ってください。他の議題の結果と出欠は、閉会のまま訂正できます。"
         )

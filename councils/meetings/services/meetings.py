@@ -1,6 +1,6 @@
 """会議の日程: a meeting is planned, convened, opened, closed or cancelled."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from contextlib import suppress
 from copy import copy
 from datetime import date, time
@@ -37,39 +37,6 @@ EDITABLE = (
 )  # fmt: skip
 
 
-class NotYetOpen(DomainError):
-    """会議の日の前."""
-
-    def __init__(self, meeting: Meeting) -> None:
-        super().__init__(
-            f"開催日（{format_date(meeting.held_on)}）より前には、開会できません。繰り上げるときは、開催日を変更してください。"
-        )
-
-
-class ClosedTooEarly(DomainError):
-    """閉会のあとの審議: what was dealt with was dealt with before the close."""
-
-    def __init__(self, what: str, meeting: Meeting) -> None:
-        super().__init__(
-            f"{what}が、閉会の時刻（{meeting.ends_at:%H:%M}）より後です。"
-            "閉会の時刻を修正するか、誤っている記録を訂正してください。"
-        )
-
-
-class ItemsOpen(DomainError):
-    """結果のない議題: a meeting does not end with an item hanging; what was put off is 継続審議."""
-
-    def __init__(self, titles: Sequence[str]) -> None:
-        words = "、".join(f"「{title}」" for title in titles)
-        super().__init__(
-            f"結果のない議題が残っています（{words}）。「当日」で結果を記録するか、次回へ持ち越して閉会してください。"
-        )
-
-
-class QuorumInDoubt(DomainError):
-    """The attendance was changed after a result, and no longer bears it."""
-
-
 @transaction.atomic
 def create_meeting(
     *,
@@ -89,7 +56,7 @@ def create_meeting(
     """会議の登録: counted within what the body's rule says (`number`: else the next one).
 
     With `replies_due_on` it is held in writing.
-    Raises NoBodyRule, TermNeeded, ValidationError (a number twice, a day outside the 期, 非公開 without ground).
+    Raises NoBodyRule, DomainError, ValidationError (a number twice, a day outside the 期, 非公開 without ground).
     """
     rules.require_action(actor, "create_meeting")
     if replies_due_on is not None:
@@ -121,7 +88,7 @@ def edit_meeting(meeting: Meeting, *, values: Mapping[str, Any], lock: int, acto
 
     Raises StaleEdit, DomainError (the day of a meeting that has decided, or a day ahead for one that was
     opened), OnlyReported (a day from which its 諮問 are none any more), OutsideAppointment, OutsideMeeting (who came
-    does not fit the day or the times), NoBodyRule, TermNeeded, ValidationError.
+    does not fit the day or the times), NoBodyRule, DomainError, ValidationError.
     """
     meeting = locked_meeting(meeting, actor, "edit_meeting")
     meeting.check_lock(lock)
@@ -196,15 +163,21 @@ def can_open_on(meeting: Meeting, day: date) -> bool:
     return day >= meeting.held_on
 
 
+def _require_its_day(meeting: Meeting) -> None:
+    if not can_open_on(meeting, timezone.localdate()):
+        raise DomainError(
+            f"開催日（{format_date(meeting.held_on)}）より前には、開会できません。繰り上げるときは、開催日を変更してください。"
+        )
+
+
 @transaction.atomic
 def open_meeting(meeting: Meeting, *, actor: Actor) -> Meeting:
-    """開会: the roster of the day is called. Raises NotYetOpen.
+    """開会: the roster of the day is called. Raises DomainError.
 
     A meeting without a time that is opened on its day begins now.
     """
     meeting = locked_meeting(meeting, actor, "open_meeting")
-    if not can_open_on(meeting, timezone.localdate()):
-        raise NotYetOpen(meeting)
+    _require_its_day(meeting)
     with suppress(AmbiguousTermError):  # no reason not to open; 名簿を読み込む names it
         call_members(meeting, actor=actor)
     now = timezone.localtime().replace(second=0, microsecond=0)
@@ -227,15 +200,18 @@ def close_meeting(
 ) -> Meeting:
     """閉会: from when to when it was (not of a written one), and how many listened.
 
-    `carry_over`: the items without an outcome go to the next meeting; else they raise ItemsOpen. Raises OutsideMeeting
-    (somebody came after the close), QuorumInDoubt, ValidationError (times missing or in the wrong order).
+    `carry_over`: the items without an outcome go to the next meeting; else they are refused. Raises OutsideMeeting
+    (somebody came after the close), DomainError, ValidationError (times missing or in the wrong order).
     """
     meeting = locked_meeting(meeting, actor, "close_meeting")
     if carry_over:
         outcomes.carry_over(meeting, phrase=outcomes.CARRIED, actor=actor, action="close_meeting")
     open_items = meeting.items.filter(is_removed=False).exclude(outcome__is_undone=False)
     if titles := list(open_items.values_list("title", flat=True)):
-        raise ItemsOpen(titles)
+        words = "、".join(f"「{title}」" for title in titles)
+        raise DomainError(
+            f"結果のない議題が残っています（{words}）。「当日」で結果を記録するか、次回へ持ち越して閉会してください。"
+        )
     headings = headings_of(meeting)
     meeting.observers, meeting.status = observers, MeetingStatus.CLOSED
     if not meeting.is_written:
@@ -247,7 +223,7 @@ def close_meeting(
         _require_before_close(meeting)
     save_meeting(meeting, actor, "close_meeting")
     if items := discrepancies.without_quorum(meeting):
-        raise QuorumInDoubt(discrepancies.quorum_words(items))
+        raise DomainError(discrepancies.quorum_words(items))
     update_headings(meeting, headings, actor=actor)
     return meeting
 
@@ -256,18 +232,17 @@ def close_meeting(
 def abandon_meeting(meeting: Meeting, *, actor: Actor) -> Meeting:
     """流会: it ends for want of its quorum. What was settled before stands, and the rest is carried over.
 
-    Raises NotYetOpen, DomainError, QuorumInDoubt.
+    Raises DomainError.
     """
     action = "abandon_meeting"
     meeting = locked_meeting(meeting, actor, action)
-    if not can_open_on(meeting, timezone.localdate()):
-        raise NotYetOpen(meeting)
+    _require_its_day(meeting)
     if not lacks_quorum(meeting):
         raise DomainError(
             "定足数を欠いていないため、流会にはできません。先に出欠を記録するか、閉会または中止してください。"
         )
     if items := discrepancies.without_quorum(meeting):
-        raise QuorumInDoubt(discrepancies.quorum_words(items))
+        raise DomainError(discrepancies.quorum_words(items))
     outcomes.carry_over(meeting, phrase=f"流会のため{outcomes.CARRIED}", actor=actor, action=action)
     headings = headings_of(meeting)
     meeting.status, meeting.lacked_quorum = MeetingStatus.CLOSED, True
@@ -317,12 +292,16 @@ def _renumber_consultations(meeting: Meeting, actor: Actor) -> None:
 
 
 def _require_before_close(meeting: Meeting) -> None:
-    late = meeting.items.filter(is_removed=False, begun_at__gt=meeting.ends_at).first()
-    if late is not None:
-        raise ClosedTooEarly(f"「{late}」の審議開始の時刻（{late.begun_at:%H:%M}）", meeting)
-    vote = meeting.votes.filter(outcomes__is_undone=False, taken_at__gt=meeting.ends_at).first()
-    if vote is not None:
-        raise ClosedTooEarly(f"採決の時刻（{vote.taken_at:%H:%M}）", meeting)
+    if late := meeting.items.filter(is_removed=False, begun_at__gt=meeting.ends_at).first():
+        what = f"「{late}」の審議開始の時刻（{late.begun_at:%H:%M}）"
+    elif vote := meeting.votes.filter(outcomes__is_undone=False, taken_at__gt=meeting.ends_at).first():
+        what = f"採決の時刻（{vote.taken_at:%H:%M}）"
+    else:
+        return
+    raise DomainError(
+        f"{what}が、閉会の時刻（{meeting.ends_at:%H:%M}）より後です。"
+        "閉会の時刻を修正するか、誤っている記録を訂正してください。"
+    )
 
 
 def _require_movable(meeting: Meeting, day: date) -> None:

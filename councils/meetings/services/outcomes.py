@@ -32,22 +32,10 @@ _RECOUNT = "人数か賛成の程度を修正してください。"
 CARRIED = "次回へ持越し"
 
 
-class NoQuorum(DomainError):
-    """定足数不足: too few members were there."""
-
-    def __init__(self, present: int, needed: int, *, is_written: bool = False) -> None:
-        who, what = ("期限内に回答した", "回答") if is_written else ("出席している", "出欠")
-        super().__init__(
-            f"{who}委員が{present}名で、定足数{needed}名に足りません。{what}を確認してから記録してください。"
-            "定足数を欠く場合は、採決なしの継続審議とするか、流会とします。"
-        )
-
-
-class TimeNeeded(NoQuorum):
+class TimeNeeded(DomainError):
     """Members came or left, so the quorum is not known without the time."""
 
-    def __init__(self) -> None:
-        DomainError.__init__(self, "会議中に出席者の数が変わっています。採決（報告）の時刻を入力してください。")
+    default_message = "会議中に出席者の数が変わっています。採決（報告）の時刻を入力してください。"
 
 
 class MovedOn(DomainError):
@@ -59,41 +47,14 @@ class MovedOn(DomainError):
         )
 
 
-class NothingChosen(DomainError):
-    """議題の選択なし."""
-
-    default_message = "議題を選択してください。"
-
-
-class OutsideMeeting(DomainError):
-    """会議の時間の外の採決: nobody votes before the opening or after the close."""
-
-    def __init__(self, at: time, meeting: Meeting) -> None:
-        hours = "から".join(f"{one:%H:%M}" for one in (meeting.starts_at, meeting.ends_at) if one)
-        super().__init__(
-            f"採決の時刻（{at:%H:%M}）が、会議の時間（{hours}）の外です。採決の時刻または会議の時間を訂正してください。"
-        )
-
-
-class VoteDoesNotFit(DomainError):
-    """採決と結果のくいちがい: the words and the figures of a vote say different things."""
-
-
-class NotWithdrawn(DomainError):
-    """取下げの前: the file is withdrawn by its department or the office, with the reason."""
-
-    def __init__(self, proposal: Proposal) -> None:
-        super().__init__(f"案件「{proposal}」は、取り下げられていません。先に案件のページで取り下げてください。")
-
-
 @transaction.atomic
 def begin_items(meeting: Meeting, items: Sequence[AgendaItem], *, at: time, actor: Actor) -> None:
     """審議中の議題: these are being dealt with since `at`, together when several; what was begun before has no outcome
-    yet and waits again. Raises NothingChosen.
+    yet and waits again. Raises DomainError.
     """
     rules.require(actor, "begin_items", meeting)
     if not items:
-        raise NothingChosen
+        raise DomainError("議題を選択してください。")
     chosen = {item.pk for item in items}
     for item in meeting.items.select_for_update().filter(is_removed=False):
         begun = item.begun_at
@@ -119,14 +80,14 @@ def take_vote(
 ) -> Vote:
     """採決: counts as far as somebody counted; present are those who were in the room at `taken_at`.
 
-    Raises OutsideMeeting, NoQuorum, TimeNeeded, VoteDoesNotFit, ValidationError (more votes than members present,
+    Raises DomainError, TimeNeeded, ValidationError (more votes than members present,
     反対 beside 全員一致).
     """
     rules.require(actor, "record_outcome", meeting)
     taken_at = _moment(meeting, taken_at)
     _require_quorum(meeting, taken_at)
     if method == Method.WRITTEN and not meeting.is_written:
-        raise VoteDoesNotFit("書面による採決は、書面開催の会議に限り記録できます。採決の方法を選択し直してください。")
+        raise DomainError("書面による採決は、書面開催の会議に限り記録できます。採決の方法を選択し直してください。")
     vote = Vote(
         meeting=meeting,
         method=Method.WRITTEN if meeting.is_written else method,
@@ -181,11 +142,11 @@ def record_outcome(
     if has_outcome(item):
         raise DomainError(f"「{item}」の結果は、既に記録されています。誤りがある場合は、結果を訂正してください。")
     if conditions.strip() and result not in (Result.CONDITIONAL, Result.REPORTED):
-        raise VoteDoesNotFit(
+        raise DomainError(
             "付された条件は、結果が「条件付承認」または「報告（了承）」の場合に限り入力できます。結果を選択し直してください。"
         )
     if opinion.strip() and result in NO_DECISION:
-        raise VoteDoesNotFit("付帯意見は、継続審議または取下げには入力できません。結果を選択し直してください。")
+        raise DomainError("付帯意見は、継続審議または取下げには入力できません。結果を選択し直してください。")
     if vote is not None:
         _require_fitting(vote, result)
         moment = vote.taken_at
@@ -240,10 +201,10 @@ def settle_items(
     """一括の採決: one vote and the same outcome for several items (諮問第9号および第10号); all of them or none.
 
     Without `taken_at` see `_moment`. 継続審議 needs neither quorum nor time, unless votes were counted.
-    Raises NothingChosen, DomainError and what `take_vote` and `record_outcome` raise.
+    Raises DomainError and what `take_vote` and `record_outcome` raise.
     """
     if not items:
-        raise NothingChosen
+        raise DomainError("議題を選択してください。")
     vote = None
     is_counted = method == Method.HANDS or bool(extent) or in_favour is not None or against is not None
     if result in (Result.REPORTED, Result.WITHDRAWN):
@@ -339,7 +300,7 @@ def has_outcome(item: AgendaItem) -> bool:
 def _moment(meeting: Meeting, typed: time | None, items: Sequence[AgendaItem] = ()) -> time | None:
     """The time of a result: as typed, else by the clock while the meeting runs, else when its items were begun.
 
-    Raises TimeNeeded where only that last is known and the attendance varied since, OutsideMeeting.
+    Raises TimeNeeded where only that last is known and the attendance varied since, DomainError.
     """
     if meeting.is_written:
         return None
@@ -364,33 +325,38 @@ def _could_be_put(meeting: Meeting, typed: time | None, items: Sequence[AgendaIt
 def _require_quorum(meeting: Meeting, at: time | None) -> None:
     present, needed = members_present(meeting, at), quorum_needed(meeting) or 0
     if present < needed:
-        raise NoQuorum(present, needed, is_written=meeting.is_written)
+        who, what = ("期限内に回答した", "回答") if meeting.is_written else ("出席している", "出欠")
+        raise DomainError(
+            f"{who}委員が{present}名で、定足数{needed}名に足りません。{what}を確認してから記録してください。"
+            "定足数を欠く場合は、採決なしの継続審議とするか、流会とします。"
+        )
 
 
 def _require_within(meeting: Meeting, at: time | None) -> None:
     if at is None:
         return
     if (meeting.starts_at and at < meeting.starts_at) or (meeting.ends_at and at > meeting.ends_at):
-        raise OutsideMeeting(at, meeting)
+        hours = "から".join(f"{one:%H:%M}" for one in (meeting.starts_at, meeting.ends_at) if one)
+        raise DomainError(
+            f"採決の時刻（{at:%H:%M}）が、会議の時間（{hours}）の外です。採決の時刻または会議の時間を訂正してください。"
+        )
 
 
 def _require_sense(vote: Vote) -> None:
     """What a vote says of itself: counted hands only where hands were raised, more for than against a majority."""
     favour, against = vote.in_favour, vote.against
     if vote.method == Method.NONE and (favour is not None or against is not None):
-        raise VoteDoesNotFit(
-            "採決なしのときは、賛成・反対の数を入力できません。数えた場合は「挙手」を選択してください。"
-        )
+        raise DomainError("採決なしのときは、賛成・反対の数を入力できません。数えた場合は「挙手」を選択してください。")
     if favour is None:
         return
     if vote.extent == Extent.UNANIMOUS and vote.present is not None and favour < vote.present - 1:
-        raise VoteDoesNotFit(
+        raise DomainError(
             f"出席{vote.present}名のうち賛成{favour}名は、全員一致ではありません（議長を除いて数えます）。{_RECOUNT}"
         )
     if vote.extent == Extent.MAJORITY and against is not None and favour <= against:
-        raise VoteDoesNotFit(f"賛成{favour}名、反対{against}名は、賛成多数ではありません。{_RECOUNT}")
+        raise DomainError(f"賛成{favour}名、反対{against}名は、賛成多数ではありません。{_RECOUNT}")
     if vote.extent == Extent.MINORITY and against is not None and favour >= against:
-        raise VoteDoesNotFit(f"賛成{favour}名、反対{against}名は、賛成少数ではありません。{_RECOUNT}")
+        raise DomainError(f"賛成{favour}名、反対{against}名は、賛成少数ではありません。{_RECOUNT}")
 
 
 def _require_fitting(vote: Vote, result: str) -> None:
@@ -399,11 +365,11 @@ def _require_fitting(vote: Vote, result: str) -> None:
         vote.in_favour is not None and vote.against is not None and vote.in_favour <= vote.against
     )
     if result in APPROVALS and lost:
-        raise VoteDoesNotFit(
+        raise DomainError(
             f"賛成が少数のため、結果を「{Result(result).label}」にはできません。結果か採決を修正してください。"
         )
     if result == Result.REJECTED and vote.extent == Extent.UNANIMOUS:
-        raise VoteDoesNotFit("全員一致で賛成した議題を、不承認にはできません。結果か採決を修正してください。")
+        raise DomainError("全員一致で賛成した議題を、不承認にはできません。結果か採決を修正してください。")
 
 
 def _settle(draft: Outcome, actor: Actor, action: str, *, settled_before: bool = False, **more: object) -> Outcome:
@@ -434,7 +400,7 @@ def _carry_out(outcome: Outcome, actor: Actor, *, settled_before: bool) -> bool:
         return point_results.follow_result(outcome, proposal, actor)
     if result == Result.WITHDRAWN:
         if _has(proposal, route, [*WAITING, *RESULTS]):
-            raise NotWithdrawn(proposal)
+            raise DomainError(f"案件「{proposal}」は、取り下げられていません。先に案件のページで取り下げてください。")
         return False
     if not _has(proposal, route, WAITING):
         if not settled_before and not _says_so(proposal, outcome):

@@ -13,13 +13,14 @@ from councils.minutes.importing.headings import heading_of, title_of
 from councils.minutes.importing.outline import propose
 from councils.minutes.importing.papers import read_papers
 from councils.minutes.importing.roles import PEOPLE, Answers, Line, Role, Value
-from councils.minutes.importing.shapes import Doubt, MinutesText, NotMinutes, Weight, fold
+from councils.minutes.importing.shapes import Doubt, MinutesText, Weight, fold
 from councils.minutes.importing.source import Source, source_of, split_lines
 from councils.minutes.importing.speakers import Speakers
 from councils.minutes.importing.times import has_day, read_when
 from councils.minutes.importing.utterances import read_utterances
 from nerima_core.common.plausibility import kinds
 from nerima_core.common.plausibility.kinds import Kind, normalised
+from nerima_core.history.errors import DomainError
 
 _PLACE_BEHIND = re.compile(r"\s+(?=[\d０-９]?\s*[【（(]?(?:(?:開催)?(?:場\s*所|会\s*場)|於))")
 _NOT_CLOSED = re.compile(r"[□☐](?:一部|全部)?非公開|非公開\w*理由:(?:[-―ー]|なし|$)")
@@ -31,7 +32,7 @@ def parse(text: str, answers: Answers | None = None) -> MinutesText:
 
 
 def read_minutes(source: Source, answers: Answers | None = None) -> MinutesText:
-    """Raises NotMinutes for a file that has nothing of minutes; whatever else is missing is asked for."""
+    """Raises DomainError for a file that has nothing of minutes; whatever else is missing is asked for."""
     answers = answers or Answers()
     doubts = list(source.doubts)
     corrected = [(number, answers.texts.get(number, text)) for number, text in source.lines]
@@ -42,7 +43,7 @@ def read_minutes(source: Source, answers: Answers | None = None) -> MinutesText:
         if line.role not in (Role.LEFT_OUT, Role.HEADING):
             _check(line, doubts, is_corrected=line.number in answers.texts)
     if answers == Answers() and not parts.keys() & {Role.TITLE, Role.DATE, Role.ATTENDEES, Role.ITEM, Role.SPEAKER}:
-        raise NotMinutes(["標題", "日時", "出席者", "議題", "発言者"])
+        raise DomainError("会議要録として読めません。見つからないもの: 標題、日時、出席者、議題、発言者")
     values = _values(parts, doubts)
     typed = {name: text for name, text in answers.values.items() if text != values.get(name)}
     doubts = [one for one in doubts if one.column not in {Value(name).label for name in typed}]

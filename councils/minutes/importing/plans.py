@@ -84,7 +84,7 @@ class Plan:
 
 
 def plan_of(content: bytes, answers: Answers | None = None) -> Plan:
-    """Read the file and lay it beside what is here. Raises UnreadableFileError, NotMinutes, UnknownBody."""
+    """Read the file and lay it beside what is here. Raises UnreadableFileError, DomainError, UnknownBody."""
     if len(content) > LIMIT:
         raise UnreadableFileError(f"ファイルが{LIMIT // MEGABYTE}MBを超えています。画像などを除いてください。")
     source = read_source(content)

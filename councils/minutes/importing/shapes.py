@@ -29,13 +29,6 @@ _HEADING_OF_A_PAPER = 21
 _BEGINS = re.compile(r"[1-9１-９][ 　]|[（(][0-9０-９]+[）)]|[⑴-⒇]|[ア-ン] |[・＜【※]|午[前後]|(?:平成|令和).+日（.）")
 
 
-class NotMinutes(DomainError):
-    """会議要録でないファイル: it lacks what makes a 要録."""
-
-    def __init__(self, missing: list[str]) -> None:
-        super().__init__(f"会議要録として読めません。見つからないもの: {'、'.join(missing)}")
-
-
 class UnreadableFileError(DomainError):
     """A file that is neither text nor a Word document, or is too long."""
 

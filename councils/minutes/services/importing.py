@@ -40,13 +40,6 @@ _LABELS = {"title": "標題・議題・職名", "text": "発言・資料の本�
 _ON_DESK = "机上配布された資料"
 
 
-class CannotImport(DomainError):
-    """取り込めない要録: the reasons that the preview names."""
-
-    def __init__(self, refusals: list[str]) -> None:
-        super().__init__("".join(refusals))
-
-
 class UnknownMembers(DomainError):
     """名簿にない委員: they are added only when that was asked for."""
 
@@ -76,7 +69,7 @@ def import_minutes(
 
     A file that the council decided on that day under that number is linked, and not decided again. The same file a
     second time gives the first 要録 back. A question that `answers` leaves open refuses it if its guess could store a
-    wrong value, and with `strict` always. Raises CannotImport, UnknownMembers and what `plan_of` raises.
+    wrong value, and with `strict` always. Raises DomainError, UnknownMembers and what `plan_of` raises.
     """
     rules.require_action(actor, "import_minutes")
     content = files.content_of(stored)
@@ -84,7 +77,7 @@ def import_minutes(
         return there
     plan = plan_of(content, answers)
     if refusals := plan.refusals + _unanswered(plan, strict=strict):
-        raise CannotImport(refusals)
+        raise DomainError("".join(refusals))
     return _write(plan, stored, actor=actor, add_members=add_members, source_note=source_note)
 
 
@@ -128,7 +121,7 @@ def _write(plan: Plan, stored: StoredFile | None, *, actor: Actor, add_members: 
     try:
         return _write_meeting(plan, stored, note, actor)
     except ValidationError as error:
-        raise CannotImport(_in_words(error)) from error
+        raise DomainError("".join(_in_words(error))) from error
 
 
 def _in_words(error: ValidationError) -> list[str]:

@@ -40,43 +40,6 @@ from nerima_core.organization import rules
 PAPER_KIND = "minutes"
 
 
-class NothingSaid(DomainError):
-    """発言なし: a 要録 without a word is not settled."""
-
-    default_message = "発言がないため、確認依頼はできません。先に発言を入力してください。"
-
-
-class UnresolvedMarks(DomainError):
-    """未確認の印: somebody still wanted to ask; it may stay, but not unseen."""
-
-    def __init__(self, marks: list[str]) -> None:
-        words = "、".join(f"「{mark}」" for mark in marks)
-        super().__init__(f"未確認の箇所があります（{words}）。このまま確定するときは、その理由を入力してください。")
-        self.marks = marks
-
-
-class BesideClosed(DomainError):
-    """非公開の議題のあとの発言: without an item it would be published; whoever settles the 要録 says that it may be."""
-
-    def __init__(self, count: int) -> None:
-        super().__init__(
-            f"非公開の議題の発言の後に、議題が未選択の発言が{count}件あり、このままでは公開されます。"
-            "発言の議題を選択するか、公開してよい理由を入力してください。"
-        )
-
-
-class ClosedMeeting(DomainError):
-    """非公開の会議の要録."""
-
-    default_message = "非公開の会議の要録は、公開できません。非公開が誤りであれば、「会議を編集」で修正してください。"
-
-
-class MeetingNotOverError(DomainError):
-    """The 要録 of a meeting that is still open is not the whole of it."""
-
-    default_message = "会議が開催中のため、会議要録を公開できません。先に閉会してください。"
-
-
 @transaction.atomic
 def begin_minutes(meeting: Meeting, *, actor: Actor) -> Minutes:
     """会議要録の作成: headings and the lines of the record from what the meeting's pages know; once a meeting."""
@@ -115,10 +78,10 @@ def refresh_minutes(minutes: Minutes, *, actor: Actor) -> Minutes:
 
 @transaction.atomic
 def send_minutes(minutes: Minutes, *, actor: Actor) -> Minutes:
-    """案 → 確認中: those who may settle it are notified. Raises NothingSaid."""
+    """案 → 確認中: those who may settle it are notified. Raises DomainError."""
     minutes = locked_minutes(minutes, actor, "send_minutes")
     if not minutes.utterances.filter(is_removed=False).exists():
-        raise NothingSaid
+        raise DomainError("発言がないため、確認依頼はできません。先に発言を入力してください。")
     notifications.request_review(minutes, actor)
     return minutes.store_as(actor, action="send_minutes", status=MinutesStatus.CHECKING)
 
@@ -134,8 +97,8 @@ def settle_minutes(
 ) -> Minutes:
     """確認中 → 確定: slips of the source stay as they are. `ward_side`: the titles, where they were still missing.
 
-    Raises FactsChanged; UnresolvedMarks, BesideClosed unless a `reason` lets them stay; DomainError for a closed item
-    without speech, unless it was checked that its speech stands nowhere else.
+    Raises FactsChanged. Unresolved marks, and speech without an item behind a closed one, need a `reason` to stay. A
+    closed item without speech is refused, unless it was checked that its speech stands nowhere else.
     """
     minutes = locked_minutes(minutes, actor, "settle_minutes")
     if minutes.meeting.status not in (MeetingStatus.OPEN, MeetingStatus.CLOSED):
@@ -143,9 +106,13 @@ def settle_minutes(
     require_unchanged(minutes_changes(minutes))
     redraft_headings(minutes, actor)
     if (marks := marks_left(minutes)) and not reason:
-        raise UnresolvedMarks(marks)
+        words = "、".join(f"「{mark}」" for mark in marks)
+        raise DomainError(f"未確認の箇所があります（{words}）。このまま確定するときは、その理由を入力してください。")
     if (count := beside_closed(minutes)) and not reason:
-        raise BesideClosed(count)
+        raise DomainError(
+            f"非公開の議題の発言の後に、議題が未選択の発言が{count}件あり、このままでは公開されます。"
+            "発言の議題を選択するか、公開してよい理由を入力してください。"
+        )
     if (warning := misplaced_speech_warning(minutes)) and not closed_speech_checked:
         raise DomainError(warning)
     if ward_side:
@@ -161,7 +128,7 @@ def settle_minutes(
 
 @transaction.atomic
 def publish_minutes(minutes: Minutes, *, actor: Actor, particulars: Particulars = NO_PARTICULARS) -> Minutes:
-    """確定 → 公開: from now on everybody can read it. Raises ClosedMeeting, MeetingNotOverError, NotApproved.
+    """確定 → 公開: from now on everybody can read it. Raises DomainError, NotApproved.
 
     Minutes that were taken down and changed are marked with the day of the correction, without a note.
     """
@@ -232,8 +199,12 @@ def take_down(minutes: Minutes, reason: str, action: str, actor: Actor) -> Minut
 def publication_refusal(meeting: Meeting) -> DomainError | None:
     """Why the 要録 of `meeting` cannot be published now, however settled it is."""
     if not meeting.is_public:
-        return ClosedMeeting()
-    return MeetingNotOverError() if meeting.status != MeetingStatus.CLOSED else None
+        return DomainError(
+            "非公開の会議の要録は、公開できません。非公開が誤りであれば、「会議を編集」で修正してください。"
+        )
+    if meeting.status != MeetingStatus.CLOSED:
+        return DomainError("会議が開催中のため、会議要録を公開できません。先に閉会してください。")
+    return None
 
 
 def has_questions(minutes: Minutes) -> bool:

@@ -36,10 +36,6 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 
 
-class OutOfTurn(DomainError):
-    """順の誤り: a step of a complaint before the one that leads to it, or after the ruling."""
-
-
 @transaction.atomic
 def file_appeal(
     outcome: Outcome,
@@ -56,11 +52,11 @@ def file_appeal(
     """審査請求の受付, by the requester unless `appellant` is another; `organ`: against which of several holders.
 
     An address of the requester replaces the one that the request has, so that every later letter goes there.
-    Raises OutOfTurn, WrongDay, ValidationError.
+    Raises DomainError, WrongDay, ValidationError.
     """
     outcome = locked_row(outcome, actor, "file_appeal")
     if outcome.kind in ENDINGS:
-        raise OutOfTurn(f"{outcome.get_kind_display()}には、審査請求はできません。")
+        raise DomainError(f"{outcome.get_kind_display()}には、審査請求はできません。")
     require_day(outcome.case, "審査請求のあった日", filed_on, on)
     if filed_on < outcome.decided_on:
         raise ValidationError({"filed_on": "審査請求のあった日が、決定した日より前です。"})
@@ -86,12 +82,12 @@ def file_inaction_appeal(
     organ: Organ = None,
     agent: Agent | None = None,
 ) -> Appeal:
-    """不作為についての審査請求の受付 (行政不服審査法第3条). Raises OutOfTurn, WrongDay, ValidationError."""
+    """不作為についての審査請求の受付 (行政不服審査法第3条). Raises DomainError, WrongDay, ValidationError."""
     case = locked(case, actor, "file_inaction_appeal")
     require_day(case, "審査請求のあった日", filed_on, on)
     later = Q(decided_on__gte=filed_on) | Q(notified_on__gte=filed_on)
     if case.status != RequestStatus.OPEN and not case.outcomes.standing().filter(later).exists():
-        raise OutOfTurn("その日には決定済みです。決定についての審査請求として登録してください。")
+        raise DomainError("その日には決定済みです。決定についての審査請求として登録してください。")
     appeal = Appeal(case=case, filed_on=filed_on, organ=organ)
     return _file(appeal, Person(), {"claim": claim, "grounds": grounds}, actor, "file_inaction_appeal", agent)
 
@@ -123,7 +119,7 @@ def _file(
 
 @transaction.atomic
 def consult_appeal(appeal: Appeal, *, consulted_on: date, number: str, on: date, actor: Actor) -> Appeal:
-    """審査会への諮問 with its number. Raises OutOfTurn, WrongDay, ValidationError."""
+    """審査会への諮問 with its number. Raises DomainError, WrongDay, ValidationError."""
     row = running(appeal, actor, "consult_appeal")
     require_consultable(row, consulted_on, on)
     return write(row, actor, "consult_appeal", {"consulted_on": consulted_on, "consultation_number": number}, {})
@@ -131,10 +127,10 @@ def consult_appeal(appeal: Appeal, *, consulted_on: date, number: str, on: date,
 
 @transaction.atomic
 def move_appeal_review(appeal: Appeal, *, review_on: date, on: date, actor: Actor) -> Appeal:
-    """Set the day until which the 答申 is only awaited. Raises OutOfTurn, ValidationError."""
+    """Set the day until which the 答申 is only awaited. Raises DomainError, ValidationError."""
     row = running(appeal, actor, "move_appeal_review")
     if row.consulted_on is None or row.reported_on:
-        raise OutOfTurn("答申を待っている審査請求ではありません。")
+        raise DomainError("答申を待っている審査請求ではありません。")
     if review_on < on:
         raise ValidationError({"review_on": f"本日（{format_date(on)}）以後の日にしてください。"})
     write(row, actor, "move_appeal_review", {"review_on": review_on}, {})
@@ -144,7 +140,7 @@ def move_appeal_review(appeal: Appeal, *, review_on: date, on: date, actor: Acto
 def require_consultable(appeal: Appeal, consulted_on: date, on: date) -> None:
     """Raise as `consult_appeal` does."""
     if appeal.ruled_on or appeal.reported_on:
-        raise OutOfTurn("裁決済みの審査請求です。" if appeal.ruled_on else "答申の後は、諮問を修正できません。")
+        raise DomainError("裁決済みの審査請求です。" if appeal.ruled_on else "答申の後は、諮問を修正できません。")
     require_day(appeal.case, "諮問した日", consulted_on, on)
 
 
@@ -164,11 +160,11 @@ def report_appeal(
     """審査会の答申; `conclusion`: the Ruling that it advises; `pdf`: the 答申書, checked before.
 
     `opened`: the withheld parts that it would disclose. A draft of the ruling does not outlast another advice.
-    Raises OutOfTurn, WrongDay, ValidationError.
+    Raises DomainError, WrongDay, ValidationError.
     """
     row, action = running(appeal, actor, "report_appeal"), "report_appeal"
     if row.consulted_on is None:
-        raise OutOfTurn("諮問した日が未登録です。先に諮問を登録してください。")
+        raise DomainError("諮問した日が未登録です。先に諮問を登録してください。")
     require_day(row.case, "答申のあった日", reported_on, on)
     conclusion = verdicts.conclusion_of(row, opened, conclusion, "conclusion")
     values: dict[str, object] = {"reported_on": reported_on, "report_number": number, "report_conclusion": conclusion}
@@ -197,13 +193,13 @@ def rule_appeal(
     """裁決, after the 答申 where one is needed. Without `ruled_on` it is a draft until the 決裁 of its 裁決書.
 
     `grants_all`: a ruling on 不作為 grants the whole request. `opened`: the withheld parts that it discloses.
-    Raises OutOfTurn, WrongDay, ValidationError.
+    Raises DomainError, WrongDay, ValidationError.
     """
     if ruling == Ruling.WITHDRAWN:
         raise ValidationError({"ruling": "取下げは、裁決ではありません。審査請求の取下げとして登録してください。"})
     row = running(appeal, actor, "rule_appeal")
     if row.reported_on is None and (why := why_consultation_is_needed(row, ruling, grants_all=grants_all)):
-        raise OutOfTurn(f"審査会の答申が未登録です。{why}")
+        raise DomainError(f"審査会の答申が未登録です。{why}")
     if ruled_on is None and first_served(row) is None:
         raise ValidationError({"ruled_on": "裁決書を送付する相手がいないため、裁決した日を入力してください。"})
     _check_finding(row, ruling, finding)
@@ -270,7 +266,7 @@ def make_ruling(appeal: Appeal, day: date, actor: Actor, *, follows_approval: bo
 
 @transaction.atomic
 def withdraw_appeal(appeal: Appeal, *, ruled_on: date, on: date, actor: Actor, reason: str = "") -> Appeal:
-    """審査請求の取下げ on `ruled_on` (行政不服審査法第27条): the decision stands. Raises OutOfTurn, WrongDay."""
+    """審査請求の取下げ on `ruled_on` (行政不服審査法第27条): the decision stands. Raises DomainError, WrongDay."""
     row = running(appeal, actor, "withdraw_appeal")
     require_day(row.case, "取り下げられた日", ruled_on, on)
     if ruled_on < row.filed_on:
@@ -284,7 +280,7 @@ def withdraw_appeal(appeal: Appeal, *, ruled_on: date, on: date, actor: Actor, r
 
 @transaction.atomic
 def withdraw_consultation(appeal: Appeal, *, told_on: date, on: date, actor: Actor) -> Appeal:
-    """諮問の取下げ: the 審査会 was told that no 答申 is needed. Raises OutOfTurn, WrongDay."""
+    """諮問の取下げ: the 審査会 was told that no 答申 is needed. Raises DomainError, WrongDay."""
     row = locked_row(appeal, actor, "withdraw_consultation")
     require_needless(row, told_on, on)
     return write(row, actor, "withdraw_consultation", {"board_told_on": told_on}, {})
@@ -293,26 +289,26 @@ def withdraw_consultation(appeal: Appeal, *, told_on: date, on: date, actor: Act
 def require_needless(appeal: Appeal, told_on: date, on: date) -> None:
     """Raise as `withdraw_consultation` does."""
     if not appeal.has_needless_consultation:
-        raise OutOfTurn("諮問を取り下げるのは、答申の前に審査請求が終了したときです。")
+        raise DomainError("諮問を取り下げるのは、答申の前に審査請求が終了したときです。")
     require_day(appeal.case, "通知した日", told_on, on)
     if told_on < appeal.ruled_on:
         raise WrongDay(f"通知した日が、審査請求の終了した日（{format_date(appeal.ruled_on)}）より前です。")
 
 
 def _replacement(outcome: Outcome, ruled_on: date) -> Outcome:
-    """An appeal goes on against a decision as the office has changed it. Raises OutOfTurn."""
+    """An appeal goes on against a decision as the office has changed it. Raises DomainError."""
     while outcome.is_replaced:
         successor = in_force(outcome, ruled_on).successor
         if outcome.awaits or successor is None or successor.kind in (OutcomeKind.REVOKED, *ENDINGS):
-            raise OutOfTurn("決定の見直しが、裁決の日までに完了していません。先に完了するか、取りやめてください。")
+            raise DomainError("決定の見直しが、裁決の日までに完了していません。先に完了するか、取りやめてください。")
         outcome = successor
     return outcome
 
 
 def running(appeal: Appeal, actor: Actor, action: str) -> Appeal:
-    """The complaint under lock, while nothing is ruled. Raises OutOfTurn."""
+    """The complaint under lock, while nothing is ruled. Raises DomainError."""
     row = locked_row(appeal, actor, action)
     if row.ruled_on is not None:
-        raise OutOfTurn("取り下げられた審査請求です。" if row.is_withdrawn else "裁決済みの審査請求です。")
+        raise DomainError("取り下げられた審査請求です。" if row.is_withdrawn else "裁決済みの審査請求です。")
     list_parties(row, actor, action)
     return row

@@ -20,7 +20,7 @@ from disclosures.appeals.rules import (
     results_allowed,
 )
 from disclosures.appeals.searches import awaited_referrals
-from disclosures.appeals.services.course import OutOfTurn, running
+from disclosures.appeals.services.course import running
 from disclosures.appeals.services.redecisions import store_parts
 from disclosures.appeals.stays import (
     STAY_DECISIONS,
@@ -36,6 +36,7 @@ from disclosures.decisions import titles
 from disclosures.decisions.outcomes import REASONED
 from disclosures.models import Appeal, AppealEvent, EventKind, OutcomeKind
 from nerima_core.common.wareki import format_date
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 
 _WITH_DUE = (EventKind.ORDER, EventKind.PERIOD, EventKind.ORAL_SET)
@@ -74,7 +75,7 @@ def record_appeal_event(
     due_on: date | None = None,
     note: str = "",
 ) -> AppealEvent:
-    """審理の経過の登録. Raises OutOfTurn, WrongDay, ValidationError."""
+    """審理の経過の登録. Raises DomainError, WrongDay, ValidationError."""
     checked = _reported_by if kind in BY_THE_BOARD else _running_on
     appeal = checked(appeal, happened_on, on, actor, "record_appeal_event")
     if kind not in EVENT_WORDS:
@@ -97,7 +98,7 @@ def record_appeal_event(
 def _reported_by(appeal: Appeal, day: date, on: date, actor: Actor, action: str) -> Appeal:
     appeal = locked_row(appeal, actor, action)
     if appeal.reported_on is None:
-        raise OutOfTurn("審査会の答申が未登録です。先に答申を登録してください。")
+        raise DomainError("審査会の答申が未登録です。先に答申を登録してください。")
     require_day(appeal.case, "手続の日", day, on)
     if day < appeal.reported_on:
         raise ValidationError(
@@ -108,9 +109,9 @@ def _reported_by(appeal: Appeal, day: date, on: date, actor: Actor, action: str)
 
 def _require_new_application(appeal: Appeal, day: date) -> None:
     if open_application(appeal):
-        raise OutOfTurn("執行停止の申立てを登録済みです。先に、その申立てに対する決定を登録してください。")
+        raise DomainError("執行停止の申立てを登録済みです。先に、その申立てに対する決定を登録してください。")
     if (stay := last_stay(appeal)) and stay.ended_on is None and stay.holds_on(day):
-        raise OutOfTurn("既に執行停止中のため、申立ての登録は不要です。")
+        raise DomainError("既に執行停止中のため、申立ての登録は不要です。")
 
 
 @transaction.atomic
@@ -120,7 +121,7 @@ def decide_stay(
     """Grant or refuse the application for a stay (行政不服審査法第25条第7項). Raises as `record_appeal_event`."""
     appeal = _running_on(appeal, happened_on, on, actor, "decide_stay")
     if (application := open_application(appeal)) is None:
-        raise OutOfTurn("決定していない執行停止の申立てがありません。")
+        raise DomainError("決定していない執行停止の申立てがありません。")
     if happened_on < application.happened_on:
         message = f"申立てのあった日（{format_date(application.happened_on)}）以後の日にしてください。"
         raise ValidationError({"happened_on": message})
@@ -136,9 +137,9 @@ def stay_disclosure(appeal: Appeal, *, happened_on: date, on: date, actor: Actor
     """執行停止: nothing is disclosed until it is lifted or the appeal ends. Raises as `record_appeal_event`."""
     appeal = _running_on(appeal, happened_on, on, actor, "stay_disclosure")
     if not appeal.is_by_third_party:
-        raise OutOfTurn("執行停止は、開示する決定に対する第三者の審査請求について登録します。")
+        raise DomainError("執行停止は、開示する決定に対する第三者の審査請求について登録します。")
     if is_stayed(appeal):
-        raise OutOfTurn("執行停止を登録済みです。")
+        raise DomainError("執行停止を登録済みです。")
     if (before := last_stay(appeal)) and happened_on < (before.ended_on or happened_on):
         raise ValidationError({"happened_on": "先の執行停止を解除した日より前です。"})
     if (application := open_application(appeal)) and happened_on < application.happened_on:
@@ -153,7 +154,7 @@ def lift_stay(appeal: Appeal, *, happened_on: date, on: date, actor: Actor, note
     """執行停止の解除 while the appeal goes on. Raises as `record_appeal_event`."""
     appeal = _running_on(appeal, happened_on, on, actor, "lift_stay")
     if (stay := last_stay(appeal)) is None or stay.ended_on:
-        raise OutOfTurn("解除する執行停止がありません。")
+        raise DomainError("解除する執行停止がありません。")
     if happened_on < stay.order.happened_on:
         raise ValidationError({"happened_on": "解除した日が、執行停止をした日より前です。"})
     return _enter(appeal, EventKind.STAY_LIFTED, happened_on, None, note, actor, "lift_stay")
@@ -185,14 +186,14 @@ def _enter(
 def remove_appeal_event(event: AppealEvent, *, reason: str, actor: Actor) -> AppealEvent:
     """審理の経過の取消し. A later order had cleared the day on which the one before it was sent, which comes back.
 
-    Raises OutOfTurn, RowTakenBack, ReasonRequired.
+    Raises DomainError, RowTakenBack, ReasonRequired.
     """
     action = "remove_appeal_event"
     event = remove_row(event, action=action, reason=reason, actor=actor)
     _require_unused(event)
     if event.kind in STAY_EVENTS:
         if event.appeal.events.standing().filter(kind__in=STAY_EVENTS, pk__gt=event.pk).exists():
-            raise OutOfTurn("この後の執行停止またはその解除が登録されています。後の登録から順に取り消してください。")
+            raise DomainError("この後の執行停止またはその解除が登録されています。後の登録から順に取り消してください。")
         if event.kind == EventKind.STAY_LIFTED:
             require_no_execution(event.appeal)
     order = last_of(list(event.appeal.events.standing()), EventKind.ORDER)
@@ -212,10 +213,10 @@ def remove_appeal_event(event: AppealEvent, *, reason: str, actor: Actor) -> App
 
 def _require_unused(event: AppealEvent) -> None:
     if event.party and event.party.ruling_told_on == deemed_served_on(event):
-        raise OutOfTurn("公示送達の完了を登録済みです。先に、裁決書を未送付に戻すか、通知日を改めてください。")
+        raise DomainError("公示送達の完了を登録済みです。先に、裁決書を未送付に戻すか、通知日を改めてください。")
     later = event.appeal.events.standing().filter(pk__gt=event.pk, kind__in=_ANSWERS.get(event.kind, ()))
     if answer := later.last():
-        raise OutOfTurn(f"この後の「{answer.get_kind_display()}」があります。後の登録から順に取り消してください。")
+        raise DomainError(f"この後の「{answer.get_kind_display()}」があります。後の登録から順に取り消してください。")
 
 
 @transaction.atomic
@@ -234,16 +235,16 @@ def redecide_appeal(
     """裁決に基づく決定, or its correction; `notified_on`: of a notice that was made elsewhere.
 
     Without `decided_on` it is a draft until its letter's 決裁.
-    Raises OutOfTurn, WrongDay, NoSuchGround, ValidationError.
+    Raises DomainError, WrongDay, NoSuchGround, ValidationError.
     """
     action = "redecide_appeal"
     appeal = locked_row(appeal, actor, action)
     if why := why_not_redecidable(appeal):
-        raise OutOfTurn(why)
+        raise DomainError(why)
     if appeal.draft_ruling and decided_on:
-        raise OutOfTurn("裁決は、決裁前の案です。決定した日は、裁決の後に入力してください。")
+        raise DomainError("裁決は、決裁前の案です。決定した日は、裁決の後に入力してください。")
     if awaited := awaited_referrals(appeal.case):
-        raise OutOfTurn(f"{awaited[0].department.name}の回答がありません。回答を待つか、照会を取り消してください。")
+        raise DomainError(f"{awaited[0].department.name}の回答がありません。回答を待つか、照会を取り消してください。")
     if kind not in results_allowed(as_ruled(appeal)):
         why = "" if appeal.reported_on else FULL_GRANT_ONLY
         raise ValidationError({"kind": f"この裁決の後には、この決定を選択できません。{why}"})

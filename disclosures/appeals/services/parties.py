@@ -18,12 +18,6 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 
 
-class NotAParticipant(DomainError):
-    """Only a 参加人 can be revoked, and only before the ruling."""
-
-    default_message = "取り消せるのは、裁決の前の参加人だけです。"
-
-
 @dataclass(frozen=True)
 class Person:
     """A third party who was heard, or someone by name; with neither, the requester."""
@@ -90,12 +84,12 @@ def join_appeal(
 
 @transaction.atomic
 def remove_participant(party: AppealParty, *, reason: str, actor: Actor) -> AppealParty:
-    """参加人の取消し; a requester or an objector is still owed the notice of a 諮問. Raises NotAParticipant."""
+    """参加人の取消し; a requester or an objector is still owed the notice of a 諮問. Raises DomainError."""
     party = locked_row(party, actor, "remove_participant")
     appeal = party.appeal
     appeal.case = party.case
     if party.role != PartyRole.PARTICIPANT or appeal.ruled_on is not None:
-        raise NotAParticipant
+        raise DomainError("取り消せるのは、裁決の前の参加人だけです。")
     if party.is_requester or party.third_party in objectors(appeal):
         party.role = PartyRole.REQUESTER if party.is_requester else PartyRole.OBJECTOR
         party.joined_on, party.opposes = None, False

@@ -8,7 +8,6 @@ from django.db import transaction
 from disclosures.appeals.effect import NOTICE_PERIOD, deemed_served_on, public_notice_of
 from disclosures.appeals.notices import owed
 from disclosures.appeals.rules import RULING_TOLD
-from disclosures.appeals.services.course import OutOfTurn
 from disclosures.appeals.services.parties import notify_party
 from disclosures.cases import related_rows
 from disclosures.cases.services.entries import write
@@ -18,17 +17,18 @@ from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.models import Dispatch, Way
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services.afterwards import record_sending
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 
 
 @transaction.atomic
 def begin_public_notice(party: AppealParty, *, happened_on: date, note: str, on: date, actor: Actor) -> AppealEvent:
-    """Record the day on which the notice began, and in `note` why. Raises OutOfTurn, WrongDay, ValidationError."""
+    """Record the day on which the notice began, and in `note` why. Raises DomainError, WrongDay, ValidationError."""
     party = _unserved(party, actor, "begin_public_notice")
     if public_notice_of(party):
-        raise OutOfTurn("公示送達を開始済みです。日付の誤りは、「処理の経過」で登録を取り消してから改めます。")
+        raise DomainError("公示送達を開始済みです。日付の誤りは、「処理の経過」で登録を取り消してから改めます。")
     if party.letters.filter(kind=LetterKind.RULING, status=PaperStatus.DRAFT).exists():
-        raise OutOfTurn("裁決書が下書きです。発出してから、登録してください。")
+        raise DomainError("裁決書が下書きです。発出してから、登録してください。")
     require_day(party.case, "公示を始めた日", happened_on, on)
     first = owed(party)[RULING_TOLD]
     if dispatch := _dispatch_of(party):
@@ -46,13 +46,13 @@ def begin_public_notice(party: AppealParty, *, happened_on: date, note: str, on:
 
 @transaction.atomic
 def complete_public_notice(party: AppealParty, *, on: date, actor: Actor) -> AppealParty:
-    """The 裁決書 counts as sent on the day after the two weeks, whenever that is entered. Raises OutOfTurn."""
+    """The 裁決書 counts as sent on the day after the two weeks, whenever that is entered. Raises DomainError."""
     party = _unserved(party, actor, "complete_public_notice")
     if (notice := public_notice_of(party)) is None:
-        raise OutOfTurn("公示送達の開始が未登録です。先に、公示を始めた日を登録してください。")
+        raise DomainError("公示送達の開始が未登録です。先に、公示を始めた日を登録してください。")
     served_on = deemed_served_on(notice)
     if on < served_on:
-        raise OutOfTurn(f"2週間が経過していません。{format_date(served_on)}以後に登録してください。")
+        raise DomainError(f"2週間が経過していません。{format_date(served_on)}以後に登録してください。")
     if dispatch := _dispatch_of(party):
         record_sending(dispatch, sent_on=served_on, way=Way.PUBLIC, tracking_number="", on=on, actor=actor)
     return notify_party(party, days={RULING_TOLD: served_on}, on=on, actor=actor)
@@ -61,9 +61,9 @@ def complete_public_notice(party: AppealParty, *, on: date, actor: Actor) -> App
 def _unserved(party: AppealParty, actor: Actor, action: str) -> AppealParty:
     party = locked_row(party, actor, action)
     if party.appeal.is_removed or RULING_TOLD not in owed(party):
-        raise OutOfTurn("この関係人に送達する裁決書はありません。")
+        raise DomainError("この関係人に送達する裁決書はありません。")
     if party.ruling_told_on:
-        raise OutOfTurn("裁決書を送付済みです。届かずに戻ったときは、先に返戻を登録してください。")
+        raise DomainError("裁決書を送付済みです。届かずに戻ったときは、先に返戻を登録してください。")
     return party
 
 

@@ -7,13 +7,13 @@ from django.db import transaction
 from disclosures.appeals import searches
 from disclosures.appeals.notifications import notify_departments
 from disclosures.appeals.rules import CHANGE_TOLD, DISCLOSURE_TOLD, RULING_TOLD, STAY_END_TOLD, overturns, parties_of
-from disclosures.appeals.services.course import OutOfTurn
 from disclosures.appeals.stays import is_stayed, third_party_appeals
 from disclosures.cases.services.closing import close_as_before, resume_for_appeal
 from disclosures.cases.services.entries import take_back
 from disclosures.cases.services.rows import locked_row, settled_status
 from disclosures.models import Appeal, EventKind, LetterKind, RequestStatus
 from nerima_core.dispatches.papers import PaperStatus
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 
 _ACTION = "undo_appeal_ruling"
@@ -27,11 +27,11 @@ FOLLOWING = (
 def undo_appeal_ruling(appeal: Appeal, *, reason: str, actor: Actor) -> Appeal:
     """裁決の登録の取消し, with the days, the decision and the drafts after it; also of a draft, or of a 取下げ.
 
-    Raises OutOfTurn, DomainError, ReasonRequired.
+    Raises DomainError, ReasonRequired.
     """
     appeal = locked_row(appeal, actor, _ACTION)
     if not (appeal.ruled_on or appeal.draft_ruling):
-        raise OutOfTurn("この審査請求には、登録された裁決がありません。")
+        raise DomainError("この審査請求には、登録された裁決がありません。")
     appeal.outcome, appeal.filed_against = _unless_relied_on(appeal).filed_against or appeal.outcome, None
     appeal.inaction_finding = ""
     appeal.seal(ruling_reason="", departure_reason="", ruling_parts="")
@@ -47,7 +47,9 @@ def return_ruling_to_draft(appeal: Appeal, actor: Actor) -> None:
 
 def _unless_relied_on(appeal: Appeal) -> Appeal:
     if appeal.ruled_on and (what := _resting_on(appeal, appeal.ruled_on)):
-        raise OutOfTurn(f"この{'取下げ' if appeal.is_withdrawn else '裁決'}に基づく{what}があるため、取り消せません。")
+        raise DomainError(
+            f"この{'取下げ' if appeal.is_withdrawn else '裁決'}に基づく{what}があるため、取り消せません。"
+        )
     return appeal
 
 
@@ -75,16 +77,16 @@ def _unmake(appeal: Appeal, draft: str, actor: Actor, reason: str) -> None:
 
 @transaction.atomic
 def remove_appeal(appeal: Appeal, *, reason: str, actor: Actor) -> Appeal:
-    """審査請求の取消し; a request that was only withdrawn counts as that again. Raises OutOfTurn, ReasonRequired."""
+    """審査請求の取消し; a request that was only withdrawn counts as that again. Raises DomainError, ReasonRequired."""
     appeal = locked_row(appeal, actor, "remove_appeal")
     case = appeal.case
     executions = case.executions.standing().filter(outcome=appeal.outcome_id)
     if appeal.ruled_on and overturns(appeal) and executions.filter(executed_on__gte=appeal.ruled_on).exists():
-        raise OutOfTurn(
+        raise DomainError(
             "この審査請求の裁決に基づく開示の実施があります。それも誤りのときは、先に実施の登録を取り消してください。"
         )
     if what := _search_after(appeal):
-        raise OutOfTurn(f"この審査請求の裁決に基づく{what}があります。先に、それを取り消してください。")
+        raise DomainError(f"この審査請求の裁決に基づく{what}があります。先に、それを取り消してください。")
     take_back(appeal, actor, "remove_appeal", reason)
     notify_departments(appeal, "の審査請求の登録は、取り消されました。", actor)
     close_as_before(case, actor, "remove_appeal", reason)

@@ -43,12 +43,6 @@ EDITABLE = (
 )  # fmt: skip
 
 
-class NumberTaken(DomainError):
-    """番号の取り合い: several people register at the same moment."""
-
-    default_message = "別の画面で同時に受付が行われています。もう一度「受付」を押してください。"
-
-
 @dataclass(frozen=True)
 class Received:
     """受付票: what is written down when a request comes in.
@@ -71,7 +65,7 @@ def receive_request(received: Received, *, on: date, actor: Actor, is_late_check
     """請求の受付 with the next number of its year.
 
     `on`: today; `is_late_checked`: somebody knows that too many days have passed since the disclosure. Raises
-    ValidationError, NoTermPolicy, TooLongAfterDisclosure, NotProven.
+    ValidationError, DomainError, TooLongAfterDisclosure, NotProven.
     """
     rules.require_action(actor, "receive_request")
     key = CaseKey.objects.create()
@@ -264,4 +258,4 @@ def _save_numbered(case: DisclosureRequest, actor: Actor) -> None:
         with suppress(IntegrityError), transaction.atomic():
             case.save_as(actor, action="receive_request")
             return
-    raise NumberTaken
+    raise DomainError("別の画面で同時に受付が行われています。もう一度「受付」を押してください。")

@@ -7,7 +7,7 @@ from django.db import transaction
 
 from disclosures.cases.services.rows import locked, locked_row, require_day
 from disclosures.deadlines.services.deadlines import deadline_of, save_recounted
-from disclosures.deadlines.terms import CorrectionOutOfOrder
+from disclosures.deadlines.terms import WrongTerm
 from disclosures.models import DisclosureRequest, RequestCorrection
 from nerima_core.common.wareki import format_date
 from nerima_core.history.writing import Actor
@@ -38,7 +38,7 @@ def ask_request_correction(
     if due_on is not None and due_on < asked_on:
         raise ValidationError({"due_on": "補正の期限は、補正を求めた日より後の日にしてください。"})
     if sends_later and (last := deadline_of(case).day) and asked_on > last:
-        raise CorrectionOutOfOrder(f"補正は、期限（{format_date(last, 'weekday')}）までに求めます。")
+        raise WrongTerm(f"補正は、期限（{format_date(last, 'weekday')}）までに求めます。")
     row = RequestCorrection(case=case, asked_on=asked_on, due_on=due_on, is_notice_unsent=sends_later)
     row.seal(text=text)
     row.store_as(actor, action="ask_request_correction")

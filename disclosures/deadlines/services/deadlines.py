@@ -16,7 +16,7 @@ from nerima_core.history.writing import SYSTEM, Actor, current_write
 
 
 def policy_of(case: DisclosureRequest) -> TermPolicy:
-    """期限の方針 of the day on which the request was received. Raises NoTermPolicy."""
+    """期限の方針 of the day on which the request was received. Raises DomainError."""
     return related_rows.once(case, "policy", lambda: TermPolicy.objects.of(RequestKind(case.kind), case.received_on))
 
 
@@ -32,7 +32,7 @@ def prefetch_policies(cases: Sequence[DisclosureRequest]) -> None:
 def deadline_of(case: DisclosureRequest, policy: TermPolicy | None = None, *, as_planned: bool = False) -> Deadline:
     """By when the request is decided, and why that day; under `policy`, or that of its day.
 
-    `as_planned`: with an extension or a notice of 84条 that has not left. Raises NoTermPolicy, WrongTerm.
+    `as_planned`: with an extension or a notice of 84条 that has not left. Raises DomainError, WrongTerm.
     """
     day_of = getattr if as_planned else left_on
     mass_on = day_of(case, "mass_notified_on")
@@ -93,7 +93,7 @@ def recount_rolling(sender: Any, **kwargs: Any) -> None:
 
 
 def recount(case: DisclosureRequest) -> None:
-    """Put the next end into the row, which the caller saves. Raises NoTermPolicy, WrongTerm.
+    """Put the next end into the row, which the caller saves. Raises DomainError, WrongTerm.
 
     Under 84条 that is the day for the part, until a decision has left, and then the day for the rest.
     """

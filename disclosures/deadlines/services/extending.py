@@ -16,12 +16,6 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 
 
-class NothingExtended(DomainError):
-    """延長なし: there is neither an extension nor a notice of 84条 to take back."""
-
-    default_message = "延長も期限の特例も、通知していません。"
-
-
 @transaction.atomic
 def extend_request(
     case: DisclosureRequest,
@@ -36,7 +30,7 @@ def extend_request(
 ) -> DisclosureRequest:
     """決定の期限の延長: told on `extended_on` or, with `sends_later`, by a letter; a second time mends it.
 
-    Raises StaleEdit, WrongDay, NoExtension, WrongExtensionDays, NoticeTooLate.
+    Raises StaleEdit, WrongDay, WrongTerm, WrongExtensionDays, NoticeTooLate.
     """
     case = locked(case, actor, "extend_request")
     case.check_lock(lock)
@@ -104,11 +98,11 @@ def notify_mass(
 def take_back_extension(case: DisclosureRequest, *, reason: str, actor: Actor) -> DisclosureRequest:
     """延長・期限の特例の取消し: the days are as before it, so of several extensions only the latest is taken back.
 
-    Raises ReasonRequired, NothingExtended.
+    Raises ReasonRequired, DomainError.
     """
     case = locked(case, actor, "take_back_extension")
     if case.extended_on is None and case.mass_notified_on is None:
-        raise NothingExtended
+        raise DomainError("延長も期限の特例も、通知していません。")
     case.extended_on = case.mass_notified_on = case.rest_by = case.extension_days = None
     case.is_notice_unsent = case.term_entered_on = None
     case.extension_reason = case.mass_reason = ""

@@ -51,13 +51,6 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 
 
-class NotYetDecidable(DomainError):
-    """まだ決定できない請求: something that the decision rests on is still waited for."""
-
-    def __init__(self, waits: Sequence[str]) -> None:
-        super().__init__(f"決定できません。{''.join(waits)}")
-
-
 class OutcomeInUse(DomainError):
     """もとになっている決定: an execution, a complaint or a notice to a recipient rests on it."""
 
@@ -73,12 +66,6 @@ class AlreadySent(DomainError):
         "変更決定または職権取消しをしてください。実際には送付していないときは、先に書類の送付の登録を取り消してください。"
         "返戻されたときは再送します。返戻された書類と決定を取り消すと、請求は元の期限のまま未決定に戻ります。"
     )
-
-
-class NothingToNotify(DomainError):
-    """通知しない結果: who withdraws a request knows it."""
-
-    default_message = "取下げには、決定の通知はありません。"
 
 
 @dataclass(frozen=True)
@@ -155,7 +142,7 @@ def decide_request(
 
     A day after the deadline is taken: late is late, and the pages say so. 却下 waits for nothing, since a 補正 that was
     not made is what it is for. During a 見直し this is the further decision.
-    Raises NotYetDecidable, WrongDay, ValidationError.
+    Raises DomainError, WrongDay, ValidationError.
     """
     case, given = locked(case, actor, "decide_request"), particulars or Particulars()
     documents = check_decision(case, kind, decided_on, scope, reason, given, on)
@@ -178,7 +165,7 @@ def check_decision(
 ) -> list[Document]:
     """The documents that such a decision is about. Raises as `decide_request`, and writes nothing."""
     if missing := unsent_requests(case, with_hearings=False) if kind == OutcomeKind.DISMISSED else waits(case, on):
-        raise NotYetDecidable(missing)
+        raise DomainError(f"決定できません。{''.join(missing)}")
     require_day(case, "決定した日", decided_on, on)
     _check_kind(case, kind, reason)
     documents = _concerned(case, scope)
@@ -232,7 +219,7 @@ def withdraw_request(
 
 @transaction.atomic
 def notify_outcome(outcome: Outcome, *, notified_on: date, on: date, actor: Actor) -> Outcome:
-    """決定の通知: on which day the person was told. Raises NothingToNotify, OutcomeInUse, WrongDay, ValidationError."""
+    """決定の通知: on which day the person was told. Raises DomainError, OutcomeInUse, WrongDay, ValidationError."""
     outcome = locked_row(outcome, actor, "notify_outcome")
     require_notifiable(outcome, notified_on, on)
     outcome.store_as(actor, action="notify_outcome", notified_on=notified_on)
@@ -243,7 +230,7 @@ def notify_outcome(outcome: Outcome, *, notified_on: date, on: date, actor: Acto
 def require_notifiable(outcome: Outcome, notified_on: date, on: date) -> None:
     """Raise as `notify_outcome` does."""
     if outcome.kind == OutcomeKind.WITHDRAWN:
-        raise NothingToNotify
+        raise DomainError("取下げには、決定の通知はありません。")
     if notified_on >= (outcome.case.death_known_on or date.max):
         raise DomainError("本人の死亡を確認した後は、通知しません。死亡の登録が誤りのときは、先に取り消してください。")
     _refuse_used(outcome, executions="実施の記録")

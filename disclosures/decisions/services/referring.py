@@ -35,24 +35,6 @@ class AlreadyAnswered(DomainError):
         super().__init__(localize("この照会は回答済みです。修正するときは、情報公開課に差戻しを依頼してください。"))
 
 
-class NotAnswered(DomainError):
-    """回答のない照会: there is nothing to give back."""
-
-    default_message = "この照会は未回答です。"
-
-
-class NoLongerAsked(DomainError):
-    """A department that has answered has no need to know whose records they are."""
-
-    default_message = "回答済みの照会では、対象者を表示できません。"
-
-
-class DocumentsDecided(DomainError):
-    """決定ずみの文書: what has been decided upon is not taken from under the decision."""
-
-    default_message = "この課の文書は決定済みです。先に決定の取消しまたは見直しをしてください。"
-
-
 @transaction.atomic
 def refer_request(
     case: DisclosureRequest, *, departments: Sequence[Department], question: str, due_on: date, on: date, actor: Actor
@@ -107,10 +89,10 @@ def may_identify(referral: Referral) -> bool:
 
 @transaction.atomic
 def identify_person(referral: Referral, *, purpose: str, actor: Actor) -> dict[str, str]:
-    """照会の対象者の閲覧 by the department that is asked; logged with its purpose. Raises NoLongerAsked."""
+    """照会の対象者の閲覧 by the department that is asked; logged with its purpose. Raises DomainError."""
     referral = locked_referral(referral, actor, "identify_person")
     if not may_identify(referral):
-        raise NoLongerAsked
+        raise DomainError("回答済みの照会では、対象者を表示できません。")
     return read_data_subject(referral.case, purpose=purpose, actor=actor, action="identify_person")
 
 
@@ -151,11 +133,11 @@ def answer_referral(
 def return_referral(referral: Referral, *, reason: str, due_on: date, on: date, actor: Actor) -> Referral:
     """回答の差戻し with a reason that only the department reads; what it answered stays in its boxes.
 
-    Raises NotAnswered, DocumentsDecided, DuePassed, ValidationError.
+    Raises DomainError, DuePassed, ValidationError.
     """
     referral = locked_referral(referral, actor, "return_referral")
     if referral.answered_on is None:
-        raise NotAnswered
+        raise DomainError("この照会は未回答です。")
     if not (under_revision(referral.case) or searches.redeciding(referral.case)):
         _refuse_decided(referral)
     require_due(due_on, on)
@@ -172,7 +154,7 @@ def remove_referral(referral: Referral, *, reason: str, on: date, actor: Actor) 
     """照会の取消し: the department no longer sees the request; what it found stays with the office.
 
     Where it was asked again and has not answered, only that question is revoked, and its earlier answer holds.
-    Raises DocumentsDecided, ReasonRequired.
+    Raises DomainError, ReasonRequired.
     """
     referral = locked_referral(referral, actor, "remove_referral")
     if not (referral.answered_on or referral.return_reason) and (answers := earlier_answers(referral)):
@@ -210,7 +192,7 @@ def locked_referral(referral: Referral, actor: Actor, action: str) -> Referral:
 
 def _refuse_decided(referral: Referral) -> None:
     if searches.decided(referral).exists():
-        raise DocumentsDecided
+        raise DomainError("この課の文書は決定済みです。先に決定の取消しまたは見直しをしてください。")
 
 
 def _decided_documents(referral: Referral) -> list[tuple[object, ...]]:

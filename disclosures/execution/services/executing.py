@@ -39,10 +39,6 @@ NEEDS_IDENTITY = "来庁した人の本人確認をして、その書類を選�
 CONTESTED = "第三者の審査請求が審理中です。開示は取り消せないため、執行停止の要否を確認してから実施します。"
 
 
-class NotExecutable(DomainError):
-    """実施できない決定: nothing is shown, nobody was told, or a third party still has time."""
-
-
 class LateApplication(DomainError):
     """期限後の申出: taken where there was a good reason for it (法第87条第4項)."""
 
@@ -76,7 +72,7 @@ def execute_disclosure(
     while a third party's appeal is pending. `payment` has the kind and the day of a
     payment for what earlier ones leave of the fee. `values` may also have `colour_sheets` and `discs`, and at the
     counter it must have `identity_proof`.
-    Raises NotExecutable, LateApplication, WrongDay, ValidationError.
+    Raises DomainError, LateApplication, WrongDay, ValidationError.
     """
     outcome = locked_row(outcome, actor, "execute_disclosure")
     _check_decision(outcome, values["executed_on"], on)
@@ -96,7 +92,7 @@ def execute_disclosure(
         return there
     again = "、".join(one.name for one in chosen if one.is_copied)
     if again and not is_repeated and values["method"] != Method.READING:
-        raise NotExecutable(f"{again}は交付済みです。選択を外すか、「再度交付する」にチェックを入れてください。")
+        raise DomainError(f"{again}は交付済みです。選択を外すか、「再度交付する」にチェックを入れてください。")
     application = present_application(outcome)
     if application and application.applied_on <= values["executed_on"]:
         given["application"] = application
@@ -140,7 +136,7 @@ def _chosen(outcome: Outcome, documents: Sequence[Document]) -> list[Disclosed]:
     disclosed = disclosed_by(outcome)
     chosen = [row for row in disclosed if row.document in documents]
     if len(chosen) != len(set(documents)):
-        raise NotExecutable("この決定で開示しない文書が選択されています。選択し直してください。")
+        raise DomainError("この決定で開示しない文書が選択されています。選択し直してください。")
     if disclosed and not chosen:
         raise ValidationError({"documents": "実施する文書を選択してください。"})
     return chosen
@@ -168,7 +164,7 @@ def _check_examined(chosen: Sequence[Disclosed], values: Mapping[str, Any], appr
     if has_paper and not digest:
         raise ValidationError({"copy": _NEEDS_PDF})
     if 0 < approved < len(papers):
-        raise NotExecutable("承認済みの写しがない文書は、そのPDFを選択して、別に実施を登録してください。")
+        raise DomainError("承認済みの写しがない文書は、そのPDFを選択して、別に実施を登録してください。")
 
 
 def _is_recording(document: Document, discs: int | None) -> bool:
@@ -212,10 +208,10 @@ def _overruled(outcome: Outcome) -> list[tuple[AppealParty, Wait]]:
 
 def _check_requester(outcome: Outcome, executed_on: date) -> None:
     if executed_on >= (outcome.case.death_known_on or date.max):
-        raise NotExecutable("本人が死亡したため、遺族や代理人にも開示しません（法第2条第1項、第76条）。")
+        raise DomainError("本人が死亡したため、遺族や代理人にも開示しません（法第2条第1項、第76条）。")
     lost_on = outcome.case.authority_lost_on
     if lost_on is not None and executed_on >= lost_on:
-        raise NotExecutable("代理人の資格喪失の届出があり、請求は取り下げられたものとみなされます（令第22条第5項）。")
+        raise DomainError("代理人の資格喪失の届出があり、請求は取り下げられたものとみなされます（令第22条第5項）。")
 
 
 def _check_contest(outcome: Outcome, despite_appeal: bool) -> None:
@@ -228,44 +224,44 @@ def _check_decision(outcome: Outcome, executed_on: date, on: date) -> None:
     _check_requester(outcome, executed_on)
     if stay := next((one for one in stays_of(outcome) if one.holds_on(executed_on)), None):
         since = format_date(stay.order.happened_on)
-        raise NotExecutable(f"{since}から執行停止中のため、実施できません（行政不服審査法第25条）。")
+        raise DomainError(f"{since}から執行停止中のため、実施できません（行政不服審査法第25条）。")
     decision = in_force(outcome, executed_on)
     if decision.successor or (outcome.is_replaced and outcome.awaits):
-        raise NotExecutable(
+        raise DomainError(
             "この決定は、変更または職権取消しの対象です。見直し後の決定を通知してから、その決定で実施してください。"
         )
     if decision.is_suspended:
-        raise NotExecutable(
+        raise DomainError(
             "この開示決定は、裁決により取り消され、または変更されたため、実施できません（行政不服審査法第52条第1項）。"
             "先に、裁決に基づく決定をして通知してください。"
         )
     if decision.appeal and decision.appeal.has_draft:
-        raise NotExecutable("裁決に基づく決定は、決裁前の案です。通知書の決裁の後に実施してください。")
+        raise DomainError("裁決に基づく決定は、決裁前の案です。通知書の決裁の後に実施してください。")
     if not decision.discloses:
-        raise NotExecutable("開示しない決定には、実施はありません。")
+        raise DomainError("開示しない決定には、実施はありません。")
     if (told_on := first_told_on(outcome)) is None:
-        raise NotExecutable("決定を通知した日が未登録です。通知の後に実施してください。")
+        raise DomainError("決定を通知した日が未登録です。通知の後に実施してください。")
     require_day(outcome.case, "実施した日", executed_on, on)
     if executed_on < told_on:
         raise ValidationError({"executed_on": "実施した日が、決定を通知した日より前です。"})
     _check_objectors(outcome, executed_on)
     _check_overruled(decision, executed_on)
     if why := why_ineffective(outcome, executed_on):
-        raise NotExecutable(why)
+        raise DomainError(why)
 
 
 def _check_overruled(decision: Decision, executed_on: date) -> None:
     """The same after a ruling (法第107条第1項), and for the decision that follows it."""
     outcome = decision.outcome
     if decision.appeal and not decision.kind and any(map(awaits_decision, parties_of(decision.appeal))):
-        raise NotExecutable(
+        raise DomainError(
             "開示に反対した第三者がいます。先に、裁決に基づく決定をして、第三者に通知してください（法第86条第3項）。"
         )
     for party, wait in _overruled(outcome):
         if wait.since <= executed_on:
             _require_wait(outcome, wait, executed_on)
             if not wait.since <= (party.disclosure_told_on or date.max) <= executed_on:
-                raise NotExecutable(f"裁決により開示する旨を、第三者に通知していません（{wait.article}）。")
+                raise DomainError(f"裁決により開示する旨を、第三者に通知していません（{wait.article}）。")
 
 
 def _check_objectors(outcome: Outcome, executed_on: date) -> None:
@@ -274,7 +270,7 @@ def _check_objectors(outcome: Outcome, executed_on: date) -> None:
     if not objectors:
         return
     if not all(is_told(row, outcome) for row in objectors):
-        raise NotExecutable("反対した第三者に、開示決定を通知していません（法第86条第3項）。")
+        raise DomainError("反対した第三者に、開示決定を通知していません（法第86条第3項）。")
     _require_wait(outcome, Wait(outcome.decided_on, True, wait_runs_from(outcome)), executed_on)
     if executed_on < (told_on := max(row.told_on for row in objectors)):
         message = f"実施した日が、反対した第三者に通知した日（{format_date(told_on)}）より前です（法第86条第3項）。"
@@ -285,7 +281,7 @@ def _require_wait(outcome: Outcome, wait: Wait, executed_on: date) -> None:
     announced, article = announced_days(outcome, wait.since, executed_on), wait.article
     first = max([execution_earliest(policy_of(outcome.case), wait.runs_from), *announced])
     if executed_on < first:
-        raise NotExecutable(f"第三者が反対しているため、実施は{format_date(first, 'weekday')}からです（{article}）。")
+        raise DomainError(f"第三者が反対しているため、実施は{format_date(first, 'weekday')}からです（{article}）。")
 
 
 def _check_application(outcome: Outcome, applied_on: date | None, executed_on: date, *, is_late_excused: bool) -> None:

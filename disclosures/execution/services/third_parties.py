@@ -15,12 +15,6 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 
 
-class NothingShown(DomainError):
-    """開示決定なし: a third party is told of a decision that shows something."""
-
-    default_message = "開示の決定がないため、第三者に通知した日は登録できません。"
-
-
 @transaction.atomic
 def ask_third_party(
     case: DisclosureRequest,
@@ -75,7 +69,7 @@ def tell_third_party(
 ) -> ThirdParty:
     """第三者への開示決定の通知 (法第86条第3項) of `outcome`, else of whichever shows what they were asked about.
 
-    Raises NothingShown, WrongDay, ValidationError.
+    Raises DomainError, WrongDay, ValidationError.
     """
     row = locked_row(third_party, actor, "tell_third_party")
     require_shown(row, outcome, told_on, on)
@@ -87,7 +81,7 @@ def require_shown(row: ThirdParty, outcome: Outcome | None, told_on: date, on: d
     outcomes = [one for one in row.case.outcomes.standing() if outcome in (None, one)]
     decided = [one.decided_on for one in outcomes if concerns(row, one)]
     if not decided:
-        raise NothingShown
+        raise DomainError("開示の決定がないため、第三者に通知した日は登録できません。")
     require_day(row.case, "通知した日", told_on, on)
     if told_on < min(decided):
         raise ValidationError({"told_on": "通知した日が、開示を決定した日より前です。"})

@@ -13,26 +13,17 @@ from disclosures.letters.services.drafts import (
     edit_letter,
     redraft_letter,
 )
-from disclosures.letters.services.errors import (
-    AuthorityLost,
-    Incomplete,
-    NothingToTell,
-    OtherDay,
-    Outdated,
-    TellsWhoAsks,
-)
+from disclosures.letters.services.errors import Incomplete, NothingToTell, OtherDay, Outdated
 from disclosures.letters.services.issues import SHEET, issue_letter, require_ready, set_day, why_wrong_day
 from disclosures.letters.services.texts import check_letter, open_letter, words_of
 
 __all__ = [
     "HEAD",
     "SHEET",
-    "AuthorityLost",
     "Incomplete",
     "NothingToTell",
     "OtherDay",
     "Outdated",
-    "TellsWhoAsks",
     "check_letter",
     "draft_correction",
     "draft_letter",

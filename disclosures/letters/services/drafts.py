@@ -38,7 +38,7 @@ def draft_letter(case: DisclosureRequest, *, about: str, paper_day: date, actor:
     """通知書等の下書き of the Subject with the key `about`; where one stands already, that one is given back.
 
     After a return it replaces the letter that came back.
-    Raises NothingToTell, AuthorityLost, WrongDay, NoLayout, NoTermPolicy, ValidationError.
+    Raises NothingToTell, DomainError, WrongDay, NoLayout, ValidationError.
     """
     case = locked(case, actor, "draft_letter")
     subject = _subject(case, about)
@@ -71,7 +71,7 @@ def redraft_letter(letter: Letter, *, actor: Actor) -> Letter:
     """通知書等の再作成 from today's facts and layout. The old draft is dropped, and stays readable.
 
     Number, day and what was typed are taken over (disclosures.letters.carrying). Raises NoLongerDraft, NothingToTell,
-    AuthorityLost, NoLayout.
+    DomainError, NoLayout.
     """
     old = locked_draft(letter, actor, "redraft_letter")
     subjects = [one for one in subjects_of(old.case) if one.is_told_by(old)]

@@ -1,10 +1,9 @@
 """Why a letter is not drafted, issued or sent."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 from datetime import date
 
 from disclosures.letters.gaps import why_barred
-from disclosures.letters.naming import Telling
 from disclosures.models import DisclosureRequest
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
@@ -33,13 +32,6 @@ class Outdated(FactsChanged):
         DomainError.__init__(self, f"{why}通知書のページで、下書きを最新の内容にしてください。")
 
 
-class AuthorityLost(DomainError):
-    """代理人の資格喪失: the request counts as withdrawn."""
-
-    def __init__(self, why: str) -> None:
-        super().__init__(f"{why}その登録が誤りのときは、先に取り消してください。")
-
-
 class OtherDay(DomainError):
     """登録とちがう日: the request says that this was told on another day."""
 
@@ -48,17 +40,6 @@ class OtherDay(DomainError):
         super().__init__(f"{told}に通知したと登録されています。書類の日付を{told}にするか、登録を修正してください。")
 
 
-class TellsWhoAsks(DomainError):
-    """請求者を示す言葉: a third party would read it; the page names the words, the refusal only where they stand."""
-
-    def __init__(self, found: Sequence[Telling]) -> None:
-        places = "、".join(dict.fromkeys(one.place for one in found))
-        super().__init__(
-            f"第三者への通知に、請求者の氏名または住所と同じ語句があります：{places}。"
-            "編集して削除するか、請求者を示す語句でないことを確認してください。"
-        )
-
-
 def refuse_barred(case: DisclosureRequest, kind: str) -> None:
     if why := why_barred(case, kind):
-        raise AuthorityLost(why)
+        raise DomainError(f"{why}その登録が誤りのときは、先に取り消してください。")

@@ -19,13 +19,7 @@ from disclosures.letters.naming import telling
 from disclosures.letters.services.decisions import decide_with
 from disclosures.letters.services.deliveries import require_step
 from disclosures.letters.services.drafts import date_for_issue, locked_draft
-from disclosures.letters.services.errors import (
-    Incomplete,
-    NothingToTell,
-    OtherDay,
-    Outdated,
-    TellsWhoAsks,
-)
+from disclosures.letters.services.errors import Incomplete, NothingToTell, OtherDay, Outdated
 from disclosures.letters.services.texts import seal_words, texts_of, words_of
 from disclosures.letters.subjects import ABOUT
 from disclosures.models import Appeal, Letter, LetterKind
@@ -51,7 +45,7 @@ def issue_letter(
 
     What it tells counts as told once it is sent.
     `harmless`: why words that a third party reads do not tell who asks; it stays in the trail. Raises NoLongerDraft,
-    StaleEdit, WrongDay, OtherDay, Outdated, Incomplete, TellsWhoAsks, NotApproved, ValidationError, and
+    StaleEdit, WrongDay, OtherDay, Outdated, Incomplete, DomainError, NotApproved, ValidationError, and
     what the told step raises.
     """
     row = locked_draft(letter, actor, "issue_letter")
@@ -145,14 +139,18 @@ def _require_fit(row: Letter, on: date) -> None:
 def _checked(letter: Letter, harmless: str, actor: Actor) -> str:
     """The reason for the trail: why what was found in a letter to a third party does not tell who asks.
 
-    Raises TellsWhoAsks, ValidationError (the reason itself does).
+    Raises DomainError, ValidationError (the reason itself does).
     """
     if not letter.is_to_third_party:
         return ""
     person = look_at_requester(letter.case, purpose=f"{letter.get_kind_display()}の発出", actor=actor)
     found = telling(texts_of(words_of(letter)), person)
     if found and not harmless.strip():
-        raise TellsWhoAsks(found)
+        places = "、".join(dict.fromkeys(one.place for one in found))
+        raise DomainError(
+            f"第三者への通知に、請求者の氏名または住所と同じ語句があります：{places}。"
+            "編集して削除するか、請求者を示す語句でないことを確認してください。"
+        )
     if telling([("理由", harmless)], person):
         raise ValidationError({"harmless": "履歴に残るため、請求者の氏名や住所と同じ語句は、理由に入力できません。"})
     return harmless if found else ""

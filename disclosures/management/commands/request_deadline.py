@@ -94,7 +94,7 @@ def _number(text: str) -> int:
 
 
 def _persons_terms(policy: TermPolicy, received: date, options: dict[str, Any]) -> dict[str, date | None]:
-    """The terms that were asked for, by their JSON keys; None where no policy limits them. Raises NoTermPolicy."""
+    """The terms that were asked for, by their JSON keys; None where no policy limits them. Raises DomainError."""
     is_disclosure = policy.kind == RequestKind.DISCLOSURE
     terms = {}
     if options["notified_on"]:

@@ -42,13 +42,6 @@ _NAMED = (
 )
 
 
-class TextAfterErasure(DomainError):
-    """Without the key no name is known, so no text can be checked."""
-
-    def __init__(self, label: str) -> None:
-        super().__init__(f"この請求の内容は消去済みで、氏名の有無を確認できないため、「{label}」は保存できません。")
-
-
 def tables() -> list[Any]:
     """The tables with rows of a request."""
     return [model for model in apps.get_models() if issubclass(model, DisclosureRequest | AboutRequest | DisposalItem)]
@@ -80,7 +73,7 @@ def guard(sender: Any, instance: Any, **kwargs: Any) -> None:
     """Raise ValidationError, at its field, for each new text of the row that names somebody.
 
     A text that stands there already is in the trail, and hinders no later step: the certificate tells of it.
-    After the erasure a person's new text raises TextAfterErasure.
+    After the erasure a person's new text raises DomainError.
     """
     write = current_write()
     given = {name: sender._meta.get_field(name).value_from_object(instance).strip() for name in clear_columns(sender)}
@@ -99,7 +92,9 @@ def guard(sender: Any, instance: Any, **kwargs: Any) -> None:
     if reason and names_somebody(pattern, reason):
         labels[REASON] = "理由"
     if labels and is_erased:
-        raise TextAfterErasure("」「".join(labels.values()))
+        # Without the key no name is known, so no text can be checked.
+        label = "」「".join(labels.values())
+        raise DomainError(f"この請求の内容は消去済みで、氏名の有無を確認できないため、「{label}」は保存できません。")
     _refuse(labels)
 
 

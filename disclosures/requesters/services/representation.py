@@ -18,10 +18,6 @@ from nerima_core.history.writing import Actor
 _REASON = "代理人の資格喪失の届出によるみなし取下げ（令第22条第5項）"
 
 
-class NoAuthorityToLose(DomainError):
-    """The rule holds only for a representative's request for disclosure, until it is carried out."""
-
-
 def may_lose_authority(case: DisclosureRequest) -> bool:
     """Whether the rule can apply: 令第29条 leaves it out for 訂正 and 利用停止."""
     is_disclosure = case.kind == RequestKind.DISCLOSURE and case.regime == Regime.ACT
@@ -32,11 +28,11 @@ def may_lose_authority(case: DisclosureRequest) -> bool:
 def report_authority_loss(case: DisclosureRequest, *, reported_on: date, on: date, actor: Actor) -> DisclosureRequest:
     """代理人の資格喪失の届出: what is undecided is withdrawn, and nothing more is disclosed.
 
-    Raises NoAuthorityToLose, WrongDay.
+    Raises DomainError, WrongDay.
     """
     case = locked(case, actor, "report_authority_loss")
     if not may_lose_authority(case):
-        raise NoAuthorityToLose("資格喪失の届出は、代理人による開示請求について、一度だけ登録できます。")
+        raise DomainError("資格喪失の届出は、代理人による開示請求について、一度だけ登録できます。")
     require_day(case, "届出のあった日", reported_on, on)
     shown = case.outcomes.standing().filter(kind__in=SHOWING, is_replaced=False)
     if case.status == RequestStatus.OPEN:
@@ -46,7 +42,7 @@ def report_authority_loss(case: DisclosureRequest, *, reported_on: date, on: dat
     elif not shown.exclude(
         executions__in=case.executions.standing().filter(returned_on=None)
     ).exists() and not documents_left(case):
-        raise NoAuthorityToLose("これから実施する開示がないため、取り下げたものとはみなされません。")
+        raise DomainError("これから実施する開示がないため、取り下げたものとはみなされません。")
     case.authority_lost_on = reported_on
     case.lock += 1
     return case.store_as(actor, action="report_authority_loss")
@@ -54,10 +50,10 @@ def report_authority_loss(case: DisclosureRequest, *, reported_on: date, on: dat
 
 @transaction.atomic
 def revoke_authority_loss(case: DisclosureRequest, *, reason: str, actor: Actor) -> DisclosureRequest:
-    """資格喪失の届出の取消し, with the withdrawal that it caused. Raises NoAuthorityToLose, ReasonRequired."""
+    """資格喪失の届出の取消し, with the withdrawal that it caused. Raises DomainError, ReasonRequired."""
     case = locked(case, actor, "revoke_authority_loss")
     if case.authority_lost_on is None:
-        raise NoAuthorityToLose("資格喪失の届出は、登録されていません。")
+        raise DomainError("資格喪失の届出は、登録されていません。")
     case.authority_lost_on = None
     case.lock += 1
     case.save_as(actor, action="revoke_authority_loss", reason=reason)

@@ -13,7 +13,6 @@ from disclosures.cases.services.entries import remove_row, write
 from disclosures.decisions.services.documents import Found
 from disclosures.decisions.services.revisions import revise_outcome
 from disclosures.execution.handovers import documents_left
-from disclosures.execution.services.executing import NotExecutable
 from disclosures.letters.gaps import why_outdated
 from disclosures.letters.paper_kind import LETTERS
 from disclosures.letters.services import words_of
@@ -162,7 +161,7 @@ def test_a_reading_settles_a_document_and_leaves_its_copy_to_be_asked_for(built)
     assert (left(outcome), proposed(opened(office, outcome))[1:]) == ([], ("5", "50"))
     remove_row(reading, action="remove_execution", reason="誤り", actor=SYSTEM)
     assert left(outcome) == ["文書1", "文書2", "文書3"]
-    with refused(NotExecutable, match="この決定で開示しない文書"):
+    with refused(DomainError, match="この決定で開示しない文書"):
         executed(outcome, documents=[built.first])
 
 

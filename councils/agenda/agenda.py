@@ -69,6 +69,11 @@ def read(meeting: Meeting) -> list[Part]:
     return parts
 
 
+def has_outcome(item: AgendaItem) -> bool:
+    """Whether the item has an outcome that was not taken back."""
+    return Outcome.objects.filter(item=item, is_undone=False).exists()
+
+
 def fullwidth(number: int) -> str:
     """１２: as the agenda prints numbers."""
     return str(number).translate(WIDE_DIGITS)

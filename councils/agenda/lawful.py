@@ -72,15 +72,10 @@ def lacks_ground(item: AgendaItem) -> bool:
 
 
 def grounds_for(item: AgendaItem) -> list[str]:
-    """Return the grounds from which one is chosen. A point is neither an appeal nor a third-party review."""
+    """A point is neither an appeal nor a third-party review. A 審査会 may be the body of 法129条 too."""
     if item.point:
         return POINT_GROUNDS
-    return grounds_of(item.meeting.body)
-
-
-def grounds_of(body: Body) -> list[str]:
-    """The grounds on which `body` may be asked; a 審査会 hears appeals, and may be the body of 法129条 too."""
-    return [*([APPEAL_GROUND] if body.kind == BodyKind.APPEALS else []), *GROUNDS.values(), POINT_GROUND]
+    return [*([APPEAL_GROUND] if item.meeting.body.kind == BodyKind.APPEALS else []), *GROUNDS.values(), POINT_GROUND]
 
 
 def looks_like_a_case(item: AgendaItem) -> bool:

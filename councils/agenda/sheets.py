@@ -9,23 +9,24 @@ from datetime import time
 from typing import Any
 
 from councils.agenda import agenda
-from councils.agenda.agenda import Line, fullwidth
+from councils.agenda.agenda import Line
 from councils.meetings.own_day import as_held
 from councils.models import AgendaItem, Meeting
+from councils.papers.sheets import number_of
 from nerima_core.common.wareki import format_date
+from nerima_core.common.wareki.eras import WIDE_DIGITS
 from nerima_core.printing.sheets import Sheet, register
 
 CODE = "agenda"
 TEMPLATE = "councils/_sheet_agenda.html"
 INTERNAL_MARK = "（内部用）"
-_FULL = str.maketrans("0123456789-", "０１２３４５６７８９－")
 
 
 def values(meeting: Meeting) -> Mapping[str, Any]:
     """meeting (第７期第７回…), when, where, and parts [{numeral, heading, items [{number, mark, title, presenter,
     papers, is_closed}]}]: texts as printed."""
     return {
-        "meeting": f"{meeting.numbering.translate(_FULL)}{meeting.body.name}",
+        "meeting": f"{meeting.numbering.translate(WIDE_DIGITS)}{meeting.body.name}",
         "day": format_date(meeting.held_on, "weekday"),
         "starts": clock(meeting.starts_at),
         "place": meeting.place,
@@ -104,9 +105,7 @@ def _item(line: Line) -> dict[str, Any]:
         "mark": line.consultation_mark,
         "title": line.item.asked_title,
         "presenter": line.item.presenter,
-        "papers": [
-            fullwidth(paper.number) + (f"－{fullwidth(paper.branch)}" if paper.branch else "") for paper in line.papers
-        ],
+        "papers": [number_of(paper) for paper in line.papers],
         "is_closed": not line.item.is_public,
     }
 

@@ -44,14 +44,10 @@ def shortened(rows: list[tuple[str, str]]) -> list[tuple[str, str]]:
 
 def compared(old: str, new: str) -> Compared:
     """One row, marked on both sides; of a provision on one side only, all of it."""
-    return Compared(_marked(old, new), _marked(new, old))
+    return Compared(_marked(marks.runs(old, new)), _marked(marks.runs(new, old)))
 
 
-def _marked(text: str, other: str) -> SafeString:
-    return marks.html(_with_citations(marks.runs(text, other)))
-
-
-def _with_citations(runs: list[Run]) -> list[Run]:
+def _marked(runs: list[Run]) -> SafeString:
     """A changed number takes the citation with it that it ends: 番号法第19条第7号, 同条第8号 (as on paper)."""
     found: list[Run] = []
     for run in runs:
@@ -60,7 +56,7 @@ def _with_citations(runs: list[Run]) -> list[Run]:
             found += [Run(before[: cited.start()], False), Run(cited[0] + run.text, True)]
         else:
             found.append(run)
-    return [run for run in found if run.text]
+    return marks.html([run for run in found if run.text])
 
 
 def _lines(text: str) -> list[str]:

@@ -1,8 +1,8 @@
 """条例改正のページ: with its 新旧対照表, until it is enacted and filed."""
 
+from datetime import date
 from typing import Any
 
-from django.db.models import Q
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_GET
@@ -54,11 +54,8 @@ class AmendmentListView(ListView):
             choices={None: "未届出"},
         ),
     ]
-    filters = [SearchFilter(label="標題・条例の名称で検索")]
+    filters = [SearchFilter(label="標題・条例の名称で検索", fields=("title", "ordinance"))]
     create = ("create_amendment", "条例改正を登録")
-
-    def filter_q(self, rows: Any, word: str) -> Any:
-        return rows.filter(Q(title__contains=word) | Q(ordinance__contains=word))
 
 
 @require_GET
@@ -70,7 +67,8 @@ def view_amendment(request: HttpRequest, pk: int) -> HttpResponse:
         "row": row,
         "may": rules.allowed(request.user, _ACTIONS, row),
         "fragment": sheet_html(CODE, row),
-        "told": [(item, _is_after(row, item.meeting.held_on)) for item in items],
+        # 事後報告: the amendment was in force before the council heard of it.
+        "told": [(item, (row.effective_on or date.max) <= item.meeting.held_on) for item in items],
     }
     return render(request, "councils/amendment.html", context)
 
@@ -144,8 +142,3 @@ class FileAmendmentView(AmendmentFormView):
         if self.object.filed_on is None:
             return typed_before(self.object, "undo_enactment", "filed_on", "filing_note")
         return {"filed_on": self.object.filed_on, "filing_note": self.object.filing_note}
-
-
-def _is_after(row: Amendment, told_on: Any) -> bool:
-    """事後報告: the amendment was in force before the council heard of it."""
-    return row.effective_on is not None and row.effective_on <= told_on

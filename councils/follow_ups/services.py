@@ -6,8 +6,9 @@ from uuid import uuid4
 from django.db import transaction
 from django.utils import timezone
 
+from councils.letters.drafting import with_plain_breaks
 from councils.meetings import notifications
-from councils.models import AgendaItem, FollowUp, FollowUpStatus, Meeting, Utterance
+from councils.models import FollowUp, FollowUpStatus, Meeting, Utterance
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
@@ -27,37 +28,16 @@ class ToldTooEarly(DomainError):
 
 
 @transaction.atomic
-def create_followup(
-    meeting: Meeting,
-    *,
-    kind: str,
-    task: str,
-    actor: Actor,
-    passage: str = "",
-    utterance: Utterance | None = None,
-    item: AgendaItem | None = None,
-    department: Department | None = None,
-    due_on: date | None = None,
-    source_note: str = "",
-) -> FollowUp:
-    """要対応事項の登録; the item is that of the utterance where there is one.
+def create_followup(meeting: Meeting, *, actor: Actor, **values: object) -> FollowUp:
+    """要対応事項の登録 with these `values` of its fields; the item is that of the utterance where there is one.
 
     Raises DomainError, ValidationError.
     """
     rules.require(actor, "create_followup", meeting)
-    _check(meeting, utterance, passage, due_on)
-    row = FollowUp(
-        meeting=meeting,
-        kind=kind,
-        task=task,
-        passage=passage,
-        utterance=utterance,
-        item=item or (utterance.item if utterance else None),
-        department=department,
-        due_on=due_on,
-        token=uuid4(),
-        source_note=source_note,
-    )
+    row = FollowUp(meeting=meeting, token=uuid4(), **values)
+    _check(meeting, row.utterance, row.passage, row.due_on)
+    if row.item is None and row.utterance is not None:
+        row.item = row.utterance.item
     row.store_as(actor, action="create_followup")
     notifications.request_answer(row, actor)
     return row
@@ -138,10 +118,5 @@ def reopen_followup(row: FollowUp, *, reason: str, actor: Actor) -> FollowUp:
 def _check(meeting: Meeting, utterance: Utterance | None, passage: str, due_on: date | None) -> None:
     if due_on is not None and due_on <= meeting.held_on:
         raise DomainError(f"期限は、会議の日（{format_date(meeting.held_on)}）より後の日にしてください。")
-    if utterance is not None and passage and _one_way(passage) not in _one_way(utterance.text):
+    if utterance is not None and passage and with_plain_breaks(passage) not in with_plain_breaks(utterance.text):
         raise DomainError("「発言の箇所」が、発言の中にありません。発言のとおりに入力してください。")
-
-
-def _one_way(text: str) -> str:
-    """The text with the line ends of one system; a browser sends those of another."""
-    return "\n".join(text.splitlines())

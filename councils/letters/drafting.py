@@ -89,7 +89,7 @@ def facts_of(letter: CouncilLetter) -> list[Fact]:
     if letter.is_opinion:
         words = {"addressee": head, "sender": "　".join(chair), "title": title, **_opinion_words(letter, item)}
     else:
-        question = _with_plain_breaks(item.point) or title
+        question = with_plain_breaks(item.point) or title
         words = {"addressee": "\n".join(chair), "sender": head, "title": title, "question": question}
         words |= {"ground": consultation.ground, "presenter": item.presenter}
     words["consultation_number"] = str(consultation.number)
@@ -129,9 +129,9 @@ def _opinion_words(letter: CouncilLetter, item: AgendaItem) -> dict[str, str]:
     words = {
         "resolution": outcome.resolution,
         "conclusion": _conclusion(letter, outcome),
-        "conditions": _with_plain_breaks(outcome.conditions),
-        "opinion": _with_plain_breaks(outcome.opinion),
-        "dissent": _with_plain_breaks(outcome.dissent),
+        "conditions": with_plain_breaks(outcome.conditions),
+        "opinion": with_plain_breaks(outcome.opinion),
+        "dissent": with_plain_breaks(outcome.dissent),
         "citation": "",
     }
     events = []
@@ -144,7 +144,7 @@ def _opinion_words(letter: CouncilLetter, item: AgendaItem) -> dict[str, str]:
         events.append(f"{format_date(asked_on)}　諮問")
         # The 諮問書 is never published. What was drafted before a PDF took its place was never asked.
         if request.upload_id is None and request.question != request.title and not item.point:
-            events.append(f"諮問事項：{_with_plain_breaks(request.question)}")
+            events.append(f"諮問事項：{with_plain_breaks(request.question)}")
     for heard in queries.items_of(letter.consultation).filter(outcome__is_undone=False):
         result = heard.outcome.label
         if heard.meeting.lacked_quorum and heard != item:
@@ -166,5 +166,6 @@ def _conclusion(letter: CouncilLetter, outcome: Outcome) -> str:
     return f"{sentence}\n{outcome.phrase}"
 
 
-def _with_plain_breaks(text: str) -> str:
+def with_plain_breaks(text: str) -> str:
+    """The text with the line ends of one system; a browser sends those of another."""
     return "\n".join(text.splitlines())

@@ -26,8 +26,7 @@ def members_present(meeting: Meeting, at: time | None) -> int:
 
 def quorum_needed(meeting: Meeting) -> int | None:
     """定足数 of the day by the body's rule, over all members asked; None where there is none. Raises NoBodyRule."""
-    members = meeting.attendances.seated().count()
-    return needed_of(rule_of(meeting.body, meeting.held_on).quorum, members)
+    return needed_of(rule_of(meeting.body, meeting.held_on).quorum, meeting.attendances.seated().count())
 
 
 @read_once

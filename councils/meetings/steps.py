@@ -70,9 +70,6 @@ class MeetingSteps:
         """What differs from the present facts, the agenda first."""
         return outdated_contents(self.meeting, self.parts)
 
-    def _is_agenda_outdated(self) -> bool:
-        return any(one.action == "refresh_agenda" for one in self.outdated)
-
     def _url(self, route: str) -> str:
         return reverse(route, args=[self.meeting.pk])
 
@@ -111,7 +108,7 @@ class MeetingSteps:
         meeting = self.meeting
         url = self._url("convene_meeting")
         links = [Link("下書きを確認・編集", url)] if "convene_meeting" in self.may else []
-        if self._is_agenda_outdated():
+        if any(obstacle.action == "refresh_agenda" for obstacle in self.outdated):
             return self._notice_at("作成", Step(_NOTICE, note="次第に最新の内容を反映した後に発出できます。"))
         if not self.lines:
             return self._notice_at("作成", Step(_NOTICE, note="議題を追加すると、下書きに入ります。", links=links))

@@ -57,13 +57,14 @@ def start(
     """
     rules.require(owner, "distribute_papers", meeting)
     require_distributable(meeting, paper)
-    arguments: dict[str, Any] = {"meeting": meeting.pk, "note": note}
+    arguments: dict[str, Any] = {
+        "meeting": meeting.pk,
+        "note": note,
+        "allow_missing": allow_missing,
+        "is_sent": is_sent,
+    }
     if paper is not None:
         arguments["paper"] = paper.pk
-    if allow_missing:
-        arguments["allow_missing"] = True
-    if not is_sent:
-        arguments["is_sent"] = False
     if _unexamined(meeting, arguments.get("paper")):
         arguments["examines"] = True
     title = f"{meeting}の{paper.label if paper else '資料一式'}"

@@ -214,8 +214,8 @@ def _attached(paper: MeetingPaper, run: _Run) -> Iterator[Part]:
             yield Part(row.name, outgoing_content(row.stored, run.clean_files), is_foreign=True)
     if omitted:
         fragment = render_to_string("records/_sheet_omitted.html", {"groups": list(omitted.items())})
-        (checked,) = output.checked([fragment], allow_missing=run.allow_missing)
-        yield Part("同一のため省略", run.render([checked], title="同一のため省略"))
+        checked = output.checked([fragment], allow_missing=run.allow_missing)
+        yield Part("同一のため省略", run.render(checked, title="同一のため省略"))
 
 
 def _sheet_part(code: str, row: object, bookmark: str, run: _Run) -> Part:
@@ -224,8 +224,7 @@ def _sheet_part(code: str, row: object, bookmark: str, run: _Run) -> Part:
         run.layouts[code] = sheets.layout_for(sheet, row, today=run.today)
     # A packet is the members' as a whole, and prints as it was distributed.
     fragment = sheets.render_fragment(sheet, {**sheet.values(row), "is_internal": False}, run.layouts[code])
-    (checked,) = output.checked([fragment], allow_missing=run.allow_missing)
-    return Part(bookmark, run.render([checked], title=bookmark))
+    return Part(bookmark, run.render(output.checked([fragment], allow_missing=run.allow_missing), title=bookmark))
 
 
 def register_packet() -> None:

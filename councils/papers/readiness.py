@@ -12,7 +12,7 @@ from councils.agenda.lawful import CITATION, looks_like_a_case
 from councils.meetings.errors import NoBodyRule
 from councils.meetings.quorum import NO_RULE, quorum_shown
 from councils.models import Answer, BlockKind, Consultation, Meeting, MeetingPaper, MeetingStatus
-from councils.papers.uploads import present_uploads, with_uploads
+from councils.papers.uploads import present_uploads
 from nerima_core.common.repeated_reads import read_once
 from nerima_core.common.wareki import format_date
 from nerima_core.files.gate.queries import held
@@ -64,16 +64,14 @@ def _held_files(meeting: Meeting) -> list[Obstacle]:
 
 
 def distribution_obstacles(
-    meeting: Meeting, parts: Sequence[Part], paper: MeetingPaper | None = None, papers: Sequence[MeetingPaper] = ()
+    meeting: Meeting, parts: Sequence[Part], paper: MeetingPaper | None = None
 ) -> list[Obstacle]:
-    """What is missing or a draft: of the one `paper`, else of the whole packet; `papers`: all, if read already."""
-    missing = [] if paper else [remark for remark in without_paper(parts) if not remark.is_advice]
-    if papers and not paper:
-        return [*missing, *unfinished_papers(papers), *held_files(meeting, with_uploads(papers))]
+    """What is missing or a draft: of the one `paper`, else of the whole packet."""
     if paper is None:
+        missing = [remark for remark in without_paper(parts) if not remark.is_advice]
         return [*missing, *unfinished_papers(_papers(meeting)), *_held_files(meeting)]
     papers = list(meeting.papers.filter(is_removed=False, pk=paper.pk).select_related("paper__proposal", "item"))
-    return [*missing, *unfinished_papers(papers), *held_files(meeting, papers)]
+    return [*unfinished_papers(papers), *held_files(meeting, papers)]
 
 
 def held_files(meeting: Meeting, papers: Sequence[MeetingPaper]) -> Iterator[Obstacle]:

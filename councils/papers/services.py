@@ -20,46 +20,31 @@ from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
 from nerima_core.printing.binding import pages_of
-from registry.records.models import Paper
 
 
 @transaction.atomic
 def add_paper(
     item: AgendaItem,
     *,
-    title: str,
     actor: Actor,
     number: int | None = None,
-    branch: int = 0,
-    paper: Paper | None = None,
-    text: str = "",
     content: bytes | None = None,
     file_name: str = "",
-    dated: str = "",
-    senders: str = "",
-    on_desk: bool = False,
-    is_ready: bool = False,
+    **values: object,
 ) -> MeetingPaper:
     """資料の追加: under `number`, else the next in the order of submission; independent of the agenda's order.
 
-    `content`: a PDF from elsewhere, kept with the paper or not at all. Raises FileRefused, and ValidationError for a
-    資料番号 that the meeting has already.
+    `values` are those of its other fields. `content`: a PDF from elsewhere, kept with the paper or not at all.
+    Raises FileRefused, and ValidationError for a 資料番号 that the meeting has already.
     """
     meeting = locked_meeting(item.meeting, actor, "add_meeting_paper")
     row = MeetingPaper(
         meeting=meeting,
         item=item,
         number=number or (meeting.papers.aggregate(last=Max("number"))["last"] or 0) + 1,
-        branch=branch,
         position=item.papers.count(),
-        title=title,
-        paper=paper,
-        text=text,
         file=_stored(file_name, content, actor),
-        dated=dated,
-        senders=senders,
-        on_desk=on_desk,
-        is_ready=is_ready,
+        **values,
     )
     return row.store_as(actor, action="add_meeting_paper")
 

@@ -22,21 +22,11 @@ def number_of(paper: MeetingPaper) -> str:
 
 def values(paper: MeetingPaper) -> Mapping[str, Any]:
     """number, dated, senders, title and text, as printed."""
+    heading = {"number": number_of(paper), "title": paper.title}
     if paper.is_from_filing:
-        return {
-            "number": number_of(paper),
-            "dated": format_date(paper.meeting.held_on),
-            "senders": paper.item.presenter_names,
-            "title": paper.title,
-            "text": summary_text(paper),
-        }
-    return {
-        "number": number_of(paper),
-        "dated": paper.dated,
-        "senders": paper.senders.splitlines(),
-        "title": paper.title,
-        "text": paper.text,
-    }
+        dated = format_date(paper.meeting.held_on)
+        return {**heading, "dated": dated, "senders": paper.item.presenter_names, "text": summary_text(paper)}
+    return {**heading, "dated": paper.dated, "senders": paper.senders.splitlines(), "text": paper.text}
 
 
 def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: object = None) -> dict[str, Any]:

@@ -158,10 +158,10 @@ def redecision_appealed(appeal: Appeal) -> Decision | None:
 
 def _after(outcome: Outcome, appeal: Appeal, on: date) -> Decision:
     """The decision that follows one ruling: as it was entered, else as its issued letter tells it."""
-    letters = _notices_of(appeal)
+    letters = related_rows.issued(appeal.case, LetterKind.DECISION, appeal=appeal)
     told_on = min((one.sent_on for one in letters if one.sent_on), default=appeal.new_notified_on)
     kind = new_kind_of(appeal)
-    decided_on = appeal.new_decided_on or (letters[0].paper_day if letters else told_on)
+    decided_on = appeal.new_decided_on or (letters[-1].paper_day if letters else told_on)
     if decided_on is None or on < decided_on:
         return Decision(outcome, "", None, None, appeal)
     return Decision(outcome, kind, decided_on, told_on if told_on and told_on <= on else None, appeal)
@@ -191,11 +191,7 @@ def latest_day_of(appeal: Appeal) -> date:
 
 def notice_of(appeal: Appeal) -> Letter | None:
     """The last letter that was issued about the decision after this ruling, and not cancelled."""
-    return next(reversed(_notices_of(appeal)), None)
-
-
-def _notices_of(appeal: Appeal) -> list[Letter]:
-    return related_rows.issued(appeal.case, LetterKind.DECISION, appeal=appeal)[::-1]
+    return related_rows.last_issued(appeal.case, LetterKind.DECISION, appeal=appeal)
 
 
 def documents_of(appeal: Appeal) -> list[Document]:

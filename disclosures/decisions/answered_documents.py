@@ -7,7 +7,7 @@ from disclosures.models import Referral, Withholding
 
 
 @dataclass(frozen=True)
-class AnsweredPart:
+class ShownPart:
     part: str
     reason: str
     article: str
@@ -21,17 +21,17 @@ class AnsweredDocument:
     colour_pages: int | None
     discs: int | None
     purpose: str
-    withheld: list[AnsweredPart]
+    withheld: list[ShownPart]
 
 
 def copy_of_documents(referral: Referral) -> str:
     """Return the referral's present documents as the text of its column `answered_documents`."""
     documents = list(referral.documents.standing())
-    parts: dict[int, list[AnsweredPart]] = {}
+    parts: dict[int, list[ShownPart]] = {}
     for row in Withholding.objects.standing().filter(document__in=documents).select_related("ground"):
         row.case = referral.case
         article = row.ground.article if row.ground else ""
-        parts.setdefault(row.document_id, []).append(AnsweredPart(row.opened("part"), row.opened("reason"), article))
+        parts.setdefault(row.document_id, []).append(ShownPart(row.opened("part"), row.opened("reason"), article))
     copies = []
     for document in documents:
         document.case = referral.case
@@ -54,6 +54,6 @@ def answered_documents(referral: Referral) -> list[AnsweredDocument] | None:
         return None
     documents = []
     for stored in json.loads(referral.opened("answered_documents")):
-        parts = [AnsweredPart(**part) for part in stored.pop("withheld")]
+        parts = [ShownPart(**part) for part in stored.pop("withheld")]
         documents.append(AnsweredDocument(**stored, withheld=parts))
     return documents

@@ -6,11 +6,11 @@ from typing import Any
 from django import forms
 from django.core.exceptions import ValidationError
 
-from disclosures.cases.forms.parts import phrases_of
 from disclosures.cases.holders import is_outside_the_act
-from disclosures.decisions.services.documents import Held, grounds_of
+from disclosures.decisions.forms.withholding import GroundChoices
+from disclosures.decisions.services.documents import Held
 from disclosures.letters.reasons import worded
-from disclosures.models import Document, Ground, Outcome, Phrase, Tone
+from disclosures.models import Document, Outcome, Tone
 from disclosures.redaction import handover
 from disclosures.redaction.check_forms import ConfirmPagesForm
 from disclosures.redaction.marks import MM
@@ -90,22 +90,18 @@ class PartForm(StepForm):
 
     def __init__(self, *args: Any, document: Document, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        phrases = phrases_of(document.case)
-        self.grounds: dict[str, tuple[Ground, Phrase | None]] = {}
-        for ground in grounds_of(document.case):
-            self.grounds[str(ground.pk)] = (ground, None)
-            self.grounds |= {f"{ground.pk}-{one.pk}": (ground, one) for one in phrases if one.ground_id == ground.pk}
+        self.choices = GroundChoices(document.case)
         department = document.referral.department if document.referral else None
-        if not self.grounds or is_outside_the_act(document.case, department):
+        if not self.choices.grounds or is_outside_the_act(document.case, department):
             del self.fields["ground"]
             return
-        rows = [(key, f"　文例：{one.title}" if one else str(ground)) for key, (ground, one) in self.grounds.items()]
-        self.fields["ground"].choices = [("", "選択してください"), *rows]  # type: ignore[attr-defined]
+        self.fields["ground"].choices = [("", "選択してください"), *self.choices.labels.items()]  # type: ignore[attr-defined]
 
     def arguments(self) -> dict[str, Any]:
         """A phrase brings its ground, and its words where it asks for facts or none were typed."""
         given = self.cleaned_data
-        ground, phrase = self.grounds.get(given.get("ground", ""), (None, None))
+        phrase = self.choices.phrases.get(given.get("ground", ""))
+        ground = phrase.ground if phrase else self.choices.grounds.get(given.get("ground", ""))
         reason = given["reason"]
         if phrase and (TO_FILL in phrase.text or not reason):
             reason = "".join(worded(phrase.text, reason))

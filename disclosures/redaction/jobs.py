@@ -8,6 +8,7 @@ from disclosures.models import Document
 from disclosures.redaction import storage
 from disclosures.redaction.drafts import BURN, READ
 from disclosures.redaction.services.copies import burn_copy
+from disclosures.redaction.services.redacting import report_step
 from disclosures.redaction.services.suggestions import read_waiting_pages
 from nerima_core.history.errors import DomainError
 from nerima_core.notices import jobs
@@ -23,12 +24,12 @@ def register_redaction() -> None:
 
 
 def _read(job: Job, progress: Progress, document: int) -> None:
-    read_waiting_pages(_document(document), partial(_step, job, progress))
+    read_waiting_pages(_document(document), partial(report_step, job, progress))
     job.result_url = reverse("view_document", args=[document])
 
 
 def _burn(job: Job, progress: Progress, document: int, fingerprint: str) -> None:
-    burn_copy(_document(document), int(fingerprint), job.owner, partial(_step, job, progress))
+    burn_copy(_document(document), int(fingerprint), job.owner, partial(report_step, job, progress))
     job.result_url = reverse("view_copy", args=[document])
 
 
@@ -36,8 +37,3 @@ def _document(pk: int) -> Document:
     if (document := Document.objects.select_related("case__key", "outcome").filter(pk=pk).first()) is None:
         raise DomainError("請求の受付が取り消されたため、処理を中止しました。")
     return document
-
-
-def _step(job: Job, progress: Progress, done: int, total: int) -> None:
-    jobs.go_on(job)
-    progress.step(done, total)

@@ -80,17 +80,18 @@ def pages_of(document: Document) -> QuerySet[OriginalPage]:
 
 def marks_of(document: Document) -> QuerySet[Mark]:
     """Those on the pages that go into the copy."""
-    return _standing().filter(page__original__document=document)
+    return marks_in(document.case).filter(page__original__document=document)
 
 
 def marks_in(case: DisclosureRequest) -> QuerySet[Mark]:
     """The same of all its documents."""
-    return _standing().filter(case=case)
+    rows: QuerySet[Mark] = Mark.objects.filter(case=case, page__is_excluded=False, page__original__is_removed=False)
+    return rows.exclude(state=MarkState.REMOVED)
 
 
 def hidden_words(case: DisclosureRequest) -> set[tuple[str, str]]:
     """The words that are blacked out anywhere in the request, with each reading that a mark knows, or with ""."""
-    marks = _standing().filter(case=case, state=MarkState.ACCEPTED).only("content")
+    marks = marks_in(case).filter(state=MarkState.ACCEPTED).only("content")
     contents = (content_of(mark, case.key) for mark in marks)
     return {(text, one.reading) for one in contents for text in (one.text, one.passage) if folded(text)}
 
@@ -99,8 +100,3 @@ def own_words(case: DisclosureRequest) -> tuple[str, ...]:
     """The requester's names, addresses and numbers."""
     own = ("name", "kana", "postcode", "address", "phone", "principal_name", "principal_address")
     return tuple(filter(None, map(case.identity.opened, own)))
-
-
-def _standing() -> QuerySet[Mark]:
-    rows: QuerySet[Mark] = Mark.objects.filter(page__is_excluded=False, page__original__is_removed=False)
-    return rows.exclude(state=MarkState.REMOVED)

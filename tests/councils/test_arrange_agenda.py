@@ -160,12 +160,12 @@ def test_an_order_is_read_as_it_was_written(meeting):
 
 def test_a_consultation_does_not_come_among_the_reports(meeting):
     item, block = item_of(meeting, "戸籍"), agenda.read(meeting)[0].block
-    with pytest.raises(services.Misplaced, match="「戸籍」は、報告の区分に置けません"):
+    with pytest.raises(DomainError, match="「戸籍」は、報告の区分に置けません"):
         arrange(meeting, ordering.placed(order_of(meeting), {item.pk: (block.pk, 0)}))
 
 
 def test_an_audit_is_never_a_consultation(meeting):
-    with pytest.raises(services.Misplaced):
+    with pytest.raises(DomainError, match="の区分に置けません"):
         add_item(agenda.read(meeting)[1].block, title="監査", subject=Subject.AUDIT, actor=SYSTEM)
 
 

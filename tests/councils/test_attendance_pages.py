@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from councils.meetings.quorum import quorum_needed
 from councils.meetings.services import meetings as services
-from councils.meetings.services.attendance import OutsideAppointment, OutsideMeeting, call_members, record_presence
+from councils.meetings.services.attendance import OutsideAppointment, call_members, record_presence
 from councils.models import Answer, BodyRule, MeetingStatus
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
@@ -128,7 +128,7 @@ def test_nobody_is_there_only_before_the_opening_or_after_the_close():
     meeting.starts_at, meeting.ends_at = time(10), time(12)
     meeting.save_as(SYSTEM, action="edit_meeting")
     for stretch in [(time(12), None), (None, time(10)), (time(9), time(9, 30))]:
-        with rolled_back(stretch), pytest.raises(OutsideMeeting, match="会議の時間外です"):
+        with rolled_back(stretch), pytest.raises(DomainError, match="会議の時間外です"):
             record_presence(meeting.attendances.get(), came=True, stretches=[stretch], actor=SYSTEM)
 
 
@@ -140,9 +140,9 @@ def edit(meeting, **values):
 def test_a_meeting_does_not_close_before_somebody_came():
     meeting = sitting(members=1, present=0)
     record_presence(meeting.attendances.get(), came=True, stretches=[(time(11), None)], actor=SYSTEM)
-    with pytest.raises(OutsideMeeting):
+    with pytest.raises(DomainError, match="会議の時間外です"):
         services.close_meeting(meeting, starts_at=time(10), ends_at=time(10, 50), actor=SYSTEM)
-    with pytest.raises(OutsideMeeting):
+    with pytest.raises(DomainError, match="会議の時間外です"):
         edit(meeting, starts_at=time(10), ends_at=time(10, 50))
     meeting.refresh_from_db()
     assert meeting.status == MeetingStatus.OPEN

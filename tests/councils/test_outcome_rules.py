@@ -92,7 +92,7 @@ def test_a_vote_and_its_result_say_the_same(meeting, proposal):
         ({"extent": "majority", "conditions": "委託先を確認事項"}, Result.APPROVED),
     ]:
         with rolled_back((vote, result)):
-            with pytest.raises(DomainError, match="賛成|付された条件"):
+            with pytest.raises(DomainError, match=r"賛成|付された条件"):
                 settle_items(meeting, [item], result=result, **HANDS | vote)
             proposal.refresh_from_db()
             assert proposal.status == "scheduled"

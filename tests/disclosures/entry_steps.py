@@ -33,7 +33,7 @@ class EntrySteps:
 
     @step(weight=0.3, kind=[RequestKind.CORRECTION, RequestKind.DISCLOSURE])
     def edit_request(self, case, kind):
-        given = {"subject": SUBJECT, "person": None, "proofs": None, "lock": case.lock, "is_late_checked": True}
+        given = {"subject": SUBJECT, "proofs": None, "lock": case.lock, "is_late_checked": True}
         values = {"disclosed_on": RECEIVED_ON - timedelta(80)} if kind == RequestKind.CORRECTION else {}
         receiving.edit_request(case, kind=kind, information="", values=values, **given, **self.by)
 

@@ -392,7 +392,6 @@ def test_a_draft_ends_when_its_request_turns_out_to_be_of_another_kind(desk):
     given = {
         "subject": case.opened("subject"),
         "information": "",
-        "person": None,
         "proofs": None,
         "on": TODAY,
         "actor": SYSTEM,

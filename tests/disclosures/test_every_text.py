@@ -15,7 +15,6 @@ from lxml import html
 
 from disclosures import urls
 from disclosures.cases.services.erasing import erase_request
-from disclosures.cases.services.receiving import edit_request
 from disclosures.cases.sheets import erasure
 from disclosures.models import (
     AppealEvent,
@@ -48,7 +47,7 @@ from nerima_core.organization.models import Role
 from registry.disposal.models import Disposal, DisposalItem
 from tests.disclosures import letters, standing
 from tests.disclosures.dump import whole_database
-from tests.disclosures.factories import PERSON, RECEIVED_ON, SUBJECT, received
+from tests.disclosures.factories import PERSON, RECEIVED_ON, received
 from tests.disclosures.standing import again, row_of
 from tests.disclosures.steps import ON, heard
 from tests.disclosures.test_steps_and_states import STEPS, ARequest
@@ -194,16 +193,6 @@ def test_the_name_in_any_field_of_any_form_reaches_no_table_in_clear(client, cas
 def test_a_name_in_the_first_form_is_refused_too():
     with pytest.raises(ValidationError, match="「移送元」に"):
         received(values={"transferred_from": "見本花子の転出元", "transferred_on": RECEIVED_ON})
-
-
-def test_a_name_that_is_corrected_in_the_same_form_is_refused():
-    case = received()
-    values = {"transferred_from": "架空太郎", "transferred_on": RECEIVED_ON}
-    given = {"subject": SUBJECT, "proofs": None, "lock": case.lock, "on": ON, "actor": SYSTEM}
-    with refused(ValidationError, match="「移送元」に"):
-        edit_request(
-            case, kind=case.kind, information="", values=values, person=PERSON | {"name": "架空　太郎"}, **given
-        )
 
 
 def test_everybody_of_the_request_is_known_in_any_spelling():

@@ -10,7 +10,7 @@ from disclosures.cases.services.receiving import edit_request, receive_request
 from disclosures.deadlines.terms import TooLongAfterDisclosure
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, Intake, Proves, TermPolicy
-from disclosures.requesters.services.people import NotProven, Proof, look_at_requester, unlock_requester
+from disclosures.requesters.services.people import NotProven, Proof, edit_requester, look_at_requester, unlock_requester
 from nerima_core.common.regime import Regime
 from nerima_core.history.casekeys import CaseKeyErased
 from nerima_core.history.errors import ReasonRequired
@@ -51,13 +51,13 @@ def test_neither_name_nor_address_nor_subject_stands_in_the_database_or_its_trai
     case = received()
     values = {"is_resident": False}
     moved = PERSON | {"address": "中野区中野九丁目99番99号"}
+    case = edit_requester(case, person=moved, lock=case.lock, actor=SYSTEM)
     edit_request(
         case,
         kind=case.kind,
         information="",
         values=values,
         subject=SUBJECT,
-        person=moved,
         proofs=None,
         lock=case.lock,
         on=RECEIVED_ON,

@@ -6,7 +6,7 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from disclosures.decisions.services.documents import Found, Held, NoSuchGround
+from disclosures.decisions.services.documents import Found, Held
 from disclosures.decisions.services.referring import AlreadyAnswered, answer_referral, remove_referral, return_referral
 from disclosures.models import DisclosureRequest, Referral
 from nerima_core.history.errors import DomainError, ReasonRequired, StaleEdit
@@ -117,7 +117,7 @@ def test_a_ground_that_the_ward_does_not_have_is_refused_and_nothing_is_kept(cas
     (referral,) = asked(case)
     ground()
     police = ground("78-1-5", article="法第78条第1項第5号", valid_to=ON - timedelta(days=300))
-    for held, refusal in ((Held("氏名", "理由", police), NoSuchGround), (Held("氏名", "理由"), ValidationError)):
+    for held, refusal in ((Held("氏名", "理由", police), DomainError), (Held("氏名", "理由"), ValidationError)):
         with pytest.raises(refusal):
             answered(referral, Found(TITLE, 1, [held]))
     assert not referral.case.documents.exists()

@@ -6,7 +6,7 @@ from django.db.models import Max, QuerySet
 from django.utils import timezone
 
 from councils.agenda.activities import newer_report
-from councils.agenda.agenda import fullwidth
+from councils.agenda.agenda import fullwidth, has_outcome
 from councils.agenda.candidates import REPORTS_ONLY, ROUTES, asked_too_late, standing, subject_of, waiting
 from councils.agenda.changes import outdated_fields
 from councils.agenda.lawful import ground_of, require_lawful
@@ -14,18 +14,16 @@ from councils.agenda.numbering import next_consultation_number, rule_of, series_
 from councils.agenda.ordering import Order
 from councils.agenda.points import open_point
 from councils.letters.services.meeting_papers import join_papers
-from councils.meetings.locks import lock_meeting, locked_meeting
+from councils.meetings.locks import locked_meeting
 from councils.models import (
     AgendaBlock,
     AgendaItem,
-    Amendment,
     BlockKind,
     Consultation,
     Meeting,
     MeetingStatus,
     Subject,
 )
-from incidents.models import Incident
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError, ReasonRequired, StaleEdit
 from nerima_core.history.writing import Actor
@@ -42,13 +40,6 @@ class StaleAgenda(StaleEdit):
     def __init__(self, meeting: Meeting) -> None:
         super().__init__(meeting)
         self.args = ("別の画面で先に次第が変更されました。現在の順序と、選択した順序を確認してください。",)
-
-
-class Misplaced(DomainError):
-    """区分の誤り: the item does not belong into a block of this kind."""
-
-    def __init__(self, title: str, kind: str) -> None:
-        super().__init__(f"「{title}」は、{BlockKind(kind).label}の区分に置けません。別の区分を選択してください。")
 
 
 class ItemSettled(DomainError):
@@ -88,8 +79,7 @@ def edit_block(block: AgendaBlock, *, heading: str, actor: Actor) -> AgendaBlock
 @transaction.atomic
 def remove_block(block: AgendaBlock, *, actor: Actor) -> AgendaBlock:
     """区分の取りやめ; raises DomainError while it holds items."""
-    lock_meeting(block.meeting)
-    rules.require(actor, "edit_agenda_block", block.meeting)
+    locked_meeting(block.meeting, actor, "edit_agenda_block")
     if block.items.filter(is_removed=False).exists():
         raise DomainError(f"区分「{block}」には議題があります。先に、議題を他の区分へ移動してください。")
     block.is_removed = True
@@ -97,43 +87,10 @@ def remove_block(block: AgendaBlock, *, actor: Actor) -> AgendaBlock:
 
 
 @transaction.atomic
-def add_item(
-    block: AgendaBlock,
-    *,
-    title: str,
-    actor: Actor,
-    subject: str = Subject.FREE,
-    presenter: str = "",
-    proposal: Proposal | None = None,
-    amendment: Amendment | None = None,
-    is_public: bool = True,
-    closed_ground: str = "",
-    public_title: str = "",
-    incident: Incident | None = None,
-    point: str = "",
-    is_oral: bool = False,
-) -> AgendaItem:
-    """議題の追加, at the end of its block.
-
-    Raises Misplaced, ValidationError.
-    """
+def add_item(block: AgendaBlock, *, actor: Actor, subject: str = Subject.FREE, **values: object) -> AgendaItem:
+    """議題の追加 with these `values` of its fields, at the end of its block. Raises DomainError, ValidationError."""
     locked_meeting(block.meeting, actor, "add_agenda_item")
-    return _add_item(
-        block,
-        actor,
-        "add_agenda_item",
-        title=title,
-        subject=subject,
-        presenter=presenter,
-        proposal=proposal,
-        amendment=amendment,
-        incident=incident,
-        point=point,
-        is_oral=is_oral,
-        is_public=is_public,
-        closed_ground=closed_ground,
-        public_title=public_title,
-    )
+    return _add_item(block, actor, "add_agenda_item", subject=subject, **values)
 
 
 @transaction.atomic
@@ -239,7 +196,7 @@ def remove_agenda_item(item: AgendaItem, *, actor: Actor, reason: str = "") -> A
     meeting = locked_meeting(item.meeting, actor, "remove_agenda_item")
     if meeting.status != MeetingStatus.PREPARING and not reason.strip():
         raise ReasonRequired(rules.RULES["remove_agenda_item"].label)
-    if _is_settled(item):
+    if has_outcome(item):
         raise ItemSettled(item)
     for paper in item.papers.filter(is_removed=False):
         paper.is_removed = True
@@ -257,8 +214,8 @@ def remove_agenda_item(item: AgendaItem, *, actor: Actor, reason: str = "") -> A
 def arrange_agenda(meeting: Meeting, *, order: Order, agenda_lock: int, actor: Actor) -> Meeting:
     """次第の編成: the blocks and their items in `order`; no 諮問番号 and no 資料番号 changes.
 
-    Raises StaleAgenda when the agenda is not the one that was arranged (`agenda_lock`, its blocks and items), Misplaced
-    when an item would come into a block that is not for it.
+    Raises StaleAgenda when the agenda is not the one that was arranged (`agenda_lock`, its blocks and items),
+    DomainError when an item would come into a block that is not for it.
     """
     meeting = locked_meeting(meeting, actor, "arrange_agenda")
     blocks = {block.pk: block for block in meeting.blocks.filter(is_removed=False)}
@@ -315,7 +272,7 @@ def correct_consultation_number(item: AgendaItem, *, number: int, reason: str, a
     if consultation is None:
         raise NoNumberYet(item)
     for one in consultation.items.filter(is_removed=False):
-        if _is_settled(one):
+        if has_outcome(one):
             raise ItemSettled(one)
     consultation.number = number
     return _numbered(consultation, actor, "correct_consultation_number", reason)
@@ -362,18 +319,23 @@ def last_block(meeting: Meeting, kind: str, actor: Actor) -> AgendaBlock:
     return meeting.blocks.filter(kind=kind, is_removed=False).last() or add_block(meeting, kind=kind, actor=actor)
 
 
+def _require_fit(item: AgendaItem, kind: str) -> None:
+    if not fits(item, kind):
+        raise DomainError(
+            f"「{item.title}」は、{BlockKind(kind).label}の区分に置けません。別の区分を選択してください。"
+        )
+
+
 def _put(item: AgendaItem, block: AgendaBlock, place: int, actor: Actor) -> None:
     if (item.block_id, item.position) == (block.pk, place):
         return
-    if not fits(item, block.kind):
-        raise Misplaced(item.title, block.kind)
+    _require_fit(item, block.kind)
     item.store_as(actor, action="arrange_agenda", block=block, position=place)
 
 
 def _add_item(block: AgendaBlock, actor: Actor, action: str, **values: object) -> AgendaItem:
     item = AgendaItem(meeting=block.meeting, block=block, position=_behind(block.items.all()), **values)
-    if not fits(item, block.kind):
-        raise Misplaced(item.title, block.kind)
+    _require_fit(item, block.kind)
     if block.kind == BlockKind.CONSULTATION:
         require_lawful(block.meeting, item.title, item.subject, item.point)
     return item.store_as(actor, action=action)
@@ -412,8 +374,3 @@ def _numbered(consultation: Consultation, actor: Actor, action: str, reason: str
 def _behind(rows: QuerySet) -> int:
     last = rows.aggregate(last=Max("position"))["last"]
     return 0 if last is None else last + 1
-
-
-def _is_settled(item: AgendaItem) -> bool:
-    outcome = getattr(item, "outcome", None)
-    return outcome is not None and not outcome.is_undone

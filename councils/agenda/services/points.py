@@ -5,11 +5,12 @@ from django.db import transaction
 from django.utils import timezone
 
 from councils.agenda import lawful, points
+from councils.agenda.agenda import has_outcome
 from councils.agenda.services.agenda import ItemSettled, NoNumberYet, give_number, move_to_kind
 from councils.letters import drafting, obstacles
 from councils.letters.services import drafts
 from councils.meetings.locks import locked_meeting
-from councils.models import AgendaItem, BlockKind, Consultation, CouncilLetter, LetterKind, Outcome
+from councils.models import AgendaItem, BlockKind, Consultation, CouncilLetter, LetterKind
 from councils.strike_outs import CONSULTATION
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.papers import PaperStatus
@@ -99,7 +100,7 @@ def _locked_open_item(item: AgendaItem, actor: Actor, action: str) -> AgendaItem
     item = AgendaItem.objects.select_for_update(of=("self",)).get(pk=item.pk)  # a result locks only the item
     if item.is_removed:
         raise DomainError("この議題は、次第から削除されています。会議のページから、改めて操作してください。")
-    if Outcome.objects.filter(item=item, is_undone=False).exists():
+    if has_outcome(item):
         raise ItemSettled(item)
     return item
 

@@ -7,9 +7,9 @@ from django.views.decorators.http import require_GET
 
 from councils.agenda.candidates import ROUTES, candidates
 from councils.agenda.lawful import consults_on_files, is_asked_under_the_act
+from councils.meetings.deadlines import meetings_ahead
 from councils.meetings.waiting import proposal_key
 from councils.models import BlockKind, BodyKind, Meeting
-from councils.papers.readiness import UNDER_WAY
 from nerima_core.common.views import go_to
 from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
@@ -21,7 +21,7 @@ def choose_meeting(request: SignedInRequest, pk: int) -> HttpResponse:
     """付議する会議の選択: the meetings that can take the proposal, the nearest first; else the one that has it."""
     proposal = rules.find(Proposal.objects.all(), request.user, "view_proposal", pk=pk)
     kinds = [kind for kind in ROUTES if candidates(kind).filter(pk=pk).exists()]
-    meetings = Meeting.objects.filter(status__in=UNDER_WAY).select_related("body").order_by("held_on", "pk")
+    meetings = meetings_ahead()
     offers = [(meeting, kind) for meeting in meetings for kind in _blocks(meeting, kinds)]
     # A 審査会 or a 第三者点検 hears proposals only where it is the council too.
     offers.sort(key=lambda offer: offer[0].body.kind in (BodyKind.APPEALS, BodyKind.REVIEW))

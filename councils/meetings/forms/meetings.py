@@ -34,9 +34,13 @@ def count_field(label: str, *, least: int = 0, most: int = MOST, **options: Any)
     return forms.IntegerField(label=label, min_value=least, max_value=most, widget=forms.TextInput(COUNT), **options)
 
 
-class OpennessForm(WardForm):
-    """公開か非公開か: a closed meeting needs its ground."""
+class MeetingForm(WardForm):
+    """What the forms of a new and of an existing meeting share."""
 
+    held_on = day_box("開催日")
+    starts_at = ClockField(label="開会の時刻", required=False)
+    place = forms.CharField(label="場所", required=False, max_length=200)
+    papers_due_on = day_box("資料の提出期限", required=False, help_text="期限カレンダーに表示します。")
     is_closed = forms.BooleanField(label="会議を非公開にする", required=False)
     closed_ground = text_box("非公開の理由", required=False, help_text="内部の記録です。公表しません。")
 
@@ -63,7 +67,7 @@ class OpennessForm(WardForm):
             self.add_error("closed_ground", "非公開の会議には、その理由が必要です。")
         return given
 
-    def openness(self) -> dict[str, Any]:
+    def arguments(self) -> dict[str, Any]:
         """What was typed, with is_public in the place of the box."""
         given = self.cleaned_data.copy()
         del given["is_written"]
@@ -79,7 +83,7 @@ def usual_body() -> Body | None:
     return bodies[0] if len(bodies) == 1 else None
 
 
-class CreateMeetingForm(OpennessForm):
+class CreateMeetingForm(MeetingForm):
     """会議の登録."""
 
     body = forms.ModelChoiceField(label="審議体", queryset=Body.objects.all(), empty_label="選択してください")
@@ -87,10 +91,6 @@ class CreateMeetingForm(OpennessForm):
         label="期", queryset=Term.objects.none(), required=False, empty_label="開催日から自動で設定"
     )
     number = count_field("回", least=1)
-    held_on = day_box("開催日")
-    starts_at = ClockField(label="開会の時刻", required=False)
-    place = forms.CharField(label="場所", required=False, max_length=200)
-    papers_due_on = day_box("資料の提出期限", required=False, help_text="期限カレンダーに表示します。")
     field_order = ("body", "term", "number", "held_on", "starts_at", "place", "papers_due_on", *_WRITTEN)
     lacks_body = False
 
@@ -145,25 +145,17 @@ class CreateMeetingForm(OpennessForm):
             )
             self.add_error("number", message)
 
-    def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
-        return self.openness()
-
 
 def _counts_by_term(body: Body, day: date) -> bool:
     by_term = Q(session_restart=Restart.TERM) | Q(consultation_restart=Restart.TERM)
     return body.rules.as_of(day).filter(by_term).exists()
 
 
-class EditMeetingForm(OpennessForm):
+class EditMeetingForm(MeetingForm):
     """会議の編集."""
 
     number = count_field("回", least=1, required=True)
-    held_on = day_box("開催日")
-    starts_at = ClockField(label="開会の時刻", required=False)
     ends_at = ClockField(label="閉会の時刻", required=False)
-    place = forms.CharField(label="場所", required=False, max_length=200)
-    papers_due_on = day_box("資料の提出期限", required=False, help_text="期限カレンダーに表示します。")
     observers = count_field("傍聴人の数")
     field_order = ("number", "held_on", "starts_at", "ends_at", "place", "papers_due_on", "observers", *_WRITTEN)
     lock = forms.IntegerField(widget=forms.HiddenInput)
@@ -177,7 +169,7 @@ class EditMeetingForm(OpennessForm):
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
-        given = self.openness()
+        given = super().arguments()
         return {"lock": given.pop("lock"), "values": given}
 
 

@@ -18,18 +18,16 @@ from councils.models import (
     Attendance,
     Chairing,
     Meeting,
-    MeetingStatus,
     OfficeHolding,
     Presence,
     WardAttendee,
 )
+from councils.papers.readiness import UNDER_WAY
 from nerima_core.common.wareki import format_date
 from nerima_core.history import side_effects
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
-
-_UNFINISHED = (MeetingStatus.PREPARING, MeetingStatus.CONVENED, MeetingStatus.OPEN)
 
 
 class OutsideAppointment(DomainError):
@@ -38,15 +36,6 @@ class OutsideAppointment(DomainError):
     def __init__(self, attendance: Attendance, meeting: Meeting) -> None:
         super().__init__(
             f"{attendance}は、{format_date(meeting.held_on)}には委嘱されていません。出欠か委嘱の期間を修正してください。"
-        )
-
-
-class OutsideMeeting(DomainError):
-    """会議の時間の外: nobody comes after the close or leaves before the opening."""
-
-    def __init__(self, attendance: Attendance, words: str) -> None:
-        super().__init__(
-            f"{attendance}の在席時間が、会議の時間外です（{words}）。在席時間か会議の時刻を修正してください。"
         )
 
 
@@ -100,7 +89,7 @@ def call_members(meeting: Meeting, *, actor: Actor) -> list[Attendance]:
 
 def extend_rolls(seat: Appointment, actor: Actor) -> None:
     """Put a member on the rolls that were called before the appointment, unless their meeting is over."""
-    meetings = Meeting.objects.filter(body=seat.member.body_id, status__in=_UNFINISHED)
+    meetings = Meeting.objects.filter(body=seat.member.body_id, status__in=UNDER_WAY)
     for meeting in meetings.filter(pk__in=Attendance.objects.values("meeting")):
         with suppress(AmbiguousTermError):  # 名簿を読み込む names it
             call_members(meeting, actor=actor)
@@ -117,7 +106,7 @@ def record_presence(
     """出席の記入: `came` (None: not known yet), and when; replaces what was entered before.
 
     Each stretch is (arrived, left); None: from the opening, to the close.
-    Raises DomainError (before the meeting's day), OutsideAppointment, OutsideMeeting, ValidationError.
+    Raises DomainError (before the meeting's day, outside its times), OutsideAppointment, ValidationError.
     """
     meeting = attendance.meeting
     rules.require(actor, "record_presence", meeting)
@@ -182,7 +171,7 @@ def record_all_present(meeting: Meeting, *, actor: Actor) -> list[Attendance]:
     meeting = locked_meeting(meeting, actor, "record_all_present")
     if not meeting.attendances.exists():
         call_members(meeting, actor=actor)
-    elif meeting.status in _UNFINISHED:
+    elif meeting.status in UNDER_WAY:
         with suppress(AmbiguousTermError):
             call_members(meeting, actor=actor)
     seated = list(meeting.attendances.seated().select_related("appointment__member"))
@@ -202,16 +191,21 @@ def saved_row(attendance: Attendance) -> Row:
 
 
 def require_within(attendance: Attendance, stretches: Sequence[Stretch], meeting: Meeting) -> None:
-    """Raise OutsideMeeting where a stretch lies before the opening or behind the close that `meeting` knows."""
+    """Raise DomainError where a stretch lies before the opening or behind the close that `meeting` knows."""
     for arrived_at, left_at in stretches:
         if arrived_at and meeting.ends_at and arrived_at >= meeting.ends_at:
-            raise OutsideMeeting(attendance, f"来場{arrived_at:%H:%M}、閉会{meeting.ends_at:%H:%M}")
-        if left_at and meeting.starts_at and left_at <= meeting.starts_at:
-            raise OutsideMeeting(attendance, f"退場{left_at:%H:%M}、開会{meeting.starts_at:%H:%M}")
+            words = f"来場{arrived_at:%H:%M}、閉会{meeting.ends_at:%H:%M}"
+        elif left_at and meeting.starts_at and left_at <= meeting.starts_at:
+            words = f"退場{left_at:%H:%M}、開会{meeting.starts_at:%H:%M}"
+        else:
+            continue
+        raise DomainError(
+            f"{attendance}の在席時間が、会議の時間外です（{words}）。在席時間か会議の時刻を修正してください。"
+        )
 
 
 def require_all_within(meeting: Meeting) -> None:
-    """Raise OutsideMeeting or OutsideAppointment where somebody's presence does not fit the meeting's day and times."""
+    """Raise DomainError where somebody's presence does not fit the meeting's day and times."""
     came = meeting.attendances.filter(came=True).select_related("appointment__member").prefetch_related("presences")
     seated = set(Appointment.objects.as_of(meeting.held_on).values_list("pk", flat=True))
     for attendance in came:

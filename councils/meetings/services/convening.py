@@ -22,7 +22,6 @@ from nerima_core.history.writing import Actor
 from nerima_core.organization.municipality import signature
 from nerima_core.printing import output, sheets
 from nerima_core.printing.errors import NoLayout
-from nerima_core.printing.models import SheetLayout
 from nerima_core.printing.prose.filling import is_unfilled
 
 PAPER_KIND = "convocation"
@@ -78,7 +77,7 @@ def preview_convocation(meeting: Meeting, **fields: Any) -> SafeString:
 
 def render_notice(values: Any, today: date) -> SafeString:
     """In today's layout. Raises NoLayout."""
-    sheet, layout = sheets.get(CODE), SheetLayout.objects.as_of(today).filter(code=CODE).first()
+    sheet, layout = sheets.get(CODE), sheets.layout_on(CODE, today)
     if layout is None:
         raise NoLayout(sheet.title, today)
     return sheets.render_fragment(sheet, values, layout)

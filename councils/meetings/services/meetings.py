@@ -39,44 +39,19 @@ EDITABLE = (
 
 @transaction.atomic
 def create_meeting(
-    *,
-    body: Body,
-    held_on: date,
-    term: Term | None = None,
-    number: int | None = None,
-    starts_at: time | None = None,
-    place: str = "",
-    papers_due_on: date | None = None,
-    is_public: bool = True,
-    closed_ground: str = "",
-    actor: Actor,
-    source_note: str = "",
-    replies_due_on: date | None = None,
+    *, body: Body, held_on: date, term: Term | None = None, number: int | None = None, actor: Actor, **values: object
 ) -> Meeting:
     """会議の登録: counted within what the body's rule says (`number`: else the next one).
 
-    With `replies_due_on` it is held in writing.
+    `values` are those of its other fields. With `replies_due_on` it is held in writing.
     Raises NoBodyRule, DomainError, ValidationError (a number twice, a day outside the 期, 非公開 without ground).
     """
     rules.require_action(actor, "create_meeting")
-    if replies_due_on is not None:
-        starts_at, place = None, WRITTEN
     series = series_of(rule_of(body, held_on).session_restart, held_on, term)
-    meeting = Meeting(
-        body=body,
-        term=term,
-        series=series,
-        number=number or next_meeting_number(body, series),
-        held_on=held_on,
-        starts_at=starts_at,
-        place=place,
-        papers_due_on=papers_due_on,
-        replies_due_on=replies_due_on,
-        is_public=is_public,
-        closed_ground=closed_ground,
-        token=uuid4(),
-        source_note=source_note,
-    )
+    number = number or next_meeting_number(body, series)
+    meeting = Meeting(body=body, term=term, series=series, number=number, held_on=held_on, token=uuid4(), **values)
+    if meeting.is_written:
+        meeting.starts_at, meeting.place = None, WRITTEN
     return save_meeting(meeting, actor, "create_meeting")
 
 
@@ -87,8 +62,8 @@ def edit_meeting(meeting: Meeting, *, values: Mapping[str, Any], lock: int, acto
     When a meeting that is still ahead moves, the members are asked again and the departments are told.
 
     Raises StaleEdit, DomainError (the day of a meeting that has decided, or a day ahead for one that was
-    opened), OnlyReported (a day from which its 諮問 are none any more), OutsideAppointment, OutsideMeeting (who came
-    does not fit the day or the times), NoBodyRule, DomainError, ValidationError.
+    opened), OnlyReported (a day from which its 諮問 are none any more), NoBodyRule, ValidationError. Who came
+    has to fit the new day and times.
     """
     meeting = locked_meeting(meeting, actor, "edit_meeting")
     meeting.check_lock(lock)
@@ -200,8 +175,8 @@ def close_meeting(
 ) -> Meeting:
     """閉会: from when to when it was (not of a written one), and how many listened.
 
-    `carry_over`: the items without an outcome go to the next meeting; else they are refused. Raises OutsideMeeting
-    (somebody came after the close), DomainError, ValidationError (times missing or in the wrong order).
+    `carry_over`: the items without an outcome go to the next meeting; else they are refused. Raises DomainError
+    (somebody came after the close, or a result lacks its quorum), ValidationError (times missing or in the wrong order).
     """
     meeting = locked_meeting(meeting, actor, "close_meeting")
     if carry_over:

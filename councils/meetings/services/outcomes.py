@@ -6,6 +6,7 @@ from datetime import date, time
 from django.db import transaction
 from django.utils import timezone
 
+from councils.agenda.agenda import has_outcome
 from councils.agenda.services import point_results
 from councils.agenda.services.agenda import remove_agenda_item
 from councils.letters.queries import DECISIONS, RECENT, has_letters
@@ -292,11 +293,6 @@ def _written(outcome: Outcome) -> int:
     return int(outcome.history.latest("history_id").history_id)
 
 
-def has_outcome(item: AgendaItem) -> bool:
-    """Whether the item has an outcome that was not taken back."""
-    return Outcome.objects.filter(item=item, is_undone=False).exists()
-
-
 def _moment(meeting: Meeting, typed: time | None, items: Sequence[AgendaItem] = ()) -> time | None:
     """The time of a result: as typed, else by the clock while the meeting runs, else when its items were begun.
 
@@ -323,12 +319,11 @@ def _could_be_put(meeting: Meeting, typed: time | None, items: Sequence[AgendaIt
 
 
 def _require_quorum(meeting: Meeting, at: time | None) -> None:
-    present, needed = members_present(meeting, at), quorum_needed(meeting) or 0
-    if present < needed:
+    if not has_quorum(meeting, at):
         who, what = ("期限内に回答した", "回答") if meeting.is_written else ("出席している", "出欠")
         raise DomainError(
-            f"{who}委員が{present}名で、定足数{needed}名に足りません。{what}を確認してから記録してください。"
-            "定足数を欠く場合は、採決なしの継続審議とするか、流会とします。"
+            f"{who}委員が{members_present(meeting, at)}名で、定足数{quorum_needed(meeting)}名に足りません。"
+            f"{what}を確認してから記録してください。定足数を欠く場合は、採決なしの継続審議とするか、流会とします。"
         )
 
 

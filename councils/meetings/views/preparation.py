@@ -79,6 +79,9 @@ def preparation_page(
             steps.append(opening)
     # Each of these has a primary button of its own.
     is_interrupted = bool(roster or stale or changes or waiting["chosen"] or not page.lines)
+    is_out_of_order = "number_file_papers" in page.may and bool(new_numbers(meeting, page.parts))
+    leaves_some_out = waiting_lines and page.lines and meeting.status == MeetingStatus.PREPARING
+    offers_point = "consult_on_point" in page.may and any(map(points.may_consult, page.lines))
     context = {
         **page.context(),
         **waiting,
@@ -90,16 +93,16 @@ def preparation_page(
         "changes": changes,
         "notice": notice,
         "packet": packet,
-        "may_renumber": _may_renumber(page) and packet.shows != "making",
+        "may_renumber": is_out_of_order and not are_numbers_cited(meeting) and packet.shows != "making",
         "opening": opening,
         "primary": None if is_interrupted else current(steps),
         "has_notice_record": page.steps.notice_dispatch is not None and rules.may(request.user, "view_dispatch"),
-        "notice_remark": _notice_remark(page, len(waiting_lines)),
+        "notice_remark": f"付議待ちの{len(waiting_lines)}件は含みません。" if leaves_some_out else "",
         "packet_remark": _packet_remark(page, letters.values()),
         "point_field": PointForm.base_fields["point"],
         "ground_field": PointForm.base_fields["ground"],
         "has_closed_item": any(line.item.is_closed for line in page.lines),
-        "next_number": _next_number(page),
+        "next_number": points.next_number(meeting) if offers_point else None,
         "remarks": remarks(meeting, page.parts) if meeting.status in UNDER_WAY and not page.hidden else [],
         "distributions": [] if page.hidden else meeting.distributions.select_related("file", "paper"),
         "follow_ups": page.follow_ups(),
@@ -122,12 +125,6 @@ def _waiting(meeting: Meeting, lines: Sequence[WaitingMatter], chosen_key: str) 
     }
 
 
-def _notice_remark(page: MeetingPage, waiting: int) -> str:
-    if waiting and page.lines and page.meeting.status == MeetingStatus.PREPARING:
-        return f"付議待ちの{waiting}件は含みません。"
-    return ""
-
-
 def _packet_remark(page: MeetingPage, letters: Iterable[LetterCell]) -> str:
     if page.hidden or page.steps.packet is not None or page.steps.has_opened:
         return ""
@@ -138,11 +135,6 @@ def _packet_remark(page: MeetingPage, letters: Iterable[LetterCell]) -> str:
     if oral := sum(not line.papers for line in reports):
         remark += f"資料のない報告が{oral}件あります。"
     return remark
-
-
-def _may_renumber(page: MeetingPage) -> bool:
-    is_out_of_order = "number_file_papers" in page.may and bool(new_numbers(page.meeting, page.parts))
-    return is_out_of_order and not are_numbers_cited(page.meeting)
 
 
 def _attendance(meeting: Meeting) -> dict[str, object]:
@@ -175,11 +167,3 @@ def _orders(parts: Sequence[Part], chosen: Order | None) -> dict[str, object]:
         "wanted": ordering.written(wanted),
         "wanted_parts": [(headings[block], [titles[item] for item in items]) for block, items in wanted],
     }
-
-
-def _next_number(page: MeetingPage) -> int | None:
-    """Return the 諮問番号 that 「論点を諮問する」 would give, where an item offers that."""
-    if "consult_on_point" in page.may and any(points.may_consult(line) for line in page.lines):
-        with suppress(NoBodyRule):
-            return points.next_number(page.meeting)
-    return None

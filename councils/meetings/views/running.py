@@ -80,8 +80,9 @@ def begin_items(request: HttpRequest, pk: int) -> HttpResponse:
     """審議に入る."""
     meeting = find_meeting(request, "begin_items", pk)
     form = BeginForm(request.POST or None, parts=_open_parts(meeting))
-    if form.is_bound and form.is_valid():
-        if (at := form.cleaned_data["at"] or _moment(meeting)) is None:
+    if form.is_valid():
+        moment = _clock() if _is_on(meeting) else meeting.starts_at  # of one that is entered later, its opening
+        if (at := form.cleaned_data["at"] or moment) is None:
             form.add_error("at", "審議開始の時刻を入力してください。")
         else:
             with refusals_in(form):
@@ -164,7 +165,6 @@ def day_page(request: HttpRequest, meeting: Meeting, *, roster: Roster | None = 
     may = page.may
     settle = sent.get("settle") or _settle_form(request, meeting, bound=False)
     is_unrecorded = all(row.came is None for row in roll) and not meeting.is_written
-    has_open_items = any(line.outcome is None for part in parts for line in part.lines)
     fewest = present if _is_on(meeting) else min(counts_since(meeting, None))
     # Where no quorum is laid down, results can be recorded without any roster.
     needs_attendance = "close_meeting" in may and is_unrecorded and bool(roll or needed) and not settle.is_bound
@@ -187,7 +187,7 @@ def day_page(request: HttpRequest, meeting: Meeting, *, roster: Roster | None = 
             is_written=meeting.is_written,
             has_open_items=False,
         ),
-        "has_open_items": has_open_items,
+        "has_open_items": any(line.outcome is None for line in page.lines),
         "open_items": sum(line.outcome is None for line in page.lines),
         "open_reports": _open_reports(parts),
         "lacks_quorum": fewest < (needed or 0) and not is_unrecorded,
@@ -262,11 +262,6 @@ def _open_parts(meeting: Meeting) -> list[agenda.Part]:
 
 def _is_on(meeting: Meeting) -> bool:
     return meeting.status == MeetingStatus.OPEN and meeting.held_on == timezone.localdate()
-
-
-def _moment(meeting: Meeting) -> Any:
-    """Now, while the meeting is on; of one that is entered later its opening."""
-    return _clock() if _is_on(meeting) else meeting.starts_at
 
 
 def _clock() -> Any:

@@ -1,7 +1,6 @@
 """会議要録を作る: begun from what is known of the meeting, its headings, and the way to publication."""
 
 from collections.abc import Mapping, Sequence
-from datetime import date
 from typing import Any
 
 from django.db import IntegrityError, transaction
@@ -147,21 +146,19 @@ def publish(
     today = timezone.localdate()
     given = {"particulars": particulars, "options": {"note": note}, "action": action}
     with issues.issue(PAPER_KIND, minutes, on=today, actor=actor, **given):
-        return _publish(minutes, note, action, actor, today)
-
-
-def _publish(minutes: Minutes, note: str, action: str, actor: Actor, today: date) -> Minutes:
-    minutes.published_on = today
-    if correction := editions.pending_correction(minutes):
-        minutes.published_on = editions.day_of(correction, "published_on")
-        if editions.changes(correction):
-            correction.status, correction.corrected_on, correction.note = CorrectionStatus.PUBLISHED, today, note
-        else:
-            correction.status = CorrectionStatus.ABANDONED
-        correction.store_as(actor, action=action)
-    words = "の会議要録が公開されました。" if not is_carried_out() else f"の会議要録の公開が登録されました。{PENDING}"
-    notifications.tell_departments(minutes.meeting, words, actor, page="meeting_minutes")
-    return minutes.store_as(actor, action=action, status=MinutesStatus.PUBLISHED, names_closed_items=False)
+        minutes.published_on = today
+        if correction := editions.pending_correction(minutes):
+            minutes.published_on = editions.day_of(correction, "published_on")
+            if editions.changes(correction):
+                correction.status, correction.corrected_on, correction.note = CorrectionStatus.PUBLISHED, today, note
+            else:
+                correction.status = CorrectionStatus.ABANDONED
+            correction.store_as(actor, action=action)
+        words = (
+            "の会議要録が公開されました。" if not is_carried_out() else f"の会議要録の公開が登録されました。{PENDING}"
+        )
+        notifications.tell_departments(minutes.meeting, words, actor, page="meeting_minutes")
+        return minutes.store_as(actor, action=action, status=MinutesStatus.PUBLISHED, names_closed_items=False)
 
 
 @transaction.atomic

@@ -235,7 +235,7 @@ def redecide_appeal(
     """裁決に基づく決定, or its correction; `notified_on`: of a notice that was made elsewhere.
 
     Without `decided_on` it is a draft until its letter's 決裁.
-    Raises DomainError, WrongDay, NoSuchGround, ValidationError.
+    Raises DomainError, WrongDay, ValidationError.
     """
     action = "redecide_appeal"
     appeal = locked_row(appeal, actor, action)

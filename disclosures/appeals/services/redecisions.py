@@ -9,8 +9,9 @@ from disclosures.appeals.rules import as_ruled, results_allowed
 from disclosures.appeals.verdicts import RULED, opened_in, parts_left
 from disclosures.cases.holders import Holders, is_outside_the_act
 from disclosures.cases.services.entries import write
-from disclosures.decisions.services.documents import NoSuchGround, grounds_of
+from disclosures.decisions.services.documents import check_ground, grounds_of
 from disclosures.models import Appeal, NewWithholding, OutcomeKind, Ruling
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 
 
@@ -29,7 +30,7 @@ def implied_decision(appeal: Appeal) -> tuple[OutcomeKind, list[Part]] | None:
     kind = OutcomeKind.PARTIAL if parts else OutcomeKind.FULL
     try:
         _check_parts(appeal, kind, parts)
-    except (ValidationError, NoSuchGround):  # a part lacks its ground, so the decision's own step asks
+    except (ValidationError, DomainError):  # a part lacks its ground, so the decision's own step asks
         return None
     return (kind, parts) if kind in allowed else None
 
@@ -53,7 +54,7 @@ def discard_decision(appeal: Appeal, actor: Actor, action: str) -> None:
 
 
 def store_parts(appeal: Appeal, kind: OutcomeKind, withheld: Sequence[Part], actor: Actor, action: str) -> None:
-    """In place of those that it has. Raises NoSuchGround, ValidationError, before anything is written."""
+    """In place of those that it has. Raises DomainError, ValidationError, before anything is written."""
     parts = [one._replace(part=one.part.strip(), reason=one.reason.strip()) for one in withheld]
     _check_parts(appeal, kind, parts)
     if parts != parts_after(appeal):
@@ -79,7 +80,4 @@ def _check_parts(appeal: Appeal, kind: OutcomeKind, parts: list[Part]) -> None:
     for one in parts:
         if one.document not in documents and (documents or one.document is not None):
             raise ValidationError(f"「{one.part}」の文書は、この審査請求の対象ではありません。")
-        if one.ground is not None and one.ground not in known:
-            raise NoSuchGround(one.ground)
-        if one.ground is None and known and not is_outside:
-            raise ValidationError(f"「{one.part}」を開示しない条文を選択してください。")
+        check_ground(one.part, one.ground, known, is_outside=is_outside)

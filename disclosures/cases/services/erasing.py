@@ -52,16 +52,12 @@ def erasable_from(case: DisclosureRequest) -> date | None:
 def erase_request(case: DisclosureRequest, *, on: date, actor: Actor) -> DisclosureRequest:
     """請求の消去 on the day `on`; for good. Raises AlreadyErased, StillKept, NotFinished (a complaint came since)."""
     trail_texts.read_ahead()  # on SQLite nobody else can write during the transaction
-    return _erase_request(case, on, actor)
-
-
-@transaction.atomic
-def _erase_request(case: DisclosureRequest, on: date, actor: Actor) -> DisclosureRequest:
-    case = locked(case, actor, "erase_request")
-    extended = DisposalItem.objects.kept_longer(fiscal_year.of(on)).filter(kind=DISPOSAL_KIND, document=case.pk)
-    if (item := extended.first()) is not None:
-        raise StillKept(fiscal_year.first_day(item.again_in))
-    return erase(case, on=on, actor=actor, action="erase_request")
+    with transaction.atomic():
+        case = locked(case, actor, "erase_request")
+        extended = DisposalItem.objects.kept_longer(fiscal_year.of(on)).filter(kind=DISPOSAL_KIND, document=case.pk)
+        if (item := extended.first()) is not None:
+            raise StillKept(fiscal_year.first_day(item.again_in))
+        return erase(case, on=on, actor=actor, action="erase_request")
 
 
 def erase(case: DisclosureRequest, *, on: date, actor: Actor, action: str) -> DisclosureRequest:

@@ -93,7 +93,6 @@ def edit_request(
     *,
     values: Mapping[str, Any],
     subject: str,
-    person: Mapping[str, str] | None,
     proofs: Sequence[Proof] | None,
     lock: int,
     on: date,
@@ -102,7 +101,7 @@ def edit_request(
     information: str,
     is_late_checked: bool = False,
 ) -> DisclosureRequest:
-    """受付票の編集; `person` and `proofs` None: as they are. Raises as `receive_request`, and StaleEdit, WrongTerm."""
+    """受付票の編集; `proofs` None: as they are. Raises as `receive_request`, and StaleEdit, WrongTerm."""
     case = locked(case, actor, "edit_request")
     case.check_lock(lock)
     _move(case, values.get("received_on", case.received_on))
@@ -122,9 +121,7 @@ def edit_request(
     case.seal(subject=subject, information=information)
     recount(case)
     case.full_clean()
-    if person is not None:  # first, so that the request's texts are checked for the new name
-        write_person(case, person, actor, "edit_request")
-    elif case.requester_kind.is_representative and not case.identity.principal_name:
+    if case.requester_kind.is_representative and not case.identity.principal_name:
         raise ValidationError({"requester_kind": "先に「請求者を表示」で本人の氏名を入力してください。"})
     case.save_as(actor, action="edit_request")
     if proofs is not None:

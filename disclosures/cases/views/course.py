@@ -21,7 +21,7 @@ from disclosures.decisions.outcomes import wait_runs_from, words_of
 from disclosures.execution.handovers import document_names
 from disclosures.execution.prices import handed_quantity
 from disclosures.execution.recipients import corrected_on
-from disclosures.execution.services.third_parties import concerns, is_told
+from disclosures.execution.services.third_parties import concerns, is_told, opponents
 from disclosures.models import ENDINGS, DisclosureRequest, Outcome, OutcomeKind, ThirdParty
 from disclosures.redaction.handover import why_unchecked
 from disclosures.requesters.views.reading import ShownDocument, documents_shown, opened
@@ -104,6 +104,8 @@ def course_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any
     appeals = appeals_shown(case, reads=reads)
     outcomes = _outcomes(case, documents, reads=approves)
     third_parties = _third_parties(case, outcomes, reads=reads)
+    # A third party's objection keeps a decision back (法第86条第3項).
+    opposed = [wait_runs_from(outcome.row) for outcome in outcomes if opponents(outcome.row)]
     correction, executions = corrected_on(case), related_rows.standing(case, "executions")
     return {
         "documents": documents,
@@ -113,7 +115,7 @@ def course_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any
         "applications": related_rows.standing(case, "applications"),
         "payments": related_rows.standing(case, "payments"),
         "handovers": _handovers(case, reads=reads) if outcomes and documents else [],
-        "earliest": _earliest(case, outcomes, third_parties),
+        "earliest": execution_earliest(policy_of(case), max(opposed)) if opposed else None,
         "appeals": appeals,
         "correction": correction,
         "recipients": related_rows.standing(case, "recipient_notices") if correction else [],
@@ -177,12 +179,3 @@ def _third_parties(case: DisclosureRequest, outcomes: Iterable[ShownOutcome], *,
         )
         for number, row in enumerate(related_rows.standing(case, "third_parties"), start=1)
     ]
-
-
-def _earliest(
-    case: DisclosureRequest, outcomes: Iterable[ShownOutcome], heard: Iterable[ShownThirdParty]
-) -> date | None:
-    """実施できる最初の日, where a third party's objection keeps a decision back (法第86条第3項)."""
-    opposed = [one.row for one in heard if one.row.opposes]
-    decided = [wait_runs_from(one.row) for one in outcomes if any(concerns(row, one.row) for row in opposed)]
-    return execution_earliest(policy_of(case), max(decided)) if decided else None

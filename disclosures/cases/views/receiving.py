@@ -82,10 +82,6 @@ class EditRequestView(RequestFormView):
     success_message = _SAVED
     error_fields = _ERROR_FIELDS
 
-    def perform(self, form: Any) -> Any:
-        """Who asks is put right where it was looked at."""
-        return self.call_service(person=None, **form.arguments())
-
 
 class CorrectRequestDayView(RequestFormView):
     form_class = RequestDayForm

@@ -23,15 +23,6 @@ PARTIAL_NEEDS_PARTS = (
 )
 
 
-class NoSuchGround(DomainError):
-    """ない条文: a ground of the other regime, one that did not hold on the day, or one that a ward does not have."""
-
-    def __init__(self, ground: Ground) -> None:
-        super().__init__(
-            f"「{ground.article}」は、この請求に応じない理由にできません。一覧の条文から選択してください。"
-        )
-
-
 @dataclass(frozen=True)
 class Held:
     """不開示部分: which part, on which ground (None: the ordinance, whose heads no source says), and why."""
@@ -80,7 +71,7 @@ def parts_of(case: DisclosureRequest, documents: Iterable[Document]) -> list[Wit
 def edit_documents(case: DisclosureRequest, *, found: Sequence[Found], lock: int, actor: Actor) -> DisclosureRequest:
     """対象文書の編集 by the office: exactly these, beside what is decided already; none left means decided.
 
-    Raises StaleEdit, NoSuchGround, ValidationError.
+    Raises StaleEdit, DomainError, ValidationError.
     """
     case = locked(case, actor, "edit_documents")
     case.check_lock(lock)
@@ -106,7 +97,7 @@ def write_documents(
 ) -> None:
     """Exactly `found` in place of the documents `among`; `referral`: the answer to which new ones belong.
 
-    A document keeps its row by its title, else by its place. Raises NoSuchGround, ValidationError.
+    A document keeps its row by its title, else by its place. Raises DomainError, ValidationError.
     """
     pairs = _paired(list(among), found)
     _check_grounds(case, pairs, referral)
@@ -128,7 +119,7 @@ def write_documents(
 
 
 def preview_documents(case: DisclosureRequest, found: Sequence[Found]) -> DisclosureRequest:
-    """The request as `edit_documents` would leave it; nothing is written. Raises NoSuchGround, ValidationError."""
+    """The request as `edit_documents` would leave it; nothing is written. Raises DomainError, ValidationError."""
     left, keys = undecided_rows(case), count(related_rows.UNSAVED, -1)
     _check_grounds(case, pairs := _paired(left, found), None)
     stored, replaced = related_rows.every(case, "documents"), {one.pk for one in left}
@@ -157,8 +148,7 @@ def _check_grounds(
         answer = referral if row is None else answers.get(row.referral_id)
         is_outside = answer is not None and is_outside_the_act(case, answer.department)
         for held in one.withheld if one else ():
-            if held.ground is not None or not is_outside:  # the assembly's grounds are those of its own ordinance
-                _check_ground(held, known)
+            check_ground(held.part, held.ground, known, is_outside=is_outside)
 
 
 def _is_decided_by_documents(case: DisclosureRequest) -> bool:
@@ -169,11 +159,14 @@ def _is_decided_by_documents(case: DisclosureRequest) -> bool:
     return shown.exists() and not in_words.filter(is_replaced=False).exists() and not under_revision(case)
 
 
-def _check_ground(one: Held, known: Collection[Ground]) -> None:
-    if one.ground is not None and one.ground not in known:
-        raise NoSuchGround(one.ground)
-    if one.ground is None and known:
-        raise ValidationError(f"「{one.part}」を開示しない条文を選択してください。")
+def check_ground(part: str, ground: Ground | None, known: Collection[Ground], *, is_outside: bool) -> None:
+    """The assembly, which `is_outside` the Act, needs none: its grounds are those of its own ordinance."""
+    if ground is not None and ground not in known:
+        raise DomainError(
+            f"「{ground.article}」は、この請求に応じない理由にできません。一覧の条文から選択してください。"
+        )
+    if ground is None and known and not is_outside:
+        raise ValidationError(f"「{part}」を開示しない条文を選択してください。")
 
 
 def _paired(rows: list[Document], found: Sequence[Found]) -> list[tuple[Document | None, Found | None]]:

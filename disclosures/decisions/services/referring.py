@@ -102,7 +102,7 @@ def answer_referral(
 ) -> Referral:
     """照会への回答: whether the department holds it, the documents with what to withhold, and its opinion.
 
-    The office is told. Raises AlreadyAnswered, StaleEdit, NoSuchGround, ValidationError.
+    The office is told. Raises AlreadyAnswered, StaleEdit, DomainError, ValidationError.
     """
     referral = locked_referral(referral, actor, "answer_referral")
     if referral.answered_on is not None:

@@ -29,7 +29,7 @@ from disclosures.execution.remedies import remedy_of
 from disclosures.models import Document, Referral
 from disclosures.requesters.forms import LookForm
 from disclosures.requesters.views.guarding import ConfidentialMixin, confidential
-from disclosures.requesters.views.reading import ShownDocument, ShownPart, documents_shown, opened
+from disclosures.requesters.views.reading import ShownDocument, documents_shown, opened
 from nerima_core.history.errors import DomainError
 from nerima_core.organization import rules
 from nerima_core.organization.paper_approvals import works_alone
@@ -198,10 +198,8 @@ def _as_answered(referral: Referral, present: dict[int, ShownDocument]) -> list[
         counts = Document(colour_pages=answer.colour_pages, discs=answer.discs)
         quantity = quantity_of(counts, answer.pages)
         row = present.get(answer.pk) or ShownDocument(number, answer.title, quantity, None, [])
-        parts = [ShownPart(part.part, part.reason, part.article) for part in answer.withheld]
-        documents.append(
-            replace(row, number=number, title=answer.title, quantity=quantity, purpose=answer.purpose, withheld=parts)
-        )
+        row = replace(row, number=number, title=answer.title, quantity=quantity, purpose=answer.purpose)
+        documents.append(replace(row, withheld=answer.withheld))
     return documents
 
 

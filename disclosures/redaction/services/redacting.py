@@ -4,6 +4,7 @@ The PDF, the findings and the copy lie in a private folder; job, notice and mail
 """
 
 from dataclasses import asdict, dataclass
+from functools import partial
 from io import BytesIO
 from pathlib import Path
 from typing import Any
@@ -97,7 +98,7 @@ def _start(kind: str, title: str, folder: PrivateFolder, actor: User, **argument
 def _work_check(job: Job, progress: Progress, key: str) -> None:
     folder = PrivateFolder.of(job.owner, key)
     content = _required(folder, "original")
-    findings = examine(_ANONYMOUS, content, progress=lambda done, total: _step(job, progress, done, total))
+    findings = examine(_ANONYMOUS, content, progress=partial(report_step, job, progress))
     _keep_findings(folder, findings)
     if not findings:
         note_fit(content)
@@ -114,7 +115,7 @@ def _work_flatten(job: Job, progress: Progress, key: str, colour: bool, mono: bo
         source.write_bytes(_required(folder, "original"))
         pages.mkdir()
         copy = flatten(
-            _ANONYMOUS, source, pages, colour=colour, mono=mono, progress=lambda *at: _step(job, progress, *at)
+            _ANONYMOUS, source, pages, colour=colour, mono=mono, progress=partial(report_step, job, progress)
         )
         for number, page in enumerate(copy.pages, 1):
             folder.write(f"page-{number}", _preview(page))
@@ -125,7 +126,7 @@ def _work_flatten(job: Job, progress: Progress, key: str, colour: bool, mono: bo
     job.result_url = reverse("view_redaction", args=[key])
 
 
-def _step(job: Job, progress: Progress, done: int, total: int) -> None:
+def report_step(job: Job, progress: Progress, done: int, total: int) -> None:
     jobs.go_on(job)
     progress.step(done, total)
 

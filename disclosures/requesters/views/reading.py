@@ -6,6 +6,7 @@ from typing import Any
 
 from disclosures.appeals.decisions import Part, ruled_parts
 from disclosures.cases import related_rows
+from disclosures.decisions.answered_documents import ShownPart
 from disclosures.execution.prices import Quantity, quantity_of
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, Document, Outcome, OutcomeKind, RequestStatus, Withholding
@@ -24,15 +25,6 @@ def opened(row: Any, name: str, *, reads: bool) -> str:
         return row.opened(name)
     except CaseKeyErased:
         return ERASED
-
-
-@dataclass(frozen=True)
-class ShownPart:
-    """不開示部分 as a page shows it."""
-
-    part: str
-    reason: str
-    article: str
 
 
 @dataclass(frozen=True)

@@ -85,7 +85,10 @@ def outdated_contents(meeting: Meeting, parts: Sequence[Part], paper: MeetingPap
     """The agenda and the undecided sheets that differ from the present facts; of one `paper`, only its sheets."""
     items = [line.item for line in _lines(parts) if paper is None or line.item.pk == paper.item_id]
     proposals = [item.proposal for item in items if item.proposal and meeting.status in UNDER_WAY]
-    found = [] if paper else list(outdated_agenda(meeting, parts))
+    found = []
+    if paper is None and (stale := agenda_changes(meeting, parts)):
+        words = f"{summary(stale)}会議の「準備」で「{REFRESH}」を押してください。"
+        found.append(Obstacle(words, reverse("view_agenda", args=[meeting.pk]), action="refresh_agenda"))
     for kind in KINDS.values():
         sheets = [*kind.model.objects.filter(proposal__in=proposals, status__in=UNDECIDED).select_related("proposal")]
         for sheet, values in zip(sheets, facts.outdated(sheets, timezone.localdate()), strict=True):
@@ -93,18 +96,6 @@ def outdated_contents(meeting: Meeting, parts: Sequence[Part], paper: MeetingPap
                 words = f"{sheet_name(sheet)}：{summary(changed)}所管課に「{REFRESH}」を依頼してください。"
                 found.append(Obstacle(words, sheet.get_absolute_url()))
     return found
-
-
-def outdated_agenda(meeting: Meeting, parts: Sequence[Part] | None = None) -> Iterator[Obstacle]:
-    """Items that no longer say what their proposals and the organization say."""
-    if found := agenda_changes(meeting, parts):
-        words = f"{summary(found)}会議の「準備」で「{REFRESH}」を押してください。"
-        yield Obstacle(words, reverse("view_agenda", args=[meeting.pk]), action="refresh_agenda")
-
-
-def unnumbered(parts: Sequence[Part]) -> list[Line]:
-    """諮問 that cannot be decided for want of a number."""
-    return [line for line in _lines(parts) if line.item.lacks_number]
 
 
 def missing_words(meeting: Meeting, parts: Sequence[Part]) -> Iterator[Obstacle]:

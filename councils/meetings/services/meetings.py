@@ -176,7 +176,7 @@ def close_meeting(
     """閉会: from when to when it was (not of a written one), and how many listened.
 
     `carry_over`: the items without an outcome go to the next meeting; else they are refused. Raises DomainError
-    (somebody came after the close, or a result lacks its quorum), ValidationError (times missing or in the wrong order).
+    (also where somebody came after the close, or a result lacks its quorum) and ValidationError for the times.
     """
     meeting = locked_meeting(meeting, actor, "close_meeting")
     if carry_over:

@@ -8,7 +8,6 @@ from django.urls import reverse
 from django.utils import timezone
 
 from councils.amendments.comparing import compared
-from councils.minutes.importing.minutes import parse
 from councils.models import (
     Amendment,
     Appointment,
@@ -25,6 +24,7 @@ from councils.models import (
 from councils.papers.packet import print_packet
 from nerima_core.printing import output, sheets
 from registry.records.states import Status
+from tests.councils.minutes import parse
 from tests.councils.packets import outline_of
 from tests.councils.test_import_minutes import SOURCE
 from tests.councils.test_precedents import found, signed_in, titles

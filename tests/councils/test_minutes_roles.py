@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from councils.minutes.importing.minutes import parse
 from councils.minutes.importing.roles import Answers, Role
 from councils.minutes.importing.shapes import NOBODY, Weight
+from tests.councils.minutes import parse
 from tests.councils.test_minutes_variants import SAID, SPOKEN, minutes, turns
 
 LETTERS = dict(zip("tdpabfocirsuyPhx", Role, strict=True))  # before each line of a style stands that of its role

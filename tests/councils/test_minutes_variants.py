@@ -12,9 +12,10 @@ from docx.oxml import parse_xml
 from docx.oxml.ns import nsdecls
 
 from councils.minutes.importing.findings import findings_of
-from councils.minutes.importing.minutes import parse, read_minutes
+from councils.minutes.importing.minutes import read_minutes
 from councils.minutes.importing.shapes import UnreadableFileError, Weight, fold
 from councils.minutes.importing.source import read_source
+from tests.councils.minutes import parse
 from tests.councils.test_import_minutes import NAME, SOURCE
 
 TITLE = f"第７期第９回{NAME}会議要録"

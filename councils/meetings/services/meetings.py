@@ -51,7 +51,8 @@ def create_meeting(
     number = number or next_meeting_number(body, series)
     meeting = Meeting(body=body, term=term, series=series, number=number, held_on=held_on, token=uuid4(), **values)
     if meeting.is_written:
-        meeting.starts_at, meeting.place = None, WRITTEN
+        meeting.starts_at = None
+        meeting.place = WRITTEN
     return save_meeting(meeting, actor, "create_meeting")
 
 

@@ -6,6 +6,7 @@ from django import forms
 
 from councils.keeping import LIMIT
 from councils.minutes.closed_items import misplaced_speech_warning
+from councils.minutes.drafting import ward_side_of
 from councils.minutes.forms.ward_side import SpeakerFieldsForm
 from councils.minutes.services.minutes import lacks_ward_side, needs_reason
 from councils.models import AgendaItem, Minutes
@@ -42,8 +43,7 @@ class AddUtteranceForm(RowForm):
     def __init__(self, *args: Any, minutes: Minutes, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.fields["item"].queryset = minutes.meeting.items.filter(is_removed=False)
-        titles = minutes.meeting.ward_attendees.filter(is_removed=False).values_list("title", flat=True)
-        self.speakers = [*SPEAKERS, *titles]
+        self.speakers = [*SPEAKERS, *ward_side_of(minutes.meeting)]
 
 
 class SettleMinutesForm(SpeakerFieldsForm):

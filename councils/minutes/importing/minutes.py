@@ -14,7 +14,7 @@ from councils.minutes.importing.outline import propose
 from councils.minutes.importing.papers import read_papers
 from councils.minutes.importing.roles import PEOPLE, Answers, Line, Role, Value
 from councils.minutes.importing.shapes import Doubt, MinutesText, Weight, fold
-from councils.minutes.importing.source import Source, source_of, split_lines
+from councils.minutes.importing.source import Source
 from councils.minutes.importing.speakers import Speakers
 from councils.minutes.importing.times import has_day, read_when
 from councils.minutes.importing.utterances import read_utterances
@@ -24,11 +24,6 @@ from nerima_core.history.errors import DomainError
 
 _PLACE_BEHIND = re.compile(r"\s+(?=[\d０-９]?\s*[【（(]?(?:(?:開催)?(?:場\s*所|会\s*場)|於))")
 _NOT_CLOSED = re.compile(r"[□☐](?:一部|全部)?非公開|非公開\w*理由:(?:[-―ー]|なし|$)")
-
-
-def parse(text: str, answers: Answers | None = None) -> MinutesText:
-    """Read minutes from plain text. Raises as `read_minutes`."""
-    return read_minutes(source_of(split_lines(text), []), answers)
 
 
 def read_minutes(source: Source, answers: Answers | None = None) -> MinutesText:

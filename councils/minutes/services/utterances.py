@@ -121,13 +121,9 @@ def _label(speaker: str) -> str:
     return speaker.strip().removeprefix("（").removesuffix("）").strip()
 
 
-def _lines(text: str) -> str:
-    return "\n".join(text.splitlines())
-
-
 def write_utterance(row: Utterance, actor: Actor, action: str) -> Utterance:
     """Check and save it, for a service that has locked its 要録. Raises MemberNamed, ValidationError."""
-    row.speaker, row.text = _label(row.speaker), _lines(row.text)
+    row.speaker, row.text = _label(row.speaker), "\n".join(row.text.splitlines())
     if SpeakerCheck(row.minutes.meeting).names_a_member(row.speaker):
         raise MemberNamed(row.speaker)
     return row.store_as(actor, action=action)

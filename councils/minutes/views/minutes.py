@@ -4,7 +4,6 @@ from typing import Any
 
 from django.db.models import Model
 from django.http import HttpRequest, HttpResponse
-from django.urls import reverse
 from django.utils.functional import cached_property
 from django.views.decorators.http import require_GET
 
@@ -118,7 +117,7 @@ class AddUtteranceView(MinutesFormView):
         return self.call_service(after=self.after, **form.cleaned_data)
 
     def get_next_url(self, result: Any) -> Any:
-        return _place_of(result)
+        return f"{self.object.get_absolute_url()}#said-{result.pk}"
 
 
 class RefreshMinutesView(ActionView):
@@ -190,7 +189,3 @@ class ReturnMinutesView(MinutesFormView):
         if self.object.status != MinutesStatus.PUBLISHED:
             return ""
         return "差し戻すと、公開を直ちに停止します。公開を続けたまま訂正する場合は、「訂正」を使用してください。"
-
-
-def _place_of(utterance: Utterance) -> str:
-    return f"{reverse('view_minutes', args=[utterance.minutes_id])}#said-{utterance.pk}"

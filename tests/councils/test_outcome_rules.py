@@ -58,7 +58,7 @@ def test_a_report_is_heard_once_enough_members_are_there(meeting):
         record_presence(row, came=True, stretches=[(time(10, 20), None)], actor=SYSTEM)
     item = told(meeting)
     given = {"result": Result.REPORTED, "method": "none", "actor": SYSTEM}
-    with pytest.raises(DomainError, match="定足数"):
+    with pytest.raises(outcomes.TimeNeeded):
         settle_items(meeting, [item], **given)
     settle_items(meeting, [item], taken_at=time(10, 30), **given)
     assert Outcome.objects.get().item == item

@@ -8,6 +8,7 @@ from django.urls import reverse
 
 from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.models import Notice
 from nerima_core.organization import reassignment
 from nerima_core.organization.models import Assignment, Role
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
@@ -26,7 +27,7 @@ from registry.records.pairs.sheets import paired_sheet
 from registry.records.proposals.services import drafting, settling
 from registry.records.register.services import record_ends, reversals
 from registry.records.register.services.endings import answer_ending, answer_of
-from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, kind_of
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, kind_of
 from registry.records.states import Route
 from tests.audits.sheet_history.pages import history_of
 from tests.councils.factories import internal_meeting
@@ -298,6 +299,43 @@ def test_a_cell_that_changes_after_the_head_has_read_the_page_is_shown_first():
     made.edited(following(ward.contract), items="氏名、病歴")
     refusal = press(head, page, "承認")
     assert (refusal.status, "氏名、病歴" in refusal.response.text) == (409, True)
+
+
+def test_a_change_of_the_link_alone_is_a_change_and_the_head_reads_all_of_it():
+    ward = filed()
+    open_change(ward)
+    items = "氏名、" + "".join(f"項目{number}、" for number in range(30)) + "病歴"
+    made.edited(following(ward.linkage), provided_items=items)
+    page = press(ward.visitor, ward.visitor.open(TABLE), "承認依頼")
+    assert RenewalBatch.objects.get().status == "awaiting_head"
+    shown = Visitor(ward.head).open(page.url).root.xpath("//td[1]/span[@class='two'][contains(., '：')]/text()")
+    assert shown == [f"電算結合記録票の{LINKAGE.label_of('provided_items')}：{items}"]
+
+
+def test_an_added_sheet_is_named_to_the_head_and_its_provider_is_asked():
+    ward = filed()
+    batch = requested(ward.own, ward.clerk, {ward.contract: "change"})
+    provider = made.section("税務課")
+    asked = person(Role.CLERK, provider)
+    use = made.add_sheet(following(ward.contract).proposal, OUT_OF_PURPOSE, providing_department=provider)
+    head = Visitor(ward.head)
+    page = head.open(batch.get_absolute_url())
+    is_named = f"{OUT_OF_PURPOSE.label}の追加：{use.shown_title}" in page.response.text
+    press(head, page, "承認")
+    is_asked = Notice.objects.filter(user=asked, text__contains="提供課の確認").exists()
+    assert (is_named, is_asked) == (True, True)
+
+
+def test_a_link_that_is_taken_out_of_the_draft_is_not_said_to_go_with_its_contract():
+    ward = filed()
+    batch = requested(ward.own, ward.clerk, {ward.contract: "change"})
+    head = Visitor(ward.head)
+    read = head.open(batch.get_absolute_url())
+    drafting.remove_record(following(ward.linkage), actor=ward.clerk)
+    assert press(head, read, "承認").status == 409
+    page = head.open(batch.get_absolute_url())
+    assert "も同じ" not in page.response.text
+    assert "も同じ" not in press(head, page, "承認").response.text
 
 
 def test_a_longer_term_is_a_change_and_the_table_keeps_its_draft_in_step():

@@ -11,7 +11,7 @@ from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from django.utils import timezone
 
 from nerima_core.common import fiscal_year
-from nerima_core.common.wareki import format_date
+from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.history.approvals import SIGNATURES, Line
 from nerima_core.history.facts import ChangedFact
 from nerima_core.organization import modules
@@ -33,7 +33,7 @@ from registry.records.pairs.renewals import linkages_of
 from registry.records.register import facts
 from registry.records.register.services.revisions import NEW_TERM, set_start
 from registry.records.review.comparing import between
-from registry.records.sheets.kinds import OUTSOURCING
+from registry.records.sheets.kinds import OUTSOURCING, kind_of
 from registry.records.states import UNDECIDED, Status
 
 AHEAD = timedelta(days=120)  # so April's contracts are a task from December on
@@ -248,10 +248,21 @@ def approval_in_batch(proposal: Proposal) -> list[Line]:
 
 
 def entered_changes(line: RenewalLine) -> list[ChangedFact]:
-    """Return what its draft changes besides the term."""
-    differences = between(line.record, line.draft) if line.draft else {}
-    entered = [difference for name, difference in differences.items() if name not in NEW_TERM]
-    return [ChangedFact(cell.label, cell.before, cell.after) for cell in entered]
+    """Return what its draft changes besides the term, on every sheet that the approval submits."""
+    sheets = line.draft.proposal.records() if line.draft else []
+    return [change for sheet in sheets for change in _entered_on(sheet, line)]
+
+
+def _entered_on(sheet: RecordVersion, line: RenewalLine) -> list[ChangedFact]:
+    label = kind_of(sheet).label
+    if sheet.replaces is None:
+        return [ChangedFact(f"{label}の追加", after=sheet.shown_title)]
+    cells = between(sheet.replaces, sheet).items()
+    if sheet == line.draft:
+        return [ChangedFact(cell.label, cell.before, cell.after) for name, cell in cells if name not in NEW_TERM]
+    term = [PartialDate.of(day) for day in (line.starts_on, line.ends_on) if day]
+    entered = [cell for name, cell in cells if getattr(sheet, name) not in term]
+    return [ChangedFact(f"{label}の{cell.label}", cell.before, cell.after) for cell in entered]
 
 
 def later_outcomes(lines: Collection[RenewalLine]) -> dict[int, str]:
@@ -274,7 +285,7 @@ def later_outcomes(lines: Collection[RenewalLine]) -> dict[int, str]:
 def note_exclusions(lines: Collection[RenewalLine], department: Department, day: date) -> None:
     """Set, without saving, why each line can no longer be approved for `department`; empty where it can.
 
-    A link that has had a procedure of its own meanwhile is left to that.
+    A link that has had a procedure of its own meanwhile, or whose sheet was taken out of the draft, is left out.
     """
     linkages = linkages_of({line.record: line.last_day for line in lines if line.linkage_id}).offered
     last_days = {one.record.pk: one.last_day for one in contracts_of(department, day)}
@@ -282,6 +293,9 @@ def note_exclusions(lines: Collection[RenewalLine], department: Department, day:
     for line in lines:
         if line.linkage_id:
             line.linkage = linkages.get(line.record_id)
+        if line.draft and line.takes_linkage:
+            replaced = [sheet.replaces for sheet in line.draft.proposal.records()]
+            line.linkage = line.linkage if line.linkage in replaced else None
         if line.record.owner.pk not in own:
             line.exclusion = "他の課に移管されています。"
         elif line.record_id not in last_days:

@@ -15,8 +15,7 @@ from registry.records.models.parts import ChangeKind
 from registry.records.models.renewals import RenewalChoice
 from registry.records.proposals.services.errors import RecordContradictory
 from registry.records.proposals.services.locks import lock_proposal
-from registry.records.proposals.services.routes import suggested_route
-from registry.records.proposals.services.steps import move
+from registry.records.proposals.services.steps import hand_in, move
 from registry.records.proposals.services.undoing import end_force
 from registry.records.register.services.endings import RAN_OUT, answer_of, let_run_out
 from registry.records.register.services.record_ends import add_end
@@ -97,9 +96,7 @@ class Effects:
 
     def _submit(self, proposal: Proposal, records: Sequence[RecordVersion]) -> None:
         day = proposal.form_date or timezone.localdate()
-        for record in records:
-            record.route = suggested_route(record, day)
-        move(proposal, Status.SUBMITTED, actor=self.actor, action=self.action, form_date=day, records=records)
+        hand_in(proposal, records, day, actor=self.actor, action=self.action)
 
     def _proposal(self, title: str, status: Status, note: str = "", reason: str = "") -> Proposal:
         proposal = Proposal(title=title[:200], department=self.department, status=status, token=uuid4())

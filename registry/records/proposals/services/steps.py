@@ -1,6 +1,6 @@
 """案件の歩み: from the draft to the office, with every return; the only place that moves a state."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from datetime import date
 
 from django.db import transaction
@@ -117,9 +117,16 @@ def _submit(
     records = proposal.records()
     require_complete(records)
     note = paper_approvals.note_of(actor, action, proposal, on_paper)
+    return hand_in(proposal, records, proposal.form_date, actor=actor, action=action, note=note)
+
+
+def hand_in(
+    proposal: Proposal, records: Sequence[RecordVersion], day: date, *, actor: Actor, action: str, note: str = ""
+) -> Proposal:
+    """Send an approved proposal, which the caller has locked, to the office and to its 提供課. `day` is its 提出日."""
     providers = set()
     for record in records:
-        record.route = suggested_route(record, proposal.form_date)
+        record.route = suggested_route(record, day)
         is_asked = isinstance(record, OutOfPurposeUseVersion) and not record.is_end
         if is_asked and record.confirmation != Confirmation.PENDING:
             record.confirmation, record.confirmation_note = Confirmation.PENDING, ""
@@ -128,7 +135,7 @@ def _submit(
             providers.add(record.providing_department)
     for department in providers:
         ask_provider(proposal, department, actor=actor)
-    return move(proposal, Status.SUBMITTED, actor=actor, action=action, reason=note, records=records)
+    return move(proposal, Status.SUBMITTED, actor=actor, action=action, reason=note, form_date=day, records=records)
 
 
 @transaction.atomic

@@ -14,7 +14,7 @@ from registry.records.models import Proposal
 from registry.records.proposals.presenting import sheet_fragment
 from registry.records.register.entry_sheet import entry_sheet
 from registry.records.review.checks.running import check_file
-from registry.records.sheets.kinds import KINDS, OUTSOURCING
+from registry.records.sheets.kinds import KINDS, OUTSOURCING, PROVISION
 from tests.interviews import served
 from tests.organization.factories import person
 from tests.records import factories as made
@@ -188,6 +188,15 @@ def test_a_copy_that_gets_another_partner_has_nothing_of_the_former_ones_address
             send(client, start_url(copy=source.pk), partner_name=name, makes_file="no", then="pause")
             record = made.the_record(Proposal.objects.latest("pk"))
             assert (record.valid_from, record.partner_name, record.partner_address) == (None, name, address)
+
+
+def test_a_copy_for_another_recipient_has_none_of_the_former_ones_facts(client, activities):
+    facts = {"partner_address": "見本町1-1", "foreign_country": "見本国", "foreign_information": "見本国の制度"}
+    source = made.the_record(made.draft(PROVISION, department=activities[0].department, **facts))
+    send(client, start_url("provision", copy=source.pk), partner_name="別の会社", makes_file="no", then="pause")
+    record = made.the_record(Proposal.objects.latest("pk"))
+    assert (record.partner_name, record.purpose) == ("別の会社", source.purpose)
+    assert [name for name in facts if getattr(record, name)] == []
 
 
 def test_the_page_of_an_activity_is_filled_from_an_earlier_one(client, activities):

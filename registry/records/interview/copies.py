@@ -12,14 +12,14 @@ from nerima_core.organization.models import Department, User
 from registry.records.interview import stored
 from registry.records.interview.script import Question, questions_of
 from registry.records.models import RecordVersion
-from registry.records.partners.names import partner_named
+from registry.records.partners.changes import partner_fields
 from registry.records.sheets.data_categories import FIELDS as CATEGORIES
-from registry.records.sheets.kinds import RecordKind
+from registry.records.sheets.kinds import RecordKind, kind_of
 from registry.records.sheets.kinds.base import is_empty
 from registry.records.states import Status
 
 # With the days. The department and its head are those of today.
-_ASKED_ANEW = {"continuing_clause", "volume", "persons", "subcontracts", *CATEGORIES, "department_name", "responsible"}
+_ASKED_ANEW = {"continuing_clause", "volume", "persons", *CATEGORIES, "department_name", "responsible"}
 _LINKS = {"business": "activity", "provider": "providing_activity"}
 
 
@@ -57,9 +57,8 @@ def with_copy(
 
 
 def _is_copied(source: RecordVersion, name: str) -> bool:
-    """A registered partner brings its present address. A copied one would stay if another name were typed."""
-    partner = partner_named(getattr(source, "partner_name", "")) if name == "partner_address" else None
-    if partner and partner.address:
+    """A fact of the partner would stay if another name were typed. A registered partner brings its own address."""
+    if name in partner_fields(kind_of(source)):
         return False
     is_day = isinstance(source._meta.get_field(name), PartialDateField)
     return not (is_day or name in _ASKED_ANEW or is_empty(getattr(source, name)))

@@ -22,6 +22,7 @@ from incidents.account.facts import (
     sources_of,
     typed_labels,
 )
+from incidents.account.offers import built_advice
 from incidents.account.readings import PUBLIC, differences
 from incidents.account.versions import Account
 from incidents.audiences.conversion import REASON
@@ -118,11 +119,20 @@ def _present_version(source: Source, day: date) -> AccountVersion:
         summary=incident.public_summary or (_stand_in(incident) if incident.has_private_note else incident.summary),
         cause=cause_words(incident) if incident.has_private_note else incident.cause,
         actor_note=incident.actor_note,
+        advice=_chosen_advice(incident),
         contact=f"{incident.contact}\n電話　{incident.telephone}".strip() if incident.telephone else incident.contact,
         count_labels=labels,
         facts=facts_in(source),
         shown=shown_in(source, labels),
     )
+
+
+def _chosen_advice(incident: Incident) -> str:
+    """Return what its next letter would have said. Where nobody was asked, that warned of fraud."""
+    if incident.status != IncidentStatus.OPEN and not incident.owes_updates:
+        return ""
+    warns_of_fraud = incident.warns_of_fraud is not False
+    return built_advice(incident, asks_deletion=incident.asks_deletion, warns_of_fraud=warns_of_fraud)
 
 
 def _stand_in(incident: Incident) -> str:

@@ -82,7 +82,7 @@ def offers_for(source: Source, day: date) -> dict[str, str]:
         "course": _course(source, day),
         "damage_note": incident.secondary_damage_note,
         "actor_note": incident.actor_note,
-        "advice": _advice(incident),
+        "advice": built_advice(incident, asks_deletion=incident.channel in _OPEN_ADDRESSES),
         "contact": _contact(incident, day),
     }
 
@@ -165,13 +165,13 @@ def _course(source: Source, day: date) -> str:
     contacts = incident.tellings.as_of(day).exclude(audience=Audience.PRESS).exclude(reach=Reach.UNDELIVERED)
     moments = accumulate(_entered_at(TimelineEvent, source.events), max)
     days: Iterable[PartialDate] = accumulate((row.day for row in source.events), lambda above, own: own or above)
-    lines = zip(
-        moments, (Entry(on, row.time, row.text) for on, row in zip(days, source.events, strict=True)), strict=True
-    )
+    texts = (row.public_text if row.is_worded else row.text for row in source.events)
+    events = (Entry(on, row.time, text) for on, row, text in zip(days, source.events, texts, strict=True))
+    lines = zip(moments, events, strict=True)
     told = zip(
         _entered_at(Telling, contacts), (Entry(row.told_on, "", _contact_line(row)) for row in contacts), strict=True
     )
-    entries = [entry for _moment, entry in sorted([*lines, *told], key=itemgetter(0))]
+    entries = [entry for _moment, entry in sorted([*lines, *told], key=itemgetter(0)) if entry.text]
     return printed_rows.written(printed_rows.by_column(printed_rows.in_order(entries)))
 
 
@@ -182,6 +182,8 @@ def _entered_at(model: type[TimelineEvent | Telling], rows: Iterable[TimelineEve
 
 
 def _contact_line(telling: Telling) -> str:
+    if telling.is_worded or telling.public_text:
+        return telling.public_text
     names: dict[str, str] = {Audience.PERSONS: "対象の方", Audience.OTHER: "関係者"}
     whom = (
         "個人情報保護委員会" if telling.is_commission else names.get(telling.audience, telling.get_audience_display())
@@ -193,14 +195,14 @@ def _contact_line(telling: Telling) -> str:
     return maker + _BY_MEANS.get(telling.means, "{}に").format(whom) + deed
 
 
-def _advice(incident: Incident) -> str:
+def built_advice(incident: Incident, *, asks_deletion: bool, warns_of_fraud: bool = True) -> str:
     """Data that was only lost or damaged cannot be misused, so nobody is warned of that."""
     if incident.leakage == Harm.NO or incident.recipient == Recipient.NOBODY:
         return ""
     if incident.harm_words and not incident.leakage:
         return ""
     lines = []
-    if incident.channel in _OPEN_ADDRESSES:
+    if asks_deletion:
         lines.append(
             "該当のメールには、他の方のメールアドレスが表示されています。"
             "お手数ですが、転送や返信はせずに、削除してくださいますようお願いします。"
@@ -213,7 +215,8 @@ def _advice(incident: Incident) -> str:
         lines.append("個人番号が不正に使われるおそれがあるときは、番号の変更を請求できますので、ご相談ください。")
     if incident.is_attack:
         lines.append("心当たりのないメールの添付ファイルやリンクは、開かないでください。")
-    lines.append(localize("区の職員などを名乗る不審な電話、郵便物、メールにご注意ください。"))
+    if warns_of_fraud:
+        lines.append(localize("区の職員などを名乗る不審な電話、郵便物、メールにご注意ください。"))
     return "\n".join(lines)
 
 

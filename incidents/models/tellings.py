@@ -96,7 +96,7 @@ class Telling(TrackedModel):
     reach = models.CharField("本人通知の区分", max_length=12, choices=Reach, blank=True, default="")
     asked = models.TextField("依頼事項", blank=True, validators=[reason_text])
     note = models.TextField("内容", blank=True, validators=[reason_text])
-    # These two are of the time before accounts. Only the upgrade reads them.
+    # The office's wording from before there were accounts, which is offered for one. Worded and empty: left out.
     public_text = models.TextField("対外的な文", blank=True, default="", validators=[reason_text])
     is_worded = models.BooleanField("対外的な文を確認済み", default=False, editable=False)
     letter = models.ForeignKey(

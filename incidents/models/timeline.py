@@ -38,7 +38,7 @@ class TimelineEvent(TrackedModel):
     # As told: 「午後4時40分～午後6時」, 「午後７時30分頃から翌日」; it orders nothing.
     time = models.CharField("時刻", max_length=40, blank=True)
     text = models.TextField("内容", validators=[reason_text])
-    # These two are of the time before accounts. Only the upgrade reads them.
+    # The office's wording from before there were accounts, which is offered for one. Worded and empty: left out.
     public_text = models.TextField("対外的な文", blank=True, validators=[reason_text])
     is_worded = models.BooleanField("対外的な文を確認済み", default=False, editable=False)
     # A department wrote it after the office had taken the incident over.

@@ -104,6 +104,7 @@ def edit_event(event: TimelineEvent, *, values: Mapping[str, Any], actor: Actor)
     event = locked_row(event, actor, "edit_event")
     is_same_text = values.get("text", event.text).split() == event.text.split()
     is_same_day = values.get("day", event.day) == event.day
+    event.is_worded &= is_same_text
     if not (is_same_text and is_same_day) and _is_news(event.incident, actor):
         event.is_unread = True
         _alert_office(event.incident)

@@ -12,13 +12,14 @@ from incidents.account.standing import AccountNotReady, standing_of
 from incidents.audiences.updates import updates_of
 from incidents.cases.services.measures import edit_measure, edit_measures
 from incidents.cases.services.reporting import reopen_incident
-from incidents.duties.services.tellings import edit_tellings
+from incidents.duties.services.tellings import edit_telling, edit_tellings
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, StatementKind, YearlyTable
 from incidents.occurrence import month_words
 from incidents.publication.services.publishing import decide_publication, publish_incident
 from incidents.publication.services.yearly_tables import NotReady, publish_yearly_table
 from incidents.publication.sheets import as_it_stands
+from incidents.timeline.services import edit_event
 from nerima_core.common import fiscal_year
 from nerima_core.common.wareki import PartialDate
 from nerima_core.history.writing import SYSTEM
@@ -313,6 +314,23 @@ def test_the_offered_lines_of_one_day_stand_as_they_were_entered():
     event(incident, str(TODAY), "発見")
     lines = offers_for(source_of(incident), TODAY)["course"].splitlines()
     assert [line.partition("｜")[2][:2] for line in lines] == ["紛失", "対象", "発見"]
+
+
+def offered_course(incident):
+    return [line.partition("｜")[2] for line in offers_for(source_of(incident), TODAY)["course"].splitlines()]
+
+
+def test_lines_that_the_office_worded_in_1_0_0_are_offered_in_its_words_until_they_are_edited():
+    incident = accepted()
+    event(incident, str(TODAY), "見本主事を注意", is_worded=True)
+    line = event(incident, "", "見本主事が紛失", public_text="職員が紛失しました。", is_worded=True)
+    for text in ("", "お詫びしました。"):
+        called(incident, 1)
+        contact = incident.tellings.last().store_as(SYSTEM, action="load_demo", public_text=text, is_worded=True)
+    assert offered_course(incident) == ["職員が紛失しました。", "お詫びしました。"]
+    edit_event(line, values={"text": "盗難"}, actor=SYSTEM)
+    edit_telling(contact, values={"means": "visit"}, on=TODAY, actor=SYSTEM)
+    assert offered_course(incident) == ["盗難", "対象の方（1名）を訪問して連絡しました。"]
 
 
 def test_good_news_is_an_update_of_the_page_and_a_changed_figure_a_correction(office, client):

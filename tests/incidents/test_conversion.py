@@ -71,6 +71,16 @@ def stored(figures="140名分", actor="ward", **values):
     return as_released(leak(figures, actor=actor, **FACTS), predates_accounts=True, **values)
 
 
+@pytest.mark.parametrize(
+    ("chosen", "said"),
+    [({}, ["不審な電話"]), ({"warns_of_fraud": False, "asks_deletion": True}, ["削除してください"])],
+)
+def test_an_open_incident_keeps_the_advice_that_was_chosen(people, chosen, said):
+    incident = stored(**chosen)
+    upgraded()
+    assert [words for words in ("不審な電話", "削除してください") if words in incident.accounts.get().advice] == said
+
+
 def public_entry(incident):
     return Client().get(reverse("public_entry_json", args=["incidents", incident.token])).json()["entry"]
 

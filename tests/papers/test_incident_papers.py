@@ -111,6 +111,7 @@ INTERNAL = "the office's own record"
 JUDGED = "the report states the heads that were judged from it"
 UNTIL_DONE = "it is printed until the measure is done; test_entered_statements.py shows that"
 FORMER = "only the upgrade reads it"
+OFFERED = "it is only offered for the account"
 THROUGH_THE_ACCOUNT = "outsiders read only what the office has confirmed"
 HARM = "leakage loss damage recovery recovery_note secondary_damage secondary_damage_note receivers"
 
@@ -155,11 +156,11 @@ QUANTITY = Fields(
 )
 EVENT = Fields(
     shown="day time text",
-    left_out={INTERNAL: "is_key is_unread strand", FORMER: "public_text is_worded"},
+    left_out={INTERNAL: "is_key is_unread strand", OFFERED: "public_text is_worded"},
 )
 TELLING = Fields(
     shown="name told_on means persons asked by_whom made_by",
-    left_out={INTERNAL: "note letter", FORMER: "public_text is_worded"},
+    left_out={INTERNAL: "note letter", OFFERED: "public_text is_worded"},
     steers={"it selects the row and its last word": "audience reach is_commission report_kind"},
     values={"means": ["phone", "letter"]},
 )

@@ -67,7 +67,7 @@ def edit_telling(row: Telling, *, values: Mapping[str, Any], on: date, actor: Ac
     letter = _letter_of(row)
     if letter and row.persons and row.persons != persons and not row.reach:  # else only this line would have the number
         row.reach = (letter.coverage or {}).get("reach") or Reach.OWED
-    row.store_as(actor, action="edit_telling")
+    row.store_as(actor, action="edit_telling", public_text="", is_worded=False)  # it worded the former facts
     # Neither a reworded note nor a letter's corrected number tells anybody of later facts.
     if reached != (row.audience, row.reach, row.persons) and letter is None:
         record_telling(row, actor=actor, action="edit_telling")

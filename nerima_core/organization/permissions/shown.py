@@ -6,7 +6,7 @@ Each has the parts that its page shows besides the row, as `app.Model.foreign_ke
 _PROPOSAL = (
     "records.LinkageVersion.proposal", "records.OutOfPurposeUseVersion.proposal",
     "records.OutsourcingVersion.proposal", "records.ProvisionVersion.proposal",
-    "records.Paper.proposal", "records.PaperSection.paper", "records.ProtectiveMeasure.paper",
+    "records.Paper.proposal", "records.PaperSection.paper",
     "records.PaperAttachment.paper", "records.Attachment.proposal",
     "records.Checklist.paper", "records.ChecklistAnswer.checklist",
 )  # fmt: skip

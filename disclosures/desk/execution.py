@@ -9,7 +9,7 @@ from disclosures.models import RequestStatus
 
 
 class ExecuteAndClose(ClosingMixin, ExecuteDisclosureView):
-    def ends_request(self, form: ExecuteDisclosureForm) -> bool:
+    def ends_request(self, form: ExecuteDisclosureForm) -> bool:  # type: ignore[override]  # the view has this form
         case = self.subject
         if case.status == RequestStatus.OPEN or refusals(case) or case.fee_owed or form.leaves_some:
             return False

@@ -229,7 +229,8 @@ class Progress(ReportSteps, NoticeSteps, PublicationSteps):
                 note = f"終了していますが、つぎの対応が必要です：{'、'.join(self.duties.open_points)}"
                 return Step("対応の再開", note=note, button=self._button("対応中に戻す", "reopen_incident"))
             return Step(title, done=True)
-        facts = missing_facts(incident, has_figures=bool(incident.counts), has_departments=bool(incident.shares))
+        parts = vars(incident)  # `with_parts` has read them
+        facts = missing_facts(incident, has_figures=bool(parts["counts"]), has_departments=bool(parts["shares"]))
         if self.duties.lacks_the_day:
             facts.append("発覚日（本日以前の年月日）")
         note = f"{'、'.join(facts)}の入力が必要です。" if facts else ""

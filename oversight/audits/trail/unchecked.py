@@ -79,7 +79,7 @@ def _wrote(model: type[TrackedWrites], condition: Q) -> Q:
     history = model.history  # type: ignore[attr-defined]
     moment = OuterRef("written_at")  # as a range, or SQLite would search by it: an import's rows all have the same
     rows = history.filter(condition, id=OuterRef("record"), history_date__range=(moment, moment))
-    return Q(register=model._meta.label_lower) & Exists(rows)
+    return Q(register=model._meta.label_lower) & Q(Exists(rows))
 
 
 def _head_filed(model: type[TrackedModel]) -> Q:

@@ -4,6 +4,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from django import forms
+from django.db.models import Model
 from django.utils import timezone
 
 from nerima_core.common.values.dates import Side
@@ -60,7 +61,7 @@ class RemedyForm(RowForm):
         super().__init__(*args, **kwargs)
         self.fields["proof"] = CheckedFileField(label="改善を示す資料", purpose=PROOF, required=False)
 
-    @staticmethod
-    def of(row: SelfCheckAnswer) -> dict[str, Any]:
+    @classmethod
+    def of(cls, row: Model) -> dict[str, Any]:
         """What was reported before."""
-        return {"improvement": row.improvement, "lock": row.lock}
+        return {name: getattr(row, name) for name in ("improvement", "lock")}

@@ -135,8 +135,9 @@ def report_remedy(
     require_past("improved_on", improved_on, on)
     if proof is not None:
         row.proof = files.store(proof.name, proof.content, actor=actor, purpose=PROOF)
-    values = {"improvement": improvement, "improved_on": improved_on, "return_reason": ""}
-    return row.store_as(actor, action="report_remedy", **values | {"status": FindingStatus.REPORTED})
+    row.improvement = improvement
+    row.improved_on = improved_on
+    return row.store_as(actor, action="report_remedy", status=FindingStatus.REPORTED, return_reason="")
 
 
 @transaction.atomic

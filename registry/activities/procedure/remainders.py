@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime
-from typing import Protocol
+from typing import Any, Protocol
 
 from django.db.models import Field, ForeignKey, Model
 from django.urls import NoReverseMatch, resolve, reverse
@@ -161,7 +161,7 @@ def _undo_url(user: User, action: str, rows: Iterable[Model]) -> str:
             url = reverse(undo, args=[*prefix, row.pk])
         except NoReverseMatch:
             continue
-        view = resolve(url).func
+        view: Any = resolve(url).func
         served = view.view_class(**view.view_initkwargs).queryset if hasattr(view, "view_class") else None
         if (prefix or (served is not None and served.model is type(row))) and rules.may_on(user, undo, row):
             return url

@@ -29,7 +29,9 @@ class Line:
 
     @property
     def shown_items(self) -> list[str]:
-        return list(dict.fromkeys(item for event in self.events for item in event.shown_items))
+        """Return the changed items only if they are the same in every entry."""
+        first = self.events[0]
+        return first.shown_items if all(event.items == first.items for event in self.events) else []
 
 
 _LINES: Memo[list[Line]] = Memo(room=4)

@@ -5,6 +5,7 @@ from datetime import date, timedelta
 import pytest
 from django.urls import reverse
 from django.utils import timezone
+from lxml import html
 
 from nerima_core.history.writing import SYSTEM
 from nerima_core.printing import sheets
@@ -214,3 +215,22 @@ def test_a_transfer_is_not_called_a_change_but_in_the_released_file(client):
     assert "令和6年4月1日 移管・組織改正" in text
     assert "<strong>変更</strong>" not in text
     assert (shown.updated_on, shown.events[0].what) == (LATER, "変更")
+
+
+def test_the_list_of_a_past_day_says_that_its_links_open_todays_entries(client, entry):
+    url = reverse("public_register", args=["files"])
+    assert "リンク先は現在の記載" in client.get(url, {"as_of": LATER - timedelta(days=1)}).text
+    assert "リンク先は現在の記載" not in client.get(url).text
+
+
+def test_the_news_names_of_each_entry_only_the_items_that_changed_in_it(client, entry):
+    other = registered_file(DepartmentFactory(), name="別のファイル", scope="児童")
+    published(other)
+    changed_file(other, LATER, scope="保護者")
+    correct_file_entry(other.file, on=LATER, actor=SYSTEM)
+    (line,) = html.fromstring(client.get(reverse("public_front")).text).xpath("//li[div/details]")
+    assert line.xpath("normalize-space(div/span)") == "個人情報ファイル簿"
+    assert {row.findtext("a"): row.findtext("span") for row in line.xpath(".//details/p")} == {
+        "新しい相談ファイル": "1 個人情報ファイルの名称、6 記録範囲",
+        "別のファイル": "6 記録範囲",
+    }

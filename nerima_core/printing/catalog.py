@@ -40,7 +40,7 @@ class Sheet:
     `complete(rows, today)` reads, before `values`, what the sheets of all rows print from other tables on their day.
     `bound(row, today, allow_missing)` gives the PDF of a row that is more than one fragment: a packet of many papers.
     `issued` says from when on a row keeps its wording, whatever becomes of the layout (printing.as_issued).
-    `standing(row, day)` is the mark on its PDF where the row is not in force on that day (printing.standing).
+    `standing(row, day)` is the mark on its PDF, such as that the row is not in force on that day (printing.standing).
 
     For the page on which the office edits a layout: `sample(layout)` gives the values of its preview, `part_labels` the
     Japanese names of the wording's keys, and `placeholders(layout)` names with their meanings that all its texts may

@@ -1,6 +1,7 @@
 """見せかた: what the pages of 個人情報ファイル show, gathered for the templates."""
 
 from collections.abc import Iterable
+from copy import copy
 from dataclasses import dataclass
 from datetime import date
 
@@ -8,19 +9,22 @@ from django.db.models import Exists, F, OuterRef, Q, QuerySet, Subquery
 from django.http import QueryDict
 
 from nerima_core.common import regime
+from nerima_core.common.wareki import format_date
 from nerima_core.history.stories import Story
 from nerima_core.organization import modules, rules
-from nerima_core.organization.models import User
+from nerima_core.organization.models import Department, User
 from registry.activities.cells.lines import SheetLine
 from registry.activities.custom_fields.values import INTERNAL_MARK
 from registry.activities.models import ActivityStatus, ActivityTransfer, ActivityVersion
 from registry.activities.plans.menu import Option, actions_of, change_menu
 from registry.activities.procedure.pages import Button, EntryPage, buttons_to, in_sight
-from registry.file_register import duties, sheets
+from registry.activities.schedule import Scheduled
+from registry.file_register import duties, listing, sheets
 from registry.file_register.models import FileActivity, FileCount, PersonalFile, PersonalFileVersion, PublicEntry
 from registry.file_register.reading import differences, lines_beside, old_lines, withheld_lines
 from registry.file_register.scans import SCANS
 from registry.file_register.services.corrections import FILES
+from registry.file_register.services.renaming import names_of
 
 _RENAME = {"rename_file_section": Button("名称を変更")}
 _PUBLIC_BUTTONS = {
@@ -85,12 +89,15 @@ class FilePage(EntryPage):
         self.file, shown = file, self.shown
         self.withheld = withheld_lines(shown)
         self.old_lines = old_lines(shown)
+        self.businesses = _business_links(shown, today)
+        self.takes_businesses = modules.is_on("activities")
+        if self.takes_businesses:
+            self._foresee_transfer(day, today)
         if _prints(shown, day):
             self.entry.read(sheets.CODE, self.baseline)
         printed = {line.label.removesuffix(INTERNAL_MARK) for line in self.entry.lines}
         beside = [line for line in lines_beside(shown) if line.label.removesuffix(INTERNAL_MARK) not in printed]
         self.entry.answers = [SheetLine("", line.label, line.text) for line in beside]
-        self.businesses, self.takes_businesses = _business_links(shown, today), modules.is_on("activities")
         self.decision, self.duty = duties.judged(shown, day=day)
         self.counts, self.scans = _counts(file, day, today), SCANS.panel(versions)
         entries = list(file.public_entries.order_by("-published_on", "-pk"))
@@ -109,6 +116,25 @@ class FilePage(EntryPage):
         if "remove_file_entry" in public and not (self.duty and self.duty.kind == duties.DutyKind.REMOVE):
             removal = self.public_buttons.pop()
             self.menu.options.append(Option("公表を終了した", removal.label, removal.url))
+
+    def _foresee_transfer(self, day: date, today: date) -> None:
+        """A file's versions learn of a transfer only on its day, so a later 基準日 shows a copy under the new names."""
+        for moves_on in sorted({link.moves_on for link in self.businesses if link.moves_on}):
+            on = max(day, moves_on)
+            holders = self.file.versions.as_of(on).values_list(listing.holder_on(on, today))
+            holder = Department.objects.filter(pk__in=holders).exclude(pk=self.shown.department_id).first()
+            if holder is None:
+                continue
+            words = f"業務の移管により、{format_date(moves_on)}から、所管課が{holder.full_name}に変わります。"
+            if day < moves_on:
+                words += "表示しているのは、移管前の内容です。"
+            else:
+                words += "表示しているのは、移管後の内容です。PDFとWordには、移管日から反映されます。"
+                self.entry.version = copy(self.shown)
+                for name, value in {"department": holder, **names_of(holder)}.items():
+                    setattr(self.entry.version, name, value)
+            self.scheduled.append(Scheduled(words))
+            return
 
 
 def _lacks_department(last: PersonalFileVersion, today: date) -> bool:

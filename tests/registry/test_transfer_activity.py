@@ -9,7 +9,10 @@ from django.core.exceptions import ValidationError
 from django.db import connections
 from django.urls import reverse
 from django.utils import timezone
+from lxml import html
 
+from nerima_core.common.wareki import format_date
+from nerima_core.exchange import batches
 from nerima_core.history.writing import SYSTEM
 from nerima_core.notices import housekeeping
 from nerima_core.organization import rules
@@ -23,11 +26,14 @@ from registry.activities.procedure.effects import BuiltUpon
 from registry.activities.services import abolish_activity, register_activity
 from registry.activities.transfers.services import NotTransferable, transfer_activity, undo_activity_transfer
 from registry.file_register.services.steps import abolish_personal_file
+from registry.records.papers.packet import record_parts
 from registry.records.register.services.amending import revise_record
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
+from registry.records.sheets.registration import BATCHES
 from tests.assessments.factories import work
 from tests.file_register import factories as file_factories
 from tests.organization.factories import DepartmentFactory, DivisionFactory, OrganFactory, person
+from tests.printing.papers import text_of
 from tests.records import factories as records
 from tests.registry.factories import STARTS, change_of, registered_activity, submitted_change_of
 from tests.seeds import seed_layouts
@@ -310,3 +316,53 @@ def test_a_later_version_gets_its_own_responsible_back(ward):
     before = course(ward)
     undo_activity_transfer(transfer(ward, AHEAD), **WHY)
     assert course(ward) == before
+
+
+def test_a_printed_record_names_the_new_department_above_its_cells_but_not_in_a_packet(ward, client):
+    transfer(ward, TODAY)
+    client.force_login(ward.office)
+    printed = "".join(text_of(client.get(reverse("print_record", args=[LINKAGE, ward.record.pk])).content).split())
+    assert f"移管後の所管課：教育部学務課（{format_date(TODAY)}現在）" in printed
+    assert "収納課" in printed
+    batch = BATCHES[LINKAGE.code]
+    rows = batch.rows(ward.office, [ward.record.pk])
+    for day, is_moved in ((TODAY, True), (TODAY - timedelta(days=1), False)):
+        (sheet,) = batches.prepare(batch, rows, today=TODAY, as_of=day)
+        assert ("移管後" in sheet.entry.fragment) == is_moved
+    (part,) = record_parts(rows, TODAY, allow_missing=False)
+    assert "学務課" not in text_of(part.pdf)
+
+
+def test_a_printed_use_names_the_department_that_provides_after_a_transfer(ward, client):
+    records.carry_on(ward.use.proposal, "reported")
+    transfer(ward, TODAY)
+    client.force_login(ward.office)
+    printed = "".join(text_of(client.get(reverse("print_record", args=[OUT_OF_PURPOSE, ward.use.pk])).content).split())
+    assert "移管後の提供する課：教育部学務課" in printed
+
+
+def test_the_page_of_a_file_announces_a_transfer_and_shows_the_new_names_from_its_day(ward, client):
+    transfer(ward, AHEAD)
+    client.force_login(ward.office)
+    notice = f"{format_date(AHEAD)}から、所管課が教育部 学務課に変わります。"
+    for day, is_moved in ((TODAY, False), (AHEAD, True)):
+        page = client.get(reverse("view_personalfile", args=[ward.file.file_id]), {"as_of": day}).text
+        assert notice in page
+        sheet = html.fromstring(page).xpath("string(//*[@aria-label='様式'])")
+        assert ("学務課" in sheet, "学校教育支援センター" in sheet) == (is_moved, not is_moved)
+    assert notice not in client.get(reverse("view_personalfile", args=[ward.shared_file.file_id])).text
+
+
+def test_a_closed_proposal_still_names_the_department_that_filed_it(ward, client):
+    transfer(ward)
+    client.force_login(ward.office)
+    page = html.fromstring(client.get(ward.record.proposal.get_absolute_url()).text)
+    assert ward.old.full_name in page.xpath("string(//ol[@class='crumb'])")
+    listed = html.fromstring(client.get(reverse("proposal_list")).text).text_content()
+    assert f"学務課移管前：{ward.old.full_name}" in listed
+
+
+def test_the_page_of_a_change_says_who_enters_a_transfer(ward, client):
+    client.force_login(ward.giver)
+    page = client.get(reverse("revise_activity", args=[ward.business.pk])).text
+    assert "他の課への移管は、情報公開課が行います。" in page

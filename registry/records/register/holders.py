@@ -5,9 +5,10 @@ from datetime import date
 from django.db.models import BigIntegerField, F, Func, OuterRef, Q, QuerySet, Subquery
 from django.db.models.functions import Coalesce
 
+from nerima_core.common.wareki import format_date
 from nerima_core.organization.department_names import full_name_of, successor_of
-from registry.activities.models import ActivityVersion
-from registry.records.models import OutOfPurposeUseVersion
+from registry.activities.models import ActivityTransfer, ActivityVersion
+from registry.records.models import OutOfPurposeUseVersion, RecordVersion
 
 
 def holder_on(day: date) -> Func:
@@ -35,6 +36,33 @@ def with_holders(rows: QuerySet, day: date) -> QuerySet:
     if rows.model is OutOfPurposeUseVersion:
         annotated = annotated.annotate(provider_name=provider_name(day))
     return annotated
+
+
+def transfer_mark(record: RecordVersion, day: date) -> str:
+    """Return the note above a printed sheet whose cells name a 課 from before a transfer."""
+    sides = {"所管課": _new_holder(record, day), "提供する課": _new_provider(record, day)}
+    moved = "、".join(f"{side}：{name}" for side, name in sides.items() if name)
+    return f"移管後の{moved}（{format_date(day)}現在）" if moved else ""
+
+
+def _new_holder(record: RecordVersion, day: date) -> str | None:
+    if record.transferred_to_id is None:
+        return None
+    rows = type(record).objects.filter(pk=record.pk).alias(holder=holder_on(day))
+    moved = rows.exclude(holder=successor_of("proposal__department", day))
+    name: str | None = moved.values_list(holder_name(day), flat=True).first()
+    return None if name == record.department_name else name
+
+
+def _new_provider(record: RecordVersion, day: date) -> str | None:
+    if not isinstance(record, OutOfPurposeUseVersion) or record.providing_department is None:
+        return None
+    if record.providing_department.sheet_name == record.providing_department_name:
+        return None
+    transfers = ActivityTransfer.objects.completed().filter(on__lte=day)
+    rows = OutOfPurposeUseVersion.objects.filter(pk=record.pk, providing_activity__in=transfers.values("activity"))
+    name: str | None = rows.values_list(provider_name(day), flat=True).first()
+    return None if name == record.providing_department_name else name
 
 
 def _following(link: str, owner: Coalesce | OuterRef, filer: F, day: date) -> Func:

@@ -9,6 +9,7 @@ from nerima_core.exchange.batches import Batch
 from nerima_core.printing import standing
 from nerima_core.printing.sheets import Sheet, register
 from registry.records.models import RecordVersion
+from registry.records.register.holders import transfer_mark
 from registry.records.sheets import linkage, out_of_purpose, outsourcing, provision
 from registry.records.sheets.kinds import KINDS, kind_of
 from registry.records.sheets.values import linkage_values, out_of_purpose_values, outsourcing_values, provision_values
@@ -32,7 +33,7 @@ def _standing(record: RecordVersion, day: date) -> str:
     if record.status in WAITING and is_over and record.valid_to == kind_of(record).period(record)[1]:
         return ""
     cause = "効力発生前に変更" if record.is_superseded else "同意の撤回"
-    return "" if record.is_end else standing.mark(record, day, cause)
+    return "" if record.is_end else standing.mark(record, day, cause) or transfer_mark(record, day)
 
 
 # The module of each kind's sheet, and what turns a version into its texts.

@@ -6,6 +6,8 @@ from django.db.models import Case, CharField, Exists, F, Func, OuterRef, Q, Quer
 from django.http import HttpRequest
 from django.urls import reverse
 from django.utils.functional import cached_property
+from django.utils.html import format_html
+from django.utils.safestring import SafeString
 
 from nerima_core.common.paging import ListPage, page_of
 from nerima_core.exchange.states import by_number
@@ -46,6 +48,13 @@ def _numbers_of_sheets(proposal: Any) -> list[str]:
     return [f"{words} {number}枚" for words, number in counts if number]
 
 
+def _owner_cell(proposal: Proposal) -> SafeString:
+    if proposal.transferred_to_id is None:
+        return format_html("{}", proposal.department.full_name)
+    filer = proposal.department.full_name
+    return format_html('{}<span class="two">移管前：{}</span>', proposal.owner.full_name, filer)
+
+
 class ProposalListView(ListView):
     title = "案件"
     caption = "案件の一覧。新しい順。"
@@ -53,7 +62,9 @@ class ProposalListView(ListView):
     ordering = ["-pk"]
     columns = [
         Column("件名", "title", link=link_to("view_proposal")),
-        Column("所管課", "owner.full_name", expression=full_name_of(PROPOSAL_OWNER), kind=Kind.CHOICE),
+        Column(
+            "所管課", "owner.full_name", html=_owner_cell, expression=full_name_of(PROPOSAL_OWNER), kind=Kind.CHOICE
+        ),
         words_column("記録票", _numbers_of_sheets, kind=Kind.TEXT),
         Column("提出日", "form_date", "num"),
         state_column(expression=_STATE, choices=dict(Status.choices) | {"returned": "差戻し"}),

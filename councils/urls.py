@@ -89,7 +89,6 @@ urlpatterns = [
         path("proposals/<int:pk>/meetings/", meeting_choice.choose_meeting, name="choose_meeting"),
         path("meetings/<int:pk>/agenda/files/", agenda.put_on_agenda, name="put_on_agenda"),
         path("meetings/<int:pk>/agenda/agenda.pdf", agenda.print_agenda, name="print_agenda"),
-        path("meetings/<int:pk>/papers/", papers.meeting_papers, name="meeting_papers"),
         path("meetings/<int:pk>/papers/add/", papers.AddMeetingPaperView.as_view(), name="add_meeting_paper"),
         path("meetings/<int:pk>/papers/number/", papers.NumberFilePapersView.as_view(), name="number_file_papers"),
         path("meetings/<int:pk>/packet.pdf", papers.print_packet, name="print_packet"),

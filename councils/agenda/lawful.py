@@ -28,8 +28,6 @@ GROUNDS = {
 POINT_GROUND = f"個人情報の適正な取扱いの確保（{CITATION}）"
 POINT_GROUNDS = [POINT_GROUND, GROUNDS[Subject.AUDIT], GROUNDS[Subject.FREE]]
 APPEAL_GROUND = "審査請求（個人情報の保護に関する法律第105条第3項において準用する同条第1項）"
-# What a title says that names a single case of a kind.
-_CASES = ("電子計算組織の結合", "電算結合", "外部委託", "目的外利用", "外部提供")
 
 
 class OnlyReported(DomainError):
@@ -76,15 +74,6 @@ def grounds_for(item: AgendaItem) -> list[str]:
     if item.point:
         return POINT_GROUNDS
     return [*([APPEAL_GROUND] if item.meeting.body.kind == BodyKind.APPEALS else []), *GROUNDS.values(), POINT_GROUND]
-
-
-def looks_like_a_case(item: AgendaItem) -> bool:
-    """Whether a 諮問 that the law does not let be asked by kind reads as one: a person has to look."""
-    if item.point:
-        return False
-    return not consults_on_files(item.meeting.body, item.meeting.held_on) and any(
-        words in item.title for words in _CASES
-    )
 
 
 def unlawful_items(meeting: Meeting) -> list[AgendaItem]:

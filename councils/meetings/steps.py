@@ -222,7 +222,7 @@ class MeetingSteps:
     def _remedy(self, obstacle: Obstacle) -> Button | None:
         if obstacle.action == "number_file_papers":
             return self._button("number_file_papers", "資料番号を付番", post=True)
-        if obstacle.url in (self._url("view_agenda"), self._url("meeting_papers")):
+        if obstacle.url == self._url("view_agenda"):
             return None  # the agenda above the card shows it
         labels = {"add_meeting_paper": "資料を追加", "clear_file": "検査の結果を確認"}
         return self._button("add_meeting_paper", labels.get(obstacle.action, "資料を確認"), obstacle.url)

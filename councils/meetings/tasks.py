@@ -25,7 +25,6 @@ from councils.models import (
     MeetingStatus,
     Outcome,
 )
-from councils.papers import readiness
 from councils.papers.counts import items_without_paper
 from councils.papers.packet_contents import OUTDATED, is_outdated
 from nerima_core.common.countdown import Countdown
@@ -143,10 +142,11 @@ class MeetingsAhead(Secretariats):
 
     def _reissue_task(self, row: "WithAnnotations[Meeting, _Preparation]") -> Task | None:
         """Owed at once, since the members still go by the old notice. From the 決裁依頼 on, its dispatch has it."""
-        moved = next(readiness.moved_since(row), None)
-        if moved is None or Dispatch.objects.of(NOTICE_KIND, row.pk).submitted().exists():
+        is_moved = row.status == MeetingStatus.CONVENED and hasattr(row, "convocation") and row.convocation.is_outdated
+        if not is_moved or Dispatch.objects.of(NOTICE_KIND, row.pk).submitted().exists():
             return None
-        task = self.line(row, verb="開催通知を再発出する", button="再発出", detail=moved.words, countdown=None)
+        detail = "開催通知の発出後に、日時または場所が変更されました。再発出してください。"
+        task = self.line(row, verb="開催通知を再発出する", button="再発出", detail=detail, countdown=None)
         return replace(task, target=local_day(row.changed_at))
 
     def _has_sent_all(self, meeting: Meeting) -> bool:

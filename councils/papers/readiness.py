@@ -8,10 +8,9 @@ from django.utils import timezone
 
 from councils.agenda.agenda import Line, Part, fullwidth
 from councils.agenda.changes import agenda_changes
-from councils.agenda.lawful import CITATION, looks_like_a_case
+from councils.agenda.numbering import rule_of
 from councils.meetings.errors import NoBodyRule
-from councils.meetings.quorum import NO_RULE, quorum_shown
-from councils.models import Answer, BlockKind, Consultation, Meeting, MeetingPaper, MeetingStatus
+from councils.models import Consultation, Meeting, MeetingPaper, MeetingStatus
 from councils.papers.uploads import present_uploads
 from nerima_core.common.repeated_reads import read_once
 from nerima_core.common.wareki import format_date
@@ -28,27 +27,15 @@ from registry.records.states import SETTLED, UNDECIDED, Status
 _TAKEN = {"accepted", "scheduled", Status.DECIDED, Status.REPORTED, Status.NOTIFIED}
 # What is missing is worth asking until the meeting is over; afterwards the paper is what it was.
 UNDER_WAY = {MeetingStatus.PREPARING, MeetingStatus.CONVENED, MeetingStatus.OPEN}
-_COMING = {Answer.COMING, Answer.LATE}
 
 
 def remarks(meeting: Meeting, parts: Sequence[Part]) -> list[Obstacle]:
-    """All that is missing, the meeting itself first; `parts` is its agenda as read. Statements do not grow with it."""
-    needed, quorum_words = quorum_shown(meeting)
-    papers = _papers(meeting)
+    """What is amiss, and neither a row of the agenda nor a card shows. `parts` is the agenda as read."""
     return [
-        *missing_words(meeting, parts),
-        *without_rule(meeting, quorum_words),
-        *moved_since(meeting),
-        *too_few_coming(meeting, needed),
-        *without_seat(meeting),
-        *withdrawn_files(parts),
-        *without_number(parts),
+        *_without_rule(meeting),
+        *_settled_elsewhere(parts),
         *number_gaps(meeting, parts),
-        *without_presenter(parts),
-        *without_paper(parts),
-        *unfinished_papers(papers),
-        *_without_attachment(papers),
-        *_held_files(meeting),
+        *_without_attachment(_papers(meeting)),
     ]
 
 
@@ -68,15 +55,14 @@ def distribution_obstacles(
 ) -> list[Obstacle]:
     """What is missing or a draft: of the one `paper`, else of the whole packet."""
     if paper is None:
-        missing = [remark for remark in without_paper(parts) if not remark.is_advice]
-        return [*missing, *unfinished_papers(_papers(meeting)), *_held_files(meeting)]
+        return [*without_paper(parts), *unfinished_papers(_papers(meeting)), *_held_files(meeting)]
     papers = list(meeting.papers.filter(is_removed=False, pk=paper.pk).select_related("paper__proposal", "item"))
     return [*unfinished_papers(papers), *held_files(meeting, papers)]
 
 
 def held_files(meeting: Meeting, papers: Sequence[MeetingPaper]) -> Iterator[Obstacle]:
     """Yield an obstacle for each upload of `papers` whose concealed content waits for a decision."""
-    back = reverse("meeting_papers", args=[meeting.pk])
+    back = reverse("view_agenda", args=[meeting.pk])
     for flagged in held(present_uploads(papers)):
         yield Obstacle(str(FileHeld(flagged)), f"{flagged.url}?next={back}", action="clear_file")
 
@@ -98,77 +84,21 @@ def outdated_contents(meeting: Meeting, parts: Sequence[Part], paper: MeetingPap
     return found
 
 
-def missing_words(meeting: Meeting, parts: Sequence[Part]) -> Iterator[Obstacle]:
-    """What the 次第 prints of the meeting and is not there: 開会の時刻, 場所, 議題."""
-    about = reverse("view_meeting", args=[meeting.pk])
-    if meeting.starts_at is None and not meeting.is_written:
-        yield Obstacle("開会の時刻が未入力です。", about)
-    if not meeting.place:
-        yield Obstacle("場所が未入力です。", about)
-    if not any(part.lines for part in parts):
-        yield Obstacle("議題がありません。", reverse("view_agenda", args=[meeting.pk]))
-        return
-    for part in parts:
-        if not part.lines:
-            words = f"区分「{part.numeral}　{part.block.heading}」に議題がありません。"
-            yield Obstacle(words, reverse("edit_agenda_block", args=[part.block.pk]))
-
-
-def without_rule(meeting: Meeting, quorum_words: str) -> Iterator[Obstacle]:
+def _without_rule(meeting: Meeting) -> Iterator[Obstacle]:
     """No rule of the body is in force on the day: nothing says how it counts and how many must come."""
-    if quorum_words == NO_RULE:
-        yield Obstacle(str(NoBodyRule(meeting.body, meeting.held_on)), reverse("view_meeting", args=[meeting.pk]))
+    try:
+        rule_of(meeting.body, meeting.held_on)
+    except NoBodyRule as refusal:
+        yield Obstacle(str(refusal), reverse("view_meeting", args=[meeting.pk]))
 
 
-def moved_since(meeting: Meeting) -> Iterator[Obstacle]:
-    """Day, time or place changed after the 開催通知: the members have to be told again."""
-    is_ahead = meeting.status == MeetingStatus.CONVENED
-    if is_ahead and hasattr(meeting, "convocation") and meeting.convocation.is_outdated:
-        words = "開催通知の発出後に、日時または場所が変更されました。再発出してください。"
-        yield Obstacle(words, reverse("convene_meeting", args=[meeting.pk]))
-
-
-def without_seat(meeting: Meeting) -> Iterator[Obstacle]:
-    """Members on the list of the meeting whose seat does not cover its day (any more): they do not count."""
-    rows = meeting.attendances.exclude(pk__in=meeting.attendances.seated()).select_related("appointment__member")
-    if names := "、".join(str(row) for row in rows):
-        yield Obstacle(f"{names}は、開催日には委嘱されていません。", reverse("meeting_attendance", args=[meeting.pk]))
-
-
-def too_few_coming(meeting: Meeting, needed: int | None) -> Iterator[Obstacle]:
-    """Fewer members have answered that they come than the quorum `needed`; nothing before the first answer."""
-    answers = list(meeting.attendances.seated().values_list("answer", flat=True))
-    if needed is None or not answers or meeting.status == MeetingStatus.OPEN or meeting.is_written:
-        return
-    coming, silent = sum(answer in _COMING for answer in answers), answers.count(Answer.NONE)
-    if coming < needed and silent < len(answers):
-        words = f"出席の回答が{coming}名で、定足数{needed}名に足りません（未回答{silent}名）。"
-        yield Obstacle(words, reverse("meeting_attendance", args=[meeting.pk]))
-
-
-def withdrawn_files(parts: Sequence[Part]) -> Iterator[Obstacle]:
-    """Items whose file was withdrawn since, or settled elsewhere: their outcome could not be entered."""
+def _settled_elsewhere(parts: Sequence[Part]) -> Iterator[Obstacle]:
+    """Items whose file was settled since: their outcome could not be entered."""
     for line in _lines(parts):
-        proposal = line.item.proposal
-        if proposal is None or line.outcome is not None:
-            continue
-        if proposal.status == Status.WITHDRAWN:
-            yield _of_item("案件が取り下げられました", line, "remove_agenda_item")
-        elif proposal.status in {*SETTLED, Status.REJECTED} and not line.item.point:
-            words = f"案件の結果が既に記録されています（{proposal.get_status_display()}）"
-            yield _of_item(words, line, "remove_agenda_item")
-
-
-def without_number(parts: Sequence[Part]) -> Iterator[Obstacle]:
-    """諮問 without a number."""
-    for part in parts:
-        if part.block.kind == BlockKind.CONSULTATION:
-            for line in part.lines:
-                if line.item.lacks_number:
-                    yield _of_item("諮問番号がありません", line, "number_consultation")
-                if looks_like_a_case(line.item):
-                    words = f"委託などを一律に諮問する議題と思われます（{CITATION}では報告とします）"
-                    yield _of_item(words, line, "edit_agenda_item")
+        item, proposal = line.item, line.item.proposal
+        if proposal and proposal.status in {*SETTLED, Status.REJECTED} and line.outcome is None and not item.point:
+            words = f"案件の結果が既に記録されています（{proposal.get_status_display()}）：{item.title}"
+            yield Obstacle(words, reverse("remove_agenda_item", args=[item.pk]))
 
 
 def number_gaps(meeting: Meeting, parts: Sequence[Part]) -> Iterator[Obstacle]:
@@ -187,13 +117,6 @@ def number_gaps(meeting: Meeting, parts: Sequence[Part]) -> Iterator[Obstacle]:
         yield Obstacle(f"諮問番号に欠番があります（{words}がありません）。", reverse("view_agenda", args=[meeting.pk]))
 
 
-def without_presenter(parts: Sequence[Part]) -> Iterator[Obstacle]:
-    """Items that nobody presents yet."""
-    for line in _lines(parts):
-        if not line.item.presenter.strip() and not line.item.may_be_oral:
-            yield _of_item("説明担当課が未入力です", line, "edit_agenda_item")
-
-
 def without_paper(parts: Sequence[Part]) -> Iterator[Obstacle]:
     """Items without a paper. The packet has the 記録票 of a proposal anyway, so that alone does not hold it back."""
     for line in _lines(parts):
@@ -201,29 +124,23 @@ def without_paper(parts: Sequence[Part]) -> Iterator[Obstacle]:
         if proposal is not None and proposal.awaits_paper:
             words = f"依頼した資料が提出されていません（{format_date(proposal.paper_due_on)}まで）：{item.title}"
             yield Obstacle(words, proposal.get_absolute_url())
-        elif item.has_unnumbered_paper:
-            words = f"案件の資料に資料番号がありません：{item.title}"
-            page = reverse("meeting_papers", args=[item.meeting_id])
-            yield Obstacle(words, page, is_advice=bool(line.papers), action="number_file_papers")
         elif line.papers or item.goes_without_paper:
             continue
-        elif proposal is not None:
-            words = f"資料がありません：{item.title}（資料一式には記録票のみ入ります）"
-            yield Obstacle(words, reverse("meeting_papers", args=[item.meeting_id]), is_advice=True)
-        else:
+        elif item.has_unnumbered_paper:
+            words = f"案件の資料に資料番号がありません：{item.title}"
+            yield Obstacle(words, reverse("view_agenda", args=[item.meeting_id]), action="number_file_papers")
+        elif proposal is None and item.needs_paper:
             page = reverse("add_meeting_paper", args=[item.meeting_id])
             words = f"資料がありません：{item.title}"
             if item.incident_id:
                 words += "（事故の担当者が発出した「審議会への報告」を添付します）"
-            elif not item.needs_paper:
-                words += "（口頭のみの場合は不要です）"
-            yield Obstacle(words, f"{page}?item={item.pk}", is_advice=not item.needs_paper, action="add_meeting_paper")
+            yield Obstacle(words, f"{page}?item={item.pk}", action="add_meeting_paper")
 
 
 def unfinished_papers(papers: Sequence[MeetingPaper]) -> Iterator[Obstacle]:
     """Papers that are drafts: of a file that was not accepted, or a text or PDF that nobody has called final."""
     for row in papers:
-        board = reverse("meeting_papers", args=[row.meeting_id])
+        board = reverse("view_agenda", args=[row.meeting_id])
         if row.is_requested or (row.paper is None and not row.is_ready):
             yield Obstacle(f"{row.label}（{row.title}）は、未確定です。", board)
         elif row.paper is not None and row.paper.proposal.status not in _TAKEN:
@@ -244,13 +161,9 @@ def _without_attachment(papers: Sequence[MeetingPaper]) -> Iterator[Obstacle]:
         name = getattr(row, "empty_attachment", None)
         if name and row.paper:
             words = f"{row.label}の添付資料「{name}」は、内容がありません（資料一式に入りません）。"
-            yield Obstacle(words, row.paper.get_absolute_url(), is_advice=True)
+            yield Obstacle(words, row.paper.get_absolute_url())
 
 
 def _lines(parts: Sequence[Part]) -> Iterator[Line]:
     for part in parts:
         yield from part.lines
-
-
-def _of_item(what: str, line: Line, page: str) -> Obstacle:
-    return Obstacle(f"{what}：{line.item.title}", reverse(page, args=[line.item.pk]))

@@ -78,7 +78,7 @@ def _uploads_in(rows: Iterable[Distribution]) -> Iterator[SentUpload]:
     for distribution in rows:
         at = distribution.file.stored_at
         label = distribution.paper.label if distribution.paper else "資料一式"
-        url = reverse("meeting_papers", args=[distribution.meeting_id])
+        url = reverse("view_agenda", args=[distribution.meeting_id])
         uploads = StoredFile.objects.filter(pk__in=_file_keys(distribution, at), type=FileType.PDF)
         for stored in uploads.exclude(discarded_at__lte=at).order_by("pk"):
             yield SentUpload(stored, f"{distribution.meeting}の{label}", url, at, is_whole=False)

@@ -16,7 +16,6 @@ from councils.meetings.forms.papers import DistributionDayForm, narrow_to_item
 from councils.meetings.services.distributions import record_distribution
 from councils.meetings.services.paper_numbers import renumber_papers
 from councils.meetings.services.waiting import add_missing_filing_papers
-from councils.meetings.views.preparation import preparation_page
 from councils.meetings.views.steps import (
     MeetingActionView,
     MeetingFormView,
@@ -30,11 +29,9 @@ from councils.papers.packet import print_packet as bind_packet
 from councils.papers.packet import print_paper
 from councils.papers.readiness import outdated_contents
 from councils.papers.visibility import require_readable, require_visible
-from nerima_core.common.repeated_reads import shares_reads
 from nerima_core.common.text import row_number
 from nerima_core.common.views import go_to
 from nerima_core.history.errors import DomainError
-from nerima_core.organization.http import SignedInRequest
 from nerima_core.printing.answering import answer_pdf
 from nerima_core.web.editing import ActionView
 from nerima_core.web.refusals import refusals_as_message
@@ -44,13 +41,6 @@ SECTION = "view_agenda"
 _PAPERS = MeetingPaper.objects.filter(is_removed=False).select_related(
     "meeting__body", "meeting__term", "item__consultation", "paper__proposal__department__parent", "file"
 )
-
-
-@require_GET
-@shares_reads
-def meeting_papers(request: SignedInRequest, pk: int) -> HttpResponse:
-    """The papers stand beside their items, in the view 準備."""
-    return preparation_page(request, find_meeting(request, "meeting_papers", pk))
 
 
 class NumberFilePapersView(MeetingActionView):

@@ -14,7 +14,6 @@ class Obstacle:
     url        the page on which it is corrected; `words` link to it
     remedy     a button that takes the place of the step's own
     field      the field of the editor in which it is corrected, and `label` that field's name on the paper
-    is_advice  it is shown, but does not block the step
     action     the action that corrects it, where a step offers that
     code       its kind, where a page treats some kinds apart
     """
@@ -24,7 +23,6 @@ class Obstacle:
     remedy: Link | None = None
     field: str = ""
     label: str = ""
-    is_advice: bool = False
     action: str = ""
     code: str = ""
     changes: tuple[ChangedFact, ...] = ()  # the facts that differ; `url` is then the button that takes them

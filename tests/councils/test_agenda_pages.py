@@ -10,10 +10,9 @@ from django.utils import timezone
 
 from councils.agenda import agenda, ordering
 from councils.agenda.services.agenda import add_block, add_item, give_number, put_on_agenda, remove_agenda_item
-from councils.meetings.services.attendance import call_members
 from councils.meetings.waiting import proposal_key
-from councils.models import AgendaItem, Amendment, Answer, BlockKind, MeetingStatus
-from councils.papers.readiness import remarks, too_few_coming
+from councils.models import AgendaItem, Amendment, BlockKind, MeetingStatus
+from councils.papers.readiness import distribution_obstacles, remarks
 from councils.papers.services import add_paper
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
@@ -21,7 +20,7 @@ from registry.records.proposals.services import steps
 from registry.records.sheets.kinds import LINKAGE
 from registry.records.states import Status
 from tests.client import Client
-from tests.councils.factories import AppointmentFactory, TermFactory, meeting_of
+from tests.councils.factories import TermFactory, meeting_of
 from tests.organization.factories import person
 from tests.records.factories import accepted, carry_on
 from tests.records.paper_factories import paper_draft
@@ -206,20 +205,16 @@ def test_everybody_of_the_ward_reads_the_board_and_nobody_else_changes_it(meetin
     assert arrange(clerk, meeting, shown(meeting)).status_code == 403
 
 
-def test_the_board_says_what_is_missing(meeting):
+def test_the_board_says_what_is_missing(meeting, secretariat):
     block_of(meeting, BlockKind.CONSULTATION, "一", "二")
     block_of(meeting, BlockKind.REPORT)
     one, two = AgendaItem.objects.order_by("pk")
     give_number(one, number=8, actor=SYSTEM)
     add_paper(one, title="一", text="本文", actor=SYSTEM)
     add_paper(two, title="二", paper=None, text="本文", is_ready=True, actor=SYSTEM)
-    assert said(meeting) == [
-        "開会の時刻が未入力です。",
-        "場所が未入力です。",
-        "区分「Ⅱ　報告」に議題がありません。",
-        "諮問番号がありません：二",
-        "資料1（一）は、未確定です。",
-    ]
+    page = secretariat.get(reverse("view_agenda", args=[meeting.pk])).text
+    for words in ("開会の時刻または場所が未入力です。", "諮問番号を付番", "資料1（一）は、未確定です。"):
+        assert words in page
 
 
 def test_the_board_names_the_numbers_that_nobody_has(meeting):
@@ -229,21 +224,12 @@ def test_the_board_names_the_numbers_that_nobody_has(meeting):
     assert "諮問番号に欠番があります（第９号、第１０号がありません）。" in said(meeting)
 
 
-def test_the_board_names_items_without_presenter_and_paper(meeting):
-    block = block_of(meeting, BlockKind.REPORT)
-    add_item(block, title="監査", actor=SYSTEM)
-    assert {"説明担当課が未入力です：監査", "資料がありません：監査（口頭のみの場合は不要です）"} <= set(said(meeting))
-
-
-def test_an_empty_agenda_is_said_to_be_empty(meeting):
-    assert "議題がありません。" in said(meeting)
-
-
 def test_a_paper_of_a_file_that_was_not_accepted_is_named(meeting):
     seed_layouts(SYSTEM)
     block_of(meeting, BlockKind.CONSULTATION, "一")
     add_paper(AgendaItem.objects.get(), title="一", paper=paper_draft(), actor=SYSTEM)
-    assert "資料1の案件が受理されていません（下書き）。" in said(meeting)
+    (obstacle,) = distribution_obstacles(meeting, agenda.read(meeting))
+    assert obstacle.words == "資料1の案件が受理されていません（下書き）。"
     assert any("添付資料「システム構成図」は、内容がありません" in words for words in said(meeting))
 
 
@@ -261,20 +247,6 @@ def test_a_file_that_was_withdrawn_is_shown_as_such_on_the_board(meeting, secret
     proposal.refresh_from_db()
     steps.withdraw_proposal(proposal, reason="中止のため", actor=person(Role.OFFICE))
     assert "案件が取り下げられました" in secretariat.get(reverse("view_agenda", args=[meeting.pk])).content.decode()
-    assert f"案件が取り下げられました：{proposal.title}" in said(meeting)
-
-
-def test_answers_below_the_quorum_are_counted(meeting):
-    assert list(too_few_coming(meeting, 2)) == []
-    for _ in range(3):
-        AppointmentFactory(term=meeting.term)
-    first, *_ = call_members(meeting, actor=SYSTEM)
-    assert list(too_few_coming(meeting, 2)) == []
-    first.answer = Answer.LATE
-    first.save_as(SYSTEM, action="record_presence")
-    (remark,) = too_few_coming(meeting, 2)
-    assert remark.words == "出席の回答が1名で、定足数2名に足りません（未回答2名）。"
-    assert [*too_few_coming(meeting, 1), *too_few_coming(meeting, None)] == []
 
 
 def test_the_first_page_of_the_secretariat_shows_the_meeting_ahead(secretariat):

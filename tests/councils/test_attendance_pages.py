@@ -180,9 +180,6 @@ def test_who_has_no_seat_on_the_day_stays_on_the_list_and_counts_no_more(secreta
     leaving.save_as(SYSTEM, action="edit_appointment")
     assert quorum_needed(meeting) == 2
     assert "開催日には委嘱なし" in secretary.get(page("meeting_attendance", meeting)).content.decode()
-    assert (
-        f"{leaving}は、開催日には委嘱されていません。" in secretary.get(page("view_meeting", meeting)).content.decode()
-    )
 
 
 def test_a_meeting_lies_within_the_days_of_its_term_and_the_term_around_its_meetings():

@@ -91,16 +91,6 @@ def test_what_may_still_be_asked_carries_its_article(client, term, staff):
     assert client.post(page, {"number": "", "ground": chosen}).status_code == 303
     board = client.get(reverse("view_agenda", args=[meeting.pk])).content.decode()
     assert f"根拠：{chosen}" in board
-    assert "委託などを一律に諮問する議題と思われます" not in board
-
-
-def test_an_item_that_reads_as_a_case_of_a_kind_is_remarked_on(client, term, staff):
-    client.force_login(staff)
-    meeting = meeting_of(term, held_on=FIRST)
-    block = add_block(meeting, kind=BlockKind.CONSULTATION, actor=SYSTEM)
-    add_item(block, title="税の業務に係る電子計算組織の結合について", subject=Subject.FREE, actor=SYSTEM)
-    board = client.get(reverse("view_agenda", args=[meeting.pk])).content.decode()
-    assert "委託などを一律に諮問する議題と思われます" in board
 
 
 def test_under_the_ordinance_no_ground_is_asked(client, term, staff, proposal):

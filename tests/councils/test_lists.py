@@ -5,6 +5,7 @@ from datetime import date, time, timedelta
 import pytest
 from django.urls import reverse
 
+from councils.agenda.services.agenda import add_block, add_item, give_number
 from councils.follow_ups.services import create_followup
 from councils.meetings.services.meetings import close_meeting
 from councils.models import Meeting
@@ -125,7 +126,10 @@ def test_a_new_meeting_is_of_the_body_that_met_last_unless_another_is_chosen(cli
 def test_what_is_missing_is_no_longer_asked_once_the_meeting_is_over(client, staff):
     client.force_login(staff)
     meeting = sitting(members=1)
+    block = add_block(meeting, kind="consultation", actor=SYSTEM)
+    for number in (1, 3):
+        give_number(add_item(block, title="制度の在り方", actor=SYSTEM), number=number, actor=SYSTEM)
     page = reverse("view_agenda", args=[meeting.pk])
     assert "確認する事項" in client.get(page).text
-    close_meeting(meeting, starts_at=time(10), ends_at=time(11), actor=SYSTEM)
+    close_meeting(meeting, starts_at=time(10), ends_at=time(11), carry_over=True, actor=SYSTEM)
     assert "確認する事項" not in client.get(page).text

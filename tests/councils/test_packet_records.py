@@ -69,7 +69,7 @@ def test_records_alone_are_distributed_but_not_while_a_paper_is_awaited_or_has_n
 def test_the_papers_page_says_that_a_paper_only_lacks_its_number(meeting, client):
     consulted(meeting, carry_on(paper_draft().proposal, Status.ACCEPTED))
     client.force_login(person(Role.OFFICE))
-    url, warning = reverse("meeting_papers", args=[meeting.pk]), "案件の資料に資料番号がありません"
+    url, warning = reverse("view_agenda", args=[meeting.pk]), "案件の資料に資料番号がありません"
     assert warning in client.get(url).text
     number_file_papers(meeting, actor=SYSTEM)
     assert warning not in client.get(url).text

@@ -130,13 +130,13 @@ def test_an_attachment_whose_paper_was_taken_off_goes_with_the_first_that_names_
     text = "".join(pages_of(print_packet(meeting, timezone.localdate(), False)))
     assert text.count("守ること") == 1
     assert "以下資料は、資料２の資料と同一のため省略する。" in text
-    assert "資料1と同一" not in secretary.get(page("meeting_papers", meeting)).content.decode()
+    assert "資料1と同一" not in secretary.get(page("view_agenda", meeting)).content.decode()
 
 
 def test_an_item_whose_paper_was_taken_off_is_named_as_without_one(secretary, meeting):
     paper = add_paper(asked(meeting), title="監査", text="本文", actor=SYSTEM)
     secretary.post(page("remove_meeting_paper", paper))
-    assert "未提出" in secretary.get(page("meeting_papers", meeting)).text
+    assert "未提出" in secretary.get(page("view_agenda", meeting)).text
 
 
 def test_printing_asks_the_same_however_many_papers_there_are(meeting, django_assert_num_queries):
@@ -176,7 +176,7 @@ def test_what_was_distributed_stays_when_the_paper_changes(secretary, meeting):
     given = {name: form[name].value() or "" for name in form.fields} | {"lock": paper.lock, "text": "直した本文"}
     assert secretary.post(page("edit_meeting_paper", paper), given).status_code == 303
     assert content_of(Distribution.objects.get().file) == sent
-    assert row.file.digest[:16] in secretary.get(page("meeting_papers", meeting)).content.decode()
+    assert row.file.digest[:16] in secretary.get(page("view_agenda", meeting)).content.decode()
 
 
 def test_nothing_is_distributed_while_a_paper_is_missing_or_a_draft(secretary, meeting):
@@ -273,7 +273,7 @@ def test_an_attachment_is_a_pdf_or_the_same_as_another_never_both_nor_neither(se
     assert secretary.post(page("attach_to_paper", paper), given).status_code == 303
     row = MeetingAttachment.objects.get()
     secretary.post(page("remove_paper_attachment", row))
-    assert "別紙" not in secretary.get(page("meeting_papers", meeting)).content.decode()
+    assert "別紙" not in secretary.get(page("view_agenda", meeting)).content.decode()
 
 
 def test_one_paper_is_distributed_by_itself(secretary, meeting):
@@ -310,14 +310,14 @@ def test_a_character_without_a_shape_is_named_and_distributed_as_a_mark_when_all
 def test_the_list_of_papers_asks_the_same_however_many_there_are(secretary, meeting, django_assert_num_queries):
     for number in range(2):
         add_paper(told(meeting, f"報告{number}"), title=f"報告{number}", text="本文", actor=SYSTEM)
-    secretary.get(page("meeting_papers", meeting))
+    secretary.get(page("view_agenda", meeting))
     with CaptureQueriesContext(connection) as few:
-        secretary.get(page("meeting_papers", meeting))
+        secretary.get(page("view_agenda", meeting))
     count = len(few)
     for number in range(2, 5):
         add_paper(told(meeting, f"報告{number}"), title=f"報告{number}", text="本文", actor=SYSTEM)
     with django_assert_num_queries(count):
-        secretary.get(page("meeting_papers", meeting))
+        secretary.get(page("view_agenda", meeting))
 
 
 def test_the_command_prints_the_packet(tmp_path, meeting):

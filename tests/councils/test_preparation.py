@@ -60,7 +60,7 @@ def current_view(visitor, url):
 
 def test_the_meetings_address_shows_the_view_that_it_has_reached(meeting, secretary):
     visitor = Visitor(secretary)
-    for route in ("view_meeting", "view_agenda", "meeting_papers"):
+    for route in ("view_meeting", "view_agenda"):
         assert current_view(visitor, reverse(route, args=[meeting.pk])) == "準備"
     held = sitting(members=1, term=meeting.term)
     assert current_view(visitor, held.get_absolute_url()) == "当日"
@@ -229,7 +229,8 @@ def test_the_last_number_is_shown_only_if_somebody_typed_it(meeting, secretary, 
 def test_an_oral_report_lacks_no_paper(meeting, secretary, subject):
     item = add_item(add_block(meeting, kind="report", actor=SYSTEM), title="近況", subject=subject, actor=SYSTEM)
     visitor = Visitor(secretary)
-    assert "資料がありません" in visitor.open(meeting.get_absolute_url()).response.text
+    lack = "資料のない報告" if subject == Subject.FREE else "資料がありません"
+    assert lack in visitor.open(meeting.get_absolute_url()).response.text
     page = press(visitor, visitor.open(reverse("edit_agenda_item", args=[item.pk])), "保存", is_oral="on")
     assert [words for words in ("資料がありません", "資料のない報告", "未提出") if words in page.response.text] == []
     assert "口頭" in words_of(page.root.get_element_by_id(f"item-{item.pk}"))

@@ -76,11 +76,10 @@ def test_a_coming_meeting_is_led_from_its_notice_to_its_packet(secretary):
     page = secretary.get(meeting.get_absolute_url())
     assert "次回の日程" in page.text
     assert "未提出" not in page.text
-    assert "未入力です：次回の日程" not in page.text
+    assert "説明担当課は未定" not in page.text
     report = {"block": "report", "subject": "free", "title": "法改正の動向", "presenter": "情報公開課"}
     secretary.post(reverse("add_agenda_item", args=[meeting.pk]), report)
     page = secretary.get(meeting.get_absolute_url())
-    assert "法改正の動向（口頭のみの場合は不要です）" in page.text
     assert "資料のない報告が1件あります。" in page.text
     packet = shown(secretary, meeting)["packet"].step.button
     assert packet.label == "資料一式を確定"
@@ -107,7 +106,7 @@ def test_the_packet_is_out_of_date_after_each_change_of_what_it_prints_but_not_a
         assert is_outdated(made), row
     step = shown(secretary, meeting)["packet"].step
     assert (step.done, step.note, step.button.label) == (False, OUTDATED, "資料一式を再作成")
-    assert OUTDATED in secretary.get(reverse("meeting_papers", args=[meeting.pk])).text
+    assert OUTDATED in secretary.get(reverse("view_agenda", args=[meeting.pk])).text
 
     made = distribute(meeting, pdf(), source_digest=contents_digest(meeting), actor=SYSTEM)
     settle_items(meeting, [item], result="approved", method="none", actor=SYSTEM)

@@ -322,7 +322,7 @@ def test_an_agenda_follows_its_proposals_and_the_organization(desk):
     assert ("現在：新しい件名" in page, button in page) == (True, True)
     for route in ("print_agenda", "print_convocation", "print_packet"):
         assert clerk.get(reverse(route, args=[meeting.pk])).status_code == 303, route
-    assert "説明担当課" in clerk.get(reverse("meeting_papers", args=[meeting.pk])).text
+    assert "説明担当課" in clerk.get(reverse("view_agenda", args=[meeting.pk])).text
     assert clerk.get(meeting.get_absolute_url()).context["notice"].step.button is None
     assert clerk.post(button).status_code == 303
     assert {one.pk: (one.title, one.presenter) for one in meeting.items.all()} == {

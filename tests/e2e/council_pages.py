@@ -68,7 +68,6 @@ def council():
         "meeting_attendance",
         "take_chair",
         "name_ward_side",
-        "meeting_papers",
         "add_meeting_paper",
     ]
     return [
@@ -287,8 +286,8 @@ def minutes():
         Page("view_meeting", "shingikai", [published.meeting_id]),
         Page("meeting_attendance", "shingikai", [published.meeting_id]),
         Page("view_minutes", "shuno-tanto", [published.pk]),
-        Page("meeting_papers", "shingikai", [published.meeting_id]),
-        Page("meeting_papers", "shingikai", [held.pk]),
+        Page("view_agenda", "shingikai", [published.meeting_id]),
+        Page("view_agenda", "shingikai", [held.pk]),
         Page("record_distribution", "shingikai", [packet.pk]),
         Page("file_findings", "shingikai", [concealing.pk]),
         Page("review_exposures", "kokai-tanto"),

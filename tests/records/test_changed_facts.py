@@ -355,7 +355,7 @@ def test_no_packet_is_made_from_a_sheet_that_differs(ward, client):
     client.force_login(ward.office)
     step = client.get(meeting.get_absolute_url()).context["packet"].step
     assert (step.done, "委託先の名称" in step.note) == (False, True)
-    assert "委託先の名称" in client.get(reverse("meeting_papers", args=[meeting.pk])).text
+    assert "委託先の名称" in client.get(reverse("view_agenda", args=[meeting.pk])).text
     refresh_record(fresh(sheet), actor=ward.office)
     require_distributable(meeting)
 

@@ -480,7 +480,7 @@ def page_of(row, user):
     if hasattr(row, "get_absolute_url"):
         return row.get_absolute_url()
     if row._meta.label in ("councils.Distribution", "councils.MeetingPaper"):
-        return reverse("meeting_papers", args=[row.meeting_id])
+        return reverse("view_agenda", args=[row.meeting_id])
     if row._meta.label == "exchange.ImportRun":
         return reverse("view_import", args=[row.pk])
     if hasattr(row, "work"):

@@ -26,7 +26,6 @@ MORE_QUERIES = {
     "view_disclosurerequest": (46, "reads each kind of row of the request, and composes the next letter"),
     "view_meeting": (52, _COMPARES),
     "meeting_results": (52, _COMPARES),
-    "meeting_papers": (41, _OFFERS),
     "meeting_attendance": (45, _OFFERS),
     "strike_out_request": (65, "reads each kind of row that goes with the request"),
 }
@@ -49,7 +48,6 @@ MORE_KILOBYTES = {
     "view_meeting": (80, _COMPARES),
     "meeting_results": (80, _COMPARES),
     "view_agenda": (75, _OFFERS),
-    "meeting_papers": (75, _OFFERS),
     "meeting_attendance": (85, _OFFERS),
     "record_replies": (70, _OFFERS),
     "view_disclosurerequest": (65, "reads each kind of row of the request, and composes the next letter"),

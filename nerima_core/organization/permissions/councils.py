@@ -116,7 +116,6 @@ AGENDA = {
 }
 
 MEETING_PAPERS = {
-    "meeting_papers": Rule("会議資料の一覧", _READ),
     "add_meeting_paper": Rule("会議資料の追加", keepers(*BEFORE, OPEN), only=EDITS),
     "number_file_papers": Rule("案件の資料の付番", keepers(*BEFORE, OPEN), only=EDITS),
     "edit_meeting_paper": Rule("会議資料の編集", keepers(*BEFORE, OPEN), only=EDITS),

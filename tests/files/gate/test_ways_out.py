@@ -88,7 +88,7 @@ def with_a_proposal(meeting, office):
     stored = fill(paper, "システム構成図", BLACKED_OUT).file
     yield printed(paper)
     yield print_paper(add_paper(told(meeting), title="案件", paper=paper, actor=SYSTEM), TODAY, False)
-    for url in (paper.get_absolute_url(), reverse("meeting_papers", args=[meeting.pk])):
+    for url in (paper.get_absolute_url(), reverse("view_agenda", args=[meeting.pk])):
         assert reverse("file_findings", args=[stored.pk]) in Visitor(office).client.get(url).text
 
 

@@ -137,18 +137,12 @@ class AddItemForm(ItemForm):
     incident = IncidentField(
         label="報告する事故", queryset=Incident.objects.none(), required=False, empty_label="選択しない"
     )
-    matter = forms.TypedChoiceField(
-        label="点検または報告を待っているもの", required=False, empty_value=None, help_text="資料も追加します。"
-    )
     title = forms.CharField(label="議題", max_length=300, required=False)
-    field_order = ("matter", "block", "subject", "amendment", "incident", "title")
+    field_order = ("block", "subject", "amendment", "incident", "title")
     optional_notes = ItemForm.optional_notes | {"title": "上で対象を選択しないときは必須"}
 
     def __init__(self, *args: Any, meeting: Meeting, parts: Sequence[Part], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        offer_matters(self, "matter", offered := matters.waiting_for(meeting, timezone.localdate()), "選択しない")
-        if not offered:
-            del self.fields["matter"]
         amendments = Amendment.objects.filter(body=meeting.body_id)
         self.fields["amendment"].queryset = amendments  # type: ignore[attr-defined]
         if not amendments.exists():
@@ -168,10 +162,7 @@ class AddItemForm(ItemForm):
     def clean(self) -> dict[str, Any]:
         """An amendment belongs to an item of that kind. It or an incident gives the words that were not typed."""
         given = super().clean()
-        if given.get("matter"):
-            if given.get("incident") or given.get("amendment"):
-                self.add_error("matter", "一つの議題に選択できる対象は、一つです。")
-        elif incident := given.get("incident"):
+        if incident := given.get("incident"):
             given["subject"] = Subject.INCIDENT
             given["title"] = given.get("title") or f"個人情報に係る事故（{incident.kind}）について"
             given["presenter"] = given.get("presenter") or (incident.department.name if incident.department else "")
@@ -181,8 +172,8 @@ class AddItemForm(ItemForm):
             self.add_error("title", "議題を入力してください。")
         block = self._blocks.get(given.get("block", ""))
         kind = block.kind if block else given.get("block")
-        if given.get("is_oral") and (given.get("matter") or kind == BlockKind.CONSULTATION):
-            self.add_error("is_oral", "諮問と、資料が付く対象は、口頭にできません。選択を外してください。")
+        if given.get("is_oral") and kind == BlockKind.CONSULTATION:
+            self.add_error("is_oral", "諮問は、口頭にできません。選択を外してください。")
         if given.get("amendment") and given.get("subject") != Subject.AMENDMENT:
             self.add_error("amendment", "条例改正は、種類が「条例改正」の場合に限り選択できます。")
         return given

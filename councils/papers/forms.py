@@ -17,7 +17,6 @@ from nerima_core.common.text import row_number
 from nerima_core.common.validators import long_text, text_up_to
 from nerima_core.files.services import content_of
 from nerima_core.web.forms import RowForm, text_box
-from oversight.audits.models import AuditPaper
 
 _PDF = {"accept": ".pdf", "data-limit": MOST}
 
@@ -98,9 +97,6 @@ class AddPaperForm(WardForm):
         empty_label="選択しない",
         help_text="発出済みの報告書のPDFを、そのまま資料にします。",
     )
-    audit_paper = forms.ModelChoiceField(
-        label="監査の資料", queryset=AuditPaper.objects.none(), required=False, empty_label="選択しない"
-    )
     matter = forms.TypedChoiceField(label="運用状況・評価書", required=False, empty_value=None)
     title = forms.CharField(label="標題", required=False, max_length=300)
     file = forms.FileField(
@@ -116,19 +112,13 @@ class AddPaperForm(WardForm):
         super().__init__(*args, **kwargs)
         self.fields["item"].queryset = meeting.items.filter(is_removed=False)
         today = timezone.localdate()
-        audits = matters.unreplaced(AuditPaper.objects.issued()).select_related("file")
-        self.fields["audit_paper"].queryset = audits.order_by("-issued_on", "-pk")
         reports = Statement.objects.issued().filter(kind=StatementKind.COUNCIL_REPORT)
         self.fields["report"].queryset = (
             matters.unreplaced(reports).select_related("file").order_by("-issued_on", "-pk")
         )
         held = [one for one in matters.waiting(today, also_listed=True) if one.code in ("annual-report", "assessment")]
         offer_matters(self, "matter", held, "選択しない")
-        has_choices = {
-            "report": self.fields["report"].queryset.exists(),
-            "audit_paper": audits.exists(),
-            "matter": held,
-        }
+        has_choices = {"report": self.fields["report"].queryset.exists(), "matter": held}
         if item := row_number(self.initial.get("item", "")):
             self.initial["report"] = self.fields["report"].queryset.filter(incident__agenda_items=item).first()
             its = meeting.items.filter(pk=item).first()
@@ -140,17 +130,14 @@ class AddPaperForm(WardForm):
     def clean(self) -> dict[str, Any]:
         """One PDF, not two."""
         given = super().clean()
-        issued = [one for one in (given.get("report"), given.get("audit_paper")) if one]
-        if issued and given.get("file"):
-            self.add_error("file", "事故の報告書か監査の資料を選択したときは、PDFを選択しないでください。")
+        if given.get("report") and given.get("file"):
+            self.add_error("file", "事故の報告書を選択したときは、PDFを選択しないでください。")
         if matter := given.get("matter"):
             given["content"] = matter.pdf(timezone.localdate())
-            if issued or given.get("file"):
+            if given.get("report") or given.get("file"):
                 self.add_error("matter", "運用状況か評価書を選択したときは、他の書類やPDFを選択しないでください。")
             elif given["content"] is None:
                 self.add_error("matter", "PDFの評価書がありません。先に事務のページで、PDFを添付してください。")
-        if len(issued) > 1:
-            self.add_error("audit_paper", "事故の報告書と監査の資料は、どちらか一つを選択してください。")
         return given
 
     def arguments(self) -> dict[str, Any]:
@@ -158,12 +145,11 @@ class AddPaperForm(WardForm):
         given = dict(self.cleaned_data)
         file = given.pop("file")
         report = given.pop("report", None)
-        audit_paper = given.pop("audit_paper", None)
         if matter := given.pop("matter", None):
             given |= {"title": given["title"] or str(matter), "file_name": matter.file_name, "is_ready": True}
-        given["title"] = given["title"] or (report or audit_paper or given["item"]).title
-        if issued := report or audit_paper:
-            given |= {"content": content_of(issued.file), "file_name": issued.file.name, "is_ready": True}
+        given["title"] = given["title"] or (report or given["item"]).title
+        if report:
+            given |= {"content": content_of(report.file), "file_name": report.file.name, "is_ready": True}
         return given | {"branch": given["branch"] or 0} | uploaded(file)
 
 

@@ -1,7 +1,5 @@
 """会議資料を作る: what is laid before a meeting, and its 資料番号."""
 
-from datetime import date
-
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Max
@@ -47,21 +45,6 @@ def add_paper(
         **values,
     )
     return row.store_as(actor, action="add_meeting_paper")
-
-
-@transaction.atomic
-def number_file_papers(meeting: Meeting, *, actor: Actor) -> list[MeetingPaper]:
-    """案件の資料の付番: every paper of a file on the agenda that has no 資料番号 yet, in the order of submission."""
-    meeting = locked_meeting(meeting, actor, "number_file_papers")
-    numbered = set(meeting.papers.filter(is_removed=False).values_list("paper", flat=True))
-    items = meeting.items.filter(is_removed=False, proposal__isnull=False).select_related("proposal", "meeting")
-    found = []
-    for item in sorted(items, key=lambda item: (item.proposal.form_date or date.max, item.proposal_id)):
-        for paper in item.proposal.papers.in_use():
-            if paper.pk not in numbered:
-                numbered.add(paper.pk)
-                found.append(add_paper(item, title=paper.title or item.title, paper=paper, actor=actor))
-    return found
 
 
 @transaction.atomic

@@ -45,13 +45,11 @@ _PAPERS = MeetingPaper.objects.filter(is_removed=False).select_related(
 
 class NumberFilePapersView(MeetingActionView):
     section = SECTION
-    service = services.number_file_papers
+    service = add_missing_filing_papers
 
     def perform(self) -> Any:
         if "in_order" in self.request.POST:
             return renumber_papers(self.object, actor=self.user)
-        if "of_filings" in self.request.POST:
-            return add_missing_filing_papers(self.object, actor=self.user)
         return super().perform()
 
     def get_success_message(self, result: Any) -> str:

@@ -144,7 +144,7 @@ def test_the_answer_to_a_request_from_a_closed_item_is_reported_in_closed_sessio
     answer_followup(asked, answer="調査しました。", lock=asked.lock, actor=SYSTEM)
     later = meeting_of(item.meeting.term, held_on=timezone.localdate())
     client.force_login(person(Role.SECRETARIAT))
-    typed = {"matter": f"follow-up-{asked.pk}", "block": "report", "subject": "free"}
-    assert client.post(reverse("add_agenda_item", args=[later.pk]), typed).status_code == 303
+    pressed = {"waiting": f"follow-up-{asked.pk}"}
+    assert client.post(reverse("put_on_agenda", args=[later.pk]), pressed).status_code == 303
     report = later.items.get()
     assert (report.is_public, SPEECH in report.title) == (False, False)

@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from django.utils import timezone
 
@@ -63,7 +64,7 @@ def test_the_yearly_report_reaches_the_packet_as_it_was_issued(term, today):
     reports.table_issued(year, today)
     report, meeting = reports.issued(year, today), meeting_of(term, held_on=today + timedelta(days=9))
     visitor, (task,) = Visitor(office), tasks(office, "papers_to_report")
-    for page in ("add_agenda_item", "add_meeting_paper"):
+    for page in ("view_agenda", "add_meeting_paper"):
         assert str(report) in visitor.open(reverse(page, args=[meeting.pk])).response.text
     page = visitor.open(task.url)
     for _ in range(2):  # a double click
@@ -107,8 +108,8 @@ def test_an_answer_is_its_own_paper_and_is_reported_by_the_outcome(term, today):
     row = create_followup(first, kind=FollowUpKind.REQUEST, task="件数を示す", actor=SYSTEM)
     answer_followup(row, answer="12件です。", lock=row.lock, actor=SYSTEM)
     second, secretary = sitting(members=0, held_on=today - timedelta(days=1), term=term), person(Role.SECRETARIAT)
-    values = {"matter": f"follow-up-{row.pk}", "block": "report", "subject": "free"}
-    assert Visitor(secretary).client.post(reverse("add_agenda_item", args=[second.pk]), values).status_code == 303
+    values = {"waiting": f"follow-up-{row.pk}"}
+    assert Visitor(secretary).client.post(reverse("put_on_agenda", args=[second.pk]), values).status_code == 303
     assert "12件です。" in second.papers.get().text
     outcome = record_outcome(second.items.get(), result=Result.REPORTED, actor=secretary)
     assert FollowUp.objects.get().reported_at == second
@@ -172,7 +173,10 @@ def test_a_paper_that_was_attached_to_a_typed_item_waits_no_longer(term, today):
     meeting = meeting_of(term, held_on=today + timedelta(days=9))
     item = add_item(add_block(meeting, kind="report", actor=SYSTEM), title="年度の報告", actor=SYSTEM)
     client = Visitor(person(Role.OFFICE)).client
-    for chosen in ({"audit_paper": paper.pk}, {"matter": f"annual-report-{report.pk}"}):
+    for chosen in (
+        {"file": SimpleUploadedFile("監査.pdf", content_of(paper.file))},
+        {"matter": f"annual-report-{report.pk}"},
+    ):
         given = {"item": item.pk, **chosen}
         assert client.post(reverse("add_meeting_paper", args=[meeting.pk]), given).status_code == 303
     assert matters.waiting(today) == []

@@ -4,9 +4,10 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from councils.meetings.services.waiting import add_missing_filing_papers
 from councils.papers.packet import papers_of, print_packet
 from councils.papers.packet_records import remaining_records
-from councils.papers.services import add_paper, number_file_papers, require_distributable
+from councils.papers.services import add_paper, require_distributable
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
@@ -46,7 +47,7 @@ def test_a_record_that_a_paper_brings_is_not_printed_twice_and_one_of_another_ki
     proposal = paper_draft().proposal
     other = add_sheet(proposal, OUTSOURCING)
     consulted(meeting, carry_on(proposal, Status.ACCEPTED))
-    (paper,) = number_file_papers(meeting, actor=SYSTEM)
+    (paper,) = add_missing_filing_papers(meeting, actor=SYSTEM)
     remaining = remaining_records(meeting, papers_of(meeting), timezone.localdate())
     assert (remaining.after_paper, remaining.alone) == ({paper.pk: [other]}, [])
 
@@ -62,7 +63,7 @@ def test_records_alone_are_distributed_but_not_while_a_paper_is_awaited_or_has_n
     supplements.cancel_paper_request(proposal, actor=SYSTEM)
     with pytest.raises(DomainError, match="資料番号がありません"):
         require_distributable(meeting)
-    number_file_papers(meeting, actor=SYSTEM)
+    add_missing_filing_papers(meeting, actor=SYSTEM)
     require_distributable(meeting)
 
 
@@ -71,5 +72,5 @@ def test_the_papers_page_says_that_a_paper_only_lacks_its_number(meeting, client
     client.force_login(person(Role.OFFICE))
     url, warning = reverse("view_agenda", args=[meeting.pk]), "案件の資料に資料番号がありません"
     assert warning in client.get(url).text
-    number_file_papers(meeting, actor=SYSTEM)
+    add_missing_filing_papers(meeting, actor=SYSTEM)
     assert warning not in client.get(url).text

@@ -1,6 +1,5 @@
 """会議資料と資料一式: numbered by submission, bound with stamps and outline, and kept as it was distributed."""
 
-import uuid
 from functools import cache
 from io import BytesIO, StringIO
 
@@ -28,8 +27,6 @@ from nerima_core.notices import jobs
 from nerima_core.notices.models import Job
 from nerima_core.organization.models import Role
 from nerima_core.printing import pdf
-from oversight.audits.keeping import PAPER
-from oversight.audits.models import AuditPaper
 from tests.councils.letters import asked
 from tests.councils.packets import outline_of
 from tests.councils.sittings import sitting, told
@@ -226,21 +223,6 @@ def test_the_report_on_an_incident_is_laid_before_the_meeting_as_it_was_issued(s
     paper = MeetingPaper.objects.get()
     assert (paper.title, paper.is_ready, paper.file.digest) == (report.title, True, report.file.digest)
     assert matters.waiting(report.issued_on) == []
-
-
-def test_the_paper_about_audits_is_laid_before_the_meeting_as_it_was_issued(secretary, meeting):
-    item = told(meeting, "個人情報保護に関する監査について")
-    day, report = timezone.localdate(), issued_report(sheet_of("通知の誤送付の報告"))
-    file = store("監査.pdf", sheet_of("監査の結果"), actor=SYSTEM, purpose=PAPER)
-    paper = AuditPaper(
-        fiscal_year=2024, paper_day=day, issued_on=day, title="監査について", file=file, status="issued",
-        token=uuid.uuid4(),
-    ).save_as(SYSTEM, action="issue_audit_paper")  # fmt: skip
-    given = {"item": item.pk, "number": "", "branch": "", "audit_paper": paper.pk}
-    assert secretary.post(page("add_meeting_paper", meeting), given | {"report": report.pk}).status_code == 422
-    assert secretary.post(page("add_meeting_paper", meeting), given).status_code == 303
-    laid = MeetingPaper.objects.get()
-    assert (laid.title, laid.is_ready, laid.file.digest) == ("監査について", True, file.digest)
 
 
 def test_a_report_that_is_still_a_draft_is_not_offered(secretary, meeting):

@@ -8,8 +8,8 @@ from django.urls import reverse
 from django.utils import timezone
 
 from councils.meetings.own_day import as_held
+from councils.meetings.services.waiting import add_missing_filing_papers
 from councils.models import MeetingStatus
-from councils.papers.services import number_file_papers
 from nerima_core.common.wareki import format_date
 from nerima_core.history.memo import Memo
 from nerima_core.history.writing import SYSTEM
@@ -47,7 +47,7 @@ def build():
     proposal = made.accepted_under_the_act(proposal)
     meeting = sitting(members=1, held_on=TODAY)
     told(meeting, proposal=proposal)
-    (meeting_paper,) = number_file_papers(meeting, actor=SYSTEM)
+    (meeting_paper,) = add_missing_filing_papers(meeting, actor=SYSTEM)
     return SimpleNamespace(
         proposal=Proposal.objects.get(),
         paper=paper,

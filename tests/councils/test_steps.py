@@ -11,9 +11,10 @@ from councils.agenda.services.agenda import put_on_agenda, remove_agenda_item
 from councils.meetings.notices import agenda_difference
 from councils.meetings.services.convening import convene_meeting
 from councils.meetings.services.outcomes import settle_items
+from councils.meetings.services.waiting import add_missing_filing_papers
 from councils.models import Convocation, Distribution, Meeting
 from councils.papers.packet_contents import OUTDATED, contents_digest, is_outdated
-from councils.papers.services import add_paper, distribute, number_file_papers
+from councils.papers.services import add_paper, distribute
 from nerima_core.dispatches.services.issues import Particulars
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
@@ -91,7 +92,7 @@ def test_the_packet_is_out_of_date_after_each_change_of_what_it_prints_but_not_a
     seed_layouts(SYSTEM)
     meeting, paper = sitting(members=1), paper_draft()
     item = consulted(meeting, carry_on(paper.proposal, Status.ACCEPTED))
-    (numbered,) = number_file_papers(meeting, actor=SYSTEM)
+    (numbered,) = add_missing_filing_papers(meeting, actor=SYSTEM)
     record, attached = the_record(item.proposal), paper.attachments.in_use().first().attachment
     for row, name in [
         (meeting, "place"), (item, "title"), (numbered, "title"), (paper.sections.first(), "text"),

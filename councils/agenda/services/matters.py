@@ -1,7 +1,5 @@
 """A matter goes onto an agenda with its paper."""
 
-from typing import Any
-
 from django.db import transaction
 from django.utils import timezone
 
@@ -10,24 +8,17 @@ from councils.agenda.services.agenda import add_item, give_number, last_block
 from councils.letters.services.meeting_papers import join_papers
 from councils.meetings.locks import locked_meeting
 from councils.meetings.notifications import tell_secretariat
-from councils.models import AgendaBlock, AgendaItem, BlockKind, Consultation, Meeting
+from councils.models import AgendaItem, BlockKind, Consultation, Meeting
 from councils.papers.services import add_paper
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 
 
 @transaction.atomic
-def bring_matter(
-    meeting: Meeting,
-    *,
-    matter: Matter,
-    actor: Actor,
-    block: AgendaBlock | None = None,
-    typed: dict[str, Any] | None = None,
-) -> AgendaItem:
-    """Into `block` if that is of the matter's kind; a 諮問 gets its number, or keeps that of an earlier meeting.
+def bring_matter(meeting: Meeting, *, matter: Matter, actor: Actor) -> AgendaItem:
+    """A 諮問 gets its number, or keeps that of an earlier meeting.
 
-    `typed`: values of the item in place of the matter's own. Raises DomainError: too early, or on another agenda.
+    Raises DomainError: too early, or on another agenda.
     """
     meeting = locked_meeting(meeting, actor, "add_agenda_item")
     if there := open_items(matter.code, matter.row.pk).first():
@@ -35,9 +26,8 @@ def bring_matter(
             raise DomainError(f"「{matter}」は、{there.meeting}の次第に既にあります。")
         return there
     matter.require_fitting(meeting)
-    if block is None or block.kind != matter.block:
-        block = last_block(meeting, matter.block, actor)
-    item = add_item(block, actor=actor, subject=matter.subject, **matter.item() | (typed or {}))
+    block = last_block(meeting, matter.block, actor)
+    item = add_item(block, actor=actor, subject=matter.subject, **matter.item())
     link = {"matter_kind": matter.code, "matter_row": matter.row.pk}
     earlier = Consultation.objects.filter(body=meeting.body, items__in=AgendaItem.objects.filter(**link)).first()
     item.store_as(actor, action="add_agenda_item", consultation=earlier, matter_keys=matter.keys, **link)

@@ -122,13 +122,6 @@ class AddAgendaItemView(AgendaFormView):
 
     def perform(self, form: Any) -> Any:
         given = form.arguments()
-        if matter := given.pop("matter", None):
-            texts = ("title", "presenter", "closed_ground", "public_title")
-            typed = {name: given[name] for name in texts if given[name]}
-            if not given["is_public"]:  # an unticked box must not open a matter that is closed by itself
-                typed["is_public"] = False
-            block = None if isinstance(given["block"], str) else given["block"]
-            return bring_matter(self.object, matter=matter, block=block, typed=typed, actor=self.user)
         with transaction.atomic():
             if isinstance(given["block"], str):
                 given["block"] = services.add_block(self.object, kind=given["block"], actor=self.user)

@@ -7,6 +7,7 @@ from django.urls import reverse
 
 from councils.agenda.lawful import ground_of
 from councils.meetings.roster import AmbiguousTermError, roster_of
+from councils.members.forms.members import offered_categories
 from councils.members.services.members import appoint
 from councils.models import Appointment, Body, BodyRule, Meeting, Quorum, Restart
 from nerima_core.history.writing import SYSTEM
@@ -40,8 +41,9 @@ def test_a_new_body_without_terms_holds_a_meeting_with_the_members_of_its_day(po
     assert "既に登録されています" in post("create_body", **BODY).text
     body = Body.objects.get()
     for surname, first, last in [("内田", "R4.4.1", "R6.3.31"), ("廣田", "R4.4.1", "R6.3.31"), ("内田", "R6.4.1", "")]:
-        assert post("appoint_member", body=body.pk, surname=surname, starts_on=first, ends_on=last).status_code == 303
-    assert "既にいます" in post("appoint_member", body=body.pk, surname="内田", starts_on="R6.5.1").text
+        seat = {"body": body.pk, "seats.surname": surname}
+        assert post("appoint_members", **seat, starts_on=first, ends_on=last).status_code == 303
+    assert "既にいます" in post("appoint_members", **seat, starts_on="R6.5.1").text
     post("create_meeting", body=body.pk, held_on="R6.5.10")
     meeting = Meeting.objects.get()
     post("open_meeting", meeting.pk)
@@ -69,9 +71,9 @@ def test_categories_are_added_renamed_and_retired(client, post):
     names = {"name_expert": "有識者", "name_resident": "公募委員", "name_assembly": "議員"}
     assert "二つあります" in post("edit_member_categories", **names, added="有識者").text
     assert post("edit_member_categories", **names, added="臨時委員", retired="assembly").status_code == 303
-    offered = dict(client.get(reverse("appoint_member")).context["form"].fields["category"].choices)
-    assert list(offered.values()) == ["（不明）", "有識者", "公募委員", "臨時委員"]
-    post("appoint_member", term=seat.term_id, surname="内田", category=list(offered)[-1])
+    offered = offered_categories()
+    assert list(offered.values()) == ["有識者", "公募委員", "臨時委員"]
+    post("appoint_members", term=seat.term_id, **{"seats.surname": "内田", "seats.category": list(offered)[-1]})
     assert [row.get_category_display() for row in Appointment.objects.all()] == ["議員", "臨時委員"]
     assert "臨時委員" in client.get(reverse("member_list")).text
     assert post("edit_appointment", seat.pk, category="assembly", lock=0, member_lock=0).status_code == 303

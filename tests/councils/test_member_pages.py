@@ -48,10 +48,10 @@ def boxes(client, url):
 def test_two_of_one_surname_are_told_apart(secretary):
     term = TermFactory()
     AppointmentFactory(term=term, member=MemberFactory(body=term.body, surname="中村", distinction="三"))
-    given = {"term": term.pk, "surname": "中村"}
-    answer = secretary.post(reverse("appoint_member"), given)
+    given = {"term": term.pk, "seats.surname": "中村"}
+    answer = secretary.post(reverse("appoint_members"), given)
     assert (answer.status_code, "名簿で区別できるよう" in answer.content.decode()) == (422, True)
-    assert secretary.post(reverse("appoint_member"), given | {"distinction": "弘"}).status_code == 303
+    assert secretary.post(reverse("appoint_members"), given | {"seats.distinction": "弘"}).status_code == 303
     words = secretary.get(reverse("member_list")).content.decode()
     assert "中村（三）" in words
     assert "中村（弘）" in words
@@ -188,6 +188,8 @@ def test_the_secretariat_begins_a_term_of_a_body_without_one_and_appoints_into_i
     twice = secretary.post(reverse("begin_term"), given)
     assert (twice.status_code, "この期は既にあります" in twice.content.decode()) == (422, True)
     term = body.terms.get()
-    assert secretary.post(reverse("appoint_member"), {"term": term.pk, "surname": "内田"}).status_code == 303
-    outside = secretary.post(reverse("appoint_member"), {"term": term.pk, "surname": "今井", "starts_on": "R7.4.1"})
+    assert secretary.post(reverse("appoint_members"), {"term": term.pk, "seats.surname": "内田"}).status_code == 303
+    outside = secretary.post(
+        reverse("appoint_members"), {"term": term.pk, "seats.surname": "今井", "starts_on": "R7.4.1"}
+    )
     assert (outside.status_code, "の期間" in outside.content.decode()) == (422, True)

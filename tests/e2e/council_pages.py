@@ -75,7 +75,6 @@ def council():
         Page("meeting_list", "shuno-tanto", query="?q=議題にない語"),
         Page("create_meeting", "shingikai"),
         Page("member_list", "shingikai"),
-        Page("appoint_member", "shingikai"),
         Page("appoint_members", "shingikai"),
         Page("create_body", "shingikai"),
         Page("edit_member_categories", "shingikai"),

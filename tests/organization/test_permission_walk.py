@@ -38,6 +38,7 @@ WITHOUT_PAGE = {
     **dict.fromkeys(["return_activity", "return_personal_file"], "the page of the review does it"),
     "read_cell_comments": "a part of a filing's page, and of an entry's history",
     "read_speech": "a part of every page that quotes what was said on an item",
+    "appoint_member": "appoint_members does it for each row",
     "add_carried_items": "put_on_agenda does it",
     **dict.fromkeys(["edit_minutes", "edit_utterance", "move_utterance", "remove_utterance"], "save_minutes does it"),
     "inspect_file": "only the system does it, when a file is uploaded or is to go out",

@@ -159,7 +159,6 @@ PRESETS = {
         "accept_proposal": "partner_# route_linkageversion_#",
         "add_mark": "part",
         "add_meeting_paper": "item",
-        "appoint_member": "body",
         "appoint_members": "body",
         "attach_assessment_sheet": "level",
         "begin_term": "body",

@@ -26,7 +26,7 @@ NEW = {
     "survey_list": "open_survey",
     "matter_list": "record_matter",
     "layout_list": "create_own_letter",
-    "member_list": "appoint_member",
+    "member_list": "appoint_members",
     "carried_over_list": "record_carried_over",
     **dict.fromkeys(("outsourcing_list", "linkage_list", "out_of_purpose_list", "provision_list"), "find_procedures"),
 }

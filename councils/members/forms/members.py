@@ -19,8 +19,8 @@ def offered_categories(current: str = "") -> dict[str, str]:
     return {code: row.name for code, row in categories().items() if row.is_offered or code == current}
 
 
-class SeatForm(WardForm):
-    """委嘱: what one may know of the member and the seat."""
+class EditAppointmentForm(RowForm):
+    """委嘱の編集."""
 
     given_name = forms.CharField(label="名", required=False, max_length=40, help_text="不明の場合は空欄にします。")
     distinction = forms.CharField(
@@ -29,16 +29,6 @@ class SeatForm(WardForm):
     category = forms.ChoiceField(label="区分", required=False)
     starts_on = day_box("委嘱の日", required=False, help_text="空欄の場合は、期の開始日とします。")
     ends_on = day_box("解嘱の日", required=False, help_text="空欄の場合は、期の終了日とします。")
-
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        offered = offered_categories(self.initial.get("category", ""))
-        self.fields["category"].choices = [("", "（不明）"), *offered.items()]
-
-
-class EditAppointmentForm(SeatForm, RowForm):
-    """委嘱の編集."""
-
     member_lock = forms.IntegerField(widget=forms.HiddenInput)
     surname = forms.CharField(label="姓", required=False, max_length=40)
     renamed_on = day_box(
@@ -53,6 +43,8 @@ class EditAppointmentForm(SeatForm, RowForm):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        offered = offered_categories(self.initial.get("category", ""))
+        self.fields["category"].choices = [("", "（不明）"), *offered.items()]
         # A page that was opened before a colleague's renaming has no such rows, and must not empty them.
         if not self.initial.get("former_names") or (self.is_bound and "former_names.surname" not in self.data):
             del self.fields["former_names"]
@@ -65,13 +57,25 @@ class EditAppointmentForm(SeatForm, RowForm):
         return super().of(appointment) | names | {"member_lock": member.lock}
 
 
-class OfTermForm(WardForm):
-    """The term of a seat, or the body alone where it has no terms."""
+class SeatsWidget(RowsWidget):
+    """A leaver is taken off the last roster by emptying the name: the 区分 that stays behind is no row."""
+
+    row_name = "委員"
+
+    def value_from_datadict(self, data: Any, files: Any, name: str) -> list[dict[str, str]]:
+        rows = super().value_from_datadict(data, files, name)
+        return [row for row in rows if any(row.get(column) for column in (*NAME, "office"))]
+
+
+class AppointAllForm(WardForm):
+    """名簿の委嘱: a member a row, into a term, or into the body alone where it has no terms."""
 
     body = forms.ModelChoiceField(
         label="審議体", queryset=Body.objects.all(), required=False, empty_label="選択してください"
     )
     term = forms.ModelChoiceField(label="期", queryset=Term.objects.none(), required=False, empty_label="期なし")
+    starts_on = day_box("委嘱の日", required=False, help_text="空欄の場合は、期の開始日とします。")
+    ends_on = day_box("解嘱の日", required=False, help_text="空欄の場合は、期の終了日とします。")
     optional_notes = {"body": "期を選択しないときは必須", "term": "期のある審議体では必須"}
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
@@ -79,6 +83,14 @@ class OfTermForm(WardForm):
         self.fields["body"].initial = usual_body()
         self.fields["term"].queryset = Term.objects.select_related("body").order_by("body", "-number")
         self.fields["term"].label_from_instance = lambda term: f"{term.body.short_name}　{term}"
+        columns = [
+            *FORMER_NAMES[: len(NAME)],
+            Column("category", "区分", choices=offered_categories()),
+            Column("office", "役職", choices=dict(Office.choices)),
+        ]
+        help_text = "名簿の順に入力します。委嘱の日が他と異なる委員は、登録後に委員のページで修正します。"
+        self.fields["seats"] = RowsFormField(label="委員", required=True, columns=columns, help_text=help_text)
+        self.fields["seats"].widget = SeatsWidget(columns, blank_rows=20)
 
     def clean(self) -> dict[str, Any]:
         """A seat without a term and without a last day would stay on the roster of every later term."""
@@ -93,41 +105,6 @@ class OfTermForm(WardForm):
         elif term is None and not given.get("ends_on") and body.terms.exists():
             self.add_error("term", "期を選択してください。期によらない委嘱のときは、解嘱の日を入力してください。")
         return given
-
-
-class AppointForm(OfTermForm, SeatForm):
-    """委嘱."""
-
-    surname = forms.CharField(label="姓", max_length=40, help_text="名簿と同じ字体で入力します（「﨑」など）。")
-    field_order = ("body", "term", "surname")
-
-
-class SeatsWidget(RowsWidget):
-    """A leaver is taken off the last roster by emptying the name: the 区分 that stays behind is no row."""
-
-    row_name = "委員"
-
-    def value_from_datadict(self, data: Any, files: Any, name: str) -> list[dict[str, str]]:
-        rows = super().value_from_datadict(data, files, name)
-        return [row for row in rows if any(row.get(column) for column in (*NAME, "office"))]
-
-
-class AppointAllForm(OfTermForm):
-    """名簿の委嘱: a member a row."""
-
-    starts_on = day_box("委嘱の日", required=False, help_text="空欄の場合は、期の開始日とします。")
-    ends_on = day_box("解嘱の日", required=False, help_text="空欄の場合は、期の終了日とします。")
-
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        columns = [
-            *FORMER_NAMES[: len(NAME)],
-            Column("category", "区分", choices=offered_categories()),
-            Column("office", "役職", choices=dict(Office.choices)),
-        ]
-        help_text = "名簿の順に入力します。委嘱の日が他と異なる委員は、登録後に委員のページで修正します。"
-        self.fields["seats"] = RowsFormField(label="委員", required=True, columns=columns, help_text=help_text)
-        self.fields["seats"].widget = SeatsWidget(columns, blank_rows=20)
 
 
 class TermForm(WardForm):

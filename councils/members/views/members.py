@@ -13,7 +13,6 @@ from councils.meetings.forms.meetings import usual_body
 from councils.meetings.views.steps import StepView
 from councils.members.forms.members import (
     AppointAllForm,
-    AppointForm,
     EditAppointmentForm,
     EditOfficeForm,
     OfficeForm,
@@ -88,7 +87,7 @@ class MemberListView(ListView):
     ]
     has_as_of = True
     clearable = False
-    create = ("appoint_member", "委員を登録")
+    create = ("appoint_members", "委員を登録")
 
     def get_queryset(self) -> Any:
         held = Prefetch("offices", OfficeHolding.objects.as_of(self.day), to_attr="held")
@@ -150,13 +149,6 @@ class BeginTermView(RosterFormView):
             "registered": [(one, f"{one.body.short_name}　{one}") for one in terms],
             "strike_out": "strike_out_term",
         }
-
-
-class AppointMemberView(RosterFormView):
-    form_class = AppointForm
-    service = services.appoint
-    heading = "委員の委嘱"
-    submit_label = "名簿に追加"
 
 
 class AppointMembersView(RosterFormView):

@@ -140,7 +140,6 @@ urlpatterns += in_menu(
     path("<int:pk>/payments/<int:row>/receipt.pdf", slips.print_receipt, name="print_receipt"),
     path("<int:pk>/return/", events.RecordRequestReturnView.as_view(), name="record_request_return"),
     path("<int:pk>/returns/<int:row>/revoke/", events.RevokeCopyReturnView.as_view(), name="revoke_copy_return"),
-    path("<int:pk>/executions/<int:row>/pay/", afterwards.PayFeeView.as_view(), name="pay_fee"),
     path("<int:pk>/executions/<int:row>/remove/", afterwards.RemoveExecutionView.as_view(), name="remove_execution"),
     path("<int:pk>/outcomes/<int:row>/appeal/", appeals.FileAppealView.as_view(), name="file_appeal"),
     path("<int:pk>/appeals/inaction/", appeals.FileInactionAppealView.as_view(), name="file_inaction_appeal"),

@@ -21,7 +21,7 @@ from disclosures.decisions.outcomes import SHOWING
 from disclosures.decisions.services import deciding, referring
 from disclosures.decisions.services.documents import Found, undecided
 from disclosures.execution.recipients import Recipient, corrected_on
-from disclosures.execution.services import executing, fees, payments, recipients, third_parties
+from disclosures.execution.services import fees, payments, recipients, third_parties
 from disclosures.letters import services as letters
 from disclosures.letters.services.decisions import rule_with_letter
 from disclosures.letters.subjects import course_subjects
@@ -36,7 +36,7 @@ from nerima_core.dispatches.services.issues import Particulars
 from nerima_core.printing.prose.filling import TO_FILL
 from tests.courses import Course, step, usually
 from tests.disclosures.factories import PERSON
-from tests.disclosures.steps import all_titles, answered, asked, decided, documented, executed, name_withheld
+from tests.disclosures.steps import all_titles, answered, asked, decided, documented, executed, name_withheld, paid
 from tests.dispatches.desk import has_left, read_and_approve
 from tests.dispatches.sending import WHY, Sending, dispatches
 
@@ -249,7 +249,7 @@ class RequestSteps(Sending, Course):
 
     @step(standing("executions"), lambda row: not row.paid_on, weight=3)
     def pay_fee(self, execution):
-        executing.pay_fee(execution, paid_on=self.day, **self.by)
+        paid(execution.outcome, execution.fee, paid_on=self.day, **self.by)
 
     @step(standing("executions"))
     def remove_execution(self, execution):

@@ -11,7 +11,7 @@ from disclosures.cases.services.rows import RowTakenBack, WrongDay
 from disclosures.decisions.services.deciding import withdraw_request
 from disclosures.execution.forms.afterwards import ListRecipientsForm
 from disclosures.execution.recipients import Recipient, recipients_of
-from disclosures.execution.services.executing import LateApplication, pay_fee
+from disclosures.execution.services.executing import LateApplication
 from disclosures.execution.services.recipients import NothingCorrected, list_recipients, tell_recipient
 from disclosures.execution.services.third_parties import tell_third_party
 from disclosures.models import OutcomeKind, Ruling
@@ -22,7 +22,7 @@ from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from registry.records.sheets.kinds import PROVISION
 from tests.disclosures.factories import received
-from tests.disclosures.steps import ON, answered, asked, correction, decided, executed, heard, notified, remedied
+from tests.disclosures.steps import ON, answered, asked, correction, decided, executed, heard, notified, paid, remedied
 from tests.organization.factories import DepartmentFactory, person
 from tests.records.factories import decided as linkage
 from tests.records.factories import proposal_in, the_record
@@ -64,9 +64,11 @@ def test_who_does_not_object_delays_nothing(case):
 def test_a_copy_is_handed_out_once_and_its_fee_paid_later(outcome):
     first, again = executed(outcome), executed(outcome)
     assert first == again
-    assert pay_fee(first, paid_on=ON + DAY, on=ON + DAY, actor=SYSTEM).paid_on == ON + DAY
     with pytest.raises(WrongDay):
-        pay_fee(first, paid_on=ON + 2 * DAY, on=ON + DAY, actor=SYSTEM)
+        paid(outcome, first.fee, paid_on=ON + 2 * DAY, on=ON + DAY)
+    paid(outcome, first.fee, on=ON + DAY)
+    first.refresh_from_db()
+    assert first.paid_on == ON + DAY
 
 
 def test_what_leaves_as_a_file_was_examined(outcome):

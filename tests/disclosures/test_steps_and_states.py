@@ -11,13 +11,13 @@ from disclosures.cases.services.entries import remove_row
 from disclosures.decisions.services import deciding, documents, referring
 from disclosures.decisions.services.documents import Found
 from disclosures.execution.recipients import Recipient
-from disclosures.execution.services import executing, recipients, third_parties
+from disclosures.execution.services import recipients, third_parties
 from disclosures.models import OutcomeKind, RequestStatus
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.rules import NotPermitted
 from tests.disclosures.factories import received
-from tests.disclosures.steps import ON, TITLE, answered, asked, decided, executed, heard, name_withheld, notified
+from tests.disclosures.steps import ON, TITLE, answered, asked, decided, executed, heard, name_withheld, notified, paid
 from tests.organization.factories import DepartmentFactory
 from tests.wards import shared
 from tests.writes import rolled_back, trail_breaks
@@ -51,7 +51,7 @@ STEPS = {
     ),
     "tell": (RUNNING, lambda c: third_parties.tell_third_party(c.third, told_on=ON, **BY)),
     "execute": (RUNNING, lambda c: executed(c.shown, sheets=9)),
-    "pay": (AFTERWARDS, lambda c: executing.pay_fee(c.execution, paid_on=ON, **BY)),
+    "pay": (RUNNING, lambda c: paid(c.shown, c.execution.fee)),
     "remove execution": (RUNNING, lambda c: remove_row(c.execution, action="remove_execution", **REMOVED)),
     "appeal": (AFTERWARDS, lambda c: appeals.file_appeal(c.refused, filed_on=ON, claim="もう一つ", **BY)),
     "consult": (AFTERWARDS, lambda c: appeals.consult_appeal(c.appeal, consulted_on=ON, number="1", **BY)),

@@ -83,7 +83,7 @@ def _carried_out():
         ),
         outcome: ("notify_outcome", "remove_outcome", "revise_outcome", "execute_disclosure", "file_appeal"),
         third: ("tell_third_party", "remove_third_party", "edit_third_party_address"),
-        execution: ("pay_fee", "remove_execution", "revoke_copy_return"),
+        execution: ("remove_execution", "revoke_copy_return"),
         appeal: (
             "consult_appeal",
             "report_appeal",

@@ -27,7 +27,6 @@ EVENT_BUTTONS = {
     ("file_inaction_appeal", "審査請求を受け付けた"): "Appeal.filed_on",
     ("lift_stay", "解除を登録"): "AppealEvent.happened_on",
     ("notify_outcome", "決定を通知した"): "Outcome.notified_on",
-    ("pay_fee", "費用の受領を登録"): "Execution.paid_on Payment.paid_on DisclosureRequest.closed_on",
     ("post_release", "公表ページに掲載"): "ReleasePosting.posted_on",
     ("publish_assessment", "公表した日を登録"): "Assessment.published_on",
     ("publish_batch", "#件を公表"): "Incident.published_on",

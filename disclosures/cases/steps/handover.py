@@ -258,14 +258,13 @@ def fees(progress: Progress) -> Iterator[Step]:
         button = progress.button("手数料が届いた", "record_request_fee")
         yield Step("手数料の受領", optional=progress.is_open, button=button, wait=wait)
     for account in accounts_of(case):
-        for row, settlement in account.settlements.items():
-            if row.fee and not row.paid_on:
-                waived = progress.links("費用を減免した", "record_payment", row.outcome_id)
-                events = progress.links("異なる額が届いた", "record_payment", row.outcome_id)
-                events += _with_query(waived, f"kind={PaymentKind.WAIVED}")
-                facts = [("費用", f"{settlement.owed:,}円　未納"), ("実施した日", day_text(row.executed_on))]
-                wait = replace(_WAITS[Stage.PAYMENT], until=row.executed_on + REVIEW_AFTER, facts=facts, events=events)
-                yield Step("費用の受領", button=progress.button("費用が届いた", "pay_fee", row.pk), wait=wait)
+        if row := next((row for row, settlement in account.settlements.items() if settlement.owed), None):
+            waived = progress.links("費用を減免した", "record_payment", row.outcome_id)
+            events = _with_query(waived, f"kind={PaymentKind.WAIVED}")
+            facts = [("費用", f"{account.owed:,}円　未納"), ("実施した日", day_text(row.executed_on))]
+            wait = replace(_WAITS[Stage.PAYMENT], until=row.executed_on + REVIEW_AFTER, facts=facts, events=events)
+            button = progress.button("費用が届いた", "record_payment", row.outcome_id)
+            yield Step("費用の受領", button=button, wait=wait)
         if account.refundable and not progress.is_closed:
             yield from _refund(progress, account)
 

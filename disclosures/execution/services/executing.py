@@ -18,12 +18,11 @@ from disclosures.cases.services.rows import locked_row, require_day
 from disclosures.deadlines.services.deadlines import policy_of
 from disclosures.deadlines.terms import execution_earliest
 from disclosures.decisions.outcomes import wait_runs_from
-from disclosures.execution.accounts import is_self_paid
 from disclosures.execution.handovers import Disclosed, disclosed_by, parts_key, present_application
 from disclosures.execution.services.settlements import pay_rest, settle
 from disclosures.execution.services.third_parties import is_told, opponents
 from disclosures.letters.told import announced_days
-from disclosures.models import AT_THE_COUNTER, AppealParty, Document, Execution, Handover, Method, Outcome, PaymentKind
+from disclosures.models import AT_THE_COUNTER, AppealParty, Document, Execution, Handover, Method, Outcome
 from disclosures.redaction.copies import FitCopy
 from disclosures.redaction.handover import leaving, require_checked
 from nerima_core.common.repeated_reads import reading_once
@@ -108,26 +107,6 @@ def execute_disclosure(
         require_day(outcome.case, "費用の受領日", paid_on, on)
         pay_rest(row, kind, paid_on, actor, "execute_disclosure")
     settle(outcome, actor, "execute_disclosure")
-    row.refresh_from_db()
-    return row
-
-
-@transaction.atomic
-def pay_fee(execution: Execution, *, paid_on: date, on: date, actor: Actor) -> Execution:
-    """費用の受取り. Raises WrongDay, ValidationError."""
-    row = locked_row(execution, actor, "pay_fee")
-    if not row.fee:
-        raise ValidationError({"paid_on": "費用がないため、受領日は空欄にしてください。"})
-    require_day(row.case, "費用の受領日", paid_on, on)
-    if is_self_paid(row):
-        return write(row, actor, "pay_fee", {"paid_on": paid_on}, {})
-    if row.paid_on is None:
-        pay_rest(row, PaymentKind.RECEIVED, paid_on, actor, "pay_fee")
-    elif receipt := row.payments.standing().filter(kind=PaymentKind.RECEIVED).last():
-        write(receipt, actor, "pay_fee", {"paid_on": paid_on}, {})
-    else:
-        raise DomainError("費用は受領済みです。誤りのときは、「処理の経過」で受領を取り消してください。")
-    settle(row.outcome, actor, "pay_fee")
     row.refresh_from_db()
     return row
 

@@ -6,12 +6,9 @@ from disclosures.appeals.decisions import in_force
 from disclosures.appeals.services import parties
 from disclosures.appeals.stays import stays_of
 from disclosures.cases.forms.parts import RemoveActForm
-from disclosures.cases.last_letter import lacks_only_money
 from disclosures.cases.views.answering import AsksByDayView, RequestFormView
-from disclosures.cases.views.closing import ClosingMixin
 from disclosures.cases.views.rows import DayFormView, RemovalView, RowFormView
 from disclosures.decisions.views.referring import ReferralFormView
-from disclosures.execution.accounts import Account
 from disclosures.execution.forms import afterwards as forms
 from disclosures.execution.forms.events import RemoveExecutionForm
 from disclosures.execution.forms.handover import ACTS, ExecuteDisclosureForm
@@ -22,7 +19,6 @@ from disclosures.letters.sources import new_figures
 from disclosures.models import Execution
 from disclosures.redaction.handover import why_unchecked
 from disclosures.requesters.views.reading import opened
-from nerima_core.common.repeated_reads import reading_once
 
 
 class AskThirdPartyView(AsksByDayView):
@@ -99,24 +95,6 @@ class ExecuteDisclosureView(RowFormView):
         stayed = any(one.holds_on(self.today) for one in stays_of(self.object))
         why = executing.why_not_executable(self.object, self.today) if stayed else why_unchecked(self.object)
         return {"earliest": executing.earliest(self.object), "new_figures": figures, "refusal": why}
-
-
-class PayFeeView(ClosingMixin, DayFormView, RowFormView):
-    service = executing.pay_fee
-    heading = "費用の受領"
-    submit_label = "費用の受領を登録"
-    rows = "executions"
-    day_field = ("paid_on", "費用の受領日")
-    success_message = "費用の受領を登録しました。"
-
-    def ends_request(self, form: object) -> bool:
-        with reading_once():
-            return lacks_only_money(self.subject, self.today)
-
-    def get_explanation(self) -> str:
-        with reading_once():
-            settlement = Account(self.object.outcome).settlements.get(self.object)
-        return f"未納の{settlement.owed:,}円の受領を登録します。" if settlement and settlement.owed else ""
 
 
 class RemoveExecutionView(RowFormView):

@@ -125,7 +125,6 @@ DISCLOSURES |= {
     "print_receipt": Rule("領収書の印刷", office()),
     "record_request_return": Rule("通知書等または写しの返戻の登録", _AFTERWARDS, reverse="revoke_copy_return"),
     "revoke_copy_return": Rule("写しの返戻の取消し", _RUNNING, needs_reason=True, reverse="record_request_return"),
-    "pay_fee": Rule("費用の受領", _AFTERWARDS, only=EDITS),
     "remove_execution": Rule("開示の実施の取消し", _RUNNING, needs_reason=True, reverse="execute_disclosure"),
     "file_appeal": Rule("審査請求の受付", _AFTERWARDS, reverse="remove_appeal"),
     "file_inaction_appeal": Rule("不作為についての審査請求の受付", _AFTERWARDS, reverse="remove_appeal"),

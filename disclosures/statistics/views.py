@@ -18,12 +18,10 @@ from disclosures.statistics.comparing import Cell, Table, tables
 from disclosures.statistics.printed import lead, rate_words, remark
 from disclosures.statistics.reading import figures_of, requests_by_year
 from disclosures.statistics.words import kind_words
-from nerima_core.common import charts, exporting, fiscal_year
+from nerima_core.common import exporting, fiscal_year
 from nerima_core.common.exporting import Column
 from nerima_core.common.tables.figures import FigureText
 from nerima_core.common.year_input import requested_year
-
-YEARS_SHOWN = 10
 
 
 class Exported(NamedTuple):
@@ -69,7 +67,8 @@ def request_figures(request: HttpRequest) -> HttpResponse:
             return exporting.answer(request, export, DisclosureRequest.objects.in_fiscal_year(year))
         context |= {"figures": now, "tables": shown, "compares": year - 1 in found, "checks": checks(now)}
         context |= {"breakdowns": details, "year_error": year_error, "rulings": rulings}
-        context |= {"lead": lead(now), "remark": remark(now), "of_what": rate_words(year), **_years(by_year, year)}
+        context |= {"lead": lead(now), "remark": remark(now), "of_what": rate_words(year)}
+        context["years"] = [(one, fiscal_year.label(one), one == year) for one in reversed(by_year)]
     return render(request, "disclosures/request_figures.html", context)
 
 
@@ -84,13 +83,6 @@ def _year(asked: str, by_year: Mapping[int, int]) -> tuple[int, str]:
     this_year = fiscal_year.of(today)
     past_years = [past for past, count in by_year.items() if count and past < this_year]
     return max(past_years, default=max(by_year, default=this_year)), error
-
-
-def _years(by_year: Mapping[int, int], chosen: int) -> dict[str, Any]:
-    """The years to choose from, the newest first, and the picture of the last of them."""
-    years = [(year, fiscal_year.label(year), count, year == chosen) for year, count in by_year.items()]
-    points = [(label.removesuffix("年度"), count) for _, label, count, _ in years[-YEARS_SHOWN:]]
-    return {"years": years[::-1], "chart": charts.columns(points)}
 
 
 def _exported(shown: list[Table]) -> Iterator[Exported]:

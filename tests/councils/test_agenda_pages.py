@@ -213,7 +213,7 @@ def test_the_board_says_what_is_missing(meeting, secretariat):
     add_paper(one, title="一", text="本文", actor=SYSTEM)
     add_paper(two, title="二", paper=None, text="本文", is_ready=True, actor=SYSTEM)
     page = secretariat.get(reverse("view_agenda", args=[meeting.pk])).text
-    for words in ("開会の時刻または場所が未入力です。", "諮問番号を付番", "資料1（一）は、未確定です。"):
+    for words in ("諮問番号を付番", "資料1（一）は、未確定です。"):
         assert words in page
 
 

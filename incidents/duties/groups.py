@@ -29,6 +29,7 @@ class Groups:
     `excused_by_number`: those among `excused` whose number was entered, with the exemption or as returned letters.
     `is_lowered`: the count fell, and `told` alone fell with it.
     `is_outnumbered`: it fell below the entered numbers, so the groups cannot be stated.
+    `dropped`: were notified, and are outside `total` since it fell. A further letter may go to them too.
     """
 
     total: int | None = None
@@ -46,6 +47,7 @@ class Groups:
     excused_by_number: int = 0
     is_lowered: bool = False
     is_outnumbered: bool = False
+    dropped: int = 0
 
     @property
     def told_of_less(self) -> int:
@@ -82,8 +84,8 @@ class Groups:
 
     def why_not(self, reach: str, persons: int | None, own: int = 0) -> str:
         """A sentence where an entry names more persons than its group has. `own`: those that it counts already."""
-        rooms: dict[str, int] = dict.fromkeys([Reach.TOLD, Reach.UNDELIVERED], self.reached)
-        rooms |= {Reach.RETURNED: self.returned, Reach.ADDED: self.owed_again}
+        rooms: dict[str, int] = {Reach.TOLD: self.reached + self.dropped, Reach.UNDELIVERED: self.reached}
+        rooms |= {Reach.RETURNED: self.returned, Reach.ADDED: self.owed_again + self.dropped if self.owed_again else 0}
         room = rooms.get(reach, self.owed + self.returned + self.excused) + own
         if not (self.total and reach and persons) or persons <= room:
             return ""
@@ -144,7 +146,9 @@ def _fitted(groups: Groups, total: int, unaffected: int) -> Groups:
     told = min(groups.told + unaffected, room)
     excused = min(groups.excused, total - returned - told)
     owed = total - returned - told - excused
-    fitted = Groups(total, told, returned, excused, owed, reached, unaffected=unaffected)
+    fitted = Groups(
+        total, told, returned, excused, owed, reached, unaffected=unaffected, dropped=groups.reached - reached
+    )
     return replace(fitted, is_lowered=bool(entered) and told < groups.told, is_outnumbered=entered > total)
 
 

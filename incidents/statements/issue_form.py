@@ -66,13 +66,14 @@ class IssueForm(LockedForm):
             number = None
         heading = f"送る人数（{number:,}人）の変更" if number else "送る人数の変更"
         self.SECTIONS = ((heading, ("persons", "records_telling")),)
+        dropped = f"ほかに、通知の後で対象から外れた方が{groups.dropped:,}人います。" if groups.dropped else ""
         self.fields["reach"] = forms.ChoiceField(
             label="通知の相手",
             choices=list(labels.items()),
             required=False,  # the issue needs it, and a request for approval does not
             initial="" if is_mixed else reach,
             widget=forms.RadioSelect if is_asked else forms.HiddenInput,
-            help_text=f"{groups}通知済みの本人に再度送る場合は、通知した人数は増えません。",
+            help_text=f"{groups}{dropped}通知済みの本人に再度送る場合は、通知した人数は増えません。",
         )
         self.needed = self.needed | {"reach"}
         self.fields["persons"] = forms.IntegerField(

@@ -36,7 +36,9 @@ def sequel_size(incident: Incident, groups: Groups) -> int:
     """Count the notified persons to whom a further letter is news; all of them where a notice was not counted."""
     log = logs_of((incident.pk,))[incident.pk]
     sizes = [size for _, size in sequel_readers(log, incident)]
-    return min(sum(sizes), groups.told) if sizes and all(sizes) else groups.told
+    # While an addition is owed, nobody knows which notice those who left the count have had.
+    most = groups.told if groups.owed_again else groups.told + groups.dropped
+    return min(sum(sizes), most) if sizes and all(sizes) else most
 
 
 def addressed_by(notice: Statement, recipients: int | None, reach: str) -> dict[str, object]:

@@ -33,6 +33,7 @@ _NOTES = {
     "summary": "各欄は、です・ます体で入力します。写した文も、そのまま記載されます。",
     "state": "回収した、ページを削除した、漏えいはなかった など",
     "cause": "不明の間は「調査中」",
+    "measures": "通知文やプレスリリースに記載します。公表ページの概要には掲載しません。",
     "contact": "「電話」の後に、電話番号を入力します。",
 }
 # The folded parts that a changed fact concerns.

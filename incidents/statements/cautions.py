@@ -80,7 +80,7 @@ def _about_former_note(report: Statement, sections: Sequence[StatementSection]) 
     note = report.incident.summary
     is_printed = not sections or any(note in section.text for section in sections)
     if is_printed and _has_former_note(report):
-        yield f"態様か回収の状況が変わりましたが、概要の「{note}」は前回の報告のままです。確認してください。"
+        yield f"態様か回収の状況が変わりました。概要の「{note}」は前回の報告のままです。食い違う場合は改めてください。"
 
 
 def _has_former_note(report: Statement) -> bool:

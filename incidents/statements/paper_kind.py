@@ -148,7 +148,7 @@ class Statements(PaperKind):
         action = self.action if before is None and dispatch.sent_on == dispatch.issued_on else "record_sending"
         if row.kind in LEAK_REPORTS:
             _note_first_report(incident, before, actor)
-        if row.kind in RECIPIENTS and dispatch.options.get("records_telling"):
+        if row.kind in RECIPIENTS and (dispatch.options.get("records_telling") or "telling" in dispatch.options):
             _note_telling(row, dispatch, actor, action)
         if dispatch.options.get("publishes") and dispatch.counts_from:
             publish_announced(row, announced_on=dispatch.counts_from, on=on, actor=actor)
@@ -215,7 +215,11 @@ def _note_telling(row: Any, dispatch: Dispatch, actor: Actor, action: str) -> No
     if (reach := (row.coverage or {}).get("reach")) in WRITTEN_TO_BEFORE:
         given["name"] = Reach(reach).label
     telling = telling or contact_for(row, day) or Telling(**given, **RECIPIENTS[row.kind])
-    telling.store_as(actor, action="edit_tellings", told_on=PartialDate.of(day), means=dispatch.way or telling.means)
+    means = dispatch.way or telling.means
+    is_same_day = telling.pk and telling.told_on.start == day == telling.told_on.end
+    if not is_same_day or means != telling.means:
+        told_on = telling.told_on if is_same_day else PartialDate.of(day)  # another spelling would count as a change
+        telling.store_as(actor, action="edit_telling" if telling.pk else "edit_tellings", told_on=told_on, means=means)
     if dispatch.options.get("telling") != telling.pk:
         dispatch.options = {**dispatch.options, "telling": telling.pk}
         dispatch.save_as(actor, action=action)

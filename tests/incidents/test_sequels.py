@@ -1,18 +1,24 @@
 """A lost list is found with a further sheet: what the second report, letter and release then say."""
 
+from dataclasses import replace
 from datetime import timedelta
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from incidents.account.standing import standing_of
+from incidents.duties.services.tellings import edit_telling, edit_tellings, remove_telling
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, Statement, StatementKind, Telling
 from incidents.models.incidents import HARMS
 from incidents.statements.cautions import cautions_of
 from incidents.statements.recipients import notice_recipients
-from nerima_core.common.wareki import format_date, month_day
+from nerima_core.common.wareki import PartialDate, format_date, month_day
+from nerima_core.dispatches.services.afterwards import record_sending
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
+from tests.dispatches.desk import dispatch_of
 from tests.incidents.factories import answered, confirmed, edited, sent
 from tests.incidents.pages import boxes
 from tests.incidents.test_audiences import FACTS, RELEASE, owed
@@ -29,6 +35,7 @@ from tests.incidents.test_entered_statements import (
 from tests.incidents.test_statements import complete, drafted, issued, page, texts
 from tests.incidents.test_steps import listed
 from tests.wards import shared
+from tests.writes import refused
 
 pytestmark = pytest.mark.django_db
 EARLIER = TODAY - timedelta(days=2)
@@ -57,6 +64,58 @@ def test_a_further_letter_is_offered_for_those_to_whom_it_is_news_and_names_thei
     sequel = draft(incident, LETTER)
     assert notice_recipients(sequel)[1:] == ("told", 142)
     assert f"{format_date(EARLIER)}付けまたは{format_date(TODAY)}付けで" in texts(sequel)["lead"]
+
+
+def test_a_further_letter_is_offered_for_all_who_were_told_before_the_count_fell(people):
+    incident = leak("14名分", "rule43_1", has_special_care=True, **FACTS)
+    letter(EARLIER, 14)
+    change("12名分", cause="持出しの確認不足")
+    sequel = complete(drafted(Incident.objects.get(), LETTER, "", day=TODAY))
+    offer = people[0].get(page("issue_statement", sequel)).text
+    assert "通知済みの本人（14人）" in offer
+    assert "対象から外れた方が2人" in offer
+    with refused(ValidationError, match="対象となる本人は14人"):
+        issued(sequel, TODAY, reach="told", persons=15)
+    issued(sequel, TODAY, records_telling=True, means="letter", reach="told", persons=14)
+    told = texts(draft(incident, FINAL))["person_response"]
+    assert "通知済みの本人（14名）" in told
+    assert told.endswith("通知済み12名")
+    assert owed() == []
+
+
+def test_a_papers_line_leaves_its_day_and_its_removal_to_the_sending(people):
+    incident = leak("14名分", **FACTS)
+    letter(EARLIER, 14)
+    line = Telling.objects.get()
+    with refused(ValidationError, match="送付を修正"):
+        edit_telling(line, values={"told_on": PartialDate.of(TODAY)}, on=TODAY, actor=SYSTEM)
+    with refused(DomainError, match="未送付に戻す"):
+        remove_telling(line, reason="誤り", actor=SYSTEM)
+    offered = boxes(people[0], reverse("edit_telling", args=[incident.pk, line.pk]))
+    assert {"audience", "told_on", "means", "persons"} & set(offered) == {"persons"}
+    lines = people[0].get(reverse("edit_tellings", args=[incident.pk])).text
+    assert reverse("record_sending", args=[dispatch_of(Statement.objects.get()).pk]) in lines
+    assert reverse("remove_telling", args=[incident.pk, line.pk]) not in lines
+
+
+def test_an_edited_line_answers_nothing_about_the_commission(people):
+    incident = leak("14名分", **FACTS)
+    letter(EARLIER, 14)
+    save(people[0], reverse("edit_telling", args=[incident.pk, Telling.objects.get().pk]), note="書留で送付")
+    assert Telling.objects.values_list("note", "is_commission").get() == ("書留で送付", None)
+
+
+def test_a_sending_writes_its_line_only_for_another_day_or_way():
+    incident = leak("14名分", "rule43_1", has_special_care=True, **FACTS)
+    typed = replace(PartialDate.of(EARLIER), text=f"R{EARLIER.year - 2018}.{EARLIER.month}.{EARLIER.day}")
+    contact = {"audience": "state", "report_kind": "prompt", "told_on": typed, "means": "form"}
+    line = edit_tellings(incident, values=contact, on=TODAY, actor=SYSTEM)
+    report = complete(drafted(incident, PROMPT, "act", day=EARLIER))
+    issued(report, EARLIER, facts_checked=True, records_telling=True, means="form")
+    record_sending(dispatch_of(report), sent_on=EARLIER, way="form", on=TODAY, actor=SYSTEM)
+    assert line.history.count() == 1
+    record_sending(dispatch_of(report), sent_on=TODAY, way="form", on=TODAY, actor=SYSTEM)
+    assert Telling.objects.get().told_on.start == TODAY
 
 
 def test_a_further_report_is_titled_so_and_warns_of_a_note_from_before_the_recovery(people):

@@ -59,8 +59,11 @@ class EditTellingForm(CaseForm):
     asked = text_box("依頼事項", 2, required=False, help_text="例：パスワードの変更")
     note = text_box("内容", required=False)
 
-    def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, incident: Incident, is_of_paper: bool = False, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        if is_of_paper:
+            for name in ("audience", "commission", "told_on", "means"):
+                del self.fields[name]
         names_contractor = bool(incident.outsourcing_id or incident.partner_id)
         makers = possible_makers(incident.actor, names_contractor=names_contractor)
         if stored := self.initial.get("made_by"):  # it can be put right after the 発生元 was
@@ -78,9 +81,11 @@ class EditTellingForm(CaseForm):
         return shown | {"commission": commission}
 
     def _values(self) -> dict[str, Any]:
-        values = {name: self.cleaned_data[name] for name in (*TELLING_FIELDS, "reach")}
+        values = {name: self.cleaned_data[name] for name in (*TELLING_FIELDS, "reach") if name in self.fields}
         if self.cleaned_data.get("made_by"):
             values["made_by"] = self.cleaned_data["made_by"]
+        if "commission" not in self.fields:
+            return values
         chosen = self.cleaned_data["commission"]
         return values | {"is_commission": bool(chosen), "report_kind": "" if chosen == _OTHER_WORD else chosen}
 

@@ -16,12 +16,13 @@ from incidents.models import ActorKind, Audience, Incident, Means, Reach, Statem
 from nerima_core.dispatches.models import Dispatch
 from nerima_core.files.forms import Upload
 from nerima_core.files.services import store
-from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
 
 TELLING_FIELDS = ("audience", "name", "told_on", "by_whom", "means", "persons", "asked", "note")
+_OF_A_SENDING = ("audience", "told_on", "means", "is_commission", "report_kind")
 
 
 @transaction.atomic
@@ -52,19 +53,25 @@ def edit_tellings(
 
 @transaction.atomic
 def edit_telling(row: Telling, *, values: Mapping[str, Any], on: date, actor: Actor) -> Telling:
-    """報告・通知先の編集: all but the letter. Raises RowGone, ValidationError."""
+    """報告・通知先の編集: all but the letter, and what a paper's sending owns. Raises RowGone, ValidationError."""
     row = locked_row(row, actor, "edit_telling")
+    sending = sendings_of(row.incident).get(row.pk)
+    if sending and any(values[name] != getattr(row, name) for name in _OF_A_SENDING if name in values):
+        raise ValidationError("書類の送付の記録です。日付や方法の誤りは、「送付を修正」で訂正します。")
     if values.get("reach") == Reach.UNDELIVERED != row.reach:
         raise ValidationError({"reach": "不達は、通知した行を残したまま、新しい行として追加してください。"})
     reach, persons = row.reach, row.persons or 0
     reached = (row.audience, row.reach, row.persons)
+    is_unasked = row.is_commission is None
     for name, value in values.items():
         setattr(row, name, value)
     _check(row, on)
+    if is_unasked and row.audience != Audience.STATE:  # the history would show an answer that nobody gave
+        row.is_commission = None
     if row.reach != reach or (row.persons or 0) > persons:
         is_counted = reach in (Reach.OWED, Reach.ADDED, Reach.RETURNED) or reach == Reach.UNDELIVERED == row.reach
         _require_room(row, on, persons if is_counted and row.reach != Reach.TOLD else 0)
-    letter = _letter_of(row)
+    letter = Statement.objects.get(pk=sending.row) if sending and row.audience == Audience.PERSONS else None
     if letter and row.persons and row.persons != persons and not row.reach:  # else only this line would have the number
         row.reach = (letter.coverage or {}).get("reach") or Reach.OWED
     row.store_as(actor, action="edit_telling", public_text="", is_worded=False)  # it worded the former facts
@@ -76,20 +83,20 @@ def edit_telling(row: Telling, *, values: Mapping[str, Any], on: date, actor: Ac
 
 @transaction.atomic
 def remove_telling(row: Telling, *, reason: str, actor: Actor) -> Telling:
-    """報告・通知先の取消し: it stays in the trail, with its letter. Raises ReasonRequired, RowGone."""
+    """報告・通知先の取消し: it stays in the trail, with its letter. Raises ReasonRequired, RowGone, DomainError."""
     row = locked_row(row, actor, "remove_telling")
+    if row.pk in sendings_of(row.incident):
+        raise DomainError("書類の送付の記録です。送付していない場合は、書類のページの「未送付に戻す」で取り消します。")
     if not reason.strip():
         raise ReasonRequired(rules.RULES["remove_telling"].label)
     row.is_removed = True
     return row.save_as(actor, action="remove_telling", reason=reason)
 
 
-def _letter_of(row: Telling) -> Statement | None:
-    """Return the issued letter whose own line it is."""
-    if row.audience != Audience.PERSONS:
-        return None
-    dispatches = Dispatch.objects.filter(kind=Statement.PAPER_KIND, case=row.incident_id, options__telling=row.pk)
-    return Statement.objects.filter(pk__in=dispatches.values("row")).first()
+def sendings_of(incident: Incident) -> dict[int, Dispatch]:
+    """Return the Dispatch of each sent paper that has a line, by the key of that line."""
+    dispatches = Dispatch.objects.filter(kind=Statement.PAPER_KIND, case=incident.pk, options__has_key="telling")
+    return {dispatch.options["telling"]: dispatch for dispatch in dispatches if dispatch.counts_from}
 
 
 def _require_room(row: Telling, on: date, own: int = 0) -> None:

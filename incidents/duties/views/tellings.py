@@ -6,6 +6,7 @@ from django.contrib import messages
 from django.http import HttpRequest
 from django.urls import reverse
 from django.utils import timezone
+from django.utils.functional import cached_property
 
 from incidents.cases.views.answering import IncidentFormView, PartFormView
 from incidents.duties.forms.tellings import EditTellingForm, TellingForm
@@ -75,7 +76,11 @@ class EditTellingsView(IncidentFormView):
         return row
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        return tellings_panel(self.request, self.object)
+        context = tellings_panel(self.request, self.object)
+        sendings = services.sendings_of(self.object)
+        for row in context["tellings"]:
+            row.sending = sendings.get(row.pk)
+        return context
 
     def get_next_url(self, result: Any) -> Any:
         return _way_to_enter(self.request, result) or self.request.path
@@ -83,10 +88,18 @@ class EditTellingsView(IncidentFormView):
 
 class EditTellingView(PartFormView):
     form_class = EditTellingForm
-    form_takes = {"incident": "subject"}
+    form_takes = {"incident": "subject", "is_of_paper": "is_of_paper"}
     service = services.edit_telling
     heading = "報告・通知先の編集"
     parts = "tellings"
+
+    @cached_property
+    def is_of_paper(self) -> bool:
+        return self.object.pk in services.sendings_of(self.subject)
+
+    def get_explanation(self) -> str:
+        words = localize("書類の送付の記録です。日付や方法の誤りは、情報公開課が「送付を修正」で訂正します。")
+        return f"{self.object}　{words}" if self.is_of_paper else ""
 
     def get_next_url(self, result: Any) -> Any:
         return _way_to_enter(self.request, result) or super().get_next_url(result)

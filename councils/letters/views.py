@@ -13,7 +13,7 @@ from councils.letters import drafting, forms, obstacles, queries
 from councils.letters.services import drafts, issues, publication
 from councils.letters.steps import letter_steps, meeting_url, next_url
 from councils.meetings.views.steps import MeetingFormView, MeetingPartMixin
-from councils.models import AgendaItem, CouncilLetter, LetterKind, OpinionPublication
+from councils.models import AgendaItem, CouncilLetter, FollowUpKind, LetterKind, OpinionPublication
 from nerima_core.common.publication import pending_note
 from nerima_core.common.repeated_reads import shares_reads
 from nerima_core.common.views import go_to
@@ -54,7 +54,9 @@ def view_councilletter(request: SignedInRequest, pk: int) -> HttpResponse:
         context["steps"] = letter_steps(letter)
         context["member_names"] = obstacles.member_names(letter)
         if queries.with_conditions().filter(pk=pk).exists():
-            context |= {"offers_conditions": True, "follow_ups": letter.item.follow_ups.all()}
+            follow_ups = letter.item.follow_ups.all()
+            is_noted = any(row.kind == FollowUpKind.CONDITION for row in follow_ups)
+            context |= {"offers_conditions": True, "follow_ups": follow_ups, "is_noted": is_noted}
     return render(request, "councils/letter.html", context)
 
 

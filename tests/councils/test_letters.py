@@ -230,8 +230,17 @@ def test_an_opinion_quotes_the_question_and_hands_its_conditions_on(w):
     assert f"諮問事項：{question}" in page.response.text
     assert "確認（会長）" not in page.response.text
     assert "確認（会長）" in browser(w.clerk).get(opinion.get_absolute_url()).text
-    press(visitor, press(visitor, page, "条件を要対応事項に登録"), "登録")
-    follow_up = w.item.follow_ups.get()
+    assert [task.title for task in tasks(w.secretary, "follow_ups")] == [CONDITIONS]
+    assert "条件を要対応事項に登録" not in page.response.text
+
+
+def test_the_conditions_of_a_long_past_meeting_are_noted_only_by_hand(w):
+    item = letters.asked(sitting(members=0, term=w.term, held_on=TODAY - timedelta(100)), presenter="収納課")
+    opinion = letters.issued(letters.drafted(letters.decided(item)))
+    assert not item.follow_ups.exists()
+    visitor = Visitor(w.secretary)
+    press(visitor, press(visitor, visitor.open(opinion.get_absolute_url()), "条件を要対応事項に登録"), "登録")
+    follow_up = item.follow_ups.get()
     assert (follow_up.task, follow_up.department.name) == (CONDITIONS, "収納課")
     assert "答申の条件・意見" in browser(w.clerk).get(follow_up.get_absolute_url()).text
 

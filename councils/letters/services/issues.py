@@ -3,12 +3,15 @@
 from datetime import date
 
 from django.db import transaction
+from django.utils.text import Truncator
 
+from councils.follow_ups.services import create_followup
 from councils.keeping import LETTERS
 from councils.letters import drafting, queries
 from councils.letters.services.drafts import require_finished
 from councils.letters.services.meeting_papers import join_papers
-from councils.models import CouncilLetter, OpinionPublication
+from councils.models import CouncilLetter, FollowUpKind, OpinionPublication
+from nerima_core.common.validators import MAX_REASON
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services.issues import NO_PARTICULARS, Particulars, issue
@@ -51,6 +54,7 @@ def issue_council_letter(
         letter.store_as(actor, action=ACTION)
     if letter.is_opinion:
         _end_earlier_publications(letter, actor)
+        _note_conditions(letter, actor)
     pass_on(letter, "が発出されました。", on, actor)
     return letter
 
@@ -60,6 +64,16 @@ def _end_earlier_publications(opinion: CouncilLetter, actor: Actor) -> None:
     earlier = OpinionPublication.objects.filter(letter__consultation=opinion.consultation, withheld_reason="")
     for publication in earlier:
         publication.store_as(actor, action=ACTION, withheld_reason="新しい答申書を発出したため")
+
+
+def _note_conditions(opinion: CouncilLetter, actor: Actor) -> None:
+    """Conditions that no proposal carries become the secretariat's 要対応事項, unless the result records the past."""
+    item = opinion.item
+    if not (opinion.conditions and item.outcome.expects_opinion) or (item.proposal_id and not item.point):
+        return
+    task = Truncator(opinion.conditions).chars(MAX_REASON)
+    if not item.follow_ups.filter(task__startswith=task).exists():
+        create_followup(item.meeting, item=item, kind=FollowUpKind.CONDITION, task=task, actor=actor)
 
 
 def require_ready(letter: CouncilLetter) -> None:

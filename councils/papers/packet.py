@@ -222,8 +222,7 @@ def _sheet_part(code: str, row: object, bookmark: str, run: _Run) -> Part:
     sheet = sheets.get(code)
     if code not in run.layouts:
         run.layouts[code] = sheets.layout_for(sheet, row, today=run.today)
-    # A packet is the members' as a whole, and prints as it was distributed.
-    fragment = sheets.render_fragment(sheet, {**sheet.values(row), "is_internal": False}, run.layouts[code])
+    fragment = sheets.render_fragment(sheet, sheet.values(row), run.layouts[code])
     return Part(bookmark, run.render(output.checked([fragment], allow_missing=run.allow_missing), title=bookmark))
 
 

@@ -232,3 +232,4 @@ def test_an_agenda_with_a_closed_title_is_marked_and_has_a_public_edition(client
     for word in (TITLE, PRESENTER, "（内部用）", "委員用"):
         assert (word in members, word in public) == (True, False)
     assert "非公開の議題" in public
+    assert "傍聴人には配布できません" in printed(client, "print_packet", meeting.pk)

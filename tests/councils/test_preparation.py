@@ -147,6 +147,19 @@ def test_a_packet_is_made_then_sent_and_its_link_stays_in_each_view(meeting, sec
     assert Distribution.objects.get().distributed_on is None
 
 
+def test_a_day_after_the_meeting_is_neither_offered_nor_taken_for_its_packet(client, meeting, secretary, monkeypatch):
+    add_paper(told(meeting), title="監査", text="本文", is_ready=True, actor=SYSTEM)
+    packet = distribute(meeting, pdf(), source_digest=contents_digest(meeting), actor=SYSTEM, is_sent=False)
+    later = timezone.now() + timedelta(days=21)
+    monkeypatch.setattr(timezone, "now", lambda: later)
+    client.force_login(secretary)
+    url = reverse("record_distribution", args=[packet.pk])
+    card = client.get(reverse("view_agenda", args=[meeting.pk])).context["sending_form"]
+    assert [form["distributed_on"].value() for form in (card, client.get(url).context["form"])] == [None, None]
+    assert "）までの日にしてください" in client.post(url, {"distributed_on": str(day(0))}).text
+    assert client.post(url, {"distributed_on": str(meeting.held_on)}).status_code == 303
+
+
 def test_papers_are_renumbered_along_the_agenda_until_one_has_been_sent(meeting, secretary):
     numbers = [(3, 0), (1, 0), (1, 1), (2, 0)]
     papers = [

@@ -1,8 +1,10 @@
 """Validates the paper of a known item, and the day on which a packet was sent."""
 
+from datetime import date
+
 from django import forms
 
-from councils.models import AgendaItem, Subject
+from councils.models import AgendaItem, Meeting, Subject
 from councils.papers.forms import AddPaperForm
 from nerima_core.web.forms import StepForm, day_box
 
@@ -18,3 +20,8 @@ def narrow_to_item(form: AddPaperForm, item: AgendaItem) -> None:
 
 class DistributionDayForm(StepForm):
     distributed_on = day_box("送付日")
+
+
+def offered_sending_day(meeting: Meeting, today: date) -> date | None:
+    """After the meeting, today is not the day on which its papers left."""
+    return today if today <= meeting.held_on else None

@@ -25,6 +25,9 @@ def record_distribution(
     if distributed_on is not None and not made_on <= distributed_on <= on:
         message = f"作成した日（{format_date(made_on)}）から本日までの日にしてください。"
         raise ValidationError({"distributed_on": message})
+    held_on = distribution.meeting.held_on
+    if distributed_on is not None and distribution.paper_id is None and made_on <= held_on < distributed_on:
+        raise ValidationError({"distributed_on": f"会議の日（{format_date(held_on)}）までの日にしてください。"})
     distribution.store_as(actor, action="record_distribution", distributed_on=distributed_on)
     if former_day is not None and former_day != distributed_on:
         correct_enclosures(distribution, former_day, on=on, actor=actor)

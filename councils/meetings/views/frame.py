@@ -10,7 +10,7 @@ from councils.agenda import agenda
 from councils.meetings import steps
 from councils.meetings.cards import Card
 from councils.meetings.discrepancies import discrepancies
-from councils.meetings.forms.papers import DistributionDayForm
+from councils.meetings.forms.papers import DistributionDayForm, offered_sending_day
 from councils.meetings.sections import meeting_frame
 from councils.meetings.services.meetings import can_open_on
 from councils.minutes import confidentiality
@@ -47,6 +47,7 @@ class MeetingPage:
     def context(self) -> dict[str, object]:
         """Return the context of councils/meeting/page.html."""
         minutes = self.steps.minutes
+        sending_day = offered_sending_day(self.meeting, self.today)
         return {
             **meeting_frame(self.meeting, self.user, self.view),
             "may": self.may,
@@ -56,7 +57,7 @@ class MeetingPage:
             "can_open": can_open_on(self.meeting, self.today),
             "is_imported": minutes is not None and minutes.imported_from_id is not None,
             "discrepancies": [] if self.hidden else discrepancies(self.meeting),
-            "sending_form": DistributionDayForm(initial={"distributed_on": self.today}, auto_id="packet_%s"),
+            "sending_form": DistributionDayForm(initial={"distributed_on": sending_day}, auto_id="packet_%s"),
         }
 
     def notice_card(self) -> Card:

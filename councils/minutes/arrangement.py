@@ -46,7 +46,7 @@ def arranged(minutes: Minutes, lines: Sequence[Line] | None = None) -> list[Utte
     between = _between_items(rows)
     found = between.pop(OPENING, [])
     for line in lines:
-        found += lines_before(line)
+        found += lines_before(line, speech[line.item.pk])
         found += speech.pop(line.item.pk, [])
         found += lines_after(line, lines, approval_word)
         found += between.pop(str(line.item.pk), [])

@@ -2,8 +2,10 @@
 
 from itertools import pairwise
 
+from django.db.models import F, Q
+
 from councils.meetings.discrepancies import changed_since_minutes
-from councils.minutes.drafting import headings_of
+from councils.minutes.drafting import EXPLANATION_LINE, headings_of
 from councils.minutes.results import invented_lines, is_outdated
 from councils.models import Minutes, MinutesStatus
 from councils.models.minutes import LineKind
@@ -50,7 +52,8 @@ def outdated_explainers(minutes: Minutes) -> list[ChangedFact]:
     """List the items whose explainer is no longer the one that settled minutes print."""
     if not (minutes.settled_on and minutes.follows_record):
         return []
-    rows = minutes.utterances.filter(kind=LineKind.EXPLANATION).order_by("-is_removed", "pk")
+    is_said = Q(kind="", is_removed=False, speaker=F("item__explainer"), text__regex=EXPLANATION_LINE)
+    rows = minutes.utterances.filter(is_said | Q(kind=LineKind.EXPLANATION)).order_by("kind", "-is_removed", "pk")
     printed = dict(rows.values_list("item", "speaker"))
     return [
         ChangedFact(f"「{item}」の説明者", printed.get(item.pk, ""), item.explainer)

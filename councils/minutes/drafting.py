@@ -1,5 +1,6 @@
 """What the minutes print from the meeting's record: their head, and each item's heading, explainer and result."""
 
+import re
 from collections import defaultdict
 from collections.abc import Sequence
 from datetime import time
@@ -14,6 +15,7 @@ from nerima_core.common.wareki import format_date
 from nerima_core.common.wareki.eras import WIDE_DIGITS
 
 ABSENT = "欠席："
+EXPLANATION_LINE = r"―.*説明\s*―"
 _EXTENTS: dict[str, str] = {Extent.UNANIMOUS: "全員一致", Extent.MAJORITY: "賛成多数", Extent.MINORITY: "賛成少数"}
 
 
@@ -55,12 +57,13 @@ def explanation_of(line: Line) -> str:
     return f"――― {_papers(line)}に基づいて説明 ―――" if line.papers else "――― 説明 ―――"
 
 
-def lines_before(line: Line) -> list[Utterance]:
-    """Return the unsaved lines that open an item: its heading, and its explainer if one was entered."""
+def lines_before(line: Line, speech: Sequence[Utterance]) -> list[Utterance]:
+    """Return the unsaved lines that open an item: its heading, and its explainer unless `speech` has that line."""
     item = line.item
     point = f"諮問事項（論点）：{item.point}".splitlines() if item.point else []
     found = [Utterance(kind=LineKind.HEADING, item=item, text="\n".join([heading_of(line), *point]))]
-    if item.explainer:
+    is_said = any(row.speaker == item.explainer and re.search(EXPLANATION_LINE, row.text) for row in speech)
+    if item.explainer and not is_said:
         text = explanation_of(line)
         found.append(Utterance(kind=LineKind.EXPLANATION, item=item, speaker=item.explainer, text=text))
     return found

@@ -9,7 +9,6 @@ from itertools import takewhile
 from councils.agenda.agenda import Line
 from councils.minutes.absentees import speakers_of
 from councils.minutes.importing.agenda import item_named
-from councils.minutes.importing.findings import explained_items
 from councils.minutes.importing.roles import Line as TextLine
 from councils.minutes.importing.roles import Role
 from councils.minutes.importing.shapes import Doubt, Item, Said
@@ -41,14 +40,15 @@ class Speech:
 
 @dataclass
 class Transcript:
-    """`notes`: what was changed or left out, a sentence each."""
+    """`notes`: what was changed or left out, a sentence each. `missing`: the dividing lines that the text lacks."""
 
     speeches: list[Speech] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
+    missing: list[str] = field(default_factory=list)
 
 
 def read_transcript(text: str, meeting: Meeting, lines: Sequence[Line]) -> Transcript:
-    """`lines`: the agenda, whose titles divide the text. Raises DomainError, UnreadableFileError."""
+    """`lines`: the agenda, whose titles alone divide the text. Raises DomainError, UnreadableFileError."""
     source = source_of(split_lines(text), [])
     doubts = source.doubts
     speakers = speakers_of(meeting)
@@ -71,11 +71,14 @@ def read_transcript(text: str, meeting: Meeting, lines: Sequence[Line]) -> Trans
         )
     found, renamed = Transcript(), {}
     closing_line = _closing_line(read)
-    for one, subject in zip(said, _subjects(said, items), strict=True):
+    found.missing = [item.title for item in items if item not in titles.values()]
+    if closing_line == math.inf:
+        found.missing.append("閉会")
+    for one in said:
         speaker = one.speaker
         if speakers.names_a_member(speaker):
             speaker = renamed[one.speaker] = role[0] if (role := re.search(MEMBER_ROLES, speaker)) else "委員"
-        item = lines[subject.place].item if subject and one.line < closing_line else None
+        item = lines[one.under.place].item if one.under and one.line < closing_line else None
         found.speeches.append(Speech(speaker, one.text, item, _remark(one, doubts)))
     if any(speech.item for speech in found.speeches):
         for speech in takewhile(lambda speech: speech.item is None, found.speeches):
@@ -99,18 +102,6 @@ def _as_read(place: int, line: Line) -> Item:
     consultation = line.item.consultation
     papers = [(paper.number, paper.branch) for paper in line.papers]
     return Item(0, place, line.item.title, line.item.presenter, consultation.number if consultation else None, papers)
-
-
-def _subjects(said: Sequence[Said], items: Sequence[Item]) -> list[Item | None]:
-    """An item lasts from its title, or from the line that explains its paper, to the next one."""
-    found: list[Item | None] = []
-    subject = heading = None
-    for one in said:
-        if one.under is not heading:
-            subject = heading = one.under
-        subject = next(iter(explained_items(one.text, items)), subject)
-        found.append(subject)
-    return found
 
 
 def _remark(said: Said, doubts: Sequence[Doubt]) -> str:

@@ -7,6 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from councils.follow_ups.services import answer_followup, create_followup
+from councils.keeping import MINUTES
 from councils.letters.services.publication import publish_opinion
 from councils.meetings.services.outcomes import record_outcome
 from councils.minutes.services.minutes import begin_minutes, send_minutes
@@ -14,6 +15,7 @@ from councils.minutes.services.utterances import add_utterance
 from councils.models import Member, MinutesStatus, Result
 from councils.upgrading import after_migrate
 from nerima_core.dispatches import kinds
+from nerima_core.files import services as files
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.search import queries, writing
@@ -66,6 +68,17 @@ def test_settling_asks_whether_the_speech_of_a_silent_closed_item_stands_elsewhe
     for page in ("view_minutes", "confirm_publication"):
         assert QUESTION in client.get(reverse(page, args=[minutes.pk])).text
     assert QUESTION in "".join(kinds.get("minutes").cautions(minutes))
+
+
+def test_settling_imported_minutes_asks_where_the_speech_of_a_closed_item_stands(client):
+    seed_layouts(SYSTEM)
+    minutes = minutes_with_speech(closed_item(sitting()))
+    source = files.store("要録.txt", SPEECH.encode(), actor=SYSTEM, purpose=MINUTES)
+    minutes.store_as(SYSTEM, action="import_minutes", imported_from=source)
+    send_minutes(minutes, actor=SYSTEM)
+    client.force_login(person(Role.SECRETARIAT))
+    refused = client.post(reverse("settle_minutes", args=[minutes.pk]), {})
+    assert (refused.status_code, "「個別の事案」の範囲は、取込みの際に" in refused.text) == (422, True)
 
 
 def test_a_closed_item_that_was_withdrawn_unheard_raises_no_question():

@@ -19,6 +19,7 @@ from councils.minutes.services.utterances import add_utterance
 from councils.minutes.services.ward_side import name_ward_speakers
 from councils.minutes.tasks import MinutesToWrite
 from councils.models import Meeting, Minutes, Result, Utterance
+from councils.papers.services import add_paper
 from nerima_core.dispatches.steps import AS_OFFERED, SUBMIT
 from nerima_core.history.facts import FactsChanged
 from nerima_core.history.writing import SYSTEM
@@ -294,3 +295,55 @@ def test_a_members_name_within_a_remark_is_pointed_out_until_the_publication(cli
     assert client.post(url, {"reason": "本人の了解を得たため"}).status_code == 303
     for page in (minutes.get_absolute_url(), reverse("confirm_publication", args=[minutes.pk])):
         assert "発言の中に、委員の氏名があります" in client.get(page).text
+
+
+OPEN_SPEECH = "（情報公開課長）――― 資料１に基づいて説明 ―――"
+CLOSED_SPEECH = "（会長）捜索用端末の件です。\n（収納課長）――― 資料２に基づいて説明 ―――"
+CLOSE = "（会長）以上で閉会します。"
+
+
+def with_papers(meeting):
+    for item in meeting.items.all():
+        add_paper(item, title="資料", text="本文", is_ready=True, actor=SYSTEM)
+    name_ward_speakers(meeting, titles=["情報公開課長", "収納課長"], actor=SYSTEM)
+    return begin_minutes(adjourned(meeting), actor=SYSTEM)
+
+
+def test_speech_is_never_sorted_round_a_closed_item_by_a_guess(client, meeting):
+    first, second = meeting.items.all()
+    second.store_as(SYSTEM, action="edit_agenda_item", is_public=False, closed_ground="個人の事案のため")
+    minutes = with_papers(meeting)
+    titled = [first.title, OPEN_SPEECH, second.title, CLOSED_SPEECH]
+    for name, parts, words in (
+        ("transcript", [OPEN_SPEECH, CLOSED_SPEECH, CLOSE], f"「{first.title}」「{second.title}」「閉会」の行がない"),
+        ("transcript", [*titled, CLOSE], "「閉会」の行がない"),
+        (f"said-{first.pk}", titled, "その議題の「発言の追加」に入力"),
+    ):
+        refused = write(client, minutes, **{name: "\n".join(parts)})
+        assert (refused.status_code, words in refused.text, CLOSED_SPEECH in refused.text) == (422, True, True)
+    assert not minutes.has_speech
+    write(client, minutes, transcript="\n".join([*titled, "閉会", CLOSE]))
+    public = lines(sheets.public_values(publish_minutes(settled(minutes), actor=SYSTEM)))
+    assert [speaker for speaker, _ in public] == ["", "情報公開課長", "非公開", "会長"]
+    assert public[-1] == ("会長", "以上で閉会します。")
+
+
+def test_a_transcript_without_titles_goes_to_the_end(client, meeting):
+    minutes = with_papers(meeting)
+    write(client, minutes, transcript=f"{OPEN_SPEECH}\n{CLOSED_SPEECH}")
+    assert [row.item for row in minutes.utterances.filter(kind="")] == [None] * 3
+
+
+@pytest.mark.parametrize("is_named_first", [True, False])
+def test_a_pasted_line_of_explanation_is_printed_once(client, meeting, is_named_first):
+    item = meeting.items.first()
+    minutes = with_papers(meeting)
+    steps = [
+        {f"explainer-{item.pk}": "情報公開課長"},
+        {f"said-{item.pk}": f"（会長）説明をお願いします。\n{OPEN_SPEECH}"},
+    ]
+    for typed in steps if is_named_first else reversed(steps):
+        write(client, minutes, **typed)
+    minutes = settled(minutes)
+    assert [speaker for speaker, _ in printed(minutes)] == ["", "会長", "情報公開課長", ""]
+    assert minutes_changes(minutes) == []

@@ -18,7 +18,7 @@ from councils.minutes.forms.ward_side import SpeakerFieldsForm
 from councils.minutes.offers import titles_in
 from councils.minutes.services.minutes import HEADINGS
 from councils.minutes.services.utterances import MemberNamed, SpeakerCheck
-from councils.minutes.transcript import MAX_TRANSCRIPT, Speech, Transcript, read_transcript
+from councils.minutes.transcript import MAX_TRANSCRIPT, Transcript, read_transcript
 from councils.models import Minutes, Office, Utterance
 from nerima_core.common.municipality import localize_lazy
 from nerima_core.common.validators import long_text, text_up_to
@@ -27,6 +27,10 @@ from nerima_core.web.forms import area, text_box
 
 PER_PAGE = 500  # six fields each, within DATA_UPLOAD_MAX_NUMBER_FIELDS
 _PARTS = ("speaker", "text", "item", "remark")
+_DIVIDE = (
+    "非公開の議題があるため、各議題の最初の発言の前に件名だけの行を、閉会の発言の前に「閉会」だけの行を入れてください。"
+    "各議題の「発言の追加」に分けて貼り付けることもできます。"
+)
 
 
 @dataclass(frozen=True)
@@ -48,7 +52,7 @@ class MinutesEditorForm(SpeakerFieldsForm):
         rows=6,
         required=False,
         validators=[text_up_to(MAX_TRANSCRIPT)],
-        help_text="議題の件名だけの行で、議題ごとに振り分けます。件名の行がなければ、末尾に入ります。",
+        help_text="議題の件名だけの行と「閉会」だけの行で、振り分けます。件名の行がなければ、末尾に入ります。",
     )
     shown = forms.CharField(widget=forms.HiddenInput, max_length=64)
     seen = forms.CharField(widget=forms.HiddenInput)  # the digest of the whole minutes
@@ -66,6 +70,9 @@ class MinutesEditorForm(SpeakerFieldsForm):
         self.utterances = list(self.page)
         self.items = {line.item.pk: line.item for line in self.lines}
         self.items |= {row.item.pk: row.item for row in self.utterances if row.item}  # also one taken off the agenda
+        self.has_closed_item = any(line.item.is_closed for line in self.lines)
+        if self.has_closed_item:
+            self.fields["transcript"].help_text = _DIVIDE
         self.pasted = Transcript()
         self.strayed: list[str] = []
         self._add_headings()
@@ -194,7 +201,9 @@ class MinutesEditorForm(SpeakerFieldsForm):
             if given.get(f"said-{section.key}"):
                 self._read_under(section, check)
         if given.get("transcript"):
-            self._read("transcript", check)
+            missing = self._read("transcript", check).missing
+            if missing and self.has_closed_item:  # Closed speech would be published, or open speech withheld.
+                self.add_error("transcript", f"「{'」「'.join(missing)}」の行がないため、発言を振り分けられません。")
         return given
 
     def _check_conflict(self, key: str, names: Sequence[str], at: str, stored: str) -> None:
@@ -213,12 +222,12 @@ class MinutesEditorForm(SpeakerFieldsForm):
                     f"編集した発言は、別の画面で削除または移動されました（入力した内容：{typed}）。必要なら追加してください。",
                 )
 
-    def _read(self, name: str, check: SpeakerCheck) -> list[Speech]:
+    def _read(self, name: str, check: SpeakerCheck) -> Transcript:
         try:
             read = read_transcript(self.cleaned_data[name], self.minutes.meeting, self.lines)
         except DomainError as refusal:
             self.add_error(name, str(refusal))
-            return []
+            return Transcript()
         for speaker in dict.fromkeys(speech.speaker for speech in read.speeches):
             if check.names_a_member(speaker):
                 self.add_error(name, str(MemberNamed(speaker)))
@@ -226,11 +235,16 @@ class MinutesEditorForm(SpeakerFieldsForm):
             self.add_error(name, "発言がありません。「（会長）開会します。」のように入力するか、空欄にしてください。")
         self.pasted.speeches += read.speeches
         self.pasted.notes += read.notes
-        return read.speeches
+        return read
 
     def _read_under(self, section: Section, check: SpeakerCheck) -> None:
-        """Keep the text in its section, whatever title stands in it; another item's title is only pointed out."""
-        for speech in self._read(f"said-{section.key}", check):
+        """Keep the text in its section. Another item's title is pointed out, and that of a closed one is refused."""
+        name = f"said-{section.key}"
+        speeches = self._read(name, check).speeches
+        for item in dict.fromkeys(speech.item for speech in speeches):
+            if item and item != section.item and item.is_closed:
+                self.add_error(name, f"非公開の議題「{item}」の発言は、その議題の「発言の追加」に入力してください。")
+        for speech in speeches:
             if speech.item not in (None, section.item):
                 self.strayed.append(f"「{speech.item}」の件名に続く発言も、入力した欄「{section.title}」に入れました。")
             speech.item = section.item

@@ -8,8 +8,8 @@ from django.forms import BaseForm
 from disclosures.appeals import bundles
 from disclosures.appeals.services.redecisions import implied_decision
 from disclosures.desk.letter_step import LetterStep
-from disclosures.letters import services
 from disclosures.letters.gaps import why_barred, why_outdated
+from disclosures.letters.services import drafts, issues, texts
 from disclosures.letters.services.companions import draft_companions
 from disclosures.models import Letter, LetterKind
 from nerima_core.dispatches.desk import CHANGE
@@ -32,16 +32,16 @@ class AppealLetterStep(LetterStep):
 
     def _draft_next(self) -> str:
         """Return the URL of the next letter's form. This one must be complete, since that form submits both."""
-        letter = self.stored or services.draft_letter(
+        letter = self.stored or drafts.draft_letter(
             self.case, about=self.about, paper_day=self.paper_day, actor=self.user
         )
-        services.require_ready(letter, self.today, self.user)
+        issues.require_ready(letter, self.today, self.user)
         bundle = draft_companions(letter, actor=self.user)
         if letter == bundle[-1]:
             return ""
         following = bundle[bundle.index(letter) + 1]
         url = f"{self.case.get_absolute_url()}?letter={following.pk}"
-        return url if why_outdated(following, services.words_of(following)) else f"{url}&{CHANGE}=1"
+        return url if why_outdated(following, texts.words_of(following)) else f"{url}&{CHANGE}=1"
 
     def page_context(self, form: BaseForm) -> dict[str, Any]:
         context = super().page_context(form)

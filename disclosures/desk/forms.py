@@ -29,7 +29,7 @@ from disclosures.letters.facts import senders_of
 from disclosures.letters.forms import CORRECTS, VALUE, LetterForm
 from disclosures.letters.gaps import IN_CASE
 from disclosures.letters.reasons import says_nothing
-from disclosures.letters.services import words_of
+from disclosures.letters.services.texts import words_of
 from disclosures.models import DisclosureRequest, Document, Letter, Method, Outcome, OutcomeKind, Withholding
 from nerima_core.common.rows import Column, RowsFormField
 from nerima_core.printing.prose.filling import TO_FILL

@@ -20,9 +20,10 @@ from disclosures.decisions.services.drafts import compose_decision, draft_decisi
 from disclosures.desk import senders
 from disclosures.desk.forms import ROW_PREFIXES, DecisionForm, FoundForm, NumberForm, RowsForm, plain_name
 from disclosures.desk.services import finish_letter
-from disclosures.letters import cautions, reasons, services
+from disclosures.letters import cautions, reasons
 from disclosures.letters.gaps import BLANK
 from disclosures.letters.paper_kind import LETTERS
+from disclosures.letters.services import drafts, texts
 from disclosures.letters.services.decisions import compose_notice, draft_notice
 from disclosures.letters.services.drafts import apply_edits, preview_letter
 from disclosures.letters.views import gaps_to_mend
@@ -137,12 +138,12 @@ class LetterStep(FormStep):
 
     def _doubts(self, letter: Letter) -> str:
         """A digest of the warnings about the decision's reasons; empty where there are none."""
-        said = "".join(reasons.doubts(letter, services.words_of(letter))) if self.decides else ""
+        said = "".join(reasons.doubts(letter, texts.words_of(letter))) if self.decides else ""
         return said and self.case.key.digest(said.encode())
 
     def _saved_letter(self) -> Letter:
         if not self.found:
-            return self.stored or services.draft_letter(
+            return self.stored or drafts.draft_letter(
                 self.case, about=self.about, paper_day=self.paper_day, actor=self.user
             )
         if self.found.is_bound:
@@ -182,11 +183,11 @@ class LetterStep(FormStep):
 
     def _preview(self, letter: Letter) -> dict[str, object]:
         note_visit(self.case, purpose=f"{letter.get_kind_display()}の作成", actor=self.user)
-        rows, gaps = self._rows(letter, self.sent), gaps_to_mend(letter, services.words_of(letter))
+        rows, gaps = self._rows(letter, self.sent), gaps_to_mend(letter, texts.words_of(letter))
         if rows.is_valid():
             with refusals_in(rows):
                 apply_edits(letter, **{name: one for name, one in rows.arguments().items() if name != "lock"})
-        words = services.words_of(letter)
+        words = texts.words_of(letter)
         left, warnings = gaps_to_mend(letter, words), list(cautions.warnings_of(letter, words))
         warnings += omissions.warnings_of(LETTERS, letter, {})
         if self.decides and (draft := letter.outcome):

@@ -5,10 +5,10 @@ from datetime import date
 
 from django.db import transaction
 
-from disclosures.letters import services as letters
 from disclosures.letters.blanks import Blank
 from disclosures.letters.defaults import new_settings
 from disclosures.letters.gaps import IN_CASE, gaps_of
+from disclosures.letters.services import drafts, texts
 from disclosures.letters.services.decisions import decide_with
 from disclosures.models import ExecutionPolicy, Letter
 from nerima_core.dispatches.models import Mode, approval_mode
@@ -29,7 +29,7 @@ def finish_letter(
     actor: User,
 ) -> None:
     """Save `edits` as `edit_letter` does, and ask for the 決裁. Without 決裁 a complete decision is made now."""
-    letter = letters.edit_letter(letter, actor=actor, **edits)  # type: ignore[arg-type]
+    letter = drafts.edit_letter(letter, actor=actor, **edits)  # type: ignore[arg-type]
     if settings := new_settings(letter, blanks):
         remember_settings(settings, actor=actor)
     if submits:
@@ -39,7 +39,7 @@ def finish_letter(
 
 
 def _lacks_reason(letter: Letter) -> bool:
-    return any(gap.code == IN_CASE for gap in gaps_of(letter, letters.words_of(letter)))
+    return any(gap.code == IN_CASE for gap in gaps_of(letter, texts.words_of(letter)))
 
 
 def remember_settings(values: Mapping[str, object], *, actor: Actor) -> None:

@@ -30,7 +30,8 @@ from disclosures.desk.paper_steps import paper_state, with_paper_steps, without_
 from disclosures.letters.gaps import why_barred, why_outdated
 from disclosures.letters.latest import offered_letter
 from disclosures.letters.paper_kind import LETTERS, stored_letter
-from disclosures.letters.services import SHEET, words_of
+from disclosures.letters.services.issues import SHEET
+from disclosures.letters.services.texts import words_of
 from disclosures.letters.subjects import letter_of
 from disclosures.letters.views import gaps_to_mend
 from disclosures.models import DisclosureRequest, Letter, LetterKind, Method, OutcomeKind, RequestStatus

@@ -11,7 +11,8 @@ from disclosures.letters import blanks, sources, values
 from disclosures.letters.carrying import has_own_title
 from disclosures.letters.drafting import Words
 from disclosures.letters.named_blanks import EDITABLE
-from disclosures.letters.services import HEAD, words_of
+from disclosures.letters.services.drafts import HEAD
+from disclosures.letters.services.texts import words_of
 from disclosures.letters.subjects import Subject
 from disclosures.models import Letter
 from nerima_core.common.validators import long_text

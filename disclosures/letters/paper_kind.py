@@ -13,10 +13,10 @@ from disclosures.appeals.proceedings import last_day_of_hearing
 from disclosures.cases import last_letter
 from disclosures.deadlines.notices import is_of_revoked_term
 from disclosures.decisions.services.deciding import first_decidable_day
-from disclosures.letters import cautions, services, sources, typed_texts, visit_days
+from disclosures.letters import cautions, sources, typed_texts, visit_days
 from disclosures.letters.gaps import AFTER_LAPSE
 from disclosures.letters.orphans import orphans_among
-from disclosures.letters.services import decisions
+from disclosures.letters.services import decisions, deliveries, drafts, issues, texts
 from disclosures.letters.subjects import ABOUT
 from disclosures.models import (
     Appeal,
@@ -75,11 +75,11 @@ class Letters(PaperKind):
         return Description(str(row), organ_name(row.organ), row.paper_day, row.number, row.case_id, row.case.key)
 
     def page(self, row: Any, options: Options) -> str:
-        row.opened_words = services.words_of(row)
-        return finished_page(services.SHEET, row, row.paper_day)
+        row.opened_words = texts.words_of(row)
+        return finished_page(issues.SHEET, row, row.paper_day)
 
     def changes(self, row: Letter, dispatch: Dispatch) -> list[ChangedFact]:
-        return [] if row.case.key.erased_at else sources.changes_of(row, services.words_of(row))
+        return [] if row.case.key.erased_at else sources.changes_of(row, texts.words_of(row))
 
     def refresh_url(self, row: Any, dispatch: Dispatch) -> str:
         return reverse(self.refresh_action, args=[row.case_id, row.pk])
@@ -87,14 +87,14 @@ class Letters(PaperKind):
     def changes_since_issue(self, row: Letter) -> list[ChangedFact]:
         if row.case.key.erased_at:
             return []
-        words = services.words_of(row)
+        words = texts.words_of(row)
         return sources.new_addressee(row, words) + sources.new_figures(row, words)
 
     def set_day(self, row: Letter, day: date) -> None:
-        services.set_day(row, day)
+        issues.set_day(row, day)
 
     def require_ready(self, row: Any, options: Options, on: date, actor: Actor) -> None:
-        services.require_ready(row, on, actor)
+        issues.require_ready(row, on, actor)
 
     def follow_approval(self, row: Any, dispatch: Dispatch, on: date, actor: Actor) -> bool:
         return decisions.follow_approval(row, dispatch, on, actor)
@@ -120,7 +120,7 @@ class Letters(PaperKind):
         note_visit(row.case, purpose=f"{row.get_kind_display()}の決裁", actor=actor)
 
     def cautions(self, row: Any) -> Iterable[str]:
-        words = services.words_of(row)
+        words = texts.words_of(row)
         yield from cautions.warnings_of(row, words)
         if rule := visit_days.rule_of(row, words):
             yield rule
@@ -139,9 +139,9 @@ class Letters(PaperKind):
 
     def follow_sending(self, row: Any, dispatch: Dispatch, before: date | None, on: date, actor: Actor) -> None:
         if before and dispatch.is_returned:
-            services.follow_return(row, before, on, actor)
+            deliveries.follow_return(row, before, on, actor)
         else:
-            services.follow_sending(row, before, dispatch.counts_from, on, actor)
+            deliveries.follow_sending(row, before, dispatch.counts_from, on, actor)
 
     def sending_note(self, row: Letter, dispatch: Dispatch) -> str:
         return "" if dispatch.sent_on else why_unsendable(row)
@@ -156,7 +156,7 @@ class Letters(PaperKind):
         return not row.is_resent_as_issued
 
     def draft_correction(self, row: Any, sentence: str, on: date, actor: Actor) -> Any:
-        return services.draft_correction(row, sentence, on, actor)
+        return drafts.draft_correction(row, sentence, on, actor)
 
     def marks(self, keys: Collection[int]) -> dict[int, str]:
         if not keys:

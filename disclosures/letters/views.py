@@ -18,7 +18,7 @@ from disclosures.cases.steps.progress import TO_EDITOR
 from disclosures.cases.views.answering import RequestFormView, admit, find_request, row_of
 from disclosures.deadlines.services.deadlines import deadline_of
 from disclosures.execution.services.fees import schedule_on
-from disclosures.letters import cautions, services, sources
+from disclosures.letters import cautions, sources
 from disclosures.letters.drafting import Words, tells_disclosure
 from disclosures.letters.forms import DraftLetterForm, IssueLetterForm, LetterForm
 from disclosures.letters.gaps import gaps_of, has_old_layout, why_outdated
@@ -26,6 +26,7 @@ from disclosures.letters.latest import marks_in
 from disclosures.letters.naming import Telling
 from disclosures.letters.paper_kind import LETTERS
 from disclosures.letters.sendings import replaced_by
+from disclosures.letters.services import drafts, issues, texts
 from disclosures.letters.sheets.enclosures import enclosure_html, enclosure_of
 from disclosures.letters.sheets.letters import ADDRESS, LETTER
 from disclosures.letters.subjects import subjects_of
@@ -69,7 +70,7 @@ def letters_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, An
 
 class DraftLetterView(RequestFormView):
     form_class = DraftLetterForm
-    service = services.draft_letter
+    service = drafts.draft_letter
     heading = "通知書等の作成"
     submit_label = "下書き作成"
     success_message = "下書きを作成しました。"
@@ -93,7 +94,7 @@ class DraftLetterView(RequestFormView):
 def view_letter(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     """通知書等: the sheet as it prints, and what keeps a draft from going out."""
     letter = _find(request, "view_letter", pk, number)
-    letter.opened_words, telling = services.check_letter(letter, purpose="表示", actor=request.user)
+    letter.opened_words, telling = texts.check_letter(letter, purpose="表示", actor=request.user)
     is_draft = letter.status == PaperStatus.DRAFT
     context = {
         "case": letter.case,
@@ -114,7 +115,7 @@ def gaps_to_mend(letter: Letter, words: Words) -> list[Obstacle]:
     """A letter may be approved ahead of the day that it bears."""
     today = timezone.localdate()
     is_ahead = letter.paper_day > today and approval_mode() == Mode.IN_APPLICATION
-    why = services.why_wrong_day(letter, letter.paper_day if is_ahead else today)
+    why = issues.why_wrong_day(letter, letter.paper_day if is_ahead else today)
     return [*gaps_of(letter, words), *([Obstacle.in_field("paper_day", "書類の日付", why)] if why else [])]
 
 
@@ -164,7 +165,7 @@ def _refusal(request: HttpRequest, letter: Letter, *, is_for_post: bool = False)
     """An issued letter itself is a record and always prints; its label and its enclosure do not."""
     if letter.case.key.erased_at or not (is_for_post or letter.status == PaperStatus.DRAFT):
         return None
-    words = services.words_of(letter)
+    words = texts.words_of(letter)
     found = sources.changes_of(letter, words) or sources.new_addressee(letter, words)
     return refuse_output(request, found, letter.get_absolute_url())
 
@@ -176,7 +177,7 @@ def export_letter(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     letter = _find(request, "export_letter", pk, number)
     if refusal := _refusal(request, letter):
         return refusal
-    letter.opened_words = services.open_letter(letter, purpose="Word出力", actor=request.user)
+    letter.opened_words = texts.open_letter(letter, purpose="Word出力", actor=request.user)
     about = {"author": organ_name(letter.organ), "day": letter.paper_day, "number": letter.number}
     return word_response(sheet_html(LETTER, letter), _file_name(letter), **about)
 
@@ -190,7 +191,7 @@ def print_enclosure(request: HttpRequest, pk: int, number: int) -> HttpResponse:
         raise Http404
     if refusal := _refusal(request, letter, is_for_post=True):
         return refusal
-    words = services.open_letter(letter, purpose="同封する用紙の印刷", actor=request.user)
+    words = texts.open_letter(letter, purpose="同封する用紙の印刷", actor=request.user)
 
     def printed(allow_missing: bool) -> bytes:
         fragments = output.checked([enclosure_html(letter, words)], allow_missing=allow_missing)
@@ -218,7 +219,7 @@ class LetterFormView(LetterView, RequestFormView):
 class EditLetterView(SubmitMixin, LetterFormView):
     paper_kind = Letter.PAPER_KIND
     form_class = LetterForm
-    service = services.edit_letter
+    service = drafts.edit_letter
     heading = "通知書等の編集"
     template_name = "disclosures/edit_letter.html"
 
@@ -233,7 +234,7 @@ class EditLetterView(SubmitMixin, LetterFormView):
         letter = self.object
         if letter.status != PaperStatus.DRAFT:
             return {}
-        return {"outdated": why_outdated(letter, services.words_of(letter))}
+        return {"outdated": why_outdated(letter, texts.words_of(letter))}
 
     def get_form(self, form_class: Any = None) -> Any:
         form = super().get_form(form_class)
@@ -242,7 +243,7 @@ class EditLetterView(SubmitMixin, LetterFormView):
 
     def get_form_kwargs(self) -> dict[str, Any]:
         """The look is written down before the boxes are filled."""
-        words = services.open_letter(self.object, purpose="編集", actor=self.user)
+        words = texts.open_letter(self.object, purpose="編集", actor=self.user)
         needed = [gap.field for gap in gaps_to_mend(self.object, words)] if self.then == TO_ISSUE else []
         is_replacement = replaced_by(self.object) is not None
         return super().get_form_kwargs() | {"words": words, "to_fill": needed, "is_replacement": is_replacement}
@@ -252,7 +253,7 @@ class EditLetterView(SubmitMixin, LetterFormView):
 class IssueLetterView(IssueMixin, LetterFormView):
     paper_kind = Letter.PAPER_KIND
     form_class = IssueLetterForm
-    service = services.issue_letter
+    service = issues.issue_letter
     heading = "通知書等の発出"
     submit_label = "発出"
     success_message = "発出しました。"
@@ -261,7 +262,7 @@ class IssueLetterView(IssueMixin, LetterFormView):
     @cached_property
     def checked(self) -> tuple[Words, list[Telling]]:
         """The words, and those that may tell a third party who asks; reading them is one look."""
-        return services.check_letter(self.object, purpose="発出", actor=self.user, is_step=True)
+        return texts.check_letter(self.object, purpose="発出", actor=self.user, is_step=True)
 
     def form_options(self) -> dict[str, Any]:
         return {"asks": self.object.is_to_third_party and bool(self.checked[1])}
@@ -281,7 +282,7 @@ class IssueLetterView(IssueMixin, LetterFormView):
 
 
 class RedraftLetterView(LetterView, ActionView):
-    service = services.redraft_letter
+    service = drafts.redraft_letter
     success_message = (
         "下書きを再作成しました。入力した内容は、登録内容や様式が変わった項目を除き、引き継いでいます。"
         "前の下書きは「取りやめ」として残っています。"
@@ -290,7 +291,7 @@ class RedraftLetterView(LetterView, ActionView):
 
 
 class DropLetterView(LetterView, ActionView):
-    service = services.drop_letter
+    service = drafts.drop_letter
     success_message = "通知書を取りやめました。"
 
 
@@ -299,7 +300,7 @@ def _find(request: HttpRequest, action: str, pk: int, number: int) -> Letter:
 
 
 def _print(request: HttpRequest, letter: Letter, code: str, purpose: str) -> HttpResponse:
-    letter.opened_words = services.open_letter(letter, purpose=purpose, actor=request.user)
+    letter.opened_words = texts.open_letter(letter, purpose=purpose, actor=request.user)
     if code == ADDRESS:
         letter.opened_words |= present_addressee(letter, letter.opened_words)
         letter.opened_words |= sources.new_cover(letter)

@@ -2,7 +2,7 @@
 
 from disclosures.letters import carrying, drafting
 from disclosures.letters.drafting import Words
-from disclosures.letters.services import words_of
+from disclosures.letters.services.texts import words_of
 from disclosures.models import Letter
 from disclosures.requesters.services.people import person_of
 

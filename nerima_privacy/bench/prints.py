@@ -19,7 +19,7 @@ from weasyprint.text.fonts import FontConfiguration
 
 from disclosures.demo.demo_samples import Sample, write_people, write_samples
 from disclosures.kinds import RequestKind
-from disclosures.letters.services import draft_letter
+from disclosures.letters.services.drafts import draft_letter
 from disclosures.letters.sheets.letters import LETTER
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import Letter, OutcomeKind

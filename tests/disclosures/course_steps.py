@@ -22,8 +22,9 @@ from disclosures.decisions.services import deciding, referring
 from disclosures.decisions.services.documents import Found, undecided
 from disclosures.execution.recipients import Recipient, corrected_on
 from disclosures.execution.services import fees, payments, recipients, third_parties
-from disclosures.letters import services as letters
+from disclosures.letters.services import drafts, issues
 from disclosures.letters.services.decisions import rule_with_letter
+from disclosures.letters.services.texts import words_of
 from disclosures.letters.subjects import course_subjects
 from disclosures.models import OutcomeKind, PartyRole, Ruling
 from disclosures.models.appeals import EventKind
@@ -84,16 +85,16 @@ def some_documents(case, which):
 
 
 def said(letter):
-    return letter.number, letter.paper_day, str(letters.words_of(letter))
+    return letter.number, letter.paper_day, str(words_of(letter))
 
 
 def undated(letter):
     """What is approved: the date is set at the issue, and the days counted from it follow."""
-    words = letters.words_of(letter)
+    words = words_of(letter)
     texts = {one["key"]: one["text"] for one in words["sections"]}
     counted = {"application", "execute_on", "rebuttal", "consulted_on"} & set(texts)
     texts |= {key: re.sub(r"令和\d+年\d+月\d+日|（諮問書を送付する日）", "", texts[key]) for key in counted}
-    return letter.number, [words[name] for name in letters.HEAD], texts
+    return letter.number, [words[name] for name in drafts.HEAD], texts
 
 
 class RequestSteps(Sending, Course):
@@ -368,21 +369,21 @@ class RequestSteps(Sending, Course):
     @transaction.atomic
     def draft_letter(self, subject):
         """With its blanks filled in."""
-        self.edit_letter(letters.draft_letter(self.case, about=subject.key, paper_day=self.day, actor=self.actor))
+        self.edit_letter(drafts.draft_letter(self.case, about=subject.key, paper_day=self.day, actor=self.actor))
 
     @step(papers, is_draft)
     def edit_letter(self, letter):
-        texts = {one["key"]: one["text"].replace(TO_FILL, "見本") for one in letters.words_of(letter)["sections"]}
+        texts = {one["key"]: one["text"].replace(TO_FILL, "見本") for one in words_of(letter)["sections"]}
         given = {"number": f"6総第{self.papers().count()}-{letter.lock}号", "head": {}, "texts": texts}
-        letters.edit_letter(letter, paper_day=letter.paper_day, lock=letter.lock, actor=self.actor, **given)
+        drafts.edit_letter(letter, paper_day=letter.paper_day, lock=letter.lock, actor=self.actor, **given)
 
     @step(papers, is_draft, weight=0.5)
     def redraft_letter(self, letter):
-        letters.redraft_letter(letter, actor=self.actor)
+        drafts.redraft_letter(letter, actor=self.actor)
 
     @step(papers, is_draft, weight=0.5)
     def drop_letter(self, letter):
-        letters.drop_letter(letter, actor=self.actor)
+        drafts.drop_letter(letter, actor=self.actor)
 
     @step(papers, lambda row: row.stage in (PaperStatus.DRAFT, Approval.RETURNED), weight=4)
     def submit_dispatch(self, letter):
@@ -411,7 +412,7 @@ class RequestSteps(Sending, Course):
             "harmless": "題名の一部であるため。",
             "particulars": Particulars() if later else has_left(letter, self.day),
         }
-        letters.issue_letter(letter, lock=letter.lock, **given, **self.by)
+        issues.issue_letter(letter, lock=letter.lock, **given, **self.by)
 
     @step(when=lambda case: not refusals(case), weight=3, gives_up=NO_YES)
     def close_request(self, case, gives_up):

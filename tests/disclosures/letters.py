@@ -10,7 +10,9 @@ from disclosures.cases.services.receiving import receive_request
 from disclosures.deadlines.services.deadlines import recount
 from disclosures.kinds import RequestKind
 from disclosures.letters.gaps import unfilled
-from disclosures.letters.services import HEAD, draft_letter, edit_letter, issue_letter, words_of
+from disclosures.letters.services.drafts import HEAD, draft_letter, edit_letter
+from disclosures.letters.services.issues import issue_letter
+from disclosures.letters.services.texts import words_of
 from disclosures.letters.subjects import PARTY_LETTERS, subjects_of
 from disclosures.models import (
     Appeal,

@@ -16,7 +16,9 @@ from disclosures.deadlines.services.reminding import remind_request_ends
 from disclosures.deadlines.terms import NoticeTooLate
 from disclosures.decisions.services.deciding import AlreadySent, Particulars, remove_outcome, withdraw_request
 from disclosures.execution.services.third_parties import answer_third_party
-from disclosures.letters.services import issue_letter, redraft_letter, words_of
+from disclosures.letters.services.drafts import redraft_letter
+from disclosures.letters.services.issues import issue_letter
+from disclosures.letters.services.texts import words_of
 from disclosures.models import Letter, LetterKind, OutcomeKind, RequestStatus
 from disclosures.requesters.services.deaths import record_death
 from disclosures.requesters.services.people import edit_requester, person_of

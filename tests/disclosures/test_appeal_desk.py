@@ -16,9 +16,10 @@ from disclosures.cases.open_points import refusals
 from disclosures.cases.steps import steps_of
 from disclosures.decisions.services.documents import Found
 from disclosures.execution.services.executing import why_not_executable
-from disclosures.letters import services as letters
+from disclosures.letters.services import drafts, issues
 from disclosures.letters.services.companions import draft_companions
 from disclosures.letters.services.decisions import rule_with_letter
+from disclosures.letters.services.texts import words_of
 from disclosures.letters.sources import changes_of
 from disclosures.models import EventKind, FeeSchedule, LetterKind, OutcomeKind, Ruling
 from nerima_core.common.wareki import format_date
@@ -150,7 +151,7 @@ def test_a_partly_allowed_appeal_recites_its_hearing_and_has_two_joint_approvals
     def send(*kinds):
         for kind in kinds:
             letter = letter_of(w, kind)
-            letters.issue_letter(letter, lock=letter.lock, particulars=Particulars(sent_on=TODAY), **BY)
+            issues.issue_letter(letter, lock=letter.lock, particulars=Particulars(sent_on=TODAY), **BY)
 
     # test_desk_costs.py writes and sends each of these papers at the desk.
     post(desk(w), {"answer": "第三者の情報である。"}, number="第1号", **SUBMIT)
@@ -180,7 +181,7 @@ def test_a_partly_allowed_appeal_recites_its_hearing_and_has_two_joint_approvals
     assert "答申（答申第12号）を受けた" in text(ruling, "outline")
     assert "不開示のままとなる部分に不服があるとき" in text(ruling, "appeal")
     notice = letter_of(w, LetterKind.DECISION)
-    assert letters.words_of(notice)["lead"].startswith(f"{format_date(TODAY)}にした裁決に基づき")
+    assert words_of(notice)["lead"].startswith(f"{format_date(TODAY)}にした裁決に基づき")
     assert ("同席者の氏名" in text(notice, "withheld"), "所見" in text(notice, "withheld")) == (True, False)
     assert (effective_on(appeal_of(w)), w.case.outcomes.count()) == (TODAY, 1)
     assert (len(tasks(w.people.clerk, "requests_to_finish")), tasks(w.people.clerk, "appeals")) == (1, [])
@@ -217,7 +218,7 @@ def test_a_decision_is_cited_by_the_day_of_its_notice_and_an_older_draft_stays_v
         older = drafted(again(w.case), LetterKind.DEFENCE, ON)
         patch.undo()
         assert format_date(ON - DAY) in text(older, "decision")
-        assert changes_of(letter_of(w, LetterKind.DEFENCE), letters.words_of(older)) == []
+        assert changes_of(letter_of(w, LetterKind.DEFENCE), words_of(older)) == []
     cited = text(drafted(again(w.case), LetterKind.DEFENCE, ON), "decision")
     assert cited.endswith(f"に対する「部分開示」の決定（{format_date(ON)}付け6総第1号で通知）")
 
@@ -269,7 +270,7 @@ def test_a_joint_request_is_returned_withdrawn_or_voided_as_a_whole(w):
         (lambda: approvals.return_dispatch(dispatch, reason="再検討", actor=w.people.head), "returned", "returned"),
         (lambda: approvals.withdraw_dispatch(dispatch, actor=w.people.clerk), "draft", "draft"),
         (lambda: edited(decision, number="第10号"), "draft", "draft"),
-        (lambda: letters.drop_letter(ruling, actor=SYSTEM), "dropped", "draft"),
+        (lambda: drafts.drop_letter(ruling, actor=SYSTEM), "dropped", "draft"),
         (lambda: course.withdraw_appeal(w.appeal, ruled_on=TODAY, **BY), "dropped", "dropped"),
         (lambda: course.report_appeal(w.appeal, reported_on=ON, opened={}, **BY), "dropped", "dropped"),
     ]
@@ -286,7 +287,7 @@ def test_a_return_after_the_joint_approval_keeps_both_drafts_and_the_decision_fo
     ruling, decision = ruling_and_decision(w)
     approvals.return_dispatch(papers.approved(ruling, w.people), reason="再検討", actor=w.people.head)
     assert (appeal_of(w).ruled_on, appeal_of(w).new_decided_on) == (None, None)
-    assert letters.words_of(letter_of(w, LetterKind.DECISION))["lead"].startswith("（決裁の日）")
+    assert words_of(letter_of(w, LetterKind.DECISION))["lead"].startswith("（決裁の日）")
     assert len(tasks(w.people.clerk, "papers_to_send")) == 1
     page = press(follow(desk(w), "案を修正"), part_0="opened", part_1="kept", departure_reason="既知のため。")
     press(press(page, **NEXT), **SUBMIT)
@@ -310,7 +311,7 @@ def test_an_approval_on_paper_is_typed_once_for_both_and_the_decision_cannot_go_
     papers.choose(Mode.RECORDED)
     _, decision = ruling_and_decision(w)
     with refused(DomainError, match="裁決の後に"):
-        letters.issue_letter(decision, lock=decision.lock, **BY)
+        issues.issue_letter(decision, lock=decision.lock, **BY)
     page = desk(w)
     assert len(html.fromstring(page.text).xpath("//*[@id='paper']//article")) == 2
     page = press(press(page, approved_on=TODAY, approver="総務部長"), way="letter")

@@ -17,8 +17,8 @@ from disclosures.cases.open_points import refusals
 from disclosures.cases.services.closing import NotFinished, close_request
 from disclosures.cases.steps import steps_of
 from disclosures.decisions.services.documents import Found
-from disclosures.letters import services as letters
 from disclosures.letters.gaps import gaps_of
+from disclosures.letters.services import issues, texts
 from disclosures.letters.services.decisions import rule_with_letter
 from disclosures.models import LetterKind, OutcomeKind, RequestStatus, Ruling
 from disclosures.requesters.services.people import edit_requester
@@ -125,7 +125,7 @@ def test_a_ruling_is_a_draft_until_the_approval_of_its_paper_and_takes_that_day(
     assert "一部認容" not in "".join(one.title + one.note for one in steps_of(again(w.case), set(RULES), LATER))
     read_and_approve(submitted, on=APPROVED, actor=w.people.head)
     letter.refresh_from_db()
-    letter = letters.issue_letter(letter, lock=letter.lock, particulars=has_left(letter), **BY)
+    letter = issues.issue_letter(letter, lock=letter.lock, particulars=has_left(letter), **BY)
     assert (now(appeal).ruled_on, now(appeal).ruling) == (APPROVED, Ruling.PARTLY_UPHELD)
     assert (text(letter, "ruled_on"), letter.paper_day) == ("令和6年11月22日", APPROVED)
     first, *rest = text(letter, "ruling").splitlines()
@@ -147,10 +147,8 @@ def test_a_ruling_takes_the_day_of_an_approval_on_paper_but_none_before_the_repo
     papers.choose(Mode.RECORDED)
     given = {"approver": "区長", "sent_on": APPROVED, "is_day_confirmed": True}
     with refused(ValidationError, match="答申のあった日より前"):
-        letters.issue_letter(letter, lock=letter.lock, particulars=Particulars(approved_on=FILED, **given), **BY)
-    letter = letters.issue_letter(
-        letter, lock=letter.lock, particulars=Particulars(approved_on=APPROVED, **given), **BY
-    )
+        issues.issue_letter(letter, lock=letter.lock, particulars=Particulars(approved_on=FILED, **given), **BY)
+    letter = issues.issue_letter(letter, lock=letter.lock, particulars=Particulars(approved_on=APPROVED, **given), **BY)
     assert (now(appeal).ruled_on, text(letter, "ruled_on")) == (APPROVED, "令和6年11月22日")
     assert now(appeal).parties.get().ruling_told_on == APPROVED
 
@@ -185,7 +183,7 @@ def test_a_ruling_that_departs_from_the_report_or_from_its_own_parts_is_asked_ab
 def test_the_main_text_names_every_opened_part_and_a_changed_report_ends_the_draft(w):
     appeal, letter = draft(w)
     letter = edited(letter, ruling="本件審査請求の一部を認容する。")
-    assert [gap.label for gap in gaps_of(letter, letters.words_of(letter))] == ["主文"]
+    assert [gap.label for gap in gaps_of(letter, texts.words_of(letter))] == ["主文"]
     assert post(w, "report_appeal", appeal, part_1="kept", conclusion="").status_code == 303
     assert (now(appeal).draft_ruling, now(appeal).report_conclusion) == ("", Ruling.REJECTED)
     assert (w.case.letters.get().status, next_step(w.case)) == ("dropped", "裁決")
@@ -252,7 +250,7 @@ def test_a_ruling_that_came_back_leaves_again_as_it_was_issued_under_a_new_cover
     appeal = advised(w, part_1="kept")
     course.rule_appeal(appeal, ruled_on=ENTERED, ruling=Ruling.REJECTED, reason="答申のとおり。", **BY)
     letter = issued(drafted(again(w.case), LetterKind.RULING, ENTERED))
-    words, case = letters.words_of(letter), again(w.case)
+    words, case = texts.words_of(letter), again(w.case)
     dispatch = afterwards.record_return(dispatch_of(letter), returned_on=APPROVED, **BY)
     assert refusals(case) == ["裁決書を送付していない関係人がいます"]
     edit_requester(case, person=PERSON | {"address": "転居先町9-9-9"}, lock=case.lock, actor=SYSTEM)
@@ -263,7 +261,7 @@ def test_a_ruling_that_came_back_leaves_again_as_it_was_issued_under_a_new_cover
     cover = text_of(w.office.get(reverse("print_address", args=[case.pk, letter.pk])).getvalue(), tmp_path)
     assert ("転居先町" in cover, "豊玉北九丁目" in cover, "返戻されました" in cover) == (True, False, True)
     assert w.office.post(sending, {"sent_on": APPROVED + 7 * DAY, "way": "registered"}).status_code == 303
-    assert (letters.words_of(case.letters.get()), refusals(case)) == (words, [])
+    assert (texts.words_of(case.letters.get()), refusals(case)) == (words, [])
     assert (now(appeal).ruled_on, appeal.parties.get().ruling_told_on) == (ENTERED, APPROVED + 7 * DAY)
 
 

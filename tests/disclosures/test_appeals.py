@@ -24,8 +24,8 @@ from disclosures.cases.steps import steps_of
 from disclosures.decisions.services.documents import Found
 from disclosures.execution.recipients import corrected_on
 from disclosures.execution.services.third_parties import tell_third_party
-from disclosures.letters import services as letters
 from disclosures.letters.gaps import gaps_of
+from disclosures.letters.services import drafts, errors, texts
 from disclosures.models import EventKind, LetterKind, Look, OutcomeKind, PartyRole, Ruling
 from nerima_core.common.wareki import format_date
 from nerima_core.files.services import raw_content
@@ -162,8 +162,8 @@ def test_a_ruling_says_why_it_departs_from_the_report_and_is_sealed(case, office
     assert page(letter).index("謄本") < page(letter).index("<h1")
     assert text(letter, "data_subject") == PERSON["name"]
     given = {"number": "1", "paper_day": letter.paper_day, "texts": {}, "lock": letter.lock, "actor": SYSTEM}
-    with pytest.raises(letters.Incomplete, match="公印"):
-        issued(letters.edit_letter(letter, head={"seal": "公印省略"}, **given))
+    with pytest.raises(errors.Incomplete, match="公印"):
+        issued(drafts.edit_letter(letter, head={"seal": "公印省略"}, **given))
 
 
 def test_the_report_is_kept_encrypted_and_each_reading_is_noted(case, office):
@@ -208,7 +208,7 @@ def test_an_upheld_inaction_is_declared_and_binds_the_decision(case, day, findin
     letter = drafted(case, LetterKind.RULING, day)
     assert words in text(letter, "ruling")
     letter = edited(letter, ruling="認容する。")
-    assert [gap.label for gap in gaps_of(letter, letters.words_of(letter))] == ["主文"]
+    assert [gap.label for gap in gaps_of(letter, texts.words_of(letter))] == ["主文"]
     with refused(ValidationError, match="全部に応じる"):
         decided(case, OutcomeKind.ABSENT, reason="理由", decided_on=day, on=day)
 
@@ -244,7 +244,7 @@ def test_a_revoked_disclosure_is_not_carried_out_and_is_decided_again(case, offi
     assert PERSON["name"] not in page(first)
     second = drafted(case, LetterKind.RULING, day, party=requester)
     assert {key: text(second, key) for key in served} == served
-    assert [bool(list(doubts(one, letters.words_of(one)))) for one in (first, second)] == [False, True]
+    assert [bool(list(doubts(one, texts.words_of(one)))) for one in (first, second)] == [False, True]
     issued(second)
     assert "裁決書を送付していない関係人がいます" in refusals(case)
     issued(drafted(case, LetterKind.CHANGE_TOLD, day, party=objector))
@@ -306,11 +306,11 @@ def test_the_new_decision_starts_from_the_old_parts_and_shows_what_is_newly_disc
     assert (text(letter, "newly_shown"), text(letter, "withheld").count("\n")) == ("・相談票：所見の欄", 0)
     parts = [Part(outcome.documents.get(), "同席者の姓", ground(), "他の個人の情報であるため。")]
     redecide_appeal(appeal, kind=OutcomeKind.PARTIAL, decided_on=ON + DAY, withheld=parts, **BY)
-    with pytest.raises(letters.Outdated):
+    with pytest.raises(errors.Outdated):
         issued(letter)
     narrowed = [f"相談票：{part}（同席者の姓を除く。）" for part in ("同席者の氏名", "所見の欄")]
     assert changes(again(case).appeals.get()) == (narrowed, [])
-    assert "同席者の姓" in page(issued(letters.redraft_letter(letter, actor=SYSTEM)))
+    assert "同席者の姓" in page(issued(drafts.redraft_letter(letter, actor=SYSTEM)))
     with refused(DomainError, match="発出済み"):
         redecide_appeal(appeal, kind=OutcomeKind.PARTIAL, decided_on=ON + DAY, withheld=parts, **BY)
     assert (in_force(again(case).outcomes.get()).appeal, case.withholdings.standing().count()) == (appeal, 2)
@@ -345,7 +345,7 @@ def test_each_order_to_correct_sets_a_period_and_is_sent_and_no_ruling_is_dated_
         record_appeal_event(appeal, kind=EventKind.ORDER, happened_on=day, due_on=day + 7 * DAY, note="理由", **BY)
         assert "補正命令書の送付（審査請求人）" in open_steps(case)
         letter = drafted(case, LetterKind.ORDER, day + 7 * DAY)
-        with pytest.raises(letters.Incomplete, match="補正の期限"):
+        with pytest.raises(errors.Incomplete, match="補正の期限"):
             issued(letter)
         issued(edited(letter, paper_day=day))
     with refused(ValidationError, match="審理手続の最後の日"):

@@ -9,7 +9,7 @@ from disclosures.cases.holders import Holders
 from disclosures.deadlines.notices import TERMS
 from disclosures.letters.drafting import draft
 from disclosures.letters.gaps import AFTER_LAPSE
-from disclosures.letters.services import words_of
+from disclosures.letters.services.texts import words_of
 from disclosures.letters.subjects import ABOUT
 from disclosures.letters.told import told_by
 from disclosures.models import AT_THE_COUNTER, DisclosureRequest, LetterKind, OutcomeKind, Proves, RequestStatus, Ruling

@@ -17,9 +17,9 @@ from disclosures.decisions.services.deciding import withdraw_request
 from disclosures.decisions.services.documents import Found, Held
 from disclosures.desk.services import remember_settings
 from disclosures.execution.services.third_parties import answer_third_party, tell_third_party
-from disclosures.letters import services as letters
 from disclosures.letters import waiting
 from disclosures.letters.paper_kind import LETTERS
+from disclosures.letters.services import drafts, issues
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import LetterKind, Ruling
 from disclosures.statistics.reading import bases_of
@@ -149,7 +149,7 @@ def test_the_wait_of_a_third_party_and_the_figures_count_from_the_approval(desk,
     assert (outcome.decided_on, outcome.notified_on, notice.paper_day) == (approved_on,) * 3
     assert (counted(case)[-1][1] - case.received_on).days == 21
     about = next(one.key for one in subjects_of(again(case)) if one.kind == LetterKind.THIRD_PARTY_TOLD)
-    told = edited(letters.draft_letter(case, about=about, paper_day=approved_on, actor=SYSTEM), number="2")
+    told = edited(drafts.draft_letter(case, about=about, paper_day=approved_on, actor=SYSTEM), number="2")
     first = text(told, "execute_on")
     assert ("2月8日" in LETTERS.page(told, {}), "2月2" in first) == (True, True)
     assert [one in text(notice, "execution") for one in (f"{first}から", f"{first}以後", "2月16日")] == [
@@ -159,7 +159,7 @@ def test_the_wait_of_a_third_party_and_the_figures_count_from_the_approval(desk,
     ]
     choose(Mode.NONE)
     posted = {"particulars": Particulars(sent_on=approved_on), "harmless": "題名の一部であるため。"}
-    letters.issue_letter(told, lock=told.lock, on=approved_on, actor=SYSTEM, **posted)
+    issues.issue_letter(told, lock=told.lock, on=approved_on, actor=SYSTEM, **posted)
     with pytest.raises(DomainError, match="第三者が反対"):
         executed(outcome, on=approved_on + timedelta(14))
 
@@ -196,7 +196,7 @@ def test_an_approval_before_the_typing_dates_the_decision_and_leaves_a_third_par
     outcome = case.outcomes.get()
     assert (outcome.decided_on, waiting.first_day(case.letters.get())) == (approved_on, first)
     about = next(one.key for one in subjects_of(again(case)) if one.kind == LetterKind.THIRD_PARTY_TOLD)
-    assert text(letters.draft_letter(case, about=about, paper_day=TODAY, actor=SYSTEM), "execute_on") == format_date(
+    assert text(drafts.draft_letter(case, about=about, paper_day=TODAY, actor=SYSTEM), "execute_on") == format_date(
         first
     )
     tell_third_party(case.third_parties.get(), told_on=approved_on, on=TODAY, actor=SYSTEM)
@@ -286,14 +286,14 @@ def test_the_decision_after_a_ruling_is_changed_in_place_and_dated_by_its_approv
     else:
         early = Particulars(sent_on=TODAY, approved_on=ON - timedelta(1), approver="課長")
         with pytest.raises(ValidationError, match="決裁の対象が生じた日"):
-            letters.issue_letter(changed, lock=changed.lock, particulars=early, **given)
+            issues.issue_letter(changed, lock=changed.lock, particulars=early, **given)
         with rolled_back():
             before_draft = Particulars(sent_on=TODAY, approved_on=TODAY - timedelta(3), approver="課長")
-            letters.issue_letter(changed, lock=changed.lock, particulars=before_draft, **given)
+            issues.issue_letter(changed, lock=changed.lock, particulars=before_draft, **given)
             assert case.appeals.get().new_decided_on == before_draft.approved_on
             assert waiting.first_day(case.letters.get()) == before
         given["particulars"] = Particulars(sent_on=day, approved_on=day, approver="課長")
-    sent = letters.issue_letter(changed, lock=case.letters.get().lock, **given)
+    sent = issues.issue_letter(changed, lock=case.letters.get().lock, **given)
     decision, first = in_force(again(case).outcomes.get()), waiting.first_day(case.letters.get())
     assert (decision.kind, decision.decided_on, "全部を開示" in LETTERS.page(sent, {})) == ("full", day, True)
     assert [waiting.sentence(one) in text(sent, "execution") for one in (before, first)] == [False, True]

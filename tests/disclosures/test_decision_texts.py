@@ -13,7 +13,8 @@ from disclosures.decisions.services.revisions import revise_outcome
 from disclosures.letters import sources
 from disclosures.letters.decision_texts import without_repeats
 from disclosures.letters.paper_kind import LETTERS
-from disclosures.letters.services import draft_letter, words_of
+from disclosures.letters.services.drafts import draft_letter
+from disclosures.letters.services.texts import words_of
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import LetterKind, OutcomeKind, Phrase, Proves
 from disclosures.requesters.services.people import Proof

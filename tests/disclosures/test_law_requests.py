@@ -23,8 +23,8 @@ from disclosures.decisions.services.referring import answer_referral
 from disclosures.execution.services.third_parties import answer_third_party, ask_third_party, tell_third_party
 from disclosures.kinds import RequestKind
 from disclosures.letters import cautions, drafting
-from disclosures.letters import services as letters
 from disclosures.letters.gaps import gaps_of
+from disclosures.letters.services import drafts, errors, texts
 from disclosures.letters.sheets.enclosures import enclosure_html, enclosure_of
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import Intake, LetterKind, OutcomeKind, Proves, Ruling
@@ -105,13 +105,13 @@ def held(case, *answers):
 
 
 def page(letter):
-    letter.opened_words = letters.words_of(letter)
+    letter.opened_words = texts.words_of(letter)
     return sheet_html("letter", letter)
 
 
 def decision_letters(case):
     subjects = [one for one in subjects_of(case) if one.kind == LetterKind.DECISION]
-    return [letters.draft_letter(case, about=one.key, paper_day=ON, actor=SYSTEM) for one in subjects]
+    return [drafts.draft_letter(case, about=one.key, paper_day=ON, actor=SYSTEM) for one in subjects]
 
 
 @pytest.mark.parametrize(("day", "paper"), [(date(2026, 10, 1), "個人番号カード"), (RECEIVED_ON, "運転免許証")])
@@ -129,7 +129,7 @@ def test_row_23_the_holder_decides_and_hears_the_appeal(units, holder, organ, ca
     case = held(case, (units["tax"], []), (units[holder], [Found("指導の記録")]))
     decided(case)
     (letter,) = decision_letters(case)
-    assert letters.words_of(letter)["issuer"] == organ
+    assert texts.words_of(letter)["issuer"] == organ
     assert f"{organ}に対して審査請求" in text(letter, "appeal")
     assert "区長" not in page(letter)
 
@@ -142,7 +142,7 @@ def test_two_holders_send_two_letters_and_each_hears_its_own_appeal(units, case)
     )
     outcome = decided(case, OutcomeKind.PARTIAL)
     first, second = decision_letters(case)
-    said = [(letters.words_of(one)["title"], text(one, "documents")) for one in (first, second)]
+    said = [(texts.words_of(one)["title"], text(one, "documents")) for one in (first, second)]
     assert said == [
         ("保有個人情報部分開示決定通知書", "1｜納税の記録｜1枚"),
         ("保有個人情報開示決定通知書", "1｜指導の記録｜"),
@@ -157,7 +157,7 @@ def test_two_holders_send_two_letters_and_each_hears_its_own_appeal(units, case)
     with pytest.raises(ValidationError, match="どの実施機関"):
         appeals.file_appeal(outcome, filed_on=ON, claim="", **BY)
     appeals.file_appeal(outcome, filed_on=ON, claim="", organ=units["school"].parent, **BY)
-    assert letters.words_of(drafted(case, LetterKind.CONSULTATION))["issuer"] == "練馬区教育委員会"
+    assert texts.words_of(drafted(case, LetterKind.CONSULTATION))["issuer"] == "練馬区教育委員会"
 
 
 def test_the_office_says_who_holds_a_document_that_no_department_named(units, case):
@@ -238,7 +238,7 @@ def test_a_disclosure_on_a_special_basis_follows_the_mandatory_hearing(case):
     third = ask_third_party(case, sends_later=False, **given, basis="discretion", basis_reason="保護のため。", **BY)
     hearing = drafted(case, LetterKind.THIRD_PARTY, ON, third_party=third)
     assert text(hearing, "hearing") == "同法第86条第2項第2号\n保護のため。"
-    assert "開示に反対する" in enclosure_html(hearing, letters.words_of(hearing))
+    assert "開示に反対する" in enclosure_html(hearing, texts.words_of(hearing))
     for early in (ON - DAY, ON):
         with pytest.raises(ValidationError, match="令和6年6月14日（金）以降"):
             decided(case, on=ON + DAY, decided_on=early, **special)
@@ -261,15 +261,15 @@ def test_a_transfer_has_a_letter_to_the_receiver_and_a_notice_without_advice(cas
     case = decided(case, OutcomeKind.TRANSFERRED, reason="都が作成したため。", particulars=moved).case
     notice = drafted(case)
     assert "審査請求" not in page(notice)
-    assert unfilled_labels(letters.words_of(notice)) == ["移送先の連絡先"]
-    words = letters.words_of(issued(drafted(case, LetterKind.TRANSFER)))
+    assert unfilled_labels(texts.words_of(notice)) == ["移送先の連絡先"]
+    words = texts.words_of(issued(drafted(case, LetterKind.TRANSFER)))
     assert (words["to_name"], words["to_address"], unfilled_labels(words)) == ("東京都知事　様", "", [])
 
 
 def test_a_letter_offers_no_day_of_disclosure_before_the_objector_has_had_two_weeks(case):
     heard(case)
     letter = drafted(decided(case).case)
-    words = letters.words_of(letter)
+    words = texts.words_of(letter)
     (section,) = (one for one in words["sections"] if one["key"] == "execution")
     assert "令和6年6月28日以後" in section["text"]
     days = {"令和6年6月27日": True, "R6.6.20": True, "６月２７日": True, "2024/6/28": False, "1月8日": False}
@@ -325,7 +325,7 @@ def test_everybody_concerned_is_told_of_the_consultation_and_the_ruling_has_its_
     assert refusals(case) == ["諮問をした旨を通知していない関係人がいます", "裁決書を送付していない関係人がいます"]
     assert "未了" in tab(office, case, "course")
     notices = [issued(drafted(case, LetterKind.CONSULTATION_TOLD, party=one)) for one in appeal.parties.standing()]
-    assert [letters.words_of(one)["to_name"] for one in notices] == ["不服法人　様", "見本　花子　様", "反対法人　様"]
+    assert [texts.words_of(one)["to_name"] for one in notices] == ["不服法人　様", "見本　花子　様", "反対法人　様"]
     assert PERSON["name"] not in page(notices[0])
     ruling = issued(drafted(case, LetterKind.RULING))
     assert "裁決の取消しの訴え" in text(ruling, "appeal")
@@ -391,7 +391,7 @@ def test_who_wins_an_appeal_is_told_and_shown_before_the_request_is_closed(rulin
 def test_a_correction_that_a_ruling_grants_in_part_is_told_as_such():
     outcome = notified(correction(), kind=OutcomeKind.DECLINED, reason="理由")
     letter = drafted(outcome.case, appeal=won(outcome, Ruling.PARTLY_UPHELD))
-    assert letters.words_of(letter)["title"] == "保有個人情報一部訂正決定通知書"
+    assert texts.words_of(letter)["title"] == "保有個人情報一部訂正決定通知書"
 
 
 def test_an_earlier_execution_does_not_carry_out_a_ruling_and_a_closed_request_stays(case):
@@ -408,8 +408,8 @@ def test_no_letter_goes_out_without_advice_or_under_the_name_of_another_body(uni
     case = decided(held(case, (units["school"], [Found("指導の記録")]))).case
     letter = edited(drafted(case), appeal="なし")
     given = {"number": "1", "paper_day": ON, "texts": {}, "lock": letter.lock, "actor": SYSTEM}
-    letter = letters.edit_letter(letter, head={"issuer": "練馬区長"}, **given)
-    with pytest.raises(letters.Incomplete, match=r"実施機関名（練馬区教育委員会）.*教示"):
+    letter = drafts.edit_letter(letter, head={"issuer": "練馬区長"}, **given)
+    with pytest.raises(errors.Incomplete, match=r"実施機関名（練馬区教育委員会）.*教示"):
         issued(letter)
 
 
@@ -425,11 +425,11 @@ def test_the_other_holders_extension_a_used_number_and_a_missing_telephone_are_p
         **BY,
     )
     first, second = (
-        edited(letters.draft_letter(case, about=one.key, paper_day=ON, actor=SYSTEM)) for one in subjects_of(case)
+        edited(drafts.draft_letter(case, about=one.key, paper_day=ON, actor=SYSTEM)) for one in subjects_of(case)
     )
     issued(first)
     assert "練馬区教育委員会の決定期間延長通知書が未発出" in tab(office, case, "letters")
-    assert list(cautions.warnings_of(second, letters.words_of(second))) == []
+    assert list(cautions.warnings_of(second, texts.words_of(second))) == []
     other = edited(drafted(decided(received()).case), number="６総第１号")
     shown = office.get(reverse("issue_letter", args=[other.case_id, other.pk])).text
     settings = reverse("master_rows", args=["municipality"])
@@ -471,23 +471,23 @@ def test_a_draft_of_an_earlier_release_or_of_other_days_is_drafted_again(case):
     letter = edited(drafted(case, LetterKind.EXTENSION, ON))
     assert text(letter, "due") == "10日間延長し、令和6年7月13日までとします。"
     extend_request(case, extension_days=20, lock=case.lock, sends_later=False, **given)
-    with pytest.raises(letters.Outdated, match="決定の期限、延長する日数が変わりました"):
+    with pytest.raises(errors.Outdated, match="決定の期限、延長する日数が変わりました"):
         issued(letter)
-    old = letters.redraft_letter(letter, actor=SYSTEM)
-    words = {name: value for name, value in letters.words_of(old).items() if name not in ("receipt", "terms")}
+    old = drafts.redraft_letter(letter, actor=SYSTEM)
+    words = {name: value for name, value in texts.words_of(old).items() if name not in ("receipt", "terms")}
     old.seal(words=json.dumps(words | {"form_label": "（様式は仮）"}))
     old.layout_code, old.organ = "", None
     old.save_as(SYSTEM, action="edit_letter")
     assert "（様式は仮）" in page(old)
-    with pytest.raises(letters.Outdated, match="以前の様式"):
+    with pytest.raises(errors.Outdated, match="以前の様式"):
         issued(old)
-    new = letters.redraft_letter(old, actor=SYSTEM)
+    new = drafts.redraft_letter(old, actor=SYSTEM)
     assert (new.number, "仮" in page(new), issued(new).status) == (old.number, False, PaperStatus.ISSUED)
 
 
 def test_the_office_sends_a_letter_of_its_own_and_a_wrong_placeholder_is_named(case):
     layout = own_layout()
-    assert letters.words_of(issued(drafted(case, LetterKind.OWN)))["title"] == "保有個人情報の開示請求について（通知）"
+    assert texts.words_of(issued(drafted(case, LetterKind.OWN)))["title"] == "保有個人情報の開示請求について（通知）"
     layout.wording["lead"] = "{phone}"
     layout.save_as(SYSTEM, action="load_demo")
     with pytest.raises(BrokenLayout, match="phone"):
@@ -504,7 +504,7 @@ def test_the_forms_say_what_they_are_about(case):
     assert "開示を受けた" in blank_form("correction", LATER)
     assert "委任する事項" in blank_form("proxy", LATER)
     letter = edited(drafted(decided(documented(case, Found("相談票"))).case))
-    form = enclosure_html(letter, letters.words_of(letter))
+    form = enclosure_html(letter, texts.words_of(letter))
     assert [words for words in ("練馬区長", letter.number, "相談票", "令和6年7月25日") if words not in form] == []
 
 

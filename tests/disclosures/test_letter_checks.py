@@ -7,10 +7,11 @@ from functools import partial
 import pytest
 from django.urls import reverse
 
-from disclosures.letters import blanks, services
+from disclosures.letters import blanks
 from disclosures.letters.cautions import warnings_of
 from disclosures.letters.gaps import gaps_of
-from disclosures.letters.services import words_of
+from disclosures.letters.services import drafts, errors
+from disclosures.letters.services.texts import words_of
 from disclosures.models import Proves
 from disclosures.requesters.services.people import Proof
 from disclosures.requesters.services.representation import report_authority_loss, revoke_authority_loss
@@ -90,7 +91,7 @@ def test_no_decision_is_sent_to_a_representative_who_has_lost_authority(office):
 def test_a_letter_without_a_title_gets_one_in_the_editor_before_it_goes_out(office):
     reword("letter-decision-full", lambda layout: setattr(layout, "title", "{principal}様に係る開示決定通知書"))
     letter = drafted(decided(received()).case)
-    with pytest.raises(services.Incomplete, match="標題"):
+    with pytest.raises(errors.Incomplete, match="標題"):
         issued(letter)
     for title in ("誤り", "開示決定通知書"):
         office.post(url("edit_letter", letter), boxes(office, url("edit_letter", letter)) | {"title": title})
@@ -118,7 +119,7 @@ def test_the_blanks_of_the_execution_take_usual_spellings_and_refuse_impossible_
     blank = {"text": "準備に要する日数　3日、送付に要する費用　（記入してください）円"}
     sections = [one | blank if one["key"] == "execution" else one for one in words["sections"]]
     assert gaps_of(letter, words | {"sections": sections})[0].label.endswith("（送付に要する費用）")
-    with pytest.raises(services.Incomplete, match=r"実施できる日時（.+にしてください）"):
+    with pytest.raises(errors.Incomplete, match=r"実施できる日時（.+にしてください）"):
         issued(edited(letter, paper_day=date(2024, 7, 2)))
 
 
@@ -144,7 +145,7 @@ def test_a_new_draft_keeps_what_was_typed_unless_the_facts_or_the_layout_have_ch
     sent = boxes(office, page) | typed(BLANKS) | head | {"text_contact": "窓口", "text_appeal": ""}
     assert office.post(page, sent).status_code == 303
     for _ in range(2):
-        letter = services.redraft_letter(letter, actor=SYSTEM)
+        letter = drafts.redraft_letter(letter, actor=SYSTEM)
         assert head.items() <= words_of(letter).items()
         assert (text(letter, "contact"), "審査請求" in text(letter, "appeal")) == ("窓口", True)
         assert TO_FILL not in text(letter, "execution")
@@ -155,7 +156,7 @@ def test_a_new_draft_keeps_what_was_typed_unless_the_facts_or_the_layout_have_ch
 
     reword("letter-texts", change)
     for _ in ("with the digests of the drafted texts", "and without, as of an earlier release"):
-        letter = services.redraft_letter(letter, actor=SYSTEM)
+        letter = drafts.redraft_letter(letter, actor=SYSTEM)
         assert [words for words in (*FILLED, "駐車場") if words not in text(letter, "execution")] == []
         words = words_of(letter)
         assert (text(letter, "contact"), words["to_postcode"], words["seal"]) == ("新しい窓口", "176-0001", "公印省略")

@@ -19,9 +19,11 @@ from disclosures.deadlines.terms import application_deadline
 from disclosures.decisions.services.deciding import Particulars, notify_outcome
 from disclosures.decisions.services.documents import Found, Held
 from disclosures.kinds import RequestKind
-from disclosures.letters import services as letters
 from disclosures.letters.cautions import warnings_of
 from disclosures.letters.reasons import says_nothing, worded
+from disclosures.letters.services import errors, issues
+from disclosures.letters.services.drafts import edit_letter
+from disclosures.letters.services.texts import words_of
 from disclosures.models import ClosedDay, FeeSchedule, LetterKind, OutcomeKind, Phrase, Proves
 from disclosures.requesters.services.people import NotProven, Proof
 from disclosures.upgrading import update_reference_data
@@ -51,11 +53,11 @@ _rows, rows = shared(_ward)
 def issued(letter, **texts):
     letter = edited(letter, **texts)
     given = {"harmless": "題名の一部であるため。", "particulars": has_left(letter)}
-    return letters.issue_letter(letter, lock=letter.lock, **given, **BY)
+    return issues.issue_letter(letter, lock=letter.lock, **given, **BY)
 
 
 def warnings(letter):
-    return "".join(warnings_of(letter, letters.words_of(letter)))
+    return "".join(warnings_of(letter, words_of(letter)))
 
 
 @pytest.mark.parametrize(("day", "set_to"), [(ON, "令和6年6月27日"), (ON + 9 * DAY, "到達の日から１４日以内")])
@@ -65,7 +67,7 @@ def test_a_correction_is_asked_for_with_a_period(rows, day, set_to):
     )
     letter = drafted(rows["case"], LetterKind.CORRECTION, day)
     for wrong in ("", "速やかに", day.isoformat()):
-        with pytest.raises(letters.Incomplete, match="補正の期限"):
+        with pytest.raises(errors.Incomplete, match="補正の期限"):
             issued(letter, correct_by=wrong)
     assert issued(letter, correct_by=set_to).issued_on == day
 
@@ -76,7 +78,7 @@ def test_a_correction_may_ask_its_reader_to_fill_something_in(rows):
     )
     letter = drafted(rows["case"], LetterKind.CORRECTION, ON)
     for blank in (TO_FILL, "記入してください", "（補正の内容を記入してください）"):
-        with pytest.raises(letters.Incomplete, match="補正を求める内容"):
+        with pytest.raises(errors.Incomplete, match="補正を求める内容"):
             issued(letter, correction=blank)
     assert issued(letter, correction="年度を記入してください。").issued_on == ON
 
@@ -91,7 +93,7 @@ def test_the_requester_hears_of_a_transfer_after_the_conference_and_the_transfer
         issued(notice)
     transfer = edited(drafted(outcome.case, LetterKind.TRANSFER, day + DAY))
     given = {"number": "1", "paper_day": day + DAY, "texts": {}, "lock": transfer.lock, "actor": SYSTEM}
-    issued(letters.edit_letter(transfer, head={"to_name": "東京都知事　様"}, **given))
+    issued(edit_letter(transfer, head={"to_name": "東京都知事　様"}, **given))
     with pytest.raises(ValidationError, match="移送書の日付"):
         issued(notice)
     assert issued(notice, paper_day=day + DAY).issued_on == day + DAY
@@ -113,7 +115,7 @@ def test_an_objector_is_told_an_open_day_and_nothing_is_disclosed_before_it(rows
     letter = drafted(outcome.case, LetterKind.THIRD_PARTY_TOLD, day)
     assert text(letter, "execute_on") == words
     for wrong in ("追って連絡", str(first - DAY), str(first + (5 - first.weekday()) * DAY)):
-        with pytest.raises(letters.Incomplete, match="開示を実施する日"):
+        with pytest.raises(errors.Incomplete, match="開示を実施する日"):
             issued(letter, execute_on=wrong)
     issued(letter, execute_on=words)
     with pytest.raises(DomainError, match=words):
@@ -131,7 +133,7 @@ def test_a_refusal_to_say_whether_data_exists_reads_the_same_whoever_holds_any(r
             decided(case, OutcomeKind.EXISTENCE_REFUSED, reason="通報の有無が分かるため（法第78条第1項第2号）。")
             drafts = decision_letters(case)
             assert before == Holders(case).of_notices() == [one.organ for one in drafts]
-            said.append([letters.words_of(one) for one in drafts])
+            said.append([words_of(one) for one in drafts])
             assert (again(case).status, warnings(drafts[0])) == ("decided", "")
             assert ("件名" in warnings(edited(drafts[0], reason="通報の記録について"))) == any(answers)
     assert [words["issuer"] for words in said[0]] == ["練馬区長", "練馬区教育委員会"]
@@ -147,7 +149,7 @@ def test_who_disclosed_the_data_decides_on_it_unless_another_is_asked(rows, kind
         if referred:
             held(case, (rows["units"]["tax"], [Found("写し")]))
         decided(case, OutcomeKind.ACCEPTED)
-        assert [letters.words_of(one)["issuer"] for one in decision_letters(case)] == [issuer]
+        assert [words_of(one)["issuer"] for one in decision_letters(case)] == [issuer]
 
 
 def test_a_refusal_without_a_ground_or_without_facts_is_questioned(rows):
@@ -205,10 +207,10 @@ def test_a_disclosing_letter_speaks_of_its_issuers_records_and_gives_the_costs(r
     for day, costs in ((ON, ["10円（全3枚で30円）", "窓口で現金"]), (ON + DAY, ["60円", "納付書", "免除"])):
         with rolled_back(str(day)):
             letter = drafted(case, paper_day=day)
-            assert "開示請求について、" in letters.words_of(letter)["lead"]
+            assert "開示請求について、" in words_of(letter)["lead"]
             assert [words for words in costs if words not in text(letter, "execution")] == []
     case.store_as(SYSTEM, action="load_demo", transferred_from="東京都知事", transferred_on=case.received_on)
-    assert "のうち、練馬区教育委員会が保有する情報について" in letters.words_of(drafted(case, paper_day=ON))["lead"]
+    assert "のうち、練馬区教育委員会が保有する情報について" in words_of(drafted(case, paper_day=ON))["lead"]
 
 
 def test_the_fee_of_a_request_is_recorded_with_its_reduction_and_owed_until_it_is_paid(rows):

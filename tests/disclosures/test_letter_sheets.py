@@ -13,7 +13,7 @@ from django.utils.html import strip_tags
 from disclosures.cases.sheets.request_form import blank_form
 from disclosures.kinds import kinds_on
 from disclosures.letters.drafting import SHARED, code_of
-from disclosures.letters.services import words_of
+from disclosures.letters.services.texts import words_of
 from disclosures.letters.values import MARK
 from disclosures.models import Letter, LetterKind, OutcomeKind, Proves
 from disclosures.requesters.services.people import Proof

@@ -8,7 +8,7 @@ from django.urls import reverse
 
 from disclosures.decisions.services.deciding import remove_outcome
 from disclosures.kinds import RequestKind
-from disclosures.letters.services import words_of
+from disclosures.letters.services.texts import words_of
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import Appeal, LetterKind, OutcomeKind, ThirdParty
 from nerima_core.dispatches.papers import PaperStatus

@@ -13,7 +13,8 @@ from disclosures.execution.plans import Plan
 from disclosures.letters import values
 from disclosures.letters.cautions import warnings_of
 from disclosures.letters.gaps import gaps_of
-from disclosures.letters.services import redraft_letter, words_of
+from disclosures.letters.services.drafts import redraft_letter
+from disclosures.letters.services.texts import words_of
 from disclosures.letters.told import told_by
 from disclosures.models import FeeSchedule, LetterKind
 from nerima_core.dispatches.services.approvals import Standing, submit_paper

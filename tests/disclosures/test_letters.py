@@ -9,8 +9,9 @@ from django.urls import reverse
 
 from disclosures.cases.services.rows import WrongDay
 from disclosures.kinds import RequestKind
-from disclosures.letters import services
-from disclosures.letters.services import HEAD, words_of
+from disclosures.letters.services import drafts, errors, issues
+from disclosures.letters.services.drafts import HEAD
+from disclosures.letters.services.texts import words_of
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import Letter, LetterKind, OutcomeKind
 from nerima_core.dispatches.errors import NoLongerDraft
@@ -65,8 +66,8 @@ def test_a_request_has_as_many_letters_as_it_has_to_tell():
 
 
 def test_what_is_not_registered_is_not_told(case):
-    with pytest.raises(services.NothingToTell):
-        services.draft_letter(case, about="extension", paper_day=TOLD_ON, actor=SYSTEM)
+    with pytest.raises(errors.NothingToTell):
+        drafts.draft_letter(case, about="extension", paper_day=TOLD_ON, actor=SYSTEM)
 
 
 def test_two_clicks_make_one_draft_and_after_it_went_out_another_one(letter):
@@ -89,22 +90,22 @@ def test_the_last_day_to_apply_follows_the_day_on_the_paper(letter):
 def test_of_two_who_edit_the_second_is_told(letter):
     edited(letter)
     with pytest.raises(StaleEdit):
-        services.issue_letter(letter, lock=0, on=LATER, actor=SYSTEM)
+        issues.issue_letter(letter, lock=0, on=LATER, actor=SYSTEM)
 
 
 def test_a_letter_with_words_left_to_fill_or_without_its_reason_stays(rows):
     letter = drafted(decided(OutcomeKind.REFUSED, rows["asked"], reason="").case)
-    with pytest.raises(services.Incomplete, match="開示しない理由"):
-        services.issue_letter(letter, lock=letter.lock, on=LATER, actor=SYSTEM)
+    with pytest.raises(errors.Incomplete, match="開示しない理由"):
+        issues.issue_letter(letter, lock=letter.lock, on=LATER, actor=SYSTEM)
     letter = edited(letter, appeal="")
-    with pytest.raises(services.Incomplete, match="この決定に不服があるとき"):
-        services.issue_letter(letter, lock=letter.lock, on=LATER, actor=SYSTEM)
+    with pytest.raises(errors.Incomplete, match="この決定に不服があるとき"):
+        issues.issue_letter(letter, lock=letter.lock, on=LATER, actor=SYSTEM)
 
 
 def test_nothing_goes_out_on_a_day_to_come(letter):
     letter = edited(letter)
     with pytest.raises(WrongDay):
-        services.issue_letter(letter, lock=letter.lock, on=TOLD_ON - timedelta(days=1), actor=SYSTEM)
+        issues.issue_letter(letter, lock=letter.lock, on=TOLD_ON - timedelta(days=1), actor=SYSTEM)
 
 
 @pytest.mark.parametrize(
@@ -134,8 +135,8 @@ def test_a_consultation_gives_the_complaint_its_day(rows):
 def test_a_day_other_than_the_registered_one_is_refused_and_nothing_changes(rows):
     case = on_the_way(LetterKind.EXTENSION, case=rows["asked"])
     letter = edited(drafted(case, LetterKind.EXTENSION, TOLD_ON + timedelta(days=1)))
-    with pytest.raises(services.OtherDay, match="令和6年6月25日に通知した"):
-        services.issue_letter(letter, lock=letter.lock, on=LATER, actor=SYSTEM)
+    with pytest.raises(errors.OtherDay, match="令和6年6月25日に通知した"):
+        issues.issue_letter(letter, lock=letter.lock, on=LATER, actor=SYSTEM)
     assert Letter.objects.get(pk=letter.pk).status == PaperStatus.DRAFT
 
 
@@ -143,7 +144,7 @@ def test_what_went_out_never_changes_and_reprints_word_for_word(letter, office):
     letter = issued(letter)
     url = reverse("print_letter", args=[letter.case_id, letter.pk])
     first = office.get(url)
-    for service in (services.edit_letter, services.drop_letter, services.issue_letter):
+    for service in (drafts.edit_letter, drafts.drop_letter, issues.issue_letter):
         given = {"edit_letter": {"number": "", "paper_day": TOLD_ON, "head": {}, "texts": {}, "lock": letter.lock}}
         given["issue_letter"] = {"lock": letter.lock, "on": LATER}
         with pytest.raises(NoLongerDraft):
@@ -161,7 +162,7 @@ def test_what_went_out_never_changes_and_reprints_word_for_word(letter, office):
 
 
 def test_a_dropped_draft_says_so_on_paper(letter, office):
-    letter = services.drop_letter(letter, actor=SYSTEM)
+    letter = drafts.drop_letter(letter, actor=SYSTEM)
     pdf = office.get(reverse("print_letter", args=[letter.case_id, letter.pk])).content
     assert "取りやめ" in text_of(pdf)
 
@@ -192,7 +193,7 @@ def test_who_does_not_work_on_the_request_reads_no_letter(letter):
         for action in ("view_letter", "print_letter", "print_address", "edit_letter"):
             assert client.get(reverse(action, args=[letter.case_id, letter.pk])).status_code in (403, 404), role
         with pytest.raises(NotPermitted):
-            services.drop_letter(letter, actor=user)
+            drafts.drop_letter(letter, actor=user)
 
 
 def test_on_screen_from_the_request_to_the_letter_that_went_out(case, office):

@@ -3,7 +3,7 @@
 import pytest
 
 from disclosures.decisions.services.documents import Found
-from disclosures.letters.services import words_of
+from disclosures.letters.services.texts import words_of
 from disclosures.models import Letter
 from tests.disclosures.test_desk import BLANKS, SUBMIT, _office, answered_request, desk, named, press  # noqa: F401
 

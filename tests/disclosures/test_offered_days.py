@@ -7,7 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from disclosures.letters.gaps import gaps_of
-from disclosures.letters.services import words_of
+from disclosures.letters.services.texts import words_of
 from disclosures.letters.told import told_by
 from nerima_core.dispatches.services.afterwards import record_sending
 from nerima_core.history.errors import DomainError

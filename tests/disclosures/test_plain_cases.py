@@ -16,8 +16,8 @@ from disclosures.cases.services.closing import close_request
 from disclosures.decisions.services.deciding import Particulars
 from disclosures.decisions.services.documents import Found, Held
 from disclosures.decisions.services.referring import answer_referral
-from disclosures.letters.services import issue_letter
-from disclosures.letters.services import words_of as letter_words
+from disclosures.letters.services.issues import issue_letter
+from disclosures.letters.services.texts import words_of as letter_words
 from disclosures.letters.sources import changes_of
 from disclosures.models import Appeal, DisclosureRequest, EventKind, FeeSchedule, LetterKind, OutcomeKind, Ruling
 from disclosures.redaction.parts import basis_of

@@ -24,7 +24,7 @@ from disclosures.execution.recipients import Recipient
 from disclosures.execution.services import recipients, third_parties
 from disclosures.kinds import RequestKind
 from disclosures.letters.cautions import warnings_of
-from disclosures.letters.services import words_of
+from disclosures.letters.services.texts import words_of
 from disclosures.models import Appeal, Outcome, OutcomeKind, Proves, RequestStatus, Revision, TermPolicy
 from disclosures.requesters.services.people import Proof
 from disclosures.requesters.services.representation import report_authority_loss

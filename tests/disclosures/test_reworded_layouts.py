@@ -9,7 +9,7 @@ from django.urls import reverse
 from disclosures.appeals.services.parties import Person, add_party
 from disclosures.decisions.services.documents import Found
 from disclosures.execution.plans import Plan
-from disclosures.letters.services import issue_letter, set_day
+from disclosures.letters.services.issues import issue_letter, set_day
 from disclosures.models import Appeal, FeeSchedule, LetterKind, PartyRole
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError

@@ -12,8 +12,8 @@ from disclosures.deadlines.terms import NoticeTooLate, WrongExtensionDays
 from disclosures.decisions.services.documents import Found
 from disclosures.execution.recipients import Recipient
 from disclosures.execution.services.recipients import list_recipients
-from disclosures.letters import services as letters
 from disclosures.letters.paper_kind import LETTERS
+from disclosures.letters.services import texts
 from disclosures.models import LetterKind, OutcomeKind, RequestStatus
 from disclosures.statistics.reading import bases_of
 from nerima_core.history.errors import DomainError
@@ -117,7 +117,7 @@ def test_a_partial_correction_names_both_parts_and_each_recipient_is_told_what_w
     case = correction(information="納付の記録")
     decided(case, OutcomeKind.PARTLY_ACCEPTED, reason="電話のメモは、事実と認められるため。")
     notice = drafted(again(case), paper_day=ON)
-    assert unfilled_labels(letters.words_of(notice)) == ["請求に応じる部分およびその内容", "請求に応じない部分"]
+    assert unfilled_labels(texts.words_of(notice)) == ["請求に応じる部分およびその内容", "請求に応じない部分"]
     issued(edited(notice, granted="納付日を5月1日に訂正する。", declined="電話のメモ"))
     remedied(again(case), ON + DAY)
     list_recipients(case, recipients=[Recipient("東京都知事"), Recipient("見本市長")], actor=SYSTEM)

@@ -16,7 +16,7 @@ from disclosures.deadlines.services.corrections import ask_request_correction
 from disclosures.deadlines.services.extending import extend_request
 from disclosures.decisions.services.documents import Found
 from disclosures.execution.services.third_parties import ask_third_party
-from disclosures.letters import services as letter_services
+from disclosures.letters.services import drafts, texts
 from disclosures.letters.sources import changes_of
 from disclosures.models import DisclosureRequest, LetterKind, Mark, OriginalPage, OutcomeKind, Requester
 from disclosures.redaction import storage
@@ -209,8 +209,8 @@ def test_a_corrected_address_outdates_the_drafts_to_that_person(office):
             assert office.post(url, {"address": "新町2-2"}).status_code == 303
             assert boxes(office, url)["address"] == "新町2-2"
             draft.refresh_from_db()
-            assert "宛先の住所" in [one.label for one in changes_of(draft, letter_services.words_of(draft))]
-            redrafted = letter_services.redraft_letter(draft, actor=SYSTEM)
-            assert letter_services.words_of(redrafted)["to_address"] == "新町2-2"
+            assert "宛先の住所" in [one.label for one in changes_of(draft, texts.words_of(draft))]
+            redrafted = drafts.redraft_letter(draft, actor=SYSTEM)
+            assert texts.words_of(redrafted)["to_address"] == "新町2-2"
     with refused(DomainError, "請求者を表示"):
         edit_address(case.appeal_parties.get(role="requester"), address="新町2-2", actor=SYSTEM)

@@ -16,7 +16,7 @@ from councils.minutes.services.minutes import publish_minutes, send_minutes, set
 from councils.models import BlockKind
 from councils.papers.services import require_distributable
 from disclosures.decisions.services.deciding import withdraw_request
-from disclosures.letters.services import issue_letter
+from disclosures.letters.services.issues import issue_letter
 from incidents.models import StatementKind
 from incidents.statements.services import issue_statement
 from nerima_core.dispatches import kinds

@@ -9,7 +9,9 @@ from django.urls import reverse
 from disclosures.cases.services.closing import unfinished
 from disclosures.cases.steps import steps_of
 from disclosures.decisions.services.deciding import remove_outcome
-from disclosures.letters.services import drop_letter, issue_letter, redraft_letter, words_of
+from disclosures.letters.services.drafts import drop_letter, redraft_letter
+from disclosures.letters.services.issues import issue_letter
+from disclosures.letters.services.texts import words_of
 from disclosures.models import Letter, Look
 from nerima_core.dispatches.errors import NotApproved, NotApprover, OtherStage
 from nerima_core.dispatches.models import Dispatch, Mode

@@ -7,7 +7,7 @@ from django.urls import reverse
 
 from councils.meetings.services.meetings import cancel_meeting
 from disclosures.decisions.services.deciding import remove_outcome
-from disclosures.letters.services import issue_letter
+from disclosures.letters.services.issues import issue_letter
 from disclosures.models import OutcomeKind
 from incidents.cases.services.reporting import cancel_incident
 from incidents.models import Statement, StatementKind

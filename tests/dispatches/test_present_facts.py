@@ -19,7 +19,10 @@ from disclosures.decisions.services.deciding import notify_outcome, withdraw_req
 from disclosures.letters.cautions import warnings_of
 from disclosures.letters.facts import apply_by
 from disclosures.letters.gaps import why_outdated
-from disclosures.letters.services import Incomplete, edit_letter, issue_letter, redraft_letter, words_of
+from disclosures.letters.services.drafts import edit_letter, redraft_letter
+from disclosures.letters.services.errors import Incomplete
+from disclosures.letters.services.issues import issue_letter
+from disclosures.letters.services.texts import words_of
 from disclosures.models import DisclosureRequest, Letter, LetterKind, OutcomeKind
 from disclosures.requesters.services.people import edit_requester, person_of
 from nerima_core.common.wareki import format_date

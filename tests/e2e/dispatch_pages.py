@@ -1,6 +1,6 @@
 """決裁・発出 in every state that a page shows."""
 
-from disclosures.letters.services import issue_letter
+from disclosures.letters.services.issues import issue_letter
 from nerima_core.dispatches.models import Mode
 from nerima_core.dispatches.services.approvals import submit_paper
 from nerima_core.dispatches.services.issues import Particulars

@@ -14,7 +14,8 @@ from django.utils.html import strip_tags
 from lxml import html
 
 from councils.models import Appointment, Meeting
-from disclosures.letters.services import draft_letter, words_of
+from disclosures.letters.services.drafts import draft_letter
+from disclosures.letters.services.texts import words_of
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import DisclosureRequest, Referral, RequestStatus
 from incidents.models import Incident, IncidentStatus

@@ -5,7 +5,7 @@ from datetime import date
 
 import pytest
 
-from disclosures.letters.services import words_of
+from disclosures.letters.services.texts import words_of
 from disclosures.letters.sheets.enclosures import enclosure_html
 from disclosures.models import Erasure, FeeSchedule, Outcome, RecipientNotice, RequestCorrection, TermPolicy, ThirdParty
 from nerima_core.common.regime import Regime

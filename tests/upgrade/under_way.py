@@ -22,7 +22,7 @@ from councils.papers.services import add_paper
 from disclosures.appeals.services.course import consult_appeal, file_appeal, report_appeal, rule_appeal
 from disclosures.decisions.services.deciding import notify_outcome, remove_outcome
 from disclosures.decisions.services.documents import Found
-from disclosures.letters.services import issue_letter
+from disclosures.letters.services.issues import issue_letter
 from disclosures.letters.waiting import EXECUTION
 from disclosures.models import LetterKind, OutcomeKind, Ruling
 from incidents.cases.services.measures import edit_measures

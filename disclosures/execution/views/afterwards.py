@@ -14,7 +14,7 @@ from disclosures.execution.forms.events import RemoveExecutionForm
 from disclosures.execution.forms.handover import ACTS, ExecuteDisclosureForm
 from disclosures.execution.recipients import corrected_on
 from disclosures.execution.services import executing, payments, recipients, third_parties
-from disclosures.letters.services import words_of
+from disclosures.letters.services.texts import words_of
 from disclosures.letters.sources import new_figures
 from disclosures.models import Execution
 from disclosures.redaction.handover import why_unchecked

@@ -13,7 +13,8 @@ from typing import Any
 from django.db.models import QuerySet
 
 from disclosures.letters import drafting, guidance, layout_blanks, offer, scopes
-from disclosures.letters.services import SHEET, open_letter
+from disclosures.letters.services.issues import SHEET
+from disclosures.letters.services.texts import open_letter
 from disclosures.letters.subjects import ABOUT
 from disclosures.letters.visit_days import rule_of
 from disclosures.models import Letter

@@ -12,7 +12,8 @@ from disclosures.decisions.services import deciding, referring
 from disclosures.decisions.services.documents import Found
 from disclosures.demo.demo_samples import receive_sample
 from disclosures.execution.services import executing
-from disclosures.letters import services as letters
+from disclosures.letters.services import drafts, issues
+from disclosures.letters.services.texts import words_of
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import (
     DisclosureRequest,
@@ -79,15 +80,15 @@ def closed_request(department: Department, day: date) -> DisclosureRequest:
 
 def _send_decision(case: DisclosureRequest, day: date) -> None:
     about = next(subject.key for subject in subjects_of(case) if subject.kind == LetterKind.DECISION)
-    draft = letters.draft_letter(case, about=about, paper_day=day, actor=SYSTEM)
-    words = letters.words_of(draft)
-    head = {name: words[name] for name in letters.HEAD}
+    draft = drafts.draft_letter(case, about=about, paper_day=day, actor=SYSTEM)
+    words = words_of(draft)
+    head = {name: words[name] for name in drafts.HEAD}
     texts = {section["key"]: section["text"] and _filled(section["text"]) for section in words["sections"]}
-    draft = letters.edit_letter(
+    draft = drafts.edit_letter(
         draft, number=_NUMBER, paper_day=day, head=head, texts=texts, lock=draft.lock, actor=SYSTEM
     )
     posted = Particulars(sent_on=day, way=Way.LETTER)
-    letters.issue_letter(draft, lock=draft.lock, particulars=posted, on=day, actor=SYSTEM)
+    issues.issue_letter(draft, lock=draft.lock, particulars=posted, on=day, actor=SYSTEM)
 
 
 def _filled(text: str) -> str:

@@ -15,7 +15,8 @@ from disclosures.demo.demo_requests import open_day, spread
 from disclosures.demo.demo_samples import KEPT_YEARS, Sample, receive_sample, write_people, write_samples
 from disclosures.execution.services import executing
 from disclosures.kinds import RequestKind
-from disclosures.letters import services as letters
+from disclosures.letters.services import drafts, issues
+from disclosures.letters.services.texts import words_of
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import (
     DisclosureRequest,
@@ -111,15 +112,15 @@ def _send_correction(case: DisclosureRequest, day: date) -> Story:
     """The ward asks for no 決裁 yet, so the letter is a 要確認操作."""
     about = next(one.key for one in subjects_of(case) if one.kind == LetterKind.CORRECTION)
     officer = yield Turn(Role.OFFICE, day, hour=15)
-    draft = letters.draft_letter(case, about=about, paper_day=day, actor=officer)
-    words = letters.words_of(draft)
-    head = {name: words[name] for name in letters.HEAD}
+    draft = drafts.draft_letter(case, about=about, paper_day=day, actor=officer)
+    words = words_of(draft)
+    head = {name: words[name] for name in drafts.HEAD}
     texts = {section["key"]: section["text"] for section in words["sections"]}
-    draft = letters.edit_letter(
+    draft = drafts.edit_letter(
         draft, number="見本第1号", paper_day=day, head=head, texts=texts, lock=draft.lock, actor=officer
     )
     posted = Particulars(sent_on=day, way=Way.LETTER)
-    letters.issue_letter(draft, lock=draft.lock, particulars=posted, on=day, actor=officer)
+    issues.issue_letter(draft, lock=draft.lock, particulars=posted, on=day, actor=officer)
 
 
 def _refer(scenario: Scenario, case: DisclosureRequest, item: Mapping[str, Any], day: date) -> None:

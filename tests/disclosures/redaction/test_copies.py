@@ -20,7 +20,7 @@ from disclosures.cases.steps import steps_of
 from disclosures.decisions.services.documents import Found, Held
 from disclosures.letters.cautions import warnings_of
 from disclosures.letters.gaps import gaps_of, why_outdated
-from disclosures.letters.services import words_of
+from disclosures.letters.services.texts import words_of
 from disclosures.models import Copy, CopyPolicy, Execution, FeeSchedule, Mark, Ruling
 from disclosures.redaction.copies import FitCopy
 from disclosures.redaction.marks import MM, marks_of

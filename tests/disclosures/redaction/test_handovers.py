@@ -15,7 +15,7 @@ from disclosures.decisions.services.revisions import revise_outcome
 from disclosures.execution.handovers import documents_left
 from disclosures.letters.gaps import why_outdated
 from disclosures.letters.paper_kind import LETTERS
-from disclosures.letters.services import words_of
+from disclosures.letters.services.texts import words_of
 from disclosures.models import Execution, FeeSchedule
 from disclosures.redaction.copies import FitCopy
 from nerima_core.history.errors import DomainError

@@ -16,7 +16,8 @@ from disclosures.execution.services.applications import record_application
 from disclosures.execution.services.payments import record_payment
 from disclosures.letters.cautions import warnings_of
 from disclosures.letters.gaps import gaps_of
-from disclosures.letters.services import redraft_letter, words_of
+from disclosures.letters.services.drafts import redraft_letter
+from disclosures.letters.services.texts import words_of
 from disclosures.models import FeeSchedule, LetterKind, Method, Ruling
 from disclosures.redaction.copies import FitCopy
 from disclosures.redaction.services import copies

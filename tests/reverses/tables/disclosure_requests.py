@@ -12,7 +12,7 @@ from disclosures.decisions.services.documents import Found
 from disclosures.execution.recipients import Recipient
 from disclosures.execution.services import applications, payments, recipients, returns, third_parties
 from disclosures.kinds import RequestKind
-from disclosures.letters.services import drop_letter
+from disclosures.letters.services.drafts import drop_letter
 from disclosures.models import EventKind, OutcomeKind, Proves, Ruling
 from disclosures.requesters.services import deaths, notes, representation
 from disclosures.requesters.services.people import Proof

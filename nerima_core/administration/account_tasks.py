@@ -40,9 +40,6 @@ class MissingAccounts(TaskSource):
     has_rows = False
     queryset = Assignment.objects.none()
 
-    def own_rows(self) -> QuerySet:
-        return self.rows()
-
     def read(self, rows: QuerySet) -> list[Vacancy]:
         # What the office may enter in a 課's place needs no account.
         offices = Assignment.objects.as_of(self.day).filter(in_service("user__"), role=Role.OFFICE)

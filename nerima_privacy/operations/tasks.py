@@ -27,9 +27,6 @@ class Problems(TaskSource):
     is_computed = is_live = True
     queryset, has_rows = User.objects.none(), False
 
-    def own_rows(self) -> QuerySet:
-        return self.rows()
-
     def read(self, rows: QuerySet) -> list[Problem]:
         return [problem for problem in problems(timezone.now()) if not problem.is_expected]
 

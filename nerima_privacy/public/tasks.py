@@ -79,9 +79,6 @@ class _SiteTask(TaskSource):
     counted_in = "site_status"
     is_computed, has_rows, queryset = True, False, Ward.objects.none()
 
-    def own_rows(self) -> QuerySet:
-        return self.rows()
-
 
 class _Update(NamedTuple):
     """`turn` tells one round from the next, so that each is notified."""

@@ -192,7 +192,7 @@ class TaskSource:
 
     def own_rows(self) -> QuerySet:
         """Those of `rows` that wait for the user."""
-        return self.permitted(self.rows(), self.actions)
+        return self.permitted(self.rows(), self.actions) if self.has_rows else self.rows()
 
     def probe(self) -> QuerySet:
         """Rows without which nothing waits for anybody. Where `rows` is costly, simpler ones will do."""

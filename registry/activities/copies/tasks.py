@@ -25,9 +25,6 @@ class OutdatedCopies(TaskSource):
     queryset, has_rows = EntryUpdate.objects.none(), False  # the sources have the rows
     kept_with = __name__
 
-    def own_rows(self) -> QuerySet:
-        return self.rows()
-
     def read(self, rows: QuerySet) -> list[Item]:
         return list(queries.waiting(self.day, self.shared("trail", dict)).items())
 

@@ -39,9 +39,6 @@ class Misfits(TaskSource):
     queryset, has_rows = Dismissal.objects.none(), False  # the rules have the rows
     kept_with = __name__
 
-    def own_rows(self) -> QuerySet:
-        return self.rows()
-
     def read(self, rows: QuerySet) -> list[Line]:
         own, is_office = queries.own_departments(self.user), Role.OFFICE in self.user.roles_today
         together: dict[tuple[bool, str], list[Misfit]] = defaultdict(list)

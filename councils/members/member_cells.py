@@ -9,7 +9,7 @@ from councils.models import Body, Office
 from nerima_core.common.plausibility.kinds import Kind
 from nerima_core.common.text import name_key
 from nerima_core.common.values import Read, dates
-from nerima_core.exchange.cells import Day, Name, Text, UnknownValueError, day_of, plain
+from nerima_core.exchange.cells import Day, Name, Text, UnknownValueError, Value, day_of, plain
 
 UNKNOWN = "不明"  # what the list of members exports for an empty value
 MOST_TERMS = 999
@@ -87,7 +87,7 @@ class MemberName(KnownText):
         return read_name(value).name
 
 
-class BodyName(Text):
+class BodyName(Value):
     """審議体, by its name or its short name."""
 
     bodies: list[Body]
@@ -101,12 +101,8 @@ class BodyName(Text):
             raise UnknownValueError(message, [body.name for body in self.bodies])
         return body
 
-    def same(self, old: Any, new: Any) -> bool:
-        """Whether it is the same body."""
-        return bool(old == new)
 
-
-class TermNumber(Text):
+class TermNumber(Value):
     """期: 第7期, or 7."""
 
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> int | None:
@@ -120,10 +116,6 @@ class TermNumber(Text):
     def render(self, value: Any, obj: Any = None, **kwargs: Any) -> str:
         """「第7期」."""
         return f"第{value}期" if value else ""
-
-    def same(self, old: Any, new: Any) -> bool:
-        """Whether it is the same number."""
-        return bool(old == new)
 
 
 class PeriodText(Text):

@@ -22,6 +22,7 @@ from nerima_core.exchange.cells import (
     PartialDay,
     Text,
     UnknownValueError,
+    Value,
     plain,
     spelling_key,
 )
@@ -106,7 +107,7 @@ class ConsultationNumber(Name):
         return super().same(bare_consultation_number(old or ""), new)
 
 
-class SmallNumber(Text):
+class SmallNumber(Value):
     """A figure of the criteria, as 「1」 or 「類型1」."""
 
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> int | None:
@@ -115,10 +116,6 @@ class SmallNumber(Text):
         if text and not re.fullmatch(r"[0-9]{1,4}", text):
             raise ValueError("4桁までの数字で記入してください。")
         return int(text) if text else None
-
-    def same(self, old: Any, new: Any) -> bool:
-        """Whether it is the same number."""
-        return bool(old == new)
 
 
 class Date(PartialDay):

@@ -1,7 +1,6 @@
 """墨塗りの検査: whether a PDF that is about to be handed out still holds what it hides (docs/redaction-check.md)."""
 
 import json
-import os
 import shutil
 from argparse import ArgumentParser
 from pathlib import Path
@@ -83,27 +82,10 @@ class Command(ProjectCommand):
 def _publish(copy: Path, out: Path) -> None:
     """Write `out` under no name and name it when it is whole, so that a killed command leaves no part of it."""
     try:
-        try:
-            descriptor = os.open(out.parent, os.O_TMPFILE | os.O_WRONLY, 0o666)
-        except OSError:  # a network share has no nameless files
-            _write_beside(copy, out)
-            return
-        with open(descriptor, "wb") as file, copy.open("rb") as source:
+        with scratch.whole_file(out, 0o666) as file, copy.open("rb") as source:
             shutil.copyfileobj(source, file)
-            file.flush()
-            out.unlink(missing_ok=True)
-            os.link(f"/proc/self/fd/{descriptor}", out, src_dir_fd=descriptor)
     except OSError as refusal:
         raise CommandError(f"「{out}」に書き込めません（{refusal.strerror}）。", returncode=USAGE) from refusal
-
-
-def _write_beside(copy: Path, out: Path) -> None:
-    part = out.with_name(f".{out.name}.part")  # the next run takes the same name
-    try:
-        shutil.copyfile(copy, part)
-        part.replace(out)
-    finally:
-        part.unlink(missing_ok=True)
 
 
 def _data(found: Finding) -> dict[str, Any]:

@@ -6,9 +6,8 @@ import resource
 import signal
 import time
 from collections.abc import Callable, Generator, Iterator
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from multiprocessing.connection import Connection
-from multiprocessing.process import BaseProcess
 from pathlib import Path
 from typing import TypeVar
 
@@ -27,23 +26,19 @@ def apart(work: Callable[[Report], Answer], seconds: int, progress: Report | Non
 
     `progress` hears what the work reports. It is a job's, so the work then gives way to those who wait for a page.
     """
-    forking = multiprocessing.get_context("fork")
-    receiver, sender = forking.Pipe(duplex=False)
-    process = forking.Process(target=_answer, args=(work, receiver, sender, seconds, progress is not None))
-    process.start()
-    sender.close()
-    until = time.monotonic() + seconds
-    try:
+
+    def answer(sender: Connection) -> None:
+        _limit(seconds, niceness=19 if progress else 0)
+        sender.send((True, work(lambda done, total: sender.send((False, (done, total))))))
+
+    with _forked(answer) as receiver, suppress(EOFError):
+        until = time.monotonic() + seconds
         while receiver.poll(max(0.0, until - time.monotonic())):
             is_answer, value = receiver.recv()
             if is_answer:
                 return value  # type: ignore[no-any-return]
             if progress:
                 progress(*value)
-    except EOFError:
-        pass
-    finally:
-        _end(process, receiver)
     raise Ended
 
 
@@ -52,44 +47,44 @@ def streamed(work: Callable[[], Iterator[Answer]], seconds: int, count: int) -> 
 
     The process waits while an answer is not taken, so they do not pile up. Work for several answers gives way.
     """
-    forking = multiprocessing.get_context("fork")
-    receiver, sender = forking.Pipe(duplex=False)
 
-    def send_all() -> None:
-        receiver.close()  # so that it ends with its reader
+    def send_all(sender: Connection) -> None:
         _limit(seconds * max(1, count), niceness=5 if count > 1 else 0)  # at 19, a busy server would starve the OCR
         for answer in work():
             sender.send(answer)
 
-    process = forking.Process(target=send_all, daemon=True)
+    with _forked(send_all, daemon=True) as receiver:
+        try:
+            for _ in range(count):
+                if not receiver.poll(seconds):
+                    raise Ended
+                yield receiver.recv()
+        except (EOFError, OSError):
+            raise Ended from None
+
+
+@contextmanager
+def _forked(work: Callable[[Connection], None], daemon: bool | None = None) -> Iterator[Connection]:
+    """Yield what receives the messages of `work`, whose process ends with the block."""
+    forking = multiprocessing.get_context("fork")
+    receiver, sender = forking.Pipe(duplex=False)
+
+    def run() -> None:
+        receiver.close()  # or a long answer would wait for ever once its reader is killed
+        work(sender)
+
+    process = forking.Process(target=run, daemon=daemon)
     process.start()
     sender.close()
     try:
-        for _ in range(count):
-            if not receiver.poll(seconds):
-                raise Ended
-            yield receiver.recv()
-    except (EOFError, OSError):
-        raise Ended from None
+        yield receiver
     finally:
-        _end(process, receiver)
-
-
-def _end(process: BaseProcess, receiver: Connection) -> None:
-    if process.pid:
-        with suppress(ProcessLookupError):
-            os.killpg(process.pid, signal.SIGKILL)  # with the programs that it started
-    process.kill()
-    process.join()
-    receiver.close()
-
-
-def _answer(
-    work: Callable[[Report], Answer], receiver: Connection, sender: Connection, seconds: int, gives_way: bool
-) -> None:
-    receiver.close()  # or a long answer would wait for ever once its reader is killed
-    _limit(seconds, niceness=19 if gives_way else 0)
-    sender.send((True, work(lambda done, total: sender.send((False, (done, total))))))
+        if process.pid:
+            with suppress(ProcessLookupError):
+                os.killpg(process.pid, signal.SIGKILL)  # with the programs that it started
+        process.kill()
+        process.join()
+        receiver.close()
 
 
 def _limit(seconds: int, niceness: int) -> None:

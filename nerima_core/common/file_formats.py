@@ -60,9 +60,14 @@ def format_name(content: bytes) -> str:
 def _archive_name(content: bytes) -> str:
     if has_too_many_parts(content):
         return ARCHIVE
+    parts = part_names(content)
+    return "" if parts is None else next((name for part, name in _PARTS.items() if part in parts), ARCHIVE)
+
+
+def part_names(content: bytes) -> set[str] | None:
+    """Return the names in a ZIP archive; None for a damaged one."""
     try:
         with zipfile.ZipFile(BytesIO(content)) as archive:
-            parts = set(archive.namelist())
+            return set(archive.namelist())
     except (zipfile.BadZipFile, ValueError, NotImplementedError):
-        return ""
-    return next((name for part, name in _PARTS.items() if part in parts), ARCHIVE)
+        return None

@@ -2,7 +2,6 @@
 
 import re
 import warnings
-import zipfile
 import zlib
 from collections.abc import Callable, Collection
 from contextlib import suppress
@@ -137,11 +136,7 @@ def _is_word(content: bytes) -> bool:
     """A Word document begins as a workbook does; the names of its parts tell them apart."""
     if not content.startswith(ZIP):
         return False
-    try:
-        with zipfile.ZipFile(BytesIO(content)) as parts:
-            names = set(parts.namelist())
-    except (zipfile.BadZipFile, ValueError):
-        return False
+    names = file_formats.part_names(content) or set()
     return "[Content_Types].xml" in names and any(map(_WORD_PART.fullmatch, names))
 
 
@@ -292,11 +287,9 @@ def _examine_picture(name: str, content: bytes) -> bool:
 
 def _examine_workbook(name: str, content: bytes) -> bool:
     """A zip with a workbook in it; how large it becomes is asked by who reads it (common.tables)."""
-    try:
-        with zipfile.ZipFile(BytesIO(content)) as parts:
-            names = set(parts.namelist())
-    except (zipfile.BadZipFile, ValueError):
-        raise BrokenFile(name) from None
+    names = file_formats.part_names(content)
+    if names is None:
+        raise BrokenFile(name)
     if not {"[Content_Types].xml", "xl/workbook.xml"} <= names:
         raise WrongType(name, [FileType.XLSX])
     return False

@@ -1,6 +1,5 @@
 """大きすぎる送信: refused with the limit's name and with what was typed, before anything of it is stored."""
 
-from collections.abc import Callable
 from contextlib import suppress
 
 from django.conf import settings
@@ -10,20 +9,18 @@ from django.middleware.csrf import CsrfViewMiddleware
 from django.template.loader import render_to_string
 
 from nerima_core.common.limits import MAX_TEXT
+from nerima_core.common.middleware import Middleware
 from nerima_core.common.sent_texts import BodyEnds, typed_in
 from nerima_core.files.kinds import MEGABYTE
 
 PATIENCE = 20  # times the limit: so much is still heard out, because a browser reads no answer before it has sent
 
 
-class UploadLimitMiddleware:
+class UploadLimitMiddleware(Middleware):
     """413 for a request over UPLOAD_LIMIT or one of Django's DATA_UPLOAD_MAX_…. Stands before who reads it.
 
     It reads the form itself, since Django logs a traceback for what any later reader raises.
     """
-
-    def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
-        self.get_response = get_response
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
         body = BodyEnds(request)

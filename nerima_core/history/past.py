@@ -7,7 +7,6 @@ Each SELECT gets a WITH clause that puts the audit trail's rows under the table'
 therefore see the same moment, which simple-history's `as_of` does not give.
 """
 
-import sqlite3
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
@@ -59,10 +58,8 @@ def _clause(model: type[Model]) -> str:
         for field in model._meta.concrete_fields
     )
     # Without the hint, a table that is joined twice is first read whole.
-    knows_hint = connection.vendor != "sqlite" or sqlite3.sqlite_version_info >= (3, 35)
-    hint = "NOT MATERIALIZED" if knows_hint else ""
     return f"""
-        "{model._meta.db_table}" AS {hint} (
+        "{model._meta.db_table}" AS NOT MATERIALIZED (
             SELECT {columns} FROM "{trail.db_table}" entry
             WHERE history_type <> '-' AND history_id = (
                 SELECT MAX(earlier.history_id) FROM "{trail.db_table}" earlier

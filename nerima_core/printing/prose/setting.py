@@ -1,6 +1,6 @@
 """文章の組版: the blocks of a text with their changes marked, ready for a template or for Word."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 from django.utils.safestring import SafeString
@@ -39,8 +39,8 @@ class Piece:
 
 def pieces(text: str, baseline: str | None = None) -> list[Piece]:
     """The cleaned `text` as pieces; with `baseline` what differs from it is marked."""
-    found = _Cutter(marks.runs(text, baseline))
-    return [_piece(text, block, found) for block in read(text)]
+    runs = marks.runs(text, baseline)
+    return [_piece(text, block, runs) for block in read(text)]
 
 
 def is_changed(piece: Piece) -> bool:
@@ -49,30 +49,19 @@ def is_changed(piece: Piece) -> bool:
     return any(run.changed for run in runs)
 
 
-class _Cutter:
-    """Gives the runs of any place of the text."""
-
-    def __init__(self, runs: Sequence[Run]) -> None:
-        self.placed: list[tuple[int, Run]] = []
-        at = 0
-        for run in runs:
-            self.placed.append((at, run))
-            at += len(run.text)
-
-    def cut(self, span: Span) -> list[Run]:
-        """The runs between the two ends."""
-        return list(self._within(span))
-
-    def _within(self, span: Span) -> Iterator[Run]:
-        for start, run in self.placed:
-            text = run.text[max(0, span.start - start) : max(0, span.end - start)]
-            if text:
-                yield Run(text, run.changed)
+def _cut(runs: Sequence[Run], span: Span) -> list[Run]:
+    """The runs between the two ends."""
+    found, start = [], 0
+    for run in runs:
+        if text := run.text[max(0, span.start - start) : max(0, span.end - start)]:
+            found.append(Run(text, run.changed))
+        start += len(run.text)
+    return found
 
 
-def _piece(text: str, block: Block, found: _Cutter) -> Piece:
+def _piece(text: str, block: Block, runs: Sequence[Run]) -> Piece:
     if block.kind is Kind.TABLE:
-        return Piece("table", rows=[[[found.cut(line) for line in cell] for cell in row] for row in block.rows])
+        return Piece("table", rows=[[[_cut(runs, line) for line in cell] for cell in row] for row in block.rows])
     hang = width(words(text, block.span)[: block.marker]) if block.kind is Kind.ITEM else 0
     figure = figure_name(words(text, block.span)) if block.kind is Kind.FIGURE else ""
-    return Piece(block.kind.value, found.cut(block.span), hang, figure=figure)
+    return Piece(block.kind.value, _cut(runs, block.span), hang, figure=figure)

@@ -51,7 +51,8 @@ def is_changed(piece: Piece) -> bool:
 
 def _cut(runs: Sequence[Run], span: Span) -> list[Run]:
     """The runs between the two ends."""
-    found, start = [], 0
+    found = []
+    start = 0
     for run in runs:
         if text := run.text[max(0, span.start - start) : max(0, span.end - start)]:
             found.append(Run(text, run.changed))

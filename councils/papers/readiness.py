@@ -95,7 +95,8 @@ def _without_rule(meeting: Meeting) -> Iterator[Obstacle]:
 def _settled_elsewhere(parts: Sequence[Part]) -> Iterator[Obstacle]:
     """Items whose file was settled since: their outcome could not be entered."""
     for line in _lines(parts):
-        item, proposal = line.item, line.item.proposal
+        item = line.item
+        proposal = item.proposal
         if proposal and proposal.status in {*SETTLED, Status.REJECTED} and line.outcome is None and not item.point:
             words = f"案件の結果が既に記録されています（{proposal.get_status_display()}）：{item.title}"
             yield Obstacle(words, reverse("remove_agenda_item", args=[item.pk]))

@@ -68,7 +68,7 @@ def request_figures(request: HttpRequest) -> HttpResponse:
         context |= {"figures": now, "tables": shown, "compares": year - 1 in found, "checks": checks(now)}
         context |= {"breakdowns": details, "year_error": year_error, "rulings": rulings}
         context |= {"lead": lead(now), "remark": remark(now), "of_what": rate_words(year)}
-        context["years"] = [(one, fiscal_year.label(one), one == year) for one in reversed(by_year)]
+        context["years"] = [(other, fiscal_year.label(other), other == year) for other in reversed(by_year)]
     return render(request, "disclosures/request_figures.html", context)
 
 

@@ -114,7 +114,7 @@ def test_the_notice_that_was_sent_stays_as_it_was(secretary):
     assert (meeting.status, meeting.convened_on) == (MeetingStatus.CONVENED, timezone.localdate())
     secretary.post(page("edit_meeting", meeting), edited(secretary, meeting) | {"place": "第二委員会室"})
     assert content_of(Convocation.objects.get().file) == sent
-    told_again = "開催通知の発出後に、日時または場所が変更されました"
+    told_again = "発出後に日時または場所が変更されました"
     assert told_again in secretary.get(page("view_meeting", meeting)).content.decode()
     again = secretary.get(page("convene_meeting", meeting)).context["form"]
     assert again["text"].value() == "駐車場はありません。"

@@ -215,10 +215,13 @@ def _first_start(record: RecordVersion) -> dict[str, str]:
     if handover is None and (first.is_change or first.is_superseded):
         versions = kind.model.objects.filter(**{kind.identity: getattr(record, f"{kind.identity}_id")})
         first = versions.filter(valid_from__isnull=False, is_superseded=False).order_by("valid_from").first() or first
-    name = "renewed_start" if record.is_renewal else "first_start"
+    day = (written(first.period_from) or written(first.continues_from)).removesuffix(OPEN_END)
     if handover == record:
-        name = "change_day"
-    return {name: (written(first.period_from) or written(first.continues_from)).removesuffix(OPEN_END)}
+        return {"change_day": day}
+    if handover:
+        event = "更新" if record.is_renewal else "変更"
+        return {"start_line": f"（{event}　この相手方への{kind.short}は、{day}から）"}
+    return {"start_line": f"（更新　当初の開始　{day}）"} if record.is_renewal else {"first_start": day}
 
 
 def has_change_line(wording: Mapping[str, Any]) -> bool:
@@ -246,8 +249,8 @@ def line_above(form: Filler) -> str:
         return str(form.values["end"])
     if form.values.get("change_day") and has_change_line(form.wording):
         return f"（変更　{form.values['change_day']}）"
-    if form.values.get("renewed_start") and has_change_line(form.wording):
-        return f"（更新　当初の開始　{form.values['renewed_start']}）"
+    if form.values.get("start_line") and has_change_line(form.wording):
+        return str(form.values["start_line"])
     if form.values.get("first_start"):
         return Filler(form.values, form.layout).fill(form.wording["phrases"].get("first_start", ""), box="first_start")
     return ""

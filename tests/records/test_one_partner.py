@@ -4,6 +4,7 @@ from datetime import date, timedelta
 
 import pytest
 from django.db import models
+from django.db.migrations.recorder import MigrationRecorder
 from django.urls import reverse
 from django.utils import timezone
 
@@ -21,6 +22,7 @@ from registry.records.filings.links import question_url
 from registry.records.models import OutsourcingVersion, Partner
 from registry.records.partners.periods import PARTNER_KINDS, company_periods
 from registry.records.partners.upgrading import link_stored_partners
+from registry.records.proposals.accepted_filing import filing_of
 from registry.records.proposals.filing import filing
 from registry.records.proposals.services import settling, steps
 from registry.records.proposals.services.drafting import edit_record
@@ -108,6 +110,20 @@ def hand_over(record, day=SOON):
     return accept(change(record, "partner", day, partner_name=NEW_NAME, partner_change="another")[0].proposal)[0]
 
 
+@each_kind
+def test_the_filing_text_of_a_change_has_its_reason_and_former_partner_unless_an_earlier_release_accepted_it(kind):
+    upgrade = MigrationRecorder.Migration.objects.filter(app="records")
+    upgrade.update(applied=timezone.now() - timedelta(days=1))
+    proposal = hand_over(running(kind, **OLD)).proposal
+    proposal.refresh_from_db()
+    parts = dict(filing_of(proposal, SOON).parts)
+    assert parts["１　理由"] == ["見直しのため"]
+    assert f"　　変更前の相手方：{OLD['partner_name']}" in parts["３　記録票"]
+    upgrade.update(applied=timezone.now() + timedelta(days=1))
+    earlier = filing_of(proposal, SOON)
+    assert (dict(earlier.parts)["１　理由"], "変更前" in earlier.text) == (["（未記入）"], False)
+
+
 def renew(record, day):
     last_day = {"linked_until" if kind_of(record) is LINKAGE else "period_to": PartialDate.of(day + timedelta(days=90))}
     proposal = revise_record(record, title="更新", reason="継続のため", starts_on=day, actor=SYSTEM)
@@ -126,7 +142,8 @@ def tells_own_start(sheet, day=SOON):
     """A 第5号様式 keeps its 結合年月日. On the other sheets the former partner's first day stands nowhere."""
     if kind_of(sheet) is LINKAGE:
         return f"（この相手方との結合は、{format_date(day)}から）" in printed(sheet)
-    return format_date(day) in printed(sheet) and "令和5年6月1日" not in printed(sheet)
+    text = printed(sheet)
+    return format_date(day) in text and "令和5年6月1日" not in text and "当初" not in text
 
 
 @each_kind

@@ -4,6 +4,7 @@ from dataclasses import replace
 from datetime import date, datetime
 
 from django.apps import apps
+from django.db.migrations.recorder import MigrationRecorder
 from django.db.models import Min
 
 from nerima_core.history.past import tables_at
@@ -43,8 +44,12 @@ def filing_of(proposal: Proposal, today: date) -> Filing:
     if moment is None:
         return filing(proposal, proposal.records(), day=today)
     retention = proposal.retention
+    # What was accepted before the upgrade to 1.1.0 was approved without a change's reason and former partner.
+    upgrade = MigrationRecorder.Migration.objects.filter(app="records", name="0025_partner_starts")
+    tells_changes = not upgrade.filter(applied__gt=moment).exists()
     with tables_at(moment, [*apps.get_app_config("records").get_models(), Department, User], subject=proposal):
         accepted = Proposal.objects.get(pk=proposal.pk)
         accepted.document_number = proposal.document_number
         accepted.retention = retention
-        return replace(filing(accepted, accepted.records(), day=today), is_as_accepted=True)
+        text = filing(accepted, accepted.records(), day=today, tells_changes=tells_changes)
+        return replace(text, is_as_accepted=True)

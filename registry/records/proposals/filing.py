@@ -7,6 +7,7 @@ from datetime import date
 from nerima_core.common.wareki import format_date
 from nerima_core.printing.prose.setting import pieces
 from registry.records.models import Proposal, RecordVersion
+from registry.records.papers.changed_sheets import reason_of
 from registry.records.papers.composing import Composed, ComposedSection
 from registry.records.papers.word import as_docx
 from registry.records.proposals.presenting import facts
@@ -59,16 +60,16 @@ class Filing:
         )
 
 
-def filing(proposal: Proposal, records: Iterable[RecordVersion], *, day: date) -> Filing:
+def filing(proposal: Proposal, records: Iterable[RecordVersion], *, day: date, tells_changes: bool = True) -> Filing:
     """The 起案 of a file with these sheets, as the file stands; `day`: whose rules a draft follows."""
     records = list(records)
-    reason = proposal.filing_reason.strip().splitlines() or _reasons(records) or [EMPTY]
+    reason = proposal.filing_reason.strip().splitlines() or _reasons(records, tells_changes) or [EMPTY]
     if proposal.late_reason.strip():
         reason.append(f"事後届出の理由：{' '.join(proposal.late_reason.split())}")
     parts = [
         ("理由", reason),
         ("根拠", list(_grounds(records)) or ["（記録票に根拠の記載はありません）"]),
-        ("記録票", list(_sheets(records)) or ["（なし）"]),
+        ("記録票", list(_sheets(records, tells_changes)) or ["（なし）"]),
         ("手続区分", list(_routes(records, proposal, day)) or [EMPTY]),
     ]
     if papers := [str(paper) for paper in proposal.papers.in_use()]:
@@ -89,14 +90,10 @@ def _head(proposal: Proposal) -> list[str]:
     ]
 
 
-def _reasons(records: Iterable[RecordVersion]) -> list[str]:
-    """Return each new sheet's purpose and each end's reason once. A purpose does not say why a record changes."""
-    texts = []
-    for record in records:
-        if record.is_end:
-            texts.append(record.end_reason.strip())
-        elif not record.is_change:
-            texts.append(record.purpose.strip())
+def _reasons(records: Iterable[RecordVersion], tells_changes: bool) -> list[str]:
+    """Return once each new sheet's purpose, and the reason that was typed for each change or end."""
+    told = [record for record in records if tells_changes or record.is_end or not record.is_change]
+    texts = [(reason_of(record) if record.is_change or record.is_end else record.purpose).strip() for record in told]
     return [line for text in dict.fromkeys(texts) for line in text.splitlines()]
 
 
@@ -114,13 +111,17 @@ def _grounds(records: Iterable[RecordVersion]) -> Iterator[str]:
     yield from seen
 
 
-def _sheets(records: Iterable[RecordVersion]) -> Iterator[str]:
+def _sheets(records: Iterable[RecordVersion], tells_changes: bool) -> Iterator[str]:
     for number, record in enumerate(records, start=1):
         business = f"（{record.activity_number}）" if record.activity_number else ""
         yield f"({number}) {record._meta.verbose_name}　{record}{business}"
         lines = [("件名", getattr(record, "subject", ""))]
+        partner = getattr(record, "partner_name", "")
+        former = getattr(record.replaces, "partner_name", "")
         if record.is_end:
-            lines.append(("相手方", getattr(record, "partner_name", "")))
+            lines.append(("相手方", partner))
+        elif tells_changes and former != partner:
+            lines.append(("変更前の相手方", former))
         yield from (f"　　{label}：{text}" for label, text in [*lines, *facts(record)] if text)
 
 

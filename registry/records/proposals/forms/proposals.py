@@ -39,7 +39,7 @@ class EditProposalForm(RowForm):
         rows=5,
         required=False,
         validators=[long_text],
-        help_text="起案文の「理由」になります。空欄の場合は、新規の記録票の目的を記載します。",
+        help_text="起案文の「理由」になります。空欄の場合は、新規の記録票の目的や、変更・終了の理由を記載します。",
     )
     lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)
 

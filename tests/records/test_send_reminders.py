@@ -17,6 +17,7 @@ from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from nerima_core.web.tasks import reminders
 from registry.records.models import PeriodEnd, ReminderDay
+from registry.records.models.renewals import table_url
 from registry.records.proposals.services import steps
 from registry.records.register.services.amending import correct_record
 from registry.records.register.services.endings import answer_ending, ending, reminder_days, send_reminders
@@ -73,8 +74,8 @@ def test_clerk_and_head_are_asked_ninety_and_thirty_days_before_and_never_twice(
     assert len(told(clerk)) == len(told(head)) == 2
     assert told(stranger) == told(office) == []
     text, url = told(clerk)[0]
-    assert "「外部委託：軽自動車税事務等委託」の期限は、令和9年3月31日（水）です。つぎの処理：事業の継続を" in text
-    assert url == reverse("answer_ending", args=[OUTSOURCING, outsourced.pk])
+    assert "「外部委託：軽自動車税事務等委託」の期限は、令和9年3月31日（水）です。つぎの処理：契約の更新を" in text
+    assert url == table_url(department)
 
 
 def test_a_first_run_that_comes_late_asks_once(outsourced, clerk):
@@ -152,6 +153,19 @@ def test_the_command_sends_them_and_the_worker_does_not_repeat_them(clerk, depar
     assert capsys.readouterr().out == "1件の記録票について通知しました。\n"
     reminders.send_all(today)
     assert sum("期間が満了する記録票" in text for text, _ in told(clerk)) == 1
+
+
+@pytest.mark.parametrize(("renewal", "step"), [("yearly", "契約の更新を入力する"), ("none", "事業の継続を回答する")])
+def test_the_reminder_names_the_step_that_the_home_offers(client, department, clerk, renewal, step):
+    today = timezone.localdate()
+    period = PERIOD | {"period_to": format_date(today + timedelta(days=20))}
+    decided(OUTSOURCING, department=department, contract_renewal=renewal, **period)
+    send_reminders(today)
+    ((text, url),) = told(clerk)
+    assert text.endswith(f"つぎの処理：{step}")
+    client.force_login(clerk)
+    home = client.get(reverse("home")).text
+    assert (step in home, url in home) == (True, True)
 
 
 def test_an_answer_that_it_ends_is_kept_and_asks_no_more(outsourced, clerk):

@@ -1,10 +1,11 @@
 """The tasks of records whose period ends soon."""
 
 from collections.abc import Collection, Hashable, Iterator
+from dataclasses import replace
 from datetime import date, timedelta
 from typing import cast
 
-from django.db.models import Exists, OuterRef, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.urls import reverse
 
 from nerima_core.common.wareki import format_date
@@ -12,7 +13,9 @@ from nerima_core.organization import modules, rules
 from nerima_core.organization.models import Role
 from nerima_core.web.tasks import Calendar, Due, Task, TaskSource, register
 from registry.records.contracts import yearly_contracts
+from registry.records.contracts.tasks import ContractsToRenew
 from registry.records.models import RecordVersion
+from registry.records.models.renewals import table_url
 from registry.records.register.services.endings import ending, reminder_days
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING, RecordKind
 from registry.records.states import UNDECIDED
@@ -68,16 +71,18 @@ class Endings(TaskSource):
         return ending(self.kind, self.day, self._within())
 
     def own_rows(self) -> QuerySet:
+        return super().own_rows().exclude(self._is_in_renewal())
+
+    def _is_in_renewal(self) -> Q:
         """A department answers for its yearly contracts and their links in one table, which is one task."""
-        rows = super().own_rows()
         if not (self.counted_in and self.kind in (OUTSOURCING, LINKAGE) and modules.is_on("renew_contracts")):
-            return rows
+            return Q(pk__in=[])
         is_renewed = yearly_contracts.runs_out_for_renewal(self.day)
         if self.kind is OUTSOURCING:
-            return rows.exclude(is_renewed)
+            return is_renewed
         alike = {name: OuterRef(name) for name in ("valid_to", "activity_name", "partner_name")}
         contracts = yearly_contracts.candidates(self.day).filter(is_renewed, **alike)
-        return rows.exclude(Exists(contracts.filter(outsourcing=OuterRef("linkage__contract"))))
+        return Q(Exists(contracts.filter(outsourcing=OuterRef("linkage__contract"))))
 
     def read(self, rows: QuerySet) -> QuerySet:
         return super().read(rows.defer("purpose", *self.kind.long_texts))
@@ -113,7 +118,13 @@ class EndingsToAsk(Endings):
     def own_rows(self) -> QuerySet:
         rows = self.permitted(self.rows(), self.actions)
         changing = rows.model.objects.filter(replaces__isnull=False, status__in=UNDECIDED).values("replaces")
-        return rows.exclude(pk__in=changing)
+        return rows.exclude(pk__in=changing).annotate(is_in_renewal=self._is_in_renewal())
+
+    def task(self, row: RecordVersion) -> Task:
+        task = super().task(row)
+        if getattr(row, "is_in_renewal", False):  # the step that the home offers for it
+            return replace(task, verb=ContractsToRenew.verb, step_url=table_url(row.owner))
+        return task
 
 
 class WatchedEndings(Endings):

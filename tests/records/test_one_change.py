@@ -28,6 +28,7 @@ from registry.records.register.services.amending import correct_record
 from registry.records.register.services.record_ends import end_record
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING, kind_of
 from registry.records.states import Route, Status
+from tests.home.dashboards import tasks
 from tests.organization.factories import person
 from tests.records import contracts
 from tests.records import factories as made
@@ -259,3 +260,14 @@ def test_a_moved_start_reaches_the_sheets_that_are_not_in_force(kind, field, is_
     plans.accept_plan_change(request, actor=SYSTEM)
     sheet = printed(made.the_record(later.proposal))
     assert (format_date(day) in sheet, format_date(SOON) in sheet) == (True, False)
+
+
+def test_a_grouped_row_names_the_contract_whose_day_it_shows(monkeypatch):
+    department = made.section("収納課")
+    clerk = person(Role.CLERK, department)
+    contracts.contract(department, "先の委託")
+    contracts.contract(department, "後の委託", contracts.LAST + timedelta(days=5))
+    approve_as_shown(contracts.requested(department, clerk), actor=person(Role.HEAD, department))
+    monkeypatch.setattr(timezone, "now", clock(contracts.NEXT + timedelta(days=10)))
+    (row,) = [task for task in tasks(clerk, "misfits") if task.title.startswith("契約内容が未登録")]
+    assert "先の委託　ほか1件" in row.detail

@@ -101,7 +101,8 @@ def _task(misfits: Sequence[Misfit], url: str, day: date, waited_for: set[str], 
     first = misfits[0]
     detail = f"{first.department_names}　{''.join(one.words for one in misfits)}".strip()
     deadlines = [misfit for misfit in misfits if misfit.rule.is_deadline]
-    due = min(map(_due, deadlines or misfits))
+    earliest = min(deadlines or misfits, key=_due)
+    due = _due(earliest)
     is_ahead = due >= day and any(misfit.rule.is_foreseen and _due(misfit) == due for misfit in misfits)
     state = "submitted", first.rule.label
     is_awaited = all(one.waits_for in waited_for for one in misfits)
@@ -115,7 +116,7 @@ def _task(misfits: Sequence[Misfit], url: str, day: date, waited_for: set[str], 
     if first.cause is None or len({misfit.url for misfit in misfits}) == 1:
         return replace(task, case=case_key_of(first.row, first.rule.case_field))
     count = len(misfits)
-    detail = f"{_department(misfits)}　{first.title}　ほか{count - 1:,}件".strip()
+    detail = f"{_department(misfits)}　{earliest.title}　ほか{count - 1:,}件".strip()
     return replace(task, title=f"{first.cause.title}（{count:,}件）", url=url, detail=detail)
 
 

@@ -7,8 +7,8 @@ from django.urls import reverse
 
 from incidents.account.steps import account_step
 from incidents.audiences.updates import REVIEW
+from incidents.cases import lacking
 from incidents.cases.related_steps import earlier_day_steps, other_organ_steps, spread_steps, subcontractor_steps
-from incidents.cases.services.reporting import missing_facts
 from incidents.cases.step_parts import PAPERS, tab_url
 from incidents.duties.notice_steps import NoticeSteps
 from incidents.duties.report_steps import ReportSteps
@@ -229,12 +229,10 @@ class Progress(ReportSteps, NoticeSteps, PublicationSteps):
                 note = f"終了していますが、つぎの対応が必要です：{'、'.join(self.duties.open_points)}"
                 return Step("対応の再開", note=note, button=self._button("対応中に戻す", "reopen_incident"))
             return Step(title, done=True)
-        parts = vars(incident)  # `with_parts` has read them
-        facts = missing_facts(incident, has_figures=bool(parts["counts"]), has_departments=bool(parts["shares"]))
-        if self.duties.lacks_the_day:
-            facts.append("発覚日（本日以前の年月日）")
-        note = f"{'、'.join(facts)}の入力が必要です。" if facts else ""
-        ask = self._button("不足項目を入力", "edit_incident") if facts else None
+        facts = lacking.for_closing(incident, self.duties)
+        note = f"{'、'.join(facts.values())}の入力が必要です。" if facts else ""
+        url = f"{self._url('edit_incident')}?only={lacking.CLOSING}"
+        ask = Button("不足項目を入力", url) if facts and "edit_incident" in self.may else None
         if len(self.duties.open_points) > self.duties.lacks_the_day:
             links = [Link(ask.label, ask.url)] if ask else []
             return Step(title, note=f"判定、報告および通知の完了後に終了できます。{note}", links=links)

@@ -151,6 +151,7 @@ def incidents():
         Page("view_incident", "kokai-tanto", [incident.pk]),
         Page("view_incident", "kansa", [closed.pk]),
         Page("edit_incident", "kokai-tanto", [incident.pk]),
+        Page("edit_incident", "kokai-tanto", [owed.pk], query="?only=closing"),
         Page("view_incident", "kokai-tanto", [owed.pk]),
         Page("answer_duties", "kokai-tanto", [owed.pk]),
         Page("waive_update", "kokai-tanto", [owed.pk]),

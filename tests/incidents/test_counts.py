@@ -204,6 +204,15 @@ def test_the_history_tells_a_changed_count_in_one_line(officer):
     assert told == [("件数・人数", "1名分", "2名分、1通")]
 
 
+def test_closing_asks_for_the_missing_count_alone(officer):
+    desk = DeskUser(officer)
+    incident = answered(known(figures="", cause="確認不足", noticed_on="R6.5.10", **CLEAR), TODAY)
+    desk.page = desk.open(reverse("edit_incident", args=[incident.pk]) + "?only=closing")
+    assert "対象の人数を入力してください" in desk.click("保存", status=422).text
+    desk.click("保存", persons_certainty="unknown")
+    assert words(incident) == "人数不明"
+
+
 def test_a_table_that_was_issued_without_the_total_is_not_outdated_by_it():
     incident = known(figures="対象者650名分、送付先に指定された方18名分")
     confirmed(incident)

@@ -125,13 +125,13 @@ def test_the_assembly_is_pointed_to_its_own_ordinance(office):
     assert "第68条第1項" not in office.get(tab_url(incident, "duties")).content.decode()
 
 
-def test_a_step_that_lacks_facts_names_them_and_leads_to_their_form(office):
+def test_a_step_that_lacks_facts_asks_for_them_alone(office):
     incident = known(**CLEAR)
     judge(office, incident)
-    closing = office.get(incident.get_absolute_url()).context["steps"][-1]
-    assert closing.note == "原因の入力が必要です。"
-    url = closing.button.url
-    assert office.post(url, boxes(office, url) | {"cause": "確認不足"}).status_code == 303
+    url = office.get(incident.get_absolute_url()).context["steps"][-1].button.url
+    given = boxes(office, url)
+    assert (set(given), office.post(url, given).status_code) == ({"cause", "lock"}, 422)
+    assert office.post(url, given | {"cause": "確認不足"}).status_code == 303
     assert [str(row) for row in incident.quantities.filter(is_removed=False)] == ["2名分"]
     assert office.get(incident.get_absolute_url()).context["steps"][-1].button.label == "対応を終了"
 

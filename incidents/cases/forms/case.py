@@ -1,5 +1,6 @@
 """事故の入力らん: the report of a department, and what is completed later."""
 
+from collections.abc import Collection
 from dataclasses import replace
 from typing import Any
 
@@ -19,6 +20,7 @@ from incidents.models import ActorKind, Incident, Recovery
 from incidents.models.incidents import HARMS
 from nerima_core.common.municipality import localize_lazy
 from nerima_core.common.validators import long_text
+from nerima_core.common.wareki import PartialDate, Precision
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department, User
 from nerima_core.web.conditional import AskingRadios, AskingSelect, ConditionalForm, Group
@@ -256,3 +258,34 @@ class EditIncidentForm(MovedDaysForm, ItemsForm, IncidentForm):
             "moved_days": self.moves,
             "lock": given["lock"],
         }
+
+
+class LackingFactsForm(EditIncidentForm):
+    """不足項目の入力: the fields of `asked` alone, each required."""
+
+    SECTIONS = ()
+
+    def __init__(self, *args: Any, asked: Collection[str], incident: Incident, **kwargs: Any) -> None:
+        super().__init__(*args, incident=incident, **kwargs)
+        kept = {*asked, "lock"}
+        if "quantities" in asked:
+            kept.update(self.count_names)
+            self.needed = self.needed | {"persons"}
+        else:
+            self.count_names = ()
+        self.fields = {name: field for name, field in self.fields.items() if name in kept}
+        for name in self.fields.keys() & set(asked):
+            self.fields[name].required = True
+
+    def clean(self) -> dict[str, Any]:
+        super().clean()
+        if self.cleaned_data.get("quantities") == [] and not self.errors.keys() & set(self.count_names):
+            self.add_error("persons", "対象の人数を入力してください。分からない場合は「不明」を選択します。")
+        return self.cleaned_data
+
+    def clean_noticed_on(self) -> PartialDate:
+        """Deadlines are counted from a day."""
+        day: PartialDate = self.cleaned_data["noticed_on"]
+        if day.precision != Precision.DAY:
+            raise forms.ValidationError("発覚日は、年月日まで入力してください。")
+        return day

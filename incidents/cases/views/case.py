@@ -7,12 +7,13 @@ from typing import Any, cast
 from django.db.models import QuerySet
 from django.http import HttpRequest
 from django.utils import timezone
+from django.utils.functional import cached_property
 
 from incidents.account.history import against_former_version
-from incidents.cases import count_history, history_lines
+from incidents.cases import count_history, history_lines, lacking
 from incidents.cases.first_hour import first_hour
 from incidents.cases.forms.cancellation import CancelIncidentForm
-from incidents.cases.forms.case import EditIncidentForm, ReportIncidentForm
+from incidents.cases.forms.case import EditIncidentForm, LackingFactsForm, ReportIncidentForm
 from incidents.cases.links import linked
 from incidents.cases.promises import promises_of
 from incidents.cases.services import duplicates, reversals
@@ -167,8 +168,23 @@ class EditIncidentView(IncidentFormView):
     heading = "事故の編集"
     template_name = "incidents/edit_incident.html"
 
+    @cached_property
+    def asked(self) -> list[str]:
+        """The fields that the closing lacks, with `?only=closing`; none for the whole form."""
+        if self.url_query.get("only") != lacking.CLOSING:
+            return []
+        return list(lacking.for_closing(self.object, duties_of(self.object, self.today)))
+
+    @property
+    def title(self) -> str:
+        return "不足項目の入力" if self.asked else self.heading
+
+    def get_form_class(self) -> type[EditIncidentForm]:
+        return LackingFactsForm if self.asked else EditIncidentForm
+
     def form_options(self) -> dict[str, Any]:
-        return {"for_office": Role.OFFICE in self.user.roles_today, "incident": self.object}
+        options = {"for_office": Role.OFFICE in self.user.roles_today, "incident": self.object}
+        return options | ({"asked": self.asked} if self.asked else {})
 
 
 class AcceptIncidentView(ActionView):

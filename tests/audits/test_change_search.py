@@ -216,29 +216,31 @@ def test_every_action_of_the_registers_says_what_it_is_in_a_sheets_history():
     assert KIND_BY_ACTION.keys() - actions._ACTIONS.keys() == {"copy_proposal"}  # only stored entries carry it
 
 
-def test_a_replaced_count_is_one_change_of_its_incident_and_is_found_by_its_field(auditor):
+def test_a_replaced_count_is_one_change_of_its_incident_and_the_keyword_leads_to_it(auditor):
     incident = plain()
     office = Visitor(person(Role.OFFICE))
     (before,) = map(str, incident.quantities.all())
     served = form_at(office, reverse("edit_incident", args=[incident.pk]))
     assert served.send({"persons": "3"}).status_code == 303
-    page = page_of(auditor, field="人数", register="incidents")
+    (offer,) = page_of(auditor, q="人数", register="incidents").xpath("//a[starts-with(., '変更項目が')]/@href")
+    page = html.fromstring(auditor.get(LIST + offer).text)
     about, action, changed = cells(page)[0]
     assert (about.startswith(incident.title), action, changed) == (True, "事故の編集", f"件数・人数 {before} → 3名分")
     assert cells(page_of(auditor, q=incident.title))[0][2] == changed
     assert "3名分" in auditor.get(page.xpath("//tbody/tr/td[3]/a/@href")[0]).text
 
 
-def test_a_person_or_an_action_is_found_by_its_own_box_and_the_keyword_says_so(auditor):
+def test_a_keyword_that_names_a_person_or_an_action_offers_that_search(auditor):
     record = running(items="氏名")
     office = person(Role.OFFICE, name="見本 花子")
     why = {"reason": "誤記", "evidence": "契約書", "actor": office}
     with in_request():
         correct_record(record, values={"items": "住所"}, lock=record.lock, **why)
-    for box, words in (("action", "正誤"), ("who", "見本花子")):
-        assert "操作者、操作、暗号化された内容は対象外です" in page_of(auditor, q=words).text_content()
-        found = cells(page_of(auditor, **{box: words}))
-        assert [action for _, action, _ in found] == ["正誤（決定後の訂正）"]
+    for keyword, label in (("正誤", "操作"), ("見本花子", "操作者")):
+        page = page_of(auditor, q=keyword)
+        (offer,) = page.xpath(f"//a[starts-with(., '{label}が')]/@href")
+        found = cells(html.fromstring(auditor.get(LIST + offer).text))
+        assert (cells(page), [action for _, action, _ in found]) == ([], ["正誤（決定後の訂正）"])
 
 
 def test_an_operation_is_told_whole_though_only_one_of_its_rows_has_the_keyword(auditor):

@@ -22,6 +22,7 @@ from nerima_core.history.verifying import Fault, check
 from nerima_core.web.lists import ListView
 from oversight.audits.change_search import paging
 from oversight.audits.change_search.entries import matching_entries
+from oversight.audits.change_search.other_searches import other_searches
 from oversight.audits.change_search.system_rows import system_rows
 from oversight.audits.forms.changes import ChangeSearchForm, PeriodForm, RecordDaysForm
 from oversight.audits.models import IndexedChange, WatchPolicy
@@ -128,6 +129,7 @@ class ChangeListView(ListView):
     def page_context(self, page: ListPage) -> dict[str, Any]:
         query = self.request.GET
         asked = self.form.cleaned_data if self.form.is_valid() else {}
+        accounts = actors.choices()
         newest = max((operation.rows[-1].sequence for operation in page.rows), default=0)
         return {
             "form": self.form,
@@ -142,7 +144,8 @@ class ChangeListView(ListView):
             "entries": matching_entries(asked["q"], self.user) if asked.get("q") else None,
             "system": None if self.lists_rows or asked.get("who") else system_rows(query, self.listed),
             "activity": searching.activity_of(self.listed) if asked.get("who") else [],
-            "accounts": actors.choices(),
+            "accounts": accounts,
+            "other_searches": other_searches(query, asked["q"], accounts) if asked.get("q") else [],
             "verdict": verdict_of(lambda check: newest <= check.links, self.today),
         }
 

@@ -19,7 +19,7 @@ _DECLARED = {
         add_record answer_activity answer_cell answer_comments answer_personal_file answer_questions copy_proposal
         create_activity create_personal_file create_proposal edit_activity edit_cell_of_activity
         edit_cell_of_personal_file edit_collecting_forms edit_end edit_personal_file edit_proposal edit_purpose_notice
-        edit_record find_procedures keep_templates revise_activity revise_personal_file revise_record
+        edit_record find_procedures keep_templates revise_activity revise_personal_file revise_record save_answer_draft
     """,
     ActionKind.RETURN: "return_activity return_personal_file return_proposal send_back_proposal",
     ActionKind.APPROVAL: "approve_activity approve_personal_file approve_plan_change approve_proposal approve_renewal",

@@ -58,13 +58,14 @@ def typed_of(form):
 class TestOnASubmittedFile:
     _rows, file = shared(submitted, scope="class")
 
-    def test_comments_on_an_accepted_file_are_kept_for_whoever_sees_its_history_and_ask_for_nothing(self, file):
+    def test_comments_on_an_accepted_file_are_kept_in_its_history_for_their_readers_and_ask_for_nothing(self, file):
         office = person(Role.OFFICE)
         comment(file, office)
         settling.accept_proposal(file, actor=office)
         assert ReviewComment.objects.get().state == "kept"
-        for user in (person(Role.CLERK, file.department), person(Role.AUDITOR), person(Role.SECRETARIAT)):
-            assert WORDS in signed_in(user).get(reverse("proposal_history", args=[file.pk])).text
+        users = [person(Role.CLERK, file.department), person(Role.AUDITOR), person(Role.SECRETARIAT)]
+        url = reverse("proposal_history", args=[file.pk])
+        assert [WORDS in signed_in(user).get(url).text for user in users] == [True, True, False]
 
     def test_a_reviewer_has_one_comment_a_field_mends_it_and_takes_it_back_without_touching_a_colleagues(self, file):
         one, other = person(Role.OFFICE), person(Role.OFFICE)

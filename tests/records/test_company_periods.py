@@ -317,7 +317,7 @@ def test_a_leak_of_last_years_company_names_that_company_everywhere(ward):
     incident = answered(accept_incident(incident, actor=SYSTEM), JUNE, rule43_4="yes")
     report = draft_statement(incident, kind=StatementKind.PROMPT, law="act", paper_day=JUNE, actor=SYSTEM)
     assert OLD in texts(report)["contractor"]
-    submit(ward.office, reverse("edit_incident", args=[incident.pk]), contract_version=str(sheet.pk))
+    submit(person(Role.OFFICE), reverse("edit_incident", args=[incident.pk]), contract_version=str(sheet.pk))
     assert (is_listed(ward.record), is_listed(sheet)) == ({False}, {True})
 
 

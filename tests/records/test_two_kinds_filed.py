@@ -43,9 +43,10 @@ def test_every_choice_stands_under_the_side_that_acts(kind, code, field):
     made.edited(record, **{field: "\n".join(sentences)})
     texts = first_texts(record, code)
     sections = sections_of(layout(code).wording, "measures")
-    sides = {row.wording: row.side for part in sections for row in extracting.measures(part, texts[part["key"]])}
+    found = {line for part in sections for line in extracting.partner_measures(part, texts[part["key"]])}
     by_partner = ("相手方", "操作の記録は、相手方が", "作業場所")
-    assert sides == {line: "partner" if line.startswith(by_partner) else "ward" for line in sentences}
+    assert found == {line for line in sentences if line.startswith(by_partner)}
+    assert all(any(line in texts[part["key"]] for part in sections) for line in sentences)
 
 
 def test_a_new_paper_says_what_was_entered_and_nothing_else():

@@ -46,6 +46,8 @@ def scheduled_changes(
     """Of the page that shows `shown`. `differences` gives the fields in which two versions differ."""
     if shown.valid_from is None or shown.valid_from == shown.valid_to:
         return []
+    if shown.valid_to is not None and shown.valid_to <= today:  # what comes changes a later version
+        return []
     found = []
     if shown.valid_from > today:
         words = f"表示している内容は、{format_date(shown.valid_from)}から効力が生じます。"

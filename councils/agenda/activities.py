@@ -114,6 +114,7 @@ class ActivityReport(Matter):
     @property
     def text(self) -> str:  # type: ignore[override]
         lines = [f"{format_date(self.day)}までに登録、変更または廃止した業務で未報告のものは、つぎのとおりです。"]
+        lines.append("他の課への移管と組織改正は、変更に含みません。所管課は、登録、変更または廃止の日のものです。")
         for number, (kind, heading) in enumerate(_HEADINGS.items(), 1):
             events = [event for event in self.events if event.kind == kind]
             lines.append(f"{fullwidth(number)}　{heading}（{len(events)}件）")

@@ -72,6 +72,7 @@ def test_each_event_is_in_the_packet_once_and_only_a_later_entry_comes_back(meet
     for words in ("登録（1件）", "防犯カメラの業務収納課令和5年11月1日", "変更（1件）", "令和6年1月4日", "廃止（1件）"):
         assert text.count(words) == 1
     assert "給付金の業務収納課令和5年12月1日" in text
+    assert "移管と組織改正は、変更に含みません" in text
     record_outcome(meeting.items.get(), result=Result.REPORTED, actor=SYSTEM)
     adjourned(meeting)
     assert offered(meeting) == []

@@ -27,6 +27,20 @@ class EditFollowUpForm(RowForm):
         self.fields["department"].queryset = Department.objects.select_related("parent__parent").order_by("pk")
         self.fields["department"].label_from_instance = lambda department: department.full_name
 
+    def ask_item(self, meeting: Meeting, chosen: int | None = None) -> None:
+        """Its item decides who may read it, so that is asked wherever one was closed."""
+        items = {str(item.pk): item for item in meeting.items.filter(is_removed=False)}
+        if all(item.is_public for item in items.values()):
+            return
+        self.fields["item"] = forms.TypedChoiceField(
+            label="議題",
+            choices=[("", "選択してください"), *((key, item.title) for key, item in items.items()), ("0", "議題以外")],
+            coerce=items.get,
+            initial=chosen,
+            help_text="非公開の議題で出た事項は、その議題を閲覧できる職員と所管課にのみ表示します。",
+        )
+        self.order_fields(["item"])
+
 
 class CreateFollowUpForm(EditFollowUpForm):
     """要対応事項の登録."""

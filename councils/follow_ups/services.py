@@ -1,20 +1,22 @@
 """要対応事項: noted from what was said, answered by the department, told to the council."""
 
 from datetime import date
+from typing import Any
 from uuid import uuid4
 
 from django.db import transaction
 from django.utils import timezone
+from django.utils.text import Truncator
 
-from councils.letters.drafting import with_plain_breaks
+from councils.letters.drafting import departments_of, with_plain_breaks
 from councils.meetings import notifications
-from councils.models import FollowUp, FollowUpStatus, Meeting, Utterance
+from councils.models import CouncilLetter, FollowUp, FollowUpKind, FollowUpStatus, Meeting, Utterance
+from nerima_core.common.validators import MAX_REASON
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
-from nerima_core.organization.models import Department
 
 _RELATED = ["meeting__body", "department", "utterance"]
 
@@ -25,6 +27,17 @@ class ToldTooEarly(DomainError):
     def __init__(self, follow_up: FollowUp) -> None:
         day = format_date(follow_up.meeting.held_on)
         super().__init__(f"報告した会議は、この事項が提起された会議（{day}）より後の会議を選択してください。")
+
+
+def values_from(opinion: CouncilLetter) -> dict[str, Any]:
+    """Return what a 答申書 asks for, and of which 課 where only one presented its item."""
+    departments = departments_of(opinion.item)
+    task = "\n".join(filter(None, [opinion.conditions, opinion.opinion]))
+    return {
+        "kind": FollowUpKind.CONDITION,
+        "task": Truncator(task).chars(MAX_REASON),
+        "department": departments[0] if len(departments) == 1 else None,
+    }
 
 
 @transaction.atomic
@@ -44,24 +57,13 @@ def create_followup(meeting: Meeting, *, actor: Actor, **values: object) -> Foll
 
 
 @transaction.atomic
-def edit_followup(
-    row: FollowUp,
-    *,
-    kind: str,
-    task: str,
-    passage: str,
-    department: Department | None,
-    due_on: date | None,
-    lock: int,
-    actor: Actor,
-) -> FollowUp:
+def edit_followup(row: FollowUp, *, lock: int, actor: Actor, **values: Any) -> FollowUp:
     """要対応事項の編集. Raises StaleEdit, DomainError, ValidationError."""
     row = locked(row, actor, "edit_followup", _RELATED)
     row.check_lock(lock)
-    _check(row.meeting, row.utterance, passage, due_on)
-    is_handed_over = department != row.department
-    row.kind, row.task, row.passage, row.department, row.due_on = kind, task, passage, department, due_on
-    row.store_as(actor, action="edit_followup")
+    _check(row.meeting, row.utterance, values["passage"], values["due_on"])
+    is_handed_over = values["department"] != row.department
+    row.store_as(actor, action="edit_followup", **values)
     if is_handed_over:
         notifications.request_answer(row, actor)
     return row

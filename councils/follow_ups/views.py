@@ -12,14 +12,13 @@ from django.views.decorators.http import require_GET
 
 from councils.follow_ups import services
 from councils.follow_ups.forms import AnswerForm, CreateFollowUpForm, DropForm, EditFollowUpForm, ReportForm
-from councils.letters.drafting import departments_of
 from councils.letters.queries import with_conditions
 from councils.meetings.undone import typed_before
 from councils.meetings.views.steps import (
     MeetingFormView,
 )
 from councils.minutes import confidentiality
-from councils.models import CouncilLetter, FollowUp, FollowUpKind, FollowUpStatus, Utterance
+from councils.models import CouncilLetter, FollowUp, FollowUpStatus, Utterance
 from nerima_core.common.text import row_number
 from nerima_core.organization import rules
 from nerima_core.organization.department_names import full_name_of
@@ -129,23 +128,22 @@ class CreateFollowupView(MeetingFormView):
 
     def get_initial(self) -> dict[str, Any]:
         if self.opinion is not None:
-            departments = departments_of(self.opinion.item)
-            department = departments[0] if len(departments) == 1 else None
-            task = "\n".join(filter(None, [self.opinion.conditions, self.opinion.opinion]))
-            return {"kind": FollowUpKind.CONDITION, "task": task, "department": department}
+            return services.values_from(self.opinion)
         return {"passage": self.utterance.text} if self.utterance else {}
 
     def get_form(self, form_class: type[BaseForm] | None = None) -> BaseForm:
         """What comes from a 答申書 has its kind, and quotes no remark."""
-        form: BaseForm = super().get_form(form_class)
+        form: Any = super().get_form(form_class)
         if self.opinion is not None:
             form.fields["kind"].widget = HiddenInput()
             form.fields["passage"].widget = HiddenInput()
+        elif self.utterance is None or self.utterance.item is None:
+            form.ask_item(self.object)
         return form
 
     def perform(self, form: Any) -> Any:
-        item = self.opinion.item if self.opinion else None
-        return self.call_service(utterance=self.utterance, item=item, **form.cleaned_data)
+        values = {"item": self.opinion.item if self.opinion else None} | form.cleaned_data
+        return self.call_service(utterance=self.utterance, **values)
 
 
 class FollowupFormView(MeetingFormView):
@@ -158,6 +156,12 @@ class EditFollowupView(FollowupFormView):
     form_class = EditFollowUpForm
     service = services.edit_followup
     heading = "要対応事項の編集"
+
+    def get_form(self, form_class: type[BaseForm] | None = None) -> BaseForm:
+        form: Any = super().get_form(form_class)
+        if self.object.utterance is None or self.object.utterance.item is None:
+            form.ask_item(self.object.meeting, self.object.item_id)
+        return form
 
 
 class AnswerFollowupView(FollowupFormView):

@@ -21,7 +21,7 @@ from nerima_core.organization import rules
 from nerima_core.organization.models import Role
 from tests.client import Client
 from tests.councils.factories import meeting_of
-from tests.councils.sittings import consulted, sitting
+from tests.councils.sittings import consulted, sitting, told
 from tests.organization.factories import DepartmentFactory, person
 from tests.records.factories import accepted, submitted
 from tests.wards import shared
@@ -56,6 +56,19 @@ def test_a_follow_up_is_taken_from_what_was_said_on_the_page(meeting):
     row = FollowUp.objects.get()
     assert (row.utterance, row.status) == (said, FollowUpStatus.OPEN)
     assert row.task in client.get(reverse("meeting_results", args=[meeting.pk])).content.decode()
+
+
+def test_beside_a_closed_item_the_page_asks_where_a_follow_up_arose_and_others_then_do_not_read_it(meeting):
+    item = told(meeting).store_as(SYSTEM, action="edit_agenda_item", is_public=False, closed_ground="人事")
+    secretary, other = signed_in(Role.SECRETARIAT), signed_in(Role.CLERK)
+    address = reverse("create_followup", args=[meeting.pk])
+    given = {"kind": "promise", "task": "非公開の件の報告"}
+    assert secretary.post(address, given).status_code == 422
+    secretary.post(address, given | {"item": "0"})
+    row = FollowUp.objects.get()
+    assert other.get(row.get_absolute_url()).status_code == 200
+    secretary.post(reverse("edit_followup", args=[row.pk]), given | {"item": item.pk, "lock": row.lock})
+    assert (FollowUp.objects.get().item, other.get(row.get_absolute_url()).status_code) == (item, 404)
 
 
 def test_the_owing_department_answers_and_another_does_not(meeting):

@@ -230,7 +230,7 @@ def test_an_opinion_quotes_the_question_and_hands_its_conditions_on(w):
     assert f"諮問事項：{question}" in page.response.text
     assert "確認（会長）" not in page.response.text
     assert "確認（会長）" in browser(w.clerk).get(opinion.get_absolute_url()).text
-    assert [task.title for task in tasks(w.secretary, "follow_ups")] == [CONDITIONS]
+    assert [task.title for task in tasks(w.clerk, "follow_ups")] == [CONDITIONS]
     assert "条件を要対応事項に登録" not in page.response.text
 
 

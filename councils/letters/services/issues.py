@@ -3,15 +3,13 @@
 from datetime import date
 
 from django.db import transaction
-from django.utils.text import Truncator
 
-from councils.follow_ups.services import create_followup
+from councils.follow_ups.services import create_followup, values_from
 from councils.keeping import LETTERS
 from councils.letters import drafting, queries
 from councils.letters.services.drafts import require_finished
 from councils.letters.services.meeting_papers import join_papers
-from councils.models import CouncilLetter, FollowUpKind, OpinionPublication
-from nerima_core.common.validators import MAX_REASON
+from councils.models import CouncilLetter, OpinionPublication
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services.issues import NO_PARTICULARS, Particulars, issue
@@ -67,13 +65,13 @@ def _end_earlier_publications(opinion: CouncilLetter, actor: Actor) -> None:
 
 
 def _note_conditions(opinion: CouncilLetter, actor: Actor) -> None:
-    """Conditions that no proposal carries become the secretariat's 要対応事項, unless the result records the past."""
+    """Conditions and a 付帯意見 that no proposal carries become a 要対応事項, unless the result records the past."""
     item = opinion.item
-    if not (opinion.conditions and item.outcome.expects_opinion) or (item.proposal_id and not item.point):
+    if not item.outcome.expects_opinion or (item.proposal_id and not item.point):
         return
-    task = Truncator(opinion.conditions).chars(MAX_REASON)
-    if not item.follow_ups.filter(task__startswith=task).exists():
-        create_followup(item.meeting, item=item, kind=FollowUpKind.CONDITION, task=task, actor=actor)
+    values = values_from(opinion)
+    if values["task"] and not item.follow_ups.filter(task=values["task"]).exists():
+        create_followup(item.meeting, item=item, actor=actor, **values)
 
 
 def require_ready(letter: CouncilLetter) -> None:

@@ -23,7 +23,7 @@ from nerima_core.organization.locks import locked
 
 ACTION = "confirm_account"
 _REACHABLE = re.compile(r"(?:\d[-‐−－ー()（） ]{0,2}){10}|電話\D{0,4}\d")
-_PROGRESS = "伝えた内容に誤りはなく、経過が加わったのみのため"
+_PROGRESS = "経過が加わったのみのため"
 
 
 class Answer(NamedTuple):

@@ -45,6 +45,7 @@ def edit_yearly_table(
     on: date,
     actor: Actor,
     public_reason: str = "",
+    action: str = "edit_yearly_table",
 ) -> YearlyTable:
     """年度別一覧の編集 on the day `on`; with `issued_on` the table is frozen as the facts are now.
 
@@ -66,7 +67,7 @@ def edit_yearly_table(
         require_no_staff_names([("「注記」", note), ("「公表する訂正の理由」", public_reason)])
         told["corrections"] = _corrections(table, told, public_reason, on)
     table.printed = told if issued_on else None
-    table.save_as(actor, action="edit_yearly_table", reason=reason)
+    table.save_as(actor, action=action, reason=reason)
     if issued_on:
         issued.keep(CODE, table, actor=actor)
     return table
@@ -84,7 +85,7 @@ def publish_yearly_table(year: int, *, on: date, actor: Actor) -> YearlyTable:
     if yearly.is_unknown(year):
         raise NotReady([UNKNOWN_YEAR])
     kept = {"breaks": table.breaks, "note": table.note, "lock": table.lock}
-    return edit_yearly_table(year, issued_on=on, reason="", on=on, actor=actor, **kept)
+    return edit_yearly_table(year, issued_on=on, reason="", on=on, actor=actor, action="publish_yearly_table", **kept)
 
 
 def obstacles(year: int, on: date, lines: Sequence[yearly.Line] | None = None) -> list[Obstacle]:

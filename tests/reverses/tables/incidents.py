@@ -191,6 +191,5 @@ PAIRS = [
             "YearlyTable gained fiscal_year=2024": "an empty row, as good as none",
             "KeptPaper gained sheet=incident-table *": "what was published is kept",
         },
-        logged_as={"publish_yearly_table": "edit_yearly_table"},
     ),
 ]

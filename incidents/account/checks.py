@@ -5,7 +5,7 @@ import unicodedata
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from incidents.account.facts import FIGURES, ITEMS, MY_NUMBER, Source
+from incidents.account.facts import FIGURES, ITEMS, KIND, MY_NUMBER, Source
 from incidents.account.standing import Standing
 from incidents.account.versions import LABELS, PARTS, Account
 from incidents.cases.figures import UNITS
@@ -48,6 +48,10 @@ def doubts_about(account: Account, source: Source, standing: Standing) -> list[D
     remarks = {word for name in PARTS for word in remarks_in(getattr(account, name))} - {*cleared}
     doubts += [Doubt(word, f"「{word}」のある文は、内部向けの記載ではない", is_name=True) for word in sorted(remarks)]
     doubts += _former_counts(account, source, standing)
+    for change in standing.changes:
+        if change.label == KIND and change.before in account.title and change.before not in change.after:
+            sentence = f"「{LABELS['title']}」の「{change.before}」は変更前の種別だが、この記載で正しい"
+            doubts.append(Doubt("kind", sentence))
     if _is_reworded(account, standing):
         doubts += [
             Doubt(f"item:{item}", f"追加された項目「{item}」は、言い換えて記載した")

@@ -24,6 +24,7 @@ from incidents.models.quantities import PERSONS, count_words, split_breakdown, t
 from incidents.statements.particulars import occurred_words
 from nerima_core.common.wareki import Precision
 
+KIND = "種別"
 FIGURES = "件数・人数"
 ITEMS = "個人情報の項目"
 MY_NUMBER = "特定個人情報"
@@ -74,7 +75,7 @@ def facts_in(source: Source) -> dict[str, str]:
     """Return, by label, each fact whose change makes an account 要見直し. The labels are stored, so they stay."""
     incident = source.incident
     return {
-        "種別": incident.kind.name,
+        KIND: incident.kind.name,
         "内容": incident.summary,
         "発生日": occurred_words(incident),
         "発覚日": incident.noticed_on.told(),

@@ -3,7 +3,8 @@
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from django.db.models import QuerySet
+from django.db.models import OuterRef, QuerySet
+from django.db.models.functions import Coalesce, Greatest
 from django.urls import reverse
 
 from incidents.account.readings import PUBLIC
@@ -14,10 +15,12 @@ from incidents.cases.rechecks import to_judge
 from incidents.duties.approvals import awaited_approvals
 from incidents.duties.standing import Duties
 from incidents.duties.tasks import report_task, shared_duties
-from incidents.models import LEAK_REPORTS, Audience, Incident, StatementKind
+from incidents.models import LEAK_REPORTS, Audience, Incident, StatementKind, TimelineEvent
 from nerima_core.common.leaks import Law
 from nerima_core.web.tasks import Priority, Task, TaskSource, register
-from nerima_core.web.tasks.arrivals import last_written
+from nerima_core.web.tasks.arrivals import last_of, last_written
+
+_NEW_FACTS = TimelineEvent.history.filter(incident=OuterRef("pk"), is_unread=True)
 
 
 class Untold(NamedTuple):
@@ -46,7 +49,7 @@ class UpdatesOwed(TaskSource):
     can_return = True
     related = ["kind", "partner", "department__parent"]
     queryset = watched(Incident.objects.all())
-    arose = last_written(Incident)
+    arose = Greatest(last_written(Incident), Coalesce(last_of(_NEW_FACTS), last_written(Incident)))
 
     def read(self, rows: QuerySet) -> list[Untold]:
         cases = list(super().read(rows.filter(self.shared("incidents to judge", to_judge))))

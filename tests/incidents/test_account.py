@@ -26,8 +26,9 @@ from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from tests.client import Client
 from tests.ending import end_transaction
+from tests.home.dashboards import tasks
 from tests.incidents.desk_user import DeskUser, officer_with_policy
-from tests.incidents.factories import CONTACT, answered, confirmed, edited, known, sent
+from tests.incidents.factories import CONTACT, IncidentKindFactory, answered, confirmed, edited, known, sent
 from tests.incidents.test_plain_incident import PLAIN, plain, settled
 from tests.incidents.test_statements import event
 from tests.incidents.test_steps import CLEAR
@@ -169,6 +170,25 @@ def test_words_that_still_hold_take_one_press_and_ask_nobody(office):
     assert "対外説明を見直す" in office.client.get(reverse("home")).text
     at_account(office, incident).click(PRESS)
     assert (incident.accounts.count(), owed(incident)) == (2, [])
+
+
+def test_a_title_that_names_the_former_kind_is_asked_about(office):
+    incident = accepted(kind=IncidentKindFactory(name="紛失"))
+    confirmed(incident, title="個人情報に係る事故（紛失）", **WORDS)
+    at_account(office, edited(incident, "2名分", kind=IncidentKindFactory(name="持出し"))).click(PRESS, status=422)
+    assert "「紛失」は変更前の種別" in office.text
+    office.click(PRESS, title="個人情報に係る事故（持出し）")
+
+
+def test_a_review_after_a_departments_new_fact_counts_from_that_fact(monkeypatch):
+    incident = accepted()
+    confirmed(incident, course="発送しました。", **WORDS)
+    sent(incident, StatementKind.NOTICE, TODAY)
+    later = timezone.now() + timedelta(days=7)
+    monkeypatch.setattr(timezone, "now", lambda: later)
+    event(incident, str(TODAY), "持出しと判明", is_unread=True)
+    (task,) = tasks(person(Role.OFFICE), "incident_updates")
+    assert task.since == TODAY + timedelta(days=7)
 
 
 def test_an_added_item_must_stand_in_the_account(office):

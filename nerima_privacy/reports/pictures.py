@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from urllib.parse import urlencode
 
-from django.db.models import Count, QuerySet
+from django.db.models import Count
 from django.urls import reverse
 
 from disclosures.statistics.behind import DAYS, Figure
@@ -50,18 +50,18 @@ def pictures(year: int, today: date) -> list[Picture]:
     day = min(fiscal_year.last_day(year), today)
     held = holdings(year, day)
     asked, table = figures_of(year, even_empty=True)[year], YearlyTable.objects.of_year(year)
-    cases = Incident.objects.in_fiscal_year(year).slips()
+    kinds, causes = _slips_by("kind", "kind", year), _slips_by("cause_code", "cause", year)
     counted = {
         **{_REPORTED[register.code]: one and one.standing for register, one in zip(REGISTERS, held, strict=True)},
         "requests": asked.requests.total or None,
-        "incidents": cases.count() or (0 if table.issued_on else None),
+        "incidents": sum(line.cells[0].number or 0 for line in kinds) or (0 if table.issued_on else None),
     }
     provenance = Declarations().of(year, counted, has_issued_table=bool(table.issued_on))
     by_name = {
         "annual_report": [_registers(held, provenance, year, day), _divisions(held, provenance, day)],
         "requests": [_requests(asked, provenance)],
         "proposal_list": [_proposals(year)],
-        "incidents": _incidents(cases, provenance, year),
+        "incidents": _incidents(kinds, causes, provenance, year),
     }
     return [picture for name, its in by_name.items() if modules.is_on(name) for picture in its]
 
@@ -162,7 +162,7 @@ def _band(days: int | None) -> str:
     return next((words for up_to, words in _BANDS.items() if days <= up_to), _LONGER)
 
 
-def _incidents(cases: QuerySet[Incident], provenance: Provenance, year: int) -> list[Picture]:
+def _incidents(kinds: list[Line], causes: list[Line], provenance: Provenance, year: int) -> list[Picture]:
     """事故 by 種別 and by 原因."""
     label, total = fiscal_year.label(year), provenance.number("incidents")
     if provenance.differs("incidents"):
@@ -170,15 +170,16 @@ def _incidents(cases: QuerySet[Incident], provenance: Provenance, year: int) -> 
     if total:
         what = marked(label, PROVISIONAL if "incidents" in provenance.provisional else "")
         return [
-            Picture("kind", "事故の種別", what, ["件数"], _counted_by(cases, "kind", "kind", year)),
-            Picture("cause", "事故の原因の分類", what, ["件数"], _counted_by(cases, "cause_code", "cause", year)),
+            Picture("kind", "事故の種別", what, ["件数"], kinds),
+            Picture("cause", "事故の原因の分類", what, ["件数"], causes),
         ]
     words = _UNKNOWN if total is None else "この年度の事故はありません。"
     return [Picture("incidents", "事故", marked(label, provenance.mark("incidents")), [], [], words)]
 
 
-def _counted_by(cases: QuerySet[Incident], field: str, parameter: str, year: int) -> list[Line]:
+def _slips_by(field: str, parameter: str, year: int) -> list[Line]:
     """Return the most frequent first, each with the list of its incidents."""
+    cases = Incident.objects.in_fiscal_year(year).slips()
     groups = cases.values_list(field, f"{field}__name").annotate(number=Count("pk")).order_by("-number", field)
     lines = []
     for key, name, number in groups:

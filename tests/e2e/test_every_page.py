@@ -140,7 +140,7 @@ def test_axe_finds_pale_text_though_the_same_words_have_passed_in_other_paint(wa
     assert axe_findings(page) == []
     for part, wrong in (
         ("#words", "color: #eee"),
-        ("#beneath", "position: fixed; inset: 0; z-index: 1; background: #222"),
+        ("#beneath", "position: absolute; inset: 0; z-index: 1; background: #222"),
         ("#around", "position: relative; z-index: 2; opacity: .1"),
     ):
         page.locator(part).evaluate(paint, wrong)

@@ -588,6 +588,7 @@ def incident_with_apology():
         "recovery": "part",
         "recovery_note": "残りは1月23日に訪問して回収",
         "finder": "通知を受け取った区民（見本）",
+        "leakage": "yes",
         "media": "紙",
     }
     case = incident(APOLOGIZED, "150名分", facts, rule43_4="yes")

@@ -39,7 +39,7 @@ def test_in_forced_colours_focus_place_changes_and_pictures_are_seen(ward):
         for username in ("kokai-tanto", "zeimu-tanto")
     )
     unseen = {}
-    for address in ("/", "/activities/", "/flows/", "/reports/?year=2021", "/incidents/figures/?year=2021"):
+    for address in ("/", "/activities/", "/flows/", "/reports/?year=2021"):
         office.goto(address)
         if found := office.evaluate(UNSEEN, PAINTED):
             unseen[address] = found

@@ -5,7 +5,6 @@ from dataclasses import dataclass
 from datetime import date
 from functools import partial
 from typing import Any
-from urllib.parse import urlencode
 
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from django.db.models.functions import Coalesce
@@ -229,7 +228,7 @@ def _cells(figures: statistics.Figures, year: int, organ: int | None) -> list[Ce
     return [
         Cell(figures.start, _list_on(statistics.opening_day(year), where)),
         *(
-            Cell(getattr(figures, kind), _list_of({"movement": kind, "year": year, **where}))
+            Cell(getattr(figures, kind), reverse("activity_list", query={"movement": kind, "year": year, **where}))
             for kind in statistics.MOVEMENTS
         ),
         Cell(figures.end, _list_on(fiscal_year.last_day(year), where)),
@@ -237,8 +236,4 @@ def _cells(figures: statistics.Figures, year: int, organ: int | None) -> list[Ce
 
 
 def _list_on(day: date, where: dict[str, Any]) -> str:
-    return _list_of({"as_of": day.isoformat(), **where})
-
-
-def _list_of(query: dict[str, Any]) -> str:
-    return f"{reverse('activity_list')}?{urlencode(query)}"
+    return reverse("activity_list", query={"as_of": day.isoformat(), **where})

@@ -109,22 +109,18 @@ def has_other_names() -> Exists:
     return Exists(accepted.exclude(partner_name=OuterRef("partner_name")))
 
 
-def company_periods(
-    contracts: Iterable[int | None] | None = None, kind: RecordKind = OUTSOURCING
-) -> dict[int, list[CompanyPeriod]]:
+def company_periods(contracts: Iterable[int | None] | None = None) -> dict[int, list[CompanyPeriod]]:
     """Return the periods by record, oldest first. A record whose versions all bear one name is left out."""
     # `has_other_names` would compare each year's version of a contract with every other year's.
-    counted = kind.model.objects.order_by().values(kind.identity)
+    counted = OutsourcingVersion.objects.order_by().values("outsourcing")
     counted = counted.annotate(names=Count("partner_name", distinct=True), accepted=Count("valid_from"))
     renamed = counted.filter(names__gt=1, accepted__gt=0)
     if contracts is not None:
-        renamed = renamed.filter(**{f"{kind.identity}__in": {key for key in contracts if key}})
-    rows = sheets_of(kind).filter(**{f"{kind.identity}__in": renamed.values(kind.identity)})
-    if kind is OUTSOURCING:
-        rows = rows.only(*_COLUMNS)
+        renamed = renamed.filter(outsourcing__in={key for key in contracts if key})
+    rows = sheets_of(OUTSOURCING).filter(outsourcing__in=renamed.values("outsourcing")).only(*_COLUMNS)
     by_record = defaultdict(list)
     for version in rows.order_by("valid_from", "pk"):
-        by_record[version.serializable_value(kind.identity)].append(version)
+        by_record[version.outsourcing_id].append(version)
     return {key: periods_in(versions) for key, versions in by_record.items()}
 
 

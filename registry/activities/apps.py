@@ -14,7 +14,7 @@ class RegistryConfig(AppConfig):
     def ready(self) -> None:
         from django.utils import timezone
 
-        from nerima_core.exchange import registers
+        from nerima_core.exchange import batches, registers
         from nerima_core.history import actions
         from nerima_core.history.call_offs import CALL_OFF_START
         from nerima_core.history.signals import rows_written
@@ -23,6 +23,7 @@ class RegistryConfig(AppConfig):
         from nerima_core.organization.models.municipality import ward_validating
         from nerima_core.organization.moves import cancellations
         from nerima_core.organization.signals import work_moved
+        from nerima_core.printing import sheets
         from registry.activities.coming import CARRY, LATE_ACTIONS, TIMELINES
         from registry.activities.copies import departments, services  # noqa: F401  the first declares its source
         from registry.activities.copies.jobs import finish_without_job
@@ -38,7 +39,7 @@ class RegistryConfig(AppConfig):
         from registry.activities.resources import ActivityResource
         from registry.activities.scans import SCANS
         from registry.activities.search import register_documents
-        from registry.activities.sheets import register_sheets
+        from registry.activities.sheets import BATCH, SHEET
         from registry.activities.signals import activity_revived
         from registry.activities.transfers.services import complete_due_transfers, complete_passed_transfers
         from registry.activities.transfers.splits import follow_moved_work, follow_splits
@@ -50,7 +51,8 @@ class RegistryConfig(AppConfig):
         actions.register(LAPSE, "予定の変更の失効")
         register_shares()
         cancellations.register(move_back)
-        register_sheets()
+        batches.register(BATCH)
+        sheets.register(SHEET)
         registers.register(registers.Register("registry", "業務登録", ActivityResource, "activity_list"))
         register_subjects()
         register_documents()

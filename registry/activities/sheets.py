@@ -14,11 +14,10 @@ from django.db.models import Exists, QuerySet
 
 from nerima_core.common.business_number import BusinessNumberError, parse
 from nerima_core.common.wareki import PartialDate, format_date
-from nerima_core.exchange import batches
 from nerima_core.exchange.batches import Batch
 from nerima_core.printing import standing
 from nerima_core.printing.cells import Filler, Values
-from nerima_core.printing.sheets import Sheet, register
+from nerima_core.printing.sheets import Sheet
 from registry.activities import links
 from registry.activities.custom_fields import sheets as custom_sheets
 from registry.activities.models import UNDECIDED, ActivityVersion, CustomField, with_forms
@@ -152,26 +151,6 @@ BATCH = Batch(
 )
 
 
-def register_sheets() -> None:
-    """Called once, while the application starts."""
-    batches.register(BATCH)
-    register(
-        Sheet(
-            code=CODE,
-            title="業務登録票",
-            template=TEMPLATE,
-            queryset=printable,
-            values=lambda version: {**values(version), **custom_sheets.sheet_values(version)},
-            context=context,
-            # The edition whose questions were answered: a move or an abolition asks none of them again.
-            form_date=lambda version: version.registered_on,
-            label=lambda version: f"{version.activity.number or ''} {version.name}".strip(),
-            complete=complete,
-            standing=lambda version, day: standing.mark(version, day, version.get_status_display()),
-        )
-    )
-
-
 def _number(typed: str) -> str:
     """What fits the boxes of the form: the number without the brackets that it was typed in; else the text itself."""
     try:
@@ -198,3 +177,18 @@ def _typed(day: PartialDate) -> str:
     if day.is_blank:
         return day.text
     return format_date(day.start) + day.qualifier if day.precision == "day" else day.told()
+
+
+SHEET = Sheet(
+    code=CODE,
+    title="業務登録票",
+    template=TEMPLATE,
+    queryset=printable,
+    values=lambda version: {**values(version), **custom_sheets.sheet_values(version)},
+    context=context,
+    # The edition whose questions were answered: a move or an abolition asks none of them again.
+    form_date=lambda version: version.registered_on,
+    label=lambda version: f"{version.activity.number or ''} {version.name}".strip(),
+    complete=complete,
+    standing=lambda version, day: standing.mark(version, day, version.get_status_display()),
+)

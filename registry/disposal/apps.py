@@ -8,23 +8,27 @@ class DisposalConfig(AppConfig):
     verbose_name = "保存年限と廃棄"
 
     def ready(self) -> None:
+        from nerima_core.files import issued
         from nerima_core.history.casekeys import purge_erased
         from nerima_core.notices import housekeeping, jobs, nightly
+        from nerima_core.printing import sheets
+        from registry.disposal import kinds
         from registry.disposal.demo import load_retention
         from registry.disposal.mentions import disposal_of
-        from registry.disposal.proposals import register_proposals
+        from registry.disposal.proposals import PROPOSALS
         from registry.disposal.services.deciding import NAME
         from registry.disposal.services.jobs import KIND, finish_abandoned, work
         from registry.disposal.shares import register_shares
-        from registry.disposal.sheets import register_record
+        from registry.disposal.sheets import SHEET
         from registry.records.demo.demo import register_part
         from registry.records.proposals import mentions
 
         register_part(load_retention)
-        register_proposals()
+        kinds.register(PROPOSALS)
         mentions.MENTIONS.append(disposal_of)
         register_shares()
-        register_record()
+        sheets.register(SHEET)
+        issued.register(SHEET.code, issued_on=lambda disposal: disposal.decided_on)
         jobs.register(KIND, work, name=NAME, resumable=True)
         housekeeping.register(finish_abandoned, "中断した廃棄の続行")
         nightly.register(purge_erased, "消去した鍵の完全な削除")

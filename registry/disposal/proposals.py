@@ -17,24 +17,6 @@ CODE = "proposal"
 OVER = [*SETTLED, Status.REJECTED, Status.WITHDRAWN]
 
 
-def register_proposals() -> None:
-    """Called once, while the application starts."""
-    kinds.register(
-        kinds.Kind(
-            code=CODE,
-            label="案件",
-            model=Proposal,
-            finished=finished,
-            has_own_years=True,
-            # A copied file's papers name the attachments of the first one.
-            holdings=(
-                Holding(Attachment, "file", "proposal"),
-                Holding(PaperAttachment, "attachment__file", "paper__proposal"),
-            ),
-        )
-    )
-
-
 def finished(day: date, among: Q) -> Iterable[Finished]:
     """The files finished before `day`, by the last day of their records, else by the day of the 不承認 or 取下げ."""
     last_days = _last_days(day, among)
@@ -66,3 +48,17 @@ def _last_days(day: date, among: Q) -> dict[int, list[date]]:
             if record in ends:
                 found[proposal].append(ends[record])
     return found
+
+
+PROPOSALS = kinds.Kind(
+    code=CODE,
+    label="案件",
+    model=Proposal,
+    finished=finished,
+    has_own_years=True,
+    # A copied file's papers name the attachments of the first one.
+    holdings=(
+        Holding(Attachment, "file", "proposal"),
+        Holding(PaperAttachment, "attachment__file", "paper__proposal"),
+    ),
+)

@@ -10,9 +10,8 @@ from django.db.models import QuerySet
 
 from nerima_core.common.municipality import current
 from nerima_core.common.wareki import format_date
-from nerima_core.files import issued
 from nerima_core.organization.paper_approvals import SKIPPED
-from nerima_core.printing.sheets import Sheet, register
+from nerima_core.printing.sheets import Sheet
 from registry.disposal.models import Disposal, DisposalItem, DisposalStatus, ItemStatus
 
 CODE = "disposal"
@@ -62,29 +61,6 @@ def _in_order(labels: Mapping[str, str], order: tuple[str, ...]) -> dict[str, st
     return {name: labels[name] for name in order if name in labels}
 
 
-def register_record() -> None:
-    """Called once, while the application starts."""
-    register(
-        Sheet(
-            code=CODE,
-            title="廃棄の記録",
-            template="disposal/_sheet_disposal.html",
-            queryset=_decided,
-            values=values,
-            context=context,
-            form_date=lambda disposal: disposal.decided_on,
-            label=str,
-            part_labels={
-                "ward": "自治体の名称",
-                "total": "廃棄したものの計",
-                "lead_nothing": "前文（廃棄したものがない場合）",
-                "remains": "廃棄後に残る内容",
-            },
-        )
-    )
-    issued.register(CODE, issued_on=lambda disposal: disposal.decided_on)
-
-
 def _decided() -> QuerySet[Disposal]:
     return Disposal.objects.filter(status=DisposalStatus.DECIDED).order_by("pk")
 
@@ -105,3 +81,21 @@ def _row(place: int, item: DisposalItem) -> dict[str, str]:
         "years": item.years_words,
         "destroyed": ("、".join(filter(None, [texts, files])) or "なし（記録は残る）") + kept,
     }
+
+
+SHEET = Sheet(
+    code=CODE,
+    title="廃棄の記録",
+    template="disposal/_sheet_disposal.html",
+    queryset=_decided,
+    values=values,
+    context=context,
+    form_date=lambda disposal: disposal.decided_on,
+    label=str,
+    part_labels={
+        "ward": "自治体の名称",
+        "total": "廃棄したものの計",
+        "lead_nothing": "前文（廃棄したものがない場合）",
+        "remains": "廃棄後に残る内容",
+    },
+)

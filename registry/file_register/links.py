@@ -4,7 +4,7 @@ from datetime import date
 
 from django.db.models import QuerySet
 
-from registry.activities.links import LinkKind, register_link_count
+from registry.activities.links import LinkKind
 from registry.activities.models import ActivityStatus
 from registry.file_register.models import FileActivity, PersonalFileVersion
 
@@ -14,16 +14,12 @@ def _in_force(day: date) -> QuerySet:
     return FileActivity.objects.filter(version__in=versions.values("pk"), is_linked=True)
 
 
-def register_links() -> None:
-    """Called once, while the application starts."""
-    register_link_count(
-        LinkKind(
-            code="files",
-            label="個人情報ファイル",
-            rows=_in_force,
-            path="activity",
-            page="personal_file_list",
-            query={},
-            order=50,
-        )
-    )
+FILE_LINKS = LinkKind(
+    code="files",
+    label="個人情報ファイル",
+    rows=_in_force,
+    path="activity",
+    page="personal_file_list",
+    query={},
+    order=50,
+)

@@ -7,11 +7,10 @@ from typing import Any
 from django.db.models import Q
 
 from nerima_core.common import regime
-from nerima_core.exchange import batches
 from nerima_core.exchange.batches import Batch
 from nerima_core.printing import standing
 from nerima_core.printing.cells import Filler, Values
-from nerima_core.printing.sheets import Sheet, register
+from nerima_core.printing.sheets import Sheet
 from registry.activities.custom_fields import sheets as custom_sheets
 from registry.file_register.kinds import FileKind, WithheldPart
 from registry.file_register.models import PersonalFileVersion
@@ -97,21 +96,16 @@ BATCH = Batch(
 )
 
 
-def register_sheets() -> None:
-    """Called once, while the application starts."""
-    batches.register(BATCH)
-    lasting = Q(valid_to__isnull=True) | Q(valid_to__gt=FIRST_DAY)
-    register(
-        Sheet(
-            code=CODE,
-            title=TITLE,
-            template=TEMPLATE,
-            queryset=lambda: PersonalFileVersion.objects.filter(lasting).order_by("pk"),
-            values=lambda version: {**values(version), **custom_sheets.sheet_values(version)},
-            complete=custom_sheets.complete,
-            context=context,
-            form_date=form_date,
-            label=lambda version: f"{version.section_name} {version.name}".strip(),
-            standing=_standing,
-        )
-    )
+_LASTING = Q(valid_to__isnull=True) | Q(valid_to__gt=FIRST_DAY)
+SHEET = Sheet(
+    code=CODE,
+    title=TITLE,
+    template=TEMPLATE,
+    queryset=lambda: PersonalFileVersion.objects.filter(_LASTING).order_by("pk"),
+    values=lambda version: {**values(version), **custom_sheets.sheet_values(version)},
+    complete=custom_sheets.complete,
+    context=context,
+    form_date=form_date,
+    label=lambda version: f"{version.section_name} {version.name}".strip(),
+    standing=_standing,
+)

@@ -10,20 +10,22 @@ class RecordsConfig(AppConfig):
     def ready(self) -> None:
         from django.db.models.signals import post_migrate
 
+        from nerima_core.files import purposes
         from nerima_core.history import actions
         from nerima_core.organization.signals import cancellation_shown, work_moved
+        from nerima_core.printing import sheets
         from registry.activities.coming import TIMELINES
         from registry.activities.offers import OFFERS
         from registry.activities.signals import activity_moved, activity_numbered, activity_registered, activity_split
         from registry.activities.transfers.splits import follow_registered
         from registry.file_register.interview.subjects import RECORD_CHOICES
-        from registry.records.contracts.services.supervision_files import register_purpose
+        from registry.records.contracts.services.supervision_files import SUPERVISION_FILES
         from registry.records.filings.subjects import record_choices
         from registry.records.importing.registration import register_resources
         from registry.records.models.proposals import register_kind
         from registry.records.pairs.services import UPGRADE
-        from registry.records.papers.attaching import register_attachments
-        from registry.records.papers.sheets import register_papers
+        from registry.records.papers.attaching import ATTACHMENT_FILES
+        from registry.records.papers.sheets import CHECKLIST_SHEET, PAPER_SHEET
         from registry.records.partners import copies, recipient_names  # noqa: F401  they declare their sources
         from registry.records.planning.offers import offer_ends
         from registry.records.planning.services.activity_transfers import follow_split, follow_transfer
@@ -38,17 +40,18 @@ class RecordsConfig(AppConfig):
         from registry.records.shares import register_shares
         from registry.records.sheets.kinds import KINDS
         from registry.records.sheets.registration import register_sheets
-        from registry.records.surveys.sheets import register_survey_sheet
+        from registry.records.surveys.sheets import SURVEY_SHEET
         from registry.records.upgrading import after_migrate
 
         for kind in KINDS.values():
             register_kind(kind.code, kind.model, kind.related)
             TIMELINES[kind.identity] = Sheets(kind)
         register_sheets()
-        register_papers()
-        register_survey_sheet()
-        register_attachments()
-        register_purpose()
+        sheets.register(PAPER_SHEET)
+        sheets.register(CHECKLIST_SHEET)
+        sheets.register(SURVEY_SHEET)
+        purposes.register(ATTACHMENT_FILES)
+        purposes.register(SUPERVISION_FILES)
         register_shares()
         register_links()
         register_impact()

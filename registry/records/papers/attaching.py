@@ -15,26 +15,6 @@ PURPOSE = "paper-attachment"
 LIMIT = 50 * MEGABYTE
 
 
-def register_attachments() -> None:
-    """Called once, while the application starts. PDF and pictures only: what a council's packet can hold.
-
-    Many come from partners; no browser of the ward opens one by itself.
-    """
-    purposes.register(
-        purposes.Purpose(
-            PURPOSE,
-            "資料の添付",
-            SCANS,
-            LIMIT,
-            _may_read,
-            shown=False,
-            reach=Reach.OUTGOING,
-            approves=_approves,
-            redraws=for_print,
-        )
-    )
-
-
 def _may_read(user: User, stored: StoredFile) -> bool:
     """Who sees an attachment that the file is kept for."""
     holders = Q(file=stored)
@@ -47,3 +27,18 @@ def _approves(user: User, stored: StoredFile) -> bool:
     """The head of a proposal's 課 answers for its attachments, also before and after the approval."""
     departments = user.departments_of(rules.charges(user, "approve_proposal"))
     return Attachment.objects.filter(file=stored, proposal__department__in=departments).exists()
+
+
+# PDF and pictures only: what a council's packet can hold.
+# Many come from partners; no browser of the ward opens one by itself.
+ATTACHMENT_FILES = purposes.Purpose(
+    PURPOSE,
+    "資料の添付",
+    SCANS,
+    LIMIT,
+    _may_read,
+    shown=False,
+    reach=Reach.OUTGOING,
+    approves=_approves,
+    redraws=for_print,
+)

@@ -5,7 +5,7 @@ from datetime import date
 from typing import Any
 
 from nerima_core.printing.prose.setting import pieces
-from nerima_core.printing.sheets import Sheet, register
+from nerima_core.printing.sheets import Sheet
 from registry.records.models import Checklist, Paper
 from registry.records.papers.checklists import former_items
 from registry.records.papers.composing import compose
@@ -96,43 +96,33 @@ def _form_date(paper: Paper) -> date | None:
     return paper.made_on or paper.proposal.form_date
 
 
-def register_papers() -> None:
-    """Called once, while the application starts."""
-    register(
-        Sheet(
-            code=PAPER,
-            title="資料",
-            template="records/_sheet_paper.html",
-            queryset=lambda: (
-                Paper.objects.in_use()
-                .select_related("proposal__department__parent__parent")
-                .prefetch_related("sections")
-            ),
-            values=printed_values,
-            pictures=lambda paper: pictures(paper, _values(paper)["sections"]),
-            context=paper_context,
-            form_date=_form_date,
-            label=str,
-            family=PAPER_FAMILY,
-            part_labels={"clinic_subtitle": "副題（病院・診療所の案件）"},
-            layout_code=lambda paper: paper.layout_code,
-        )
-    )
-    register(
-        Sheet(
-            code=CHECKLIST,
-            title="別紙チェックリスト",
-            template="records/_sheet_checklist.html",
-            queryset=lambda: (
-                Checklist.objects.filter(paper__is_removed=False)
-                .select_related("paper__proposal")
-                .prefetch_related("answers")
-            ),
-            values=checklist_values,
-            context=checklist_context,
-            form_date=lambda checklist: _form_date(checklist.paper),
-            label=lambda checklist: f"{checklist.paper}（{checklist}）",
-            family=CHECKLIST_FAMILY,
-            layout_code=lambda checklist: checklist.layout_code,
-        )
-    )
+PAPER_SHEET = Sheet(
+    code=PAPER,
+    title="資料",
+    template="records/_sheet_paper.html",
+    queryset=lambda: (
+        Paper.objects.in_use().select_related("proposal__department__parent__parent").prefetch_related("sections")
+    ),
+    values=printed_values,
+    pictures=lambda paper: pictures(paper, _values(paper)["sections"]),
+    context=paper_context,
+    form_date=_form_date,
+    label=str,
+    family=PAPER_FAMILY,
+    part_labels={"clinic_subtitle": "副題（病院・診療所の案件）"},
+    layout_code=lambda paper: paper.layout_code,
+)
+CHECKLIST_SHEET = Sheet(
+    code=CHECKLIST,
+    title="別紙チェックリスト",
+    template="records/_sheet_checklist.html",
+    queryset=lambda: (
+        Checklist.objects.filter(paper__is_removed=False).select_related("paper__proposal").prefetch_related("answers")
+    ),
+    values=checklist_values,
+    context=checklist_context,
+    form_date=lambda checklist: _form_date(checklist.paper),
+    label=lambda checklist: f"{checklist.paper}（{checklist}）",
+    family=CHECKLIST_FAMILY,
+    layout_code=lambda checklist: checklist.layout_code,
+)

@@ -9,7 +9,7 @@ from typing import Any
 
 from nerima_core.common.templatetags.wording import grouped, wareki_dense, wareki_plain
 from nerima_core.printing.cells import Values
-from nerima_core.printing.sheets import Sheet, register
+from nerima_core.printing.sheets import Sheet
 from registry.records.models import SurveyRow, SurveySheet
 
 CODE = "survey-sheet"
@@ -80,17 +80,13 @@ def _form_date(sheet: SurveySheet) -> date | None:
     return sheet.submitted_on
 
 
-def register_survey_sheet() -> None:
-    """Called once, while the application starts."""
-    register(
-        Sheet(
-            code=CODE,
-            title="状況調査票",
-            template=TEMPLATE,
-            queryset=SurveySheet.objects.select_related("survey", "department__parent").order_by("pk").all,
-            values=survey_values,
-            context=context,
-            form_date=_form_date,
-            label=str,
-        )
-    )
+SURVEY_SHEET = Sheet(
+    code=CODE,
+    title="状況調査票",
+    template=TEMPLATE,
+    queryset=SurveySheet.objects.select_related("survey", "department__parent").order_by("pk").all,
+    values=survey_values,
+    context=context,
+    form_date=_form_date,
+    label=str,
+)

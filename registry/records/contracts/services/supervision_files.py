@@ -20,15 +20,6 @@ from registry.records.models import SupervisionEntry, SupervisionFile
 PURPOSE = "supervision-file"
 
 
-def register_purpose() -> None:
-    """Called once, while the application starts. Many come from contractors, so no browser opens one by itself."""
-    purposes.register(
-        purposes.Purpose(
-            PURPOSE, "監督の記録の添付", ATTACHMENTS, 20 * MEGABYTE, _may_read, shown=False, reach=Reach.INTERNAL
-        )
-    )
-
-
 def _may_read(user: User, stored: StoredFile) -> bool:
     entries = SupervisionEntry.objects.filter(files__file=stored, files__is_removed=False)
     return rules.permitted(entries, user, "view_supervisionentry").exists()
@@ -58,3 +49,9 @@ def remove_supervision_file(row: SupervisionFile, *, reason: str, actor: Actor) 
         raise DomainError("この添付は、削除済みです。")
     row.is_removed = True
     return row.save_as(actor, action="remove_supervision_file", reason=reason)
+
+
+# Many come from contractors, so no browser opens one by itself.
+SUPERVISION_FILES = purposes.Purpose(
+    PURPOSE, "監督の記録の添付", ATTACHMENTS, 20 * MEGABYTE, _may_read, shown=False, reach=Reach.INTERNAL
+)

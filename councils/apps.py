@@ -14,8 +14,8 @@ class CouncilsConfig(AppConfig):
         from councils.agenda.lawful import is_asked_under_the_act
         from councils.agenda.matters import review_meetings
         from councils.agenda.mentions import register_mentions
-        from councils.agenda.sheets import register_agenda
-        from councils.amendments.sheets import register_amendment
+        from councils.agenda.sheets import AGENDA_SHEET
+        from councils.amendments.sheets import AMENDMENT_SHEET
         from councils.demo.demo import load_council
         from councils.keeping import register_purposes
         from councils.letters.paper_kind import CouncilLetters
@@ -35,7 +35,7 @@ class CouncilsConfig(AppConfig):
         from councils.papers.counts import coming_items_without_paper
         from councils.papers.distributing import register_work
         from councils.papers.packet import register_packet
-        from councils.papers.sheets import register_meeting_paper
+        from councils.papers.sheets import MEETING_PAPER_SHEET
         from councils.papers.uploads import distributed_uploads
         from councils.shares import register_shares
         from councils.upgrading import after_migrate
@@ -43,27 +43,29 @@ class CouncilsConfig(AppConfig):
         from nerima_core.dispatches import kinds
         from nerima_core.files.gate import exposures
         from nerima_core.organization.renaming import ward_renamed
+        from nerima_core.printing import sheets
+        from nerima_core.search import documents
         from oversight.assessments.standing import REVIEW_MEETINGS
         from registry.records.demo.demo import register_part
         from registry.records.planning.deadlines import SCHEDULES
         from registry.records.proposals import mentions
         from registry.records.proposals.services.routes import ASKED_MEETINGS
 
-        register_agenda()
+        sheets.register(AGENDA_SHEET)
         register_agenda_items(coming_items_without_paper)
-        register_amendment()
+        sheets.register(AMENDMENT_SHEET)
         register_convocation()
         kinds.register(Convocations(), PublishedMinutes(), CouncilLetters())
         register_letters()
-        register_meeting_paper()
+        sheets.register(MEETING_PAPER_SHEET)
         register_minutes()
         register_packet()
         register_printing()
         register_purposes()
         exposures.register(distributed_uploads)
         exposures.register(published_opinion_uploads)
-        search.register_documents()
-        search_meetings.register_documents()
+        documents.register(search.DOCUMENTS)
+        documents.register(search_meetings.DOCUMENTS)
         search_minutes.register_documents()
         register_members()
         mentions.MENTIONS.append(awaited_meeting)

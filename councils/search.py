@@ -11,7 +11,7 @@ from councils.models import AgendaItem, Meeting, MeetingPaper, Minutes, MinutesS
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from nerima_core.organization.permissions.states import REJECTED, SETTLED, WAITING
-from nerima_core.search.documents import Document, DocumentKind, Line, Presented, Shown, register
+from nerima_core.search.documents import Document, DocumentKind, Line, Presented, Shown
 from nerima_core.search.places import Audience
 from registry.records.models import Paper, PaperSection, Proposal
 
@@ -22,37 +22,6 @@ _READ = [MinutesStatus.SETTLED, MinutesStatus.PUBLISHED]
 # In these states a file's papers and records are what the council gets, and so open to all staff. One that is back in
 # its department is being rewritten, whatever agenda it once stood on.
 BEFORE_THE_COUNCIL = [*WAITING, *SETTLED, REJECTED]
-
-
-def register_documents() -> None:
-    """Called once, while the application starts."""
-    register(
-        DocumentKind(
-            code=KIND,
-            label="審議会の議題",
-            place=_PLACE,
-            view="view_agenda",
-            identities=lambda: AgendaItem.objects.filter(is_removed=False),
-            build=build,
-            touched={
-                # Closing an item also takes its speech from those that had one vote with it.
-                AgendaItem: lambda rows: [
-                    *(row.pk for row in rows),
-                    *_of_meetings([row.meeting_id for row in rows if not row.is_public]),
-                ],
-                Outcome: lambda rows: [row.item_id for row in rows],
-                Utterance: lambda rows: [row.item_id for row in rows if row.item_id],
-                MeetingPaper: lambda rows: [row.item_id for row in rows],
-                Paper: lambda rows: _of_papers([row.pk for row in rows]),
-                Proposal: _of_proposals,
-                PaperSection: lambda rows: _of_papers([row.paper_id for row in rows]),
-                Minutes: lambda rows: _of_meetings([row.meeting_id for row in rows]),
-                Meeting: lambda rows: _of_meetings([row.pk for row in rows]),
-            },
-            drafts=lambda user: confidentiality.readable_items(user).values("pk"),
-            present=present,
-        )
-    )
 
 
 def build(identities: Collection[int]) -> Iterable[Document]:
@@ -169,3 +138,30 @@ def _of_proposals(proposals: Sequence[Proposal]) -> list[int]:
 
 def _of_meetings(meetings: Sequence[Any]) -> list[int]:
     return list(AgendaItem.objects.filter(meeting__in=meetings).values_list("pk", flat=True))
+
+
+DOCUMENTS = DocumentKind(
+    code=KIND,
+    label="審議会の議題",
+    place=_PLACE,
+    view="view_agenda",
+    identities=lambda: AgendaItem.objects.filter(is_removed=False),
+    build=build,
+    touched={
+        # Closing an item also takes its speech from those that had one vote with it.
+        AgendaItem: lambda rows: [
+            *(row.pk for row in rows),
+            *_of_meetings([row.meeting_id for row in rows if not row.is_public]),
+        ],
+        Outcome: lambda rows: [row.item_id for row in rows],
+        Utterance: lambda rows: [row.item_id for row in rows if row.item_id],
+        MeetingPaper: lambda rows: [row.item_id for row in rows],
+        Paper: lambda rows: _of_papers([row.pk for row in rows]),
+        Proposal: _of_proposals,
+        PaperSection: lambda rows: _of_papers([row.paper_id for row in rows]),
+        Minutes: lambda rows: _of_meetings([row.meeting_id for row in rows]),
+        Meeting: lambda rows: _of_meetings([row.pk for row in rows]),
+    },
+    drafts=lambda user: confidentiality.readable_items(user).values("pk"),
+    present=present,
+)

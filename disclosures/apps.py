@@ -12,7 +12,7 @@ class DisclosuresConfig(AppConfig):
 
         from disclosures.appeals.reports import register_reports
         from disclosures.cases.sheets.erasure import register_erasure
-        from disclosures.cases.sheets.request_form import register_request_form
+        from disclosures.cases.sheets.request_form import REQUEST_FORM_SHEET
         from disclosures.deadlines.services.deadlines import recount_all, recount_rolling
         from disclosures.decisions.services.answering import DRAFTING
         from disclosures.demo.demo import load_terms
@@ -27,7 +27,7 @@ class DisclosuresConfig(AppConfig):
         from disclosures.redaction.jobs import register_redaction
         from disclosures.redaction.services.redacting import register_jobs
         from disclosures.requesters.services.names import register_guard
-        from disclosures.search import register_documents
+        from disclosures.search import DOCUMENTS
         from disclosures.shares import register_shares
         from disclosures.upgrading import after_migrate
         from nerima_core.common import counter
@@ -35,6 +35,8 @@ class DisclosuresConfig(AppConfig):
         from nerima_core.history import actions
         from nerima_core.history.signals import rows_written
         from nerima_core.organization import modules
+        from nerima_core.printing import sheets
+        from nerima_core.search import documents
         from registry.records.demo.demo import register_part
 
         modules.OF_THE_ORDINANCE.update(f"kind={kind}" for kind in RequestKind if kind not in kinds_on(ACT_BEGINS))
@@ -47,7 +49,7 @@ class DisclosuresConfig(AppConfig):
         register_part(load_terms)
         register_part(load_requests)
         register_guard()
-        register_documents()
+        documents.register(DOCUMENTS)
         register_shares()
         register_erasure()
         register_cost_sheets()
@@ -57,4 +59,4 @@ class DisclosuresConfig(AppConfig):
         register_letters()
         kinds.register(LETTERS)
         register_reports()
-        register_request_form()
+        sheets.register(REQUEST_FORM_SHEET)

@@ -7,27 +7,11 @@ from disclosures.models import DisclosureRequest
 from nerima_core.common.wareki import format_date
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
-from nerima_core.search.documents import Document, DocumentKind, Presented, Shown, register
+from nerima_core.search.documents import Document, DocumentKind, Presented, Shown
 from nerima_core.search.places import Audience
 
 KIND = "request"
 _PLACE = 15  # stands in primary keys of documents: never changed, never used twice
-
-
-def register_documents() -> None:
-    """Called once, while the application starts. Who sees a request is always asked of the table: it is a draft."""
-    register(
-        DocumentKind(
-            code=KIND,
-            label="開示等請求",
-            place=_PLACE,
-            view="view_disclosurerequest",
-            identities=DisclosureRequest.objects.all,
-            build=build,
-            touched={DisclosureRequest: lambda rows: [row.pk for row in rows]},
-            present=present,
-        )
-    )
 
 
 def build(identities: Collection[int]) -> Iterable[Document]:
@@ -50,3 +34,16 @@ def present(user: User, identities: Collection[int], versions: Collection[int], 
         )
         for row in rows
     }
+
+
+# Who sees a request is always asked of the table: it is a draft.
+DOCUMENTS = DocumentKind(
+    code=KIND,
+    label="開示等請求",
+    place=_PLACE,
+    view="view_disclosurerequest",
+    identities=DisclosureRequest.objects.all,
+    build=build,
+    touched={DisclosureRequest: lambda rows: [row.pk for row in rows]},
+    present=present,
+)

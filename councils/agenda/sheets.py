@@ -15,7 +15,7 @@ from councils.models import AgendaItem, Meeting
 from councils.papers.sheets import number_of
 from nerima_core.common.wareki import format_date
 from nerima_core.common.wareki.eras import WIDE_DIGITS
-from nerima_core.printing.sheets import Sheet, register
+from nerima_core.printing.sheets import Sheet
 
 CODE = "agenda"
 TEMPLATE = "councils/_sheet_agenda.html"
@@ -117,17 +117,13 @@ def _line(item: Mapping[str, Any], phrases: Mapping[str, str]) -> str:
     return presenter + (phrases["leader"] + papers if papers else "")
 
 
-def register_agenda() -> None:
-    """Called once, while the application starts."""
-    register(
-        Sheet(
-            code=CODE,
-            title="次第",
-            template=TEMPLATE,
-            queryset=Meeting.objects.select_related("body", "term").order_by("pk").all,
-            values=printed_values,
-            context=context,
-            form_date=lambda meeting: meeting.held_on,
-            label=str,
-        )
-    )
+AGENDA_SHEET = Sheet(
+    code=CODE,
+    title="次第",
+    template=TEMPLATE,
+    queryset=Meeting.objects.select_related("body", "term").order_by("pk").all,
+    values=printed_values,
+    context=context,
+    form_date=lambda meeting: meeting.held_on,
+    label=str,
+)

@@ -8,7 +8,7 @@ from councils.models import Amendment
 from councils.papers.dates import in_paper_style
 from nerima_core.printing.prose.cleaning import clean
 from nerima_core.printing.prose.setting import pieces
-from nerima_core.printing.sheets import Sheet, register
+from nerima_core.printing.sheets import Sheet
 
 CODE = "amendment"
 
@@ -51,17 +51,13 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
     }
 
 
-def register_amendment() -> None:
-    """Called once, while the application starts."""
-    register(
-        Sheet(
-            code=CODE,
-            title="条例改正",
-            template="councils/_sheet_amendment.html",
-            queryset=Amendment.objects.select_related("body").order_by("pk").all,
-            values=values,
-            context=context,
-            form_date=lambda row: row.effective_on,
-            label=str,
-        )
-    )
+AMENDMENT_SHEET = Sheet(
+    code=CODE,
+    title="条例改正",
+    template="councils/_sheet_amendment.html",
+    queryset=Amendment.objects.select_related("body").order_by("pk").all,
+    values=values,
+    context=context,
+    form_date=lambda row: row.effective_on,
+    label=str,
+)

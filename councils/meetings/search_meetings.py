@@ -7,31 +7,11 @@ from councils.models import Body, Meeting
 from nerima_core.common.wareki import format_date
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
-from nerima_core.search.documents import Document, DocumentKind, Line, Presented, Shown, register
+from nerima_core.search.documents import Document, DocumentKind, Line, Presented, Shown
 from nerima_core.search.places import Audience
 
 KIND = "meeting"
 _PLACE = 16  # stands in primary keys of documents: never changed, never used twice
-
-
-def register_documents() -> None:
-    """Called once, while the application starts."""
-    register(
-        DocumentKind(
-            code=KIND,
-            label="審議会の会議",
-            place=_PLACE,
-            view="view_meeting",
-            identities=Meeting.objects.all,
-            build=build,
-            touched={
-                Meeting: lambda rows: [row.pk for row in rows],
-                Body: lambda rows: Meeting.objects.filter(body__in=rows).values_list("pk", flat=True),
-            },
-            drafts=lambda user: Meeting.objects.none().values("pk"),
-            present=present,
-        )
-    )
 
 
 def build(identities: Collection[int]) -> Iterable[Document]:
@@ -56,3 +36,19 @@ def present(user: User, identities: Collection[int], versions: Collection[int], 
         for meeting in rows
     }
     return found, {}
+
+
+DOCUMENTS = DocumentKind(
+    code=KIND,
+    label="審議会の会議",
+    place=_PLACE,
+    view="view_meeting",
+    identities=Meeting.objects.all,
+    build=build,
+    touched={
+        Meeting: lambda rows: [row.pk for row in rows],
+        Body: lambda rows: Meeting.objects.filter(body__in=rows).values_list("pk", flat=True),
+    },
+    drafts=lambda user: Meeting.objects.none().values("pk"),
+    present=present,
+)

@@ -10,7 +10,7 @@ from councils.papers.filing_summary import summary_text
 from nerima_core.common.wareki import format_date
 from nerima_core.printing.prose.cleaning import clean
 from nerima_core.printing.prose.setting import pieces
-from nerima_core.printing.sheets import Sheet, register
+from nerima_core.printing.sheets import Sheet
 
 CODE = "meeting-paper"
 
@@ -42,19 +42,15 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
     }
 
 
-def register_meeting_paper() -> None:
-    """Called once, while the application starts."""
-    register(
-        Sheet(
-            code=CODE,
-            title="会議資料",
-            template="councils/_sheet_meeting_paper.html",
-            queryset=lambda: MeetingPaper.objects.filter(is_removed=False, paper=None, file=None).select_related(
-                "meeting__body", "meeting__term"
-            ),
-            values=values,
-            context=context,
-            form_date=lambda paper: paper.meeting.held_on,
-            label=str,
-        )
-    )
+MEETING_PAPER_SHEET = Sheet(
+    code=CODE,
+    title="会議資料",
+    template="councils/_sheet_meeting_paper.html",
+    queryset=lambda: MeetingPaper.objects.filter(is_removed=False, paper=None, file=None).select_related(
+        "meeting__body", "meeting__term"
+    ),
+    values=values,
+    context=context,
+    form_date=lambda paper: paper.meeting.held_on,
+    label=str,
+)

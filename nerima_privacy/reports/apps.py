@@ -9,13 +9,14 @@ class ReportsConfig(AppConfig):
 
     def ready(self) -> None:
         from nerima_core.dispatches import kinds
+        from nerima_core.exchange import registers
         from nerima_core.history.rechecks import comparisons
         from nerima_core.organization import reassignment
         from nerima_privacy.reports.demo import load_reports
         from nerima_privacy.reports.models import VisitedDepartment, VisitFinding
         from nerima_privacy.reports.paper_kind import AnnualReports
         from nerima_privacy.reports.rechecks import ISSUED_REPORTS
-        from nerima_privacy.reports.resources import register_resource
+        from nerima_privacy.reports.resources import CARRIED_OVER
         from nerima_privacy.reports.sheets import register_annual_report
         from nerima_privacy.reports.visits.evidence import finding_tables
         from nerima_privacy.reports.visits.shares import OPEN_FINDINGS
@@ -25,7 +26,7 @@ class ReportsConfig(AppConfig):
         register_part(load_reports)
         register_annual_report()
         kinds.register(AnnualReports())
-        register_resource()
+        registers.register(CARRIED_OVER)
         comparisons.register(ISSUED_REPORTS)
         reassignment.exempt(VisitedDepartment, "department", "調査を受けたときの課であり、改正ののちも変わらない")
         reassignment.register(VisitFinding, OPEN_FINDINGS)

@@ -168,10 +168,6 @@ def _row(draft: Draft) -> CarriedOverYear:
     return row
 
 
-def register_resource() -> None:
-    """Called when the application starts."""
-    registers.register(
-        registers.Register(
-            CODE, "移行値（過年度の数）", CarriedOverResource, "carried_over_list", also="edit_carried_over"
-        )
-    )
+CARRIED_OVER = registers.Register(
+    CODE, "移行値（過年度の数）", CarriedOverResource, "carried_over_list", also="edit_carried_over"
+)

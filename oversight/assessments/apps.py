@@ -9,10 +9,11 @@ class AssessmentsConfig(AppConfig):
 
     def ready(self) -> None:
         from nerima_core.files.gate import exposures
+        from nerima_core.search import documents
         from oversight.assessments.demo import load_assessments
         from oversight.assessments.keeping import register_purposes
         from oversight.assessments.models import AssessedWork
-        from oversight.assessments.search import register_documents
+        from oversight.assessments.search import DOCUMENTS
         from oversight.assessments.services.activities import works_in_the_way
         from oversight.assessments.shares import register_shares
         from oversight.assessments.uploads import published_uploads
@@ -24,6 +25,6 @@ class AssessmentsConfig(AppConfig):
         register_part(load_assessments)
         register_purposes()
         exposures.register(published_uploads)
-        register_documents()
+        documents.register(DOCUMENTS)
         register_shares()
         effects.register("undo_activity_registration", works_in_the_way)

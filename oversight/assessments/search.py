@@ -8,7 +8,7 @@ from django.urls import reverse
 
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
-from nerima_core.search.documents import Document, DocumentKind, Line, Presented, Shown, register
+from nerima_core.search.documents import Document, DocumentKind, Line, Presented, Shown
 from nerima_core.search.places import Audience
 from oversight.assessments.models import AssessedWork, Assessment, WorkDepartment
 
@@ -16,25 +16,6 @@ KIND = "assessment"
 _PLACE = 11  # stands in primary keys of documents: never changed, never used twice
 # The columns of an assessment that hold words of its own.
 _TEXTS = ("occasion_note", "heard_opinions", "review_body", "review_opinions", "printed_name")
-
-
-def register_documents() -> None:
-    """Called once, while the application starts."""
-    register(
-        DocumentKind(
-            code=KIND,
-            label="特定個人情報保護評価",
-            place=_PLACE,
-            view="view_assessedwork",
-            identities=AssessedWork.objects.standing,
-            build=build,
-            touched={
-                AssessedWork: lambda rows: [row.pk for row in rows],
-                **{part: lambda rows: {row.work_id for row in rows} for part in (WorkDepartment, Assessment)},
-            },
-            present=present,
-        )
-    )
 
 
 def build(identities: Collection[int]) -> Iterable[Document]:
@@ -80,3 +61,18 @@ def _parts(identities: Collection[int]) -> Mapping[int, list[Line]]:
         texts = [Line(str(row._meta.get_field(name).verbose_name), getattr(row, name)) for name in _TEXTS]
         found[row.work_id] += [line for line in texts if line.text.strip()]
     return found
+
+
+DOCUMENTS = DocumentKind(
+    code=KIND,
+    label="特定個人情報保護評価",
+    place=_PLACE,
+    view="view_assessedwork",
+    identities=AssessedWork.objects.standing,
+    build=build,
+    touched={
+        AssessedWork: lambda rows: [row.pk for row in rows],
+        **{part: lambda rows: {row.work_id for row in rows} for part in (WorkDepartment, Assessment)},
+    },
+    present=present,
+)

@@ -135,21 +135,17 @@ def _open_unopened(rows: Sequence[DisclosureRequest], today: date) -> None:
             open_person(case, SYSTEM)
 
 
-def register_request_form() -> None:
-    """Called once, while the application starts."""
-    sheets.register(
-        sheets.Sheet(
-            code=REQUEST_FORM,
-            title="請求書",
-            template="disclosures/_sheet_request_form.html",
-            queryset=lambda: DisclosureRequest.objects.filter(erased_on=None).select_related("key", "requester_kind"),
-            values=values,
-            context=context,
-            form_date=lambda case: case.received_on,
-            label=str,
-            family=FAMILY,
-            layout_code=lambda case: f"{FAMILY}{case.kind}",
-            complete=_open_unopened,
-            part_labels=_PART_LABELS,
-        )
-    )
+REQUEST_FORM_SHEET = sheets.Sheet(
+    code=REQUEST_FORM,
+    title="請求書",
+    template="disclosures/_sheet_request_form.html",
+    queryset=lambda: DisclosureRequest.objects.filter(erased_on=None).select_related("key", "requester_kind"),
+    values=values,
+    context=context,
+    form_date=lambda case: case.received_on,
+    label=str,
+    family=FAMILY,
+    layout_code=lambda case: f"{FAMILY}{case.kind}",
+    complete=_open_unopened,
+    part_labels=_PART_LABELS,
+)

@@ -9,7 +9,6 @@ from councils.meetings.services.attendance import office_holders
 from councils.models import Attendance, Meeting, Office
 
 UNTITLED = "議長"
-TITLES = [*Office.labels, UNTITLED]
 
 
 def chairs_of(meeting: Meeting) -> dict[int | None, str]:

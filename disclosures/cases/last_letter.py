@@ -41,7 +41,7 @@ def years_field(case: DisclosureRequest) -> forms.Field:
     return field
 
 
-def closing_fields(letter: Letter, on: date) -> dict[str, forms.Field]:
+def closing_fields(letter: Letter) -> dict[str, forms.Field]:
     """Return the retention period's field if only the sending of this letter keeps the request from being closed."""
     if letter.kind == LetterKind.DECISION and letter.outcome and not letter.appeal_id:
         is_last = is_last_notice(letter.outcome)

@@ -147,7 +147,7 @@ class Letters(PaperKind):
         return "" if dispatch.sent_on else why_unsendable(row)
 
     def sending_questions(self, row: Letter, on: date) -> dict[str, Field]:
-        return last_letter.closing_fields(row, on)
+        return last_letter.closing_fields(row)
 
     def take_sending_answers(self, row: Letter, answers: Mapping[str, Any], on: date, actor: Actor) -> str:
         return last_letter.close_if_finished(row, answers.get("retention_years"), on, actor)

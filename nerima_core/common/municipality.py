@@ -72,11 +72,6 @@ class Municipality:
         return f"{self.kind}民"
 
     @property
-    def assembly(self) -> str:
-        """区議会, 市議会."""
-        return f"{self.kind}議会"
-
-    @property
     def hall(self) -> str:
         """区役所, 町役場, 県庁."""
         return _HALLS.get(self.kind, f"{self.kind}庁")

@@ -53,7 +53,6 @@ class Preview:
     below: list[Department]
     after: list[Department | NewDepartment]
     touched: list[Touched]
-    is_split: bool
 
 
 def preview(
@@ -71,7 +70,7 @@ def preview(
         _in_split(user, share, ids, on, choices) if is_split else _touched(user, share, ids, on)
         for share in reassignment.shares()
     ]
-    return Preview(_word(before, after), list(before), below, list(after), [g for g in groups if g.total], is_split)
+    return Preview(_word(before, after), list(before), below, list(after), [g for g in groups if g.total])
 
 
 def on_department(user: User, department: Department, day: date) -> list[Touched]:

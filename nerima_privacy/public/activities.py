@@ -97,14 +97,14 @@ def boxes(version: ActivityVersion, setting: Setting) -> dict[str, Any]:
     return {box: value if box in public else NOT_PUBLIC for box, value in values.items()}
 
 
-def entry(version: ActivityVersion, setting: Setting, organ: str = "") -> Entry:
+def entry(version: ActivityVersion, setting: Setting) -> Entry:
     """One row of `versions`; the department only where it is public."""
     values = texts(version, setting)
     ref = Ref(KIND, version.activity.token, values["name"])
     shown = [
         replace(one, page_label=version.sensitive_label) if one.key == "sensitive" else one for one in fields(setting)
     ]
-    return Entry(ref, tuple(shown), values, organ, values.get("department", ""), valid_from=version.valid_from)
+    return Entry(ref, tuple(shown), values, "", values.get("department", ""), valid_from=version.valid_from)
 
 
 def places(rows: QuerySet, setting: Setting) -> dict[int, tuple[str, str]]:

@@ -135,11 +135,11 @@ def _assessment(facts: Facts, day: date) -> list[Point]:
     if facts.running is not None:
         return _running(facts, facts.running, day)
     if level is not None and level > (last.level if last else Level.NONE):
-        return [_to_assess(facts, last, level, day)]
+        return [_to_assess(facts, last, level)]
     return _renewal(last)
 
 
-def _to_assess(facts: Facts, last: Assessment | None, level: Level, day: date) -> Point:
+def _to_assess(facts: Facts, last: Assessment | None, level: Level) -> Point:
     kind, held_from = PointKind.ASSESS, facts.work.held_from
     name = Assessment(level=level).get_level_display()
     if last is not None:

@@ -6,7 +6,7 @@ from functools import partial
 from typing import NamedTuple
 from uuid import uuid4
 
-from django.db import transaction
+from django.db import connection, transaction
 from django.db.models import Model
 from django.utils import timezone
 
@@ -57,6 +57,7 @@ def record_originals() -> Originals:
     day = scenario.into(scenario.last_year, 7)
     department = scenario.departments["collection"]
     Partner(name=cases.TEXT, token=uuid4()).save_as(SYSTEM, action=ACTION)  # or each copied proposal would add it
+    connection.finish()  # type: ignore[attr-defined]
     with scenario.acting(Role.OFFICE, day):
         return {kind: copies.record(partial(work, department, day), day) for kind, work in _CASES.items()}
 

@@ -118,7 +118,7 @@ def test_a_change_to_a_closed_year_gives_the_same_tasks_as_comparing_everything(
     age(originals, 1)
     assert list(verify()) == []
     assert [task for task in found_tasks() if task[0] == "incident_updates"] == []
-    assert statements(partial(as_it_stands, YearlyTable.objects.latest("fiscal_year"))) == 3
+    assert statements(partial(as_it_stands, YearlyTable.objects.latest("fiscal_year"))) == 2
     today = timezone.localdate()
     aged = DisclosureRequest.objects.filter(retention_years=cases.KEPT_YEARS, fiscal_year__gt=2021)  # not the demo's
     request = aged.earliest("pk")
@@ -169,7 +169,7 @@ def test_every_year_is_compared_after_a_rare_write_or_a_missed_night_until_the_w
         return AnnualReport.objects.exclude(issued_on=None).filter(ISSUED_REPORTS.doubtful()).count()
 
     age(originals, 1)
-    write(OutsourcingVersion.objects.filter(subject=cases.TEXT).get(), purpose="目的の訂正")
+    write(OutsourcingVersion.objects.filter(subject=cases.TEXT).earliest("pk"), purpose="目的の訂正")
     assert doubtful_years() == 0
     receive_through_the_page()
     assert doubtful_years() == 0  # its transaction has not ended

@@ -92,10 +92,6 @@ def withheld(version: PersonalFileVersion) -> tuple[str, ...]:
     return tuple(field.key for field in FILE_FIELDS if field.key in version.withheld_parts)
 
 
-def _told(version: PersonalFileVersion, setting: Setting) -> dict[str, str]:
-    return told(texts(version, setting.custom_fields_of(version.REGISTER)), withheld(version))
-
-
 def entry(state: PublishedState, setting: Setting) -> Entry:
     """One row of `states`."""
     values = texts(state.version, setting.custom_fields_of(state.version.REGISTER))
@@ -176,7 +172,8 @@ def _events_of(published: PublicEntry, said: list[PublishedState], setting: Sett
     label = published.get_register_display()
     found = [Event(published.published_on, "公表", ref, label)]
     # Two corrections of one day are one: between them nobody was told anything.
-    spoken = {row.since: _told(row.version, setting) for row in said}.items()
+    custom = setting.custom_fields_of(PersonalFileVersion.REGISTER)
+    spoken = {row.since: told(texts(row.version, custom), withheld(row.version)) for row in said}.items()
     for (_, before), (since, after) in pairwise(spoken):
         if items := changed_items(fields(setting), before, after):
             found.append(Event(since, "修正", ref, label, items))
@@ -203,14 +200,8 @@ def newest(setting: Setting, limit: int) -> list[Event]:
     return events(known.filter(wanted).select_related("version", "entry__file"), setting)[:limit]
 
 
-def updated(rows: Iterable[PublishedState], setting: Setting) -> Mapping[int, date]:
-    """修正日 of the entries that say `rows`, {entry: last day on which something public changed}; one statement."""
-    entries = [row.entry_id for row in rows]
-    said = PublishedState.objects.filter(entry__in=entries, since__lte=setting.today).select_related("version")
-    found = {}
-    for pk, own in groupby(said.order_by("entry", "since", "pk"), key=lambda row: row.entry_id):
-        spoken = {row.since: _told(row.version, setting) for row in own}.items()
-        changes = [day for (_, old), (day, new) in pairwise(spoken) if old != new]
-        if changes:
-            found[pk] = changes[-1]
-    return found
+def updated(rows: Iterable[PublishedState], setting: Setting) -> Mapping[UUID, date]:
+    """修正日 of the entries that say `rows`, {file's key: last day on which something public changed}; one query."""
+    said = PublishedState.objects.filter(entry__in=[row.entry_id for row in rows], since__lte=setting.today)
+    history = events(said.select_related("version", "entry__file"), setting)
+    return {event.ref.key: event.day for event in reversed(history) if event.what == "修正"}

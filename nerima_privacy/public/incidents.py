@@ -47,8 +47,9 @@ def removed_since(setting: Setting, day: date) -> int:
     return _once_published(day).filter(status=IncidentStatus.CANCELLED).count()
 
 
-def texts(account: Account) -> dict[str, str]:
+def _shown(incident: Incident) -> dict[str, str]:
     """The public items of the version that the page shows."""
+    account = Account.of(incident.shown_versions[0])
     return {
         "name": f"{account.kind}（{account.month}）",
         "kind": account.kind,
@@ -59,10 +60,6 @@ def texts(account: Account) -> dict[str, str]:
         "figures": account.page_figures,
         "cause": account.cause,
     }
-
-
-def _shown(incident: Incident) -> dict[str, str]:
-    return texts(Account.of(incident.shown_versions[0]))
 
 
 def entries(found: Sequence[Incident]) -> list[Entry]:

@@ -9,6 +9,7 @@ from django.http import HttpRequest
 
 from nerima_core.common.formfields import WholeDateField
 from nerima_core.common.wareki import format_date
+from nerima_core.web.filters import select_box
 from nerima_privacy.public import files, searching
 from nerima_privacy.public.registers import Place, Register
 from nerima_privacy.public.setting import Setting
@@ -50,21 +51,14 @@ def understand(request: HttpRequest, setting: Setting) -> Asked:
 
 def selects(places: list[Place], chosen: Place) -> list[dict[str, Any]]:
     """The boxes of 実施機関 and 所管課; none where there is nothing to choose."""
-    boxes = [
+    boxes = []
+    for name, label, everything, values, asked in (
         ("organ", "実施機関", "すべての実施機関", [place.organ for place in places], chosen.organ),
         ("department", "所管課", "すべての課", [place.section for place in places], chosen.section),
-    ]
-    return [
-        {
-            "name": name,
-            "label": label,
-            "all": every,
-            "options": list(dict.fromkeys(filter(None, values))),
-            "chosen": mine,
-        }
-        for name, label, every, values, mine in boxes
-        if any(values)
-    ]
+    ):
+        if options := {value: value for value in values if value}:
+            boxes.append(select_box(name, label, options.items(), asked, everything=everything))
+    return boxes
 
 
 def removed_since(register: Register, setting: Setting, day: date) -> int:

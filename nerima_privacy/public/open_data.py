@@ -9,7 +9,7 @@ from django.urls import reverse
 from nerima_core.common.municipality import localize
 from nerima_core.common.tables.figures import FigureText
 from nerima_privacy.public import custom_fields
-from nerima_privacy.public.entries import Entry, Event, Page
+from nerima_privacy.public.entries import Entry, Page
 from nerima_privacy.public.fields import (
     ACTIVITY_FIELDS,
     FILE_FIELDS,
@@ -33,7 +33,7 @@ _DAYS = {
     "incidents": {"published_on": "公表日"},
 }
 # JSON only: a cell of the CSV says in words what is left out.
-_WITHHELD = {"withheld": "掲載しない項目（法第75条第3項）"}
+_WITHHELD = "掲載しない項目（法第75条第3項）"
 
 
 def _frame(register_kind: str) -> dict[str, str]:
@@ -94,6 +94,7 @@ def _cell(key: str, text: str) -> str:
 
 def twin(page: Page, setting: Setting, absolute: Absolute) -> dict[str, Any]:
     """One entry's page as JSON; of an entry that is over only its days."""
+    history = [{"date": item.day.isoformat(), "event": item.what, "items": list(item.items)} for item in page.events]
     return {
         "ward": setting.ward,
         "register": page.register,
@@ -105,12 +106,8 @@ def twin(page: Page, setting: Setting, absolute: Absolute) -> dict[str, Any]:
         "name": page.ref.name,
         "licence": licence(setting),
         "entry": record(page.entry, page.updated_on, absolute) if page.entry else None,
-        "history": [_event(event) for event in page.events],
+        "history": history,
     }
-
-
-def _event(event: Event) -> dict[str, Any]:
-    return {"date": event.day.isoformat(), "event": event.what, "items": list(event.items)}
 
 
 def licence(setting: Setting) -> dict[str, str] | None:
@@ -135,9 +132,7 @@ def schema(register: Register, absolute: Absolute, custom: Iterable[CustomField]
         **{field.key: _text(field) for field in fields},
     }
     if register.kind == "files":
-        properties |= {
-            "withheld": {"type": "array", "items": {"enum": sorted(MAY_BE_WITHHELD)}, "title": _WITHHELD["withheld"]}
-        }
+        properties["withheld"] = {"type": "array", "items": {"enum": sorted(MAY_BE_WITHHELD)}, "title": _WITHHELD}
     required = ["id", "url", "name"] if register.kind == "activities" else list(properties)
     properties |= {field.key: _text(field) for field in custom_fields.public_fields(custom)}
     text = {"type": "string"}
@@ -179,4 +174,4 @@ def dictionary(fields: tuple[PublicField, ...], kind: str) -> list[tuple[str, st
     for field in fields:
         if field.page_label:  # programs rely on the files' headings, so those cannot follow the pages
             explained[field.key] += f"（ページの「{field.page_label}」の欄）"
-    return list((_frame(kind) | explained | (_WITHHELD if kind == "files" else {})).items())
+    return list((_frame(kind) | explained | ({"withheld": _WITHHELD} if kind == "files" else {})).items())

@@ -3,7 +3,6 @@
 from collections import Counter
 from collections.abc import Iterator, Mapping
 from typing import Any
-from urllib.parse import urlencode
 
 from django.http import HttpRequest, HttpResponse
 from django.urls import reverse
@@ -19,10 +18,9 @@ from nerima_privacy.public.registers import Register, open_today
 from nerima_privacy.public.setting import Setting
 from nerima_privacy.reports import errata
 from nerima_privacy.reports.facts import STOCKS
-from nerima_privacy.reports.models import AnnualReport
+from nerima_privacy.reports.models import CARRIED_FIGURES, AnnualReport
 from nerima_privacy.reports.pictures import total_picture, with_marks
 from nerima_privacy.reports.provenance import MARK_KEYS, detail_mark, marked, printed_mark, section_of
-from nerima_privacy.reports.trends import FIGURES
 
 
 def pictures(report: AnnualReport, known: Setting) -> list[Picture]:
@@ -33,8 +31,8 @@ def pictures(report: AnnualReport, known: Setting) -> list[Picture]:
 
 def _stocks(said: Mapping[str, Any]) -> Picture:
     codes = [code for code in STOCKS if section_of(code) not in said.get("omitted", ())]
-    lines = [Line(FIGURES[code][0], [Cell(said["figures"].get(code))]) for code in codes]
-    what = with_marks(f"{said['at_end']}現在", {FIGURES[code][0]: printed_mark(said, code) for code in codes})
+    lines = [Line(CARRIED_FIGURES[code], [Cell(said["figures"].get(code))]) for code in codes]
+    what = with_marks(f"{said['at_end']}現在", {CARRIED_FIGURES[code]: printed_mark(said, code) for code in codes})
     return Picture("stocks", "登録と記録", what, ["件数"], lines, adds_up=False)
 
 
@@ -54,8 +52,8 @@ def _organs(report: AnnualReport, known: Setting) -> Iterator[Picture]:
         number = sum(counted[register].get(name, 0) for name in names)
         if known.is_export or len(names) > 1:  # a list is narrowed by one name
             return Cell(number)
-        asked = urlencode({"as_of": format_date(day, "short"), "organ": names[0]})
-        return Cell(number, f"{reverse('public_register', args=[register.code])}?{asked}")
+        asked = {"as_of": format_date(day, "short"), "organ": names[0]}
+        return Cell(number, reverse("public_register", args=[register.code], query=asked))
 
     lines = [Line(organ, [cell(register, organ) for register in counted]) for organ in sorted(set(organ_of.values()))]
     columns = [register.label for register in counted]

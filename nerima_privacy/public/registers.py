@@ -19,7 +19,7 @@ from registry.file_register.kinds import PublicRegister
 from registry.file_register.models import PersonalFileVersion, PublishedState
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, order=True)
 class Place:
     """しぼりこみ: 実施機関 and 所管課 as they stand in the entries; empty where everything is wanted."""
 
@@ -38,7 +38,6 @@ class Register:
     kind: str
     found_as: str  # the kind of the search documents
     identity: str  # the field of `rows` that leads to what is found
-    identity_of: Callable[[Any], int]
     unit: str
     is_open: Callable[[Setting], bool]
     fields: Callable[[Setting], tuple[PublicField, ...]]
@@ -66,11 +65,6 @@ def _files_of(rows: QuerySet, setting: Setting, place: Place) -> QuerySet:
     return rows.filter(version__section_name=place.section) if place.section else rows
 
 
-def _files_updated(rows: list[Any], setting: Setting) -> Mapping[UUID, date]:
-    days = files.updated(rows, setting)
-    return {row.entry.file.token: days[row.entry_id] for row in rows if row.entry_id in days}
-
-
 def _file_register(register: PublicRegister, about: str, citation: str) -> Register:
     return Register(
         code=files.CODES[register],
@@ -80,7 +74,6 @@ def _file_register(register: PublicRegister, about: str, citation: str) -> Regis
         kind=files.KIND,
         found_as="file",
         identity="entry__file",
-        identity_of=lambda row: row.entry.file_id,
         unit="件のファイル",
         is_open=lambda setting: register in files.open_registers(setting),
         fields=files.fields,
@@ -90,15 +83,12 @@ def _file_register(register: PublicRegister, about: str, citation: str) -> Regis
         organs=_file_organs,
         narrowed=_files_of,
         entries=lambda rows, setting: [files.entry(row, setting) for row in rows],
-        updated=_files_updated,
+        updated=files.updated,
     )
 
 
 def _activity_places(rows: QuerySet, setting: Setting) -> list[Place]:
-    return sorted(
-        {Place(*pair) for pair in activities.places(rows, setting).values()},
-        key=lambda place: (place.organ, place.section),
-    )
+    return sorted({Place(*pair) for pair in activities.places(rows, setting).values()})
 
 
 def _activity_organs(rows: QuerySet, setting: Setting) -> Mapping[str, int]:
@@ -140,7 +130,6 @@ REGISTERS = {
             kind=activities.KIND,
             found_as="activity",
             identity="activity",
-            identity_of=lambda row: row.activity_id,
             unit="件の業務",
             is_open=lambda setting: bool(setting.activity_fields),
             fields=activities.fields,
@@ -161,7 +150,6 @@ REGISTERS = {
             kind=incidents.KIND,
             found_as=incidents.FOUND_AS,
             identity="pk",
-            identity_of=lambda row: row.pk,
             unit="件の事故",
             is_open=lambda setting: setting.publishes_incidents,
             fields=lambda setting: INCIDENT_FIELDS,

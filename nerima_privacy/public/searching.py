@@ -1,18 +1,17 @@
 """公表の検索: entries of the open registers, and published 要録, whose public texts of today hold every word typed."""
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import islice
 
-from django.db.models import QuerySet
+from django.db.models import F, QuerySet
 from django.urls import reverse
 
 from councils.letters.queries import published as published_opinions
 from councils.minutes.editions import as_published
 from councils.minutes.search_minutes import KIND as MINUTES
 from councils.minutes.search_minutes import public_texts
-from councils.models import Minutes
 from nerima_core.search import marking
 from nerima_core.search.marking import Passage, Piece, Told
 from nerima_core.search.queries import MOST
@@ -177,7 +176,7 @@ def _assessments(readings: list[Reading], setting: Setting) -> Iterator[Hit]:
         name = entry["name"]
         facts = "　".join(f"{label}：{words}" for label, words in entry["facts"])
         labels = [label for _, label in entry["files"]]
-        if reading := _reading_in([name, facts, assessments.SEARCH_WORDS, *labels], readings):
+        if reading := _reading_in(key(name, facts, assessments.SEARCH_WORDS, *labels), readings):
             query, official = reading
             url = f"{reverse('public_assessments')}#entry-{position}"
             title = marking.marked(name, query)
@@ -192,7 +191,7 @@ def _reports(readings: list[Reading], setting: Setting) -> Iterator[Hit]:
     for report in issued_reports(setting).defer("printed"):
         name = str(report)
         about = "個人情報保護制度の運用状況"
-        if reading := _reading_in([name, about], readings):
+        if reading := _reading_in(key(name, about), readings):
             query, official = reading
             url = reverse("public_report", args=[report.fiscal_year])
             yield Hit(name, url, marking.marked(name, query), about, [], "reports", label, report.pk, official)
@@ -201,10 +200,11 @@ def _reports(readings: list[Reading], setting: Setting) -> Iterator[Hit]:
 def _entries(register: Register, wanted: list[int], readings: list[Reading], setting: Setting) -> Iterator[Hit]:
     if not wanted:
         return
-    rows = list(register.rows(setting, setting.today).filter(**{f"{register.identity}__in": wanted}))
+    listed = register.rows(setting, setting.today).annotate(found_key=F(register.identity))
+    rows = list(listed.filter(found_key__in=wanted))
     for row, entry in zip(rows, register.entries(rows, setting), strict=True):
-        if reading := _reading_in(entry.values.values(), readings):
-            yield _of_entry(register, entry, register.identity_of(row), *reading)
+        if reading := _reading_in(key(*entry.values.values()), readings):
+            yield _of_entry(register, entry, row.found_key, *reading)
 
 
 def _of_entry(register: Register, entry: Entry, identity: int, query: Query, official: tuple[str, ...]) -> Hit:
@@ -238,37 +238,32 @@ def _minutes(matches: dict[int, Match]) -> Iterator[Hit]:
     texts = public_texts([minutes for minutes in rows if matches[minutes.pk].query][:QUOTED_MINUTES])
     for minutes in rows:
         match = matches[minutes.pk]
-        yield _of_minutes(minutes, texts.get(minutes.pk, []), match.query, match.synonyms)
-
-
-def _of_minutes(minutes: Minutes, lines: list[tuple[str, str]], query: Query, official: tuple[str, ...]) -> Hit:
-    # Marking follows each character, so it gets only the lines that will be shown.
-    matching = (Told(label, words) for label, words in lines if any(phrase in key(words) for phrase in query.phrases))
-    told = islice(matching, marking.MOST_LINES)
-    return Hit(
-        name=minutes.title,
-        url=reverse("public_minutes", args=[minutes.meeting.token]),
-        title=marking.marked(minutes.title, query),
-        where=minutes.when,
-        passages=marking.passages_of(told, query, minutes.title),
-        kind=MINUTES,
-        kind_label=_MINUTES_LABEL,
-        identity=minutes.pk,
-        synonyms=official,
-    )
+        query = match.query
+        lines = texts.get(minutes.pk, [])
+        # Marking follows each character, so it gets only the lines that will be shown.
+        matching = (Told(label, text) for label, text in lines if any(phrase in key(text) for phrase in query.phrases))
+        yield Hit(
+            name=minutes.title,
+            url=reverse("public_minutes", args=[minutes.meeting.token]),
+            title=marking.marked(minutes.title, query),
+            where=minutes.when,
+            passages=marking.passages_of(islice(matching, marking.MOST_LINES), query, minutes.title),
+            kind=MINUTES,
+            kind_label=_MINUTES_LABEL,
+            identity=minutes.pk,
+            synonyms=match.synonyms,
+        )
 
 
 def _opinion_matches(readings: list[Reading]) -> Iterator[Match]:
     if not readings:
         return
     for pk, words in opinions.search_keys().items():
-        if reading := _reading_in_key(words, readings):
+        if reading := _reading_in(words, readings):
             yield Match(opinions.KIND, opinions.LABEL, pk, *reading)
 
 
 def _opinions(matches: dict[int, Match]) -> Iterator[Hit]:
-    if not matches:
-        return
     for opinion in published_opinions().filter(pk__in=matches):
         match = matches[opinion.pk]
         title = opinions.title_of(opinion)
@@ -286,9 +281,5 @@ def _opinions(matches: dict[int, Match]) -> Iterator[Hit]:
         )
 
 
-def _reading_in(texts: Iterable[str], readings: list[Reading]) -> Reading | None:
-    return _reading_in_key(key(*texts), readings)
-
-
-def _reading_in_key(words: str, readings: list[Reading]) -> Reading | None:
+def _reading_in(words: str, readings: list[Reading]) -> Reading | None:
     return next((one for one in readings if all(phrase in words for phrase in one[0].phrases)), None)

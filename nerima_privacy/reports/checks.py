@@ -6,7 +6,6 @@ from typing import Any
 
 from disclosures.models import OutcomeKind
 from disclosures.statistics import checks as rules
-from disclosures.statistics.tables import Figures
 from nerima_privacy.reports import incident_table
 from nerima_privacy.reports.facts import Facts
 from nerima_privacy.reports.models import CARRIED_FIGURES
@@ -59,16 +58,14 @@ def _between(facts: Facts) -> Iterator[Check]:
 
 
 def _unlikely(facts: Facts) -> Iterator[Check]:
-    if facts.requests and (refused := _refused(facts.requests)) < facts.requests.appealed:
+    groups = facts.requests.groups if facts.requests else ()
+    refused = sum(group.count(outcome) for group in groups for outcome in REFUSALS)
+    if facts.requests and refused < facts.requests.appealed:
         detail = f"審査請求 {facts.requests.appealed:,}件、応じなかった決定 {refused:,}件"
         yield Check("審査請求の件数が、請求に応じなかった決定の件数を上回っています", False, detail, is_warning=True)
     if facts.persons.sheets and not facts.persons.is_complete:
         detail = f"{facts.persons.sheets:,}課のうち {facts.persons.submitted:,}課が提出"
         yield Check("状況調査票を提出していない課があります", False, detail, is_warning=True)
-
-
-def _refused(requests: Figures) -> int:
-    return sum(group.count(outcome) for group in requests.groups for outcome in REFUSALS)
 
 
 def unknown_figures(facts: Facts, values: Mapping[str, Any]) -> list[str]:

@@ -1,7 +1,6 @@
 """正誤表: the published errata of an issued report, and the report's files with them."""
 
 from collections.abc import Iterable, Sequence
-from datetime import date
 from hashlib import sha256
 
 from django.template.loader import render_to_string
@@ -30,11 +29,6 @@ def outdated(differences: Sequence[Difference], errata: Iterable[Erratum]) -> li
     return [row for row in errata if row.is_computed and row.difference not in differences]
 
 
-def last_day(errata: Iterable[Erratum]) -> date:
-    """The date of the 正誤表."""
-    return max(row.published_on for row in errata)
-
-
 def fragment(report: AnnualReport, errata: Sequence[Erratum]) -> SafeString:
     """The sheet; empty without a line."""
     context = {"report": report, "errata": errata}
@@ -54,5 +48,5 @@ def appended(content: bytes, report: AnnualReport, allow_missing: bool) -> bytes
         table = joining.Part("正誤表", pdf.render([sheet], title="正誤表"), prefix="正誤表-")
         return joining.join([joining.Part(str(report), content), table], title=f"{report}（正誤表付き）")
 
-    with imprint.using(day=last_day(errata)):
+    with imprint.using(day=max(row.published_on for row in errata)):
         return caching.once([sha256(content).hexdigest(), sheet], joined)

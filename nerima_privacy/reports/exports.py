@@ -1,8 +1,9 @@
 """運用状況の表の書出し: every figure of a report as a row, and 表6 with its words."""
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
+from nerima_core.common.exporting import Column
 from nerima_core.common.pictures import exported_label
 from nerima_core.common.tables.figures import FigureText
 from nerima_privacy.reports.models import CARRIED_FIGURES
@@ -21,23 +22,22 @@ class Figure(NamedTuple):
     number: str
 
 
-Columns = list[tuple[str, Callable[[Any], str]]]
-FIGURES: Columns = [
-    ("表", lambda row: row.table),
-    ("区分", lambda row: row.part),
-    ("項目", lambda row: row.label),
-    ("単位", lambda row: row.unit),
-    ("数", lambda row: FigureText(row.number)),
+FIGURES = [
+    Column("表", lambda row: row.table),
+    Column("区分", lambda row: row.part),
+    Column("項目", lambda row: row.label),
+    Column("単位", lambda row: row.unit),
+    Column("数", lambda row: FigureText(row.number)),
 ]
-INCIDENTS: Columns = [  # released
-    ("番号", lambda row: str(row["number"])),
-    ("種別", lambda row: row["kind"]),
-    ("発生した月", lambda row: row["month"]),
-    ("起こした者", lambda row: row["actor"]),
-    ("内容", lambda row: row["summary"]),
-    ("影響のあった数", lambda row: FigureText("、".join(row["figures"]))),
-    ("原因", lambda row: row["cause"]),
-    ("所管", lambda row: "、".join(row["departments"])),
+INCIDENTS = [  # released
+    Column("番号", lambda row: str(row["number"])),
+    Column("種別", lambda row: row["kind"]),
+    Column("発生した月", lambda row: row["month"]),
+    Column("起こした者", lambda row: row["actor"]),
+    Column("内容", lambda row: row["summary"]),
+    Column("影響のあった数", lambda row: FigureText("、".join(row["figures"]))),
+    Column("原因", lambda row: row["cause"]),
+    Column("所管", lambda row: "、".join(row["departments"])),
 ]
 
 

@@ -134,24 +134,22 @@ def _registers(year: int) -> tuple[YearlyTable, list[Reviewed] | None, Figures, 
 
 @read_once
 def stocks(*years: int) -> dict[int, dict[str, int | None]]:
-    """How many of each register were in force at the end of these years; one statement a register."""
-    found = stocks_on(*map(fiscal_year.last_day, years))
-    return {year: found[fiscal_year.last_day(year)] for year in years}
+    """How many of each register were in force at the end of these years; None where nothing had begun by then.
 
-
-def stocks_on(*days: date) -> dict[date, dict[str, int | None]]:
-    """The same on any days; None where nothing had begun by then."""
-    found: dict[date, dict[str, int | None]] = {day: {} for day in days}
-    last = max(days)
+    One statement a register.
+    """
+    found: dict[int, dict[str, int | None]] = {year: {} for year in years}
+    days = {year: fiscal_year.last_day(year) for year in years}
+    last = max(days.values())
     # What had begun less what was over: plain comparisons, all in the index of the periods.
     begun = {
-        f"begun_{day:%Y%m%d}": Count("valid_from", filter=Q(valid_from__lte=day)) if day < last else Count("*")
-        for day in days
+        f"begun_{year}": Count("valid_from", filter=Q(valid_from__lte=day)) if day < last else Count("*")
+        for year, day in days.items()
     }
-    over = {f"over_{day:%Y%m%d}": Count("valid_to", filter=Q(valid_to__lte=day)) for day in days}
+    over = {f"over_{year}": Count("valid_to", filter=Q(valid_to__lte=day)) for year, day in days.items()}
     for name, model in STOCKS.items():
         row = model.objects.filter(valid_from__lte=last).aggregate(**begun, **over)
-        for day in days:
-            number = row[f"begun_{day:%Y%m%d}"]
-            found[day][name] = number - row[f"over_{day:%Y%m%d}"] if number else None
+        for year in years:
+            number = row[f"begun_{year}"]
+            found[year][name] = number - row[f"over_{year}"] if number else None
     return found

@@ -1,7 +1,7 @@
 """効力のある登録と記録: how many of each register were in force on a day, 部 by 部, and what its year had brought."""
 
 from collections import Counter
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
@@ -17,40 +17,28 @@ from registry.file_register.models import PersonalFileVersion
 from registry.records.register.flows import division, with_sides
 from registry.records.sheets.kinds import KINDS
 
-_NONE = Q(pk__in=[])
-
-
-def _of_department(model: Any) -> Callable[[date], QuerySet]:
-    return lambda day: model.objects.annotate(holder=successor_of("department", day))
-
-
-def _of_business(model: Any) -> Callable[[date], QuerySet]:
-    return lambda day: with_sides(model.objects.all(), day)
-
 
 @dataclass(frozen=True)
 class Register:
-    """台帳: its words, its list, its versions with their `holder`, and which of them a 組織改正 alone has made."""
+    """台帳: its words, its list and its table."""
 
     code: str
     label: str
     short: str
     list_page: str
-    versions: Callable[[date], QuerySet]
-    moved: Q = _NONE
+    model: Any
+
+    def versions(self, day: date) -> QuerySet:
+        """All of them, each with its `holder` on `day`."""
+        if self.code in KINDS:
+            return with_sides(self.model.objects.all(), day)
+        return self.model.objects.annotate(holder=successor_of("department", day))
 
 
 REGISTERS = [
-    Register("activities", "業務登録", "業務登録", "activity_list", _of_department(ActivityVersion), Q(moved=True)),
-    Register(
-        "files",
-        "個人情報ファイル",
-        "ファイル",
-        "personal_file_list",
-        _of_department(PersonalFileVersion),
-        Q(moved=True),
-    ),
-    *(Register(kind.code, kind.short, kind.short, kind.list_page, _of_business(kind.model)) for kind in KINDS.values()),
+    Register("activities", "業務登録", "業務登録", "activity_list", ActivityVersion),
+    Register("files", "個人情報ファイル", "ファイル", "personal_file_list", PersonalFileVersion),
+    *(Register(kind.code, kind.short, kind.short, kind.list_page, kind.model) for kind in KINDS.values()),
 ]
 
 
@@ -83,16 +71,16 @@ def _held(register: Register, year: int, day: date, departments: Mapping[int, De
     begun = Q(valid_from__gte=fiscal_year.first_day(year))
     # A version that takes the place of another on its last day is a 変更, neither an end nor a beginning.
     follows, versions = begun & Q(replaces__valid_to=F("valid_from")), register.versions(day)
-    if identity := getattr(versions.model, "IDENTITY", ""):  # a record's superseded version was never in force
+    if identity := getattr(register.model, "IDENTITY", ""):  # a record's superseded version was never in force
         before = Q((identity, OuterRef(identity)), valid_to=OuterRef("valid_from"), is_superseded=False)
-        follows &= Q(replaces__is_superseded=False) | Q(Exists(versions.model.objects.filter(before)))
+        follows &= Q(replaces__is_superseded=False) | Q(Exists(register.model.objects.filter(before)))
         versions = versions.filter(is_superseded=False)
     conditions = {
         "standing": in_force_on(day),
         "begun": begun,
         "over": Q(valid_to__range=(fiscal_year.first_day(year), day)),
         "follows": follows,
-        "moved": follows & register.moved,
+        "moved": Q(pk__in=[]) if register.code in KINDS else follows & Q(moved=True),  # by a 組織改正 alone
     }
     rows = versions.filter(valid_from__lte=day).order_by().values("holder")
     counts: Any = {name: Count("pk", filter=condition) for name, condition in conditions.items()}

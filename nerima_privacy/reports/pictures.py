@@ -3,7 +3,6 @@
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from datetime import date
-from urllib.parse import urlencode
 
 from django.db.models import Count
 from django.urls import reverse
@@ -124,14 +123,14 @@ def _list(register: Register, day: date, division: Department | None = None) -> 
         if register.code not in KINDS or division.kind == DepartmentKind.ORGAN:
             return ""
         asked["holder"] = str(division.pk)
-    return f"{reverse(register.list_page)}?{urlencode(asked)}"
+    return reverse(register.list_page, query=asked)
 
 
 def _movement(register: Register, movement: str, year: int, day: date) -> str:
     """業務登録 alone has lists of what a year brought, and these are of the whole year."""
     if register.code != "activities" or day < fiscal_year.last_day(year):
         return ""
-    return f"{reverse(register.list_page)}?{urlencode({'movement': movement, 'year': year})}"
+    return reverse(register.list_page, query={"movement": movement, "year": year})
 
 
 def _requests(asked: Figures, provenance: Provenance) -> Picture:

@@ -13,22 +13,15 @@ from nerima_core.common.charts import Columns
 from nerima_core.common.wareki import FIRST_DAY
 from nerima_core.organization import modules
 from nerima_privacy.reports.facts import stocks
+from nerima_privacy.reports.models import CARRIED_FIGURES
 from nerima_privacy.reports.provenance import PROVISIONAL, Declarations, Provenance, section_of
+from nerima_privacy.reports.texts import FIGURES
 from registry.records.surveys import surveys
 
 YEARS_SHOWN = 10
-# What is compared: label and unit by code, in the order of the report.
-FIGURES = {
-    "requests": ("開示等請求の件数", "件"),
-    "requesters": ("開示等請求の請求者数", "人"),
-    "activities": ("業務の登録数", "件"),
-    "files": ("個人情報ファイルの登録数", "件"),
-    "outsourcings": ("外部委託の業務数", "件"),
-    "out_of_purpose_persons": ("目的外利用の延べ人数", "人"),
-    "provision_persons": ("外部提供の延べ人数", "人"),
-    "linkages": ("電算結合の件数", "件"),
-    "incidents": ("事故の件数", "件"),
-}
+# What is compared, in the order of the report.
+_COMPARED = [code for code in CARRIED_FIGURES if code not in {"appeals", "published_files", "reviews", "leak_reports"}]
+_UNITS = dict(FIGURES.values()) | {"incidents": "件"}
 PICTURES = ("requests", "incidents", "activities", "outsourcings")
 
 
@@ -69,11 +62,13 @@ def years_up_to(last: int, number: int = YEARS_SHOWN) -> list[int]:
 def lines(years: Sequence[int], declarations: Declarations | None = None) -> list[Line]:
     """The main figures of `years`, in ten statements however many they are."""
     found = _by_year(years, declarations or Declarations())
-    return [
-        Line(code, label, unit, [one.number(code) for one in found], [one.mark(code) for one in found])
-        for code, (label, unit) in FIGURES.items()
-        if modules.is_on(section_of(code))
-    ]
+    compared = []
+    for code in _COMPARED:
+        if modules.is_on(section_of(code)):
+            numbers = [year.number(code) for year in found]
+            marks = [year.mark(code) for year in found]
+            compared.append(Line(code, CARRIED_FIGURES[code], _UNITS[code], numbers, marks))
+    return compared
 
 
 def picture(line: Line, years: Sequence[int]) -> Columns:

@@ -1,7 +1,6 @@
 """年度の選択: the year that a page of the report shows, and those that it offers."""
 
 from datetime import date
-from typing import NamedTuple
 
 from disclosures.models import DisclosureRequest
 from incidents.publication import yearly
@@ -12,23 +11,18 @@ from nerima_privacy.reports.models import AnnualReport, CarriedOverYear
 LEAST = 6  # years to choose from, though nothing may be registered of some
 
 
-class YearChoice(NamedTuple):
-    """`options` are (year, label, is chosen), newest first; `error` says why `year` is not the one asked for."""
+def choose_year(asked: str, on: date) -> tuple[int, list[tuple[int, str, bool]], str]:
+    """Any year that has begun by the day `on`; unless told, the one that ended last.
 
-    year: int
-    options: list[tuple[int, str, bool]]
-    error: str
-
-
-def choose_year(asked: str, on: date) -> YearChoice:
-    """Any year that has begun by the day `on`; unless told, the one that ended last."""
+    With it come the options (year, label, is chosen), newest first, and why it is not the year asked for.
+    """
     this_year = fiscal_year.of(on)
     wanted, error = requested_year(asked, on)
     chosen = wanted or this_year - 1
     first = min(yearly.first_year() or this_year, this_year - LEAST + 1)
     years = sorted({*range(first, this_year + 1), *_years_with_figures(), chosen}, reverse=True)
     options = [(year, fiscal_year.label(year), year == chosen) for year in years if year <= this_year]
-    return YearChoice(chosen, options, error and f"{error}{fiscal_year.label(chosen)}を表示しています。")
+    return chosen, options, error and f"{error}{fiscal_year.label(chosen)}を表示しています。"
 
 
 def _years_with_figures() -> list[int]:

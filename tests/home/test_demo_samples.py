@@ -32,7 +32,7 @@ from nerima_privacy.home.first_run.open_settings import SETTINGS
 from nerima_privacy.home.inbox import by_department, inbox_of
 from nerima_privacy.reports.annual import annual_report
 from nerima_privacy.reports.corrections import corrections
-from nerima_privacy.reports.facts import stocks_on
+from nerima_privacy.reports.facts import STOCKS
 from nerima_privacy.reports.models import AnnualReport
 from oversight.assessments.models import Assessment
 from oversight.audits.models import Audit, AuditStatus, IndexedChange, TrailCheck
@@ -100,7 +100,8 @@ def test_the_samples_live_on_the_day_of_loading_and_leave_the_real_papers_as_the
 
     assert (annual_report(2021), printed(real, today)) == before
     assert Proposal.objects.exclude(title__startswith=MARK).count() == len(real)
-    assert stocks_on(today)[today] == {"activities": 500, "files": 293, "outsourcings": 611, "linkages": 75}
+    in_force = {code: model.objects.as_of(today).count() for code, model in STOCKS.items()}
+    assert in_force == {"activities": 500, "files": 293, "outsourcings": 611, "linkages": 75}
     numbered = SheetLayout.objects.as_of(today).exclude(form_label="")
     assert [str(one) for one in numbered] == ["第５号様式 電算結合記録票", "第３号様式 目的外利用記録票"]
     assert outdated(today) == {}

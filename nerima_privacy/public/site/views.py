@@ -4,11 +4,11 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import path, reverse
 from django.utils import timezone
-from django.utils.http import url_has_allowed_host_and_scheme
 from django.views.decorators.http import require_GET
 
 from nerima_core.common import publication
 from nerima_core.common.paging import page_of
+from nerima_core.common.views import local_url
 from nerima_core.common.year_input import requested_year
 from nerima_core.notices.models import Job
 from nerima_core.organization.models import Ward
@@ -51,9 +51,8 @@ class EditSiteView(ServiceFormView):
 
     def get_next_url(self, result: Ward) -> str:
         """Who answered the question on another page returns to it, unless there are files to carry out now."""
-        came_from = self.request.POST.get("next", "")
-        returns = url_has_allowed_host_and_scheme(came_from, None) and came_from.startswith("/")
-        return came_from if returns and not publication.is_carried_out() else "site_status"
+        came_from = local_url(self.request.POST.get("next", ""))
+        return came_from if came_from and not publication.is_carried_out() else "site_status"
 
 
 class PublishReportsView(ActionView):

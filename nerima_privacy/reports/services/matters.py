@@ -31,10 +31,8 @@ def edit_matter(
     """対応の編集. Raises StaleEdit, ValidationError."""
     row = locked(matter, actor, "edit_matter")
     row.check_lock(lock)
-    for name, value in values.items():
-        setattr(row, name, value)
-    _require_past(on, received_on=row.received_on)
-    return row.store_as(actor, action="edit_matter")
+    _require_past(on, received_on=values.get("received_on", row.received_on))
+    return row.store_as(actor, action="edit_matter", **values)
 
 
 @transaction.atomic

@@ -15,7 +15,7 @@ from django.views.decorators.http import require_GET
 from incidents.models import IncidentKind
 from incidents.publication.services.yearly_tables import publish_yearly_table
 from nerima_core.common import charts, exporting, fiscal_year
-from nerima_core.common.exporting import Column, Export
+from nerima_core.common.exporting import Export
 from nerima_core.common.pictures import exported_label
 from nerima_core.common.repeated_reads import shares_reads
 from nerima_core.common.tables.figures import FigureText
@@ -119,7 +119,7 @@ def _export(request: HttpRequest, told: dict[str, Any], appeals: int | None, yea
     title, columns = ("事務処理ミスの年度の表", INCIDENTS) if is_table_6 else ("運用状況", FIGURES)  # released
     incidents = told["incidents"]["rows"] if told["incidents"] else ()
     rows = incidents if is_table_6 else figure_rows(told, appeals)
-    return exporting.of(title, [Column(*one) for one in columns], rows, fiscal_year.last_day(year))
+    return exporting.of(title, columns, rows, fiscal_year.last_day(year))
 
 
 @require_GET

@@ -90,11 +90,8 @@ class AnswerMatterView(MatterFormView):
     submit_label = "回答・提出を登録"
 
     def get_initial(self) -> dict[str, Any]:
-        answered_on, answer = (
-            self.object.answered_on or self.today,
-            self.object.answer or improvement_report(self.object),
-        )
-        return super().get_initial() | {"answered_on": answered_on, "answer": answer}
+        answer = self.object.answer or improvement_report(self.object)
+        return super().get_initial() | {"answered_on": self.object.answered_on or self.today, "answer": answer}
 
 
 @require_GET

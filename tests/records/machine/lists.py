@@ -5,7 +5,7 @@ from datetime import timedelta
 from itertools import pairwise
 
 from nerima_core.common import fiscal_year
-from nerima_privacy.reports.facts import STOCKS, stocks_on
+from nerima_privacy.reports.facts import STOCKS, stocks
 from nerima_privacy.reports.holdings import REGISTERS, holdings
 from registry.activities.statistics import registration_status
 from tests.records.machine.rows import identity
@@ -67,13 +67,13 @@ def movements(rows, register, year):
 
 def the_yearly_counts_equal_the_lists(rows, year):
     last = fiscal_year.last_day(year)
-    stocks, status = stocks_on(last)[last], registration_status(year)
+    totals, status = stocks(year)[year], registration_status(year)
     for register, held in zip(REGISTERS, holdings(year, last), strict=True):
         listed = (len(in_force(rows, register, last)), *movements(rows, register, year))
         counted = (held.standing, held.new, held.changed, held.ended) if held else (0, 0, 0, 0)
         assert counted == listed, (register.code, year)
         for name, model in STOCKS.items():
-            assert register.versions(last).model is not model or (stocks[name] or 0) == listed[0], (name, year)
+            assert register.versions(last).model is not model or (totals[name] or 0) == listed[0], (name, year)
         if register.code == "activities":
             total = status.total
             assert (total.end, total.new, total.changed, total.abolished) == listed, year

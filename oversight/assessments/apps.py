@@ -8,14 +8,16 @@ class AssessmentsConfig(AppConfig):
     verbose_name = "特定個人情報保護評価"
 
     def ready(self) -> None:
+        from nerima_core.files import purposes
         from nerima_core.files.gate import exposures
+        from nerima_core.organization import reassignment
         from nerima_core.search import documents
         from oversight.assessments.demo import load_assessments
-        from oversight.assessments.keeping import register_purposes
-        from oversight.assessments.models import AssessedWork
+        from oversight.assessments.keeping import PURPOSE
+        from oversight.assessments.models import AssessedWork, WorkDepartment
         from oversight.assessments.search import DOCUMENTS
         from oversight.assessments.services.activities import works_in_the_way
-        from oversight.assessments.shares import register_shares
+        from oversight.assessments.shares import SHARE
         from oversight.assessments.uploads import published_uploads
         from registry.activities.count_columns import register_count
         from registry.activities.procedure import effects
@@ -23,8 +25,8 @@ class AssessmentsConfig(AppConfig):
 
         register_count("保護評価の事務", AssessedWork.objects.as_of, "view_assessedwork")
         register_part(load_assessments)
-        register_purposes()
+        purposes.register(PURPOSE)
         exposures.register(published_uploads)
         documents.register(DOCUMENTS)
-        register_shares()
+        reassignment.register(WorkDepartment, SHARE)
         effects.register("undo_activity_registration", works_in_the_way)

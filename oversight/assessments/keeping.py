@@ -8,14 +8,8 @@ from oversight.assessments.uploads import published_uploads
 
 SHEET = "assessment-sheet"
 LIMIT = 20 * MEGABYTE
-
-
-def register_purposes() -> None:
-    """Called once, while the application starts."""
-    types = frozenset({FileType.PDF, FileType.XLSX})  # the Commission's forms are Excel sheets
-    may_read = purposes.readers_of(AssessedWork, "assessments__sheets__file")  # also of a version taken back
-    purposes.register(
-        purposes.Purpose(
-            SHEET, "特定個人情報保護評価書", types, LIMIT, may_read, reach=Reach.OUTGOING, published=published_uploads
-        )
-    )
+_TYPES = frozenset({FileType.PDF, FileType.XLSX})  # the Commission's forms are Excel sheets
+_may_read = purposes.readers_of(AssessedWork, "assessments__sheets__file")  # also of a version taken back
+PURPOSE = purposes.Purpose(
+    SHEET, "特定個人情報保護評価書", _TYPES, LIMIT, _may_read, reach=Reach.OUTGOING, published=published_uploads
+)

@@ -68,7 +68,7 @@ class Facts:
     policy: AssessmentPolicy | None
     running: Assessment | None
     done: list[Assessment]
-    corrections: list[Assessment]
+    finished: list[Assessment]  # `done` with the 修正 among them
     look: YearlyLook | None
     accidents: list[Accident]
 
@@ -184,7 +184,7 @@ def _after_accident(facts: Facts, day: date) -> list[Point]:
     if not days or not facts.done:
         return []
     since, running = max(days), facts.running
-    sent = [one.submitted_on or known[0] for one in (*facts.done, *facts.corrections) if (known := known_day(one))]
+    sent = [one.submitted_on or known[0] for one in facts.finished if (known := known_day(one))]
     if running is not None and running.submitted_on is not None:
         sent.append(running.submitted_on)
     if any(since <= sent_on <= day for sent_on in sent):
@@ -214,7 +214,7 @@ def _renewal(last: Assessment | None) -> list[Point]:
 
 def _look(facts: Facts) -> list[Point]:
     """The yearly look at the 評価書 that stands, and the correction that the last look found necessary."""
-    days = [known[0] for known in map(known_day, [*facts.done, *facts.corrections]) if known]
+    days = [known[0] for known in map(known_day, facts.finished) if known]
     if not days:
         return []
     look = facts.look

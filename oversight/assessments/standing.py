@@ -69,24 +69,6 @@ class Standing:
         return self.step.action if self.step else ""
 
 
-@dataclass(frozen=True)
-class Ward:
-    """What is the same for every 事務 of the ward on a day."""
-
-    accidents: Sequence[Accident]
-    policy: AssessmentPolicy | None
-
-    def accidents_of(self, work: AssessedWork) -> list[Accident]:
-        """Those of the 実施機関 of `work`, which has its `shares`."""
-        organs = {organ_key(share.department.lineage[-1].name) for share in work.shares if share.department}
-        return [accident for accident in self.accidents if accident.concerns(organs)]
-
-
-def ward_on(day: date) -> Ward:
-    """重大事故 and the policy in force."""
-    return Ward(accidents_until(day), AssessmentPolicy.objects.as_of(day).first())
-
-
 def counted_files(day: date) -> QuerySet[WorkFile]:
     """The files of 事務, each with `file_name`, and `lowest` and `counted_on` of its last count by `day`."""
     counts = FileCount.objects.as_of(day).filter(file=OuterRef("file"))
@@ -101,7 +83,7 @@ def counted_files(day: date) -> QuerySet[WorkFile]:
 
 
 def standings(works: QuerySet[AssessedWork], day: date) -> list[Standing]:
-    """状況 of `works` on `day`, in their order; four statements for all of them, and those of `ward_on`.
+    """状況 of `works` on `day`, in their order; four statements for all, one for the policy, and those of 重大事故.
 
     One alone where there are none.
     """
@@ -119,8 +101,15 @@ def standings(works: QuerySet[AssessedWork], day: date) -> list[Standing]:
     )
     if not rows:
         return []
-    ward = ward_on(day)
-    return [_standing(work, day, ward) for work in rows]
+    accidents = accidents_until(day)
+    policy = AssessmentPolicy.objects.as_of(day).first()
+    return [_standing(work, day, accidents, policy) for work in rows]
+
+
+def by_urgency(rows: Sequence[Standing], day: date) -> list[Standing]:
+    """By their first point, as the points themselves; then those of which nothing is asked."""
+    nothing = (3, date.max)
+    return sorted(rows, key=lambda row: (row.points[0].urgency(day) if row.points else nothing, row.work.pk))
 
 
 def _with_last_counts(works: QuerySet[AssessedWork], day: date) -> QuerySet[AssessedWork]:
@@ -141,21 +130,21 @@ def _last_count(work: AssessedWork, counted: Counted) -> Count | None:
     return None if number is None else Count(number, counted_on, "事務の人数")
 
 
-def _standing(work: AssessedWork, day: date, ward: Ward) -> Standing:
-    accidents = ward.accidents_of(work) if ward.accidents else []
+def _standing(work: AssessedWork, day: date, of_ward: Sequence[Accident], policy: AssessmentPolicy | None) -> Standing:
+    organs = {organ_key(name) for name in work.organs(work.shares)} if of_ward else set()
+    accidents = [accident for accident in of_ward if accident.concerns(organs)]
     recent = [accident for accident in accidents if accident.is_recent]
     threshold = judge(
         _last_count(work, Counted.PERSONS), _last_count(work, Counted.HANDLERS), work.links,
-        exemption=work.exemption, has_accident=any(one.is_settled for one in recent), policy=ward.policy,
+        exemption=work.exemption, has_accident=any(one.is_settled for one in recent), policy=policy,
     )  # fmt: skip
     over = [one for one in work.rounds if _is_over(one, day)]
     running = next((one for one in work.rounds if one not in over and one.judged_on and one.judged_on <= day), None)
     over.sort(key=lambda one: (known_day(one), one.pk), reverse=True)
     done = [one for one in over if one.occasion != Occasion.CORRECTION]
-    corrections = [one for one in over if one.occasion == Occasion.CORRECTION]
     look = YearlyLook(looked_on=work.looked_on, needs_correction=work.needs_correction) if work.looked_on else None
-    facts = Facts(work, threshold, ward.policy, running, done, corrections, look, accidents)
-    return Standing(work, threshold, running, done, points_of(facts, day), recent, ward.policy, over)
+    facts = Facts(work, threshold, policy, running, done, over, look, accidents)
+    return Standing(work, threshold, running, done, points_of(facts, day), recent, policy, over)
 
 
 def _is_over(assessment: Assessment, day: date) -> bool:

@@ -22,10 +22,9 @@ from nerima_core.web.tasks.arrivals import first_written, last_written, latest, 
 from nerima_core.web.tasks.keys import case_key_of
 from nerima_core.web.tasks.sources import WEEK
 from nerima_core.web.tasks.unattended import IN_ITS_PLACE
-from oversight.assessments.listing import by_urgency
 from oversight.assessments.models import AssessedWork, Assessment, AssessmentSheet, Occasion, WorkDepartment
 from oversight.assessments.points import PointKind
-from oversight.assessments.standing import Standing, standings
+from oversight.assessments.standing import Standing, by_urgency, standings
 from oversight.assessments.steps import NOT_POSTED, Progress
 
 _OF_THE_OFFICE = {"review_assessment", "submit_assessment", "publish_assessment"}

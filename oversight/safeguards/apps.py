@@ -10,6 +10,7 @@ class SafeguardsConfig(AppConfig):
     def ready(self) -> None:
         from incidents.cases.origins import ORIGINS, Origin
         from nerima_core.exchange import registers
+        from nerima_core.files import purposes
         from nerima_core.notices import nightly
         from nerima_core.organization.moves import cancellations, followers
         from oversight.audits import precheck
@@ -19,7 +20,7 @@ class SafeguardsConfig(AppConfig):
         from oversight.safeguards.board.precheck import QUESTIONS
         from oversight.safeguards.models import LogReview
         from oversight.safeguards.moves import RosterFollower, register_shares, restore_roster
-        from oversight.safeguards.proofs import register_purpose
+        from oversight.safeguards.proofs import PURPOSE
         from oversight.safeguards.services.reminders import follow_up
 
         reviews = LogReview.objects.standing()
@@ -37,7 +38,7 @@ class SafeguardsConfig(AppConfig):
             )
         )
         register_shares()
-        register_purpose()
+        purposes.register(PURPOSE)
         followers.register(RosterFollower())
         cancellations.register(restore_roster)
         concerns.register("自己点検の否", unmet_counts)

@@ -7,10 +7,5 @@ from oversight.audits.keeping import LIMIT
 from oversight.safeguards.models import SelfCheckAnswer
 from oversight.safeguards.services.self_checks import PROOF
 
-
-def register_purpose() -> None:
-    """Called when the application starts."""
-    may_read = purposes.readers_of(SelfCheckAnswer, "proof")
-    purposes.register(
-        purposes.Purpose(PROOF, "自己点検の改善を示す資料", ATTACHMENTS, LIMIT, may_read, reach=Reach.INTERNAL)
-    )
+_may_read = purposes.readers_of(SelfCheckAnswer, "proof")
+PURPOSE = purposes.Purpose(PROOF, "自己点検の改善を示す資料", ATTACHMENTS, LIMIT, _may_read, reach=Reach.INTERNAL)

@@ -11,14 +11,16 @@ class DisposalConfig(AppConfig):
         from nerima_core.files import issued
         from nerima_core.history.casekeys import purge_erased
         from nerima_core.notices import housekeeping, jobs, nightly
+        from nerima_core.organization import reassignment
         from nerima_core.printing import sheets
         from registry.disposal import kinds
         from registry.disposal.demo import load_retention
         from registry.disposal.mentions import disposal_of
+        from registry.disposal.models import Disposal, DisposalItem
         from registry.disposal.proposals import PROPOSALS
         from registry.disposal.services.deciding import NAME
         from registry.disposal.services.jobs import KIND, finish_abandoned, work
-        from registry.disposal.shares import register_shares
+        from registry.disposal.shares import DOCUMENTS, LISTS
         from registry.disposal.sheets import SHEET
         from registry.records.demo.demo import register_part
         from registry.records.proposals import mentions
@@ -26,7 +28,8 @@ class DisposalConfig(AppConfig):
         register_part(load_retention)
         kinds.register(PROPOSALS)
         mentions.MENTIONS.append(disposal_of)
-        register_shares()
+        reassignment.register(Disposal, LISTS)
+        reassignment.register(DisposalItem, DOCUMENTS)
         sheets.register(SHEET)
         issued.register(SHEET.code, issued_on=lambda disposal: disposal.decided_on)
         jobs.register(KIND, work, name=NAME, resumable=True)

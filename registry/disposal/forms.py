@@ -36,7 +36,3 @@ class DecideForm(CaseForm):
     """廃棄の決定: the tick is the button's guard."""
 
     is_understood = forms.BooleanField(label="廃棄した内容は復元できないことを確認しました")
-
-    def arguments(self) -> dict[str, object]:
-        """None of them."""
-        return {}

@@ -1,7 +1,7 @@
 """保存年限のすぎた文書: what a year's list has to name, asked of every kind anew."""
 
 from collections.abc import Iterator
-from typing import NamedTuple
+from dataclasses import replace
 
 from django.db.models import Q
 
@@ -13,20 +13,15 @@ from registry.disposal.models import Disposal, DisposalItem, ItemStatus, KindRet
 Key = tuple[str, int]
 
 
-class RunOut(NamedTuple):
-    """保存年限のすぎた文書, or one whose 保存年限 nobody filled in (`years` is None)."""
-
-    document: Finished
-    years: int | None
-
-
-def run_out(disposal: Disposal) -> dict[Key, RunOut]:
+def run_out(disposal: Disposal) -> dict[Key, Finished]:
     """By kind and document: what had run out by the April 1 of the list's year; the years count from the April 1 after
 
     a document was finished. What an earlier list destroyed, or keeps longer, is not among them.
+
+    `years` is the 保存年限 that holds, its own or its kind's; None where nobody filled it in.
     """
     settled = _settled(disposal)
-    found = {(kind.code, due.document.pk): due for kind in kinds.all_kinds() for due in _of_kind(kind, disposal, Q())}
+    found = {(kind.code, due.pk): due for kind in kinds.all_kinds() for due in _of_kind(kind, disposal, Q())}
     return {key: one for key, one in found.items() if key not in settled}
 
 
@@ -37,14 +32,14 @@ def is_run_out(item: DisposalItem) -> bool:
     return any(found.years is not None for found in _of_kind(kinds.get(item.kind), item.disposal, Q(pk=item.document)))
 
 
-def _of_kind(kind: Kind, disposal: Disposal, among: Q) -> Iterator[RunOut]:
+def _of_kind(kind: Kind, disposal: Disposal, among: Q) -> Iterator[Finished]:
     rule = None if kind.has_own_years else KindRetention.objects.filter(kind=kind.code).first()
     if rule is not None and rule.period.years is None:  # 永年
         return
     for document in kind.finished(fiscal_year.first_day(disposal.fiscal_year), among):
         years = rule.period.years if rule else document.years
         if years is None or fiscal_year.kept_until(document.finished_on, years) <= disposal.fiscal_year:
-            yield RunOut(document, years)
+            yield replace(document, years=years)
 
 
 def _settled(disposal: Disposal, **only: object) -> set[Key]:

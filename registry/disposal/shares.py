@@ -5,19 +5,8 @@ from datetime import date
 
 from django.db.models import QuerySet
 
-from nerima_core.organization import reassignment
 from nerima_core.organization.reassignment import Share, Way
 from registry.disposal.models import Disposal, DisposalItem, DisposalStatus, ItemStatus
-
-
-def register_shares() -> None:
-    """Called once, while the application starts."""
-    reassignment.register(
-        Disposal, Share("department", "廃棄を決定していない廃棄予定一覧", Way.FOLLOWS, _lists, "view_disposal", str)
-    )
-    reassignment.register(
-        DisposalItem, Share("department", "廃棄予定の文書", Way.FOLLOWS, _documents, "view_disposalitem", str)
-    )
 
 
 def _lists(departments: Collection[int], on: date) -> QuerySet:
@@ -27,3 +16,7 @@ def _lists(departments: Collection[int], on: date) -> QuerySet:
 def _documents(departments: Collection[int], on: date) -> QuerySet:
     rows = DisposalItem.objects.filter(department__in=departments, disposal__status=DisposalStatus.OPEN)
     return rows.exclude(status=ItemStatus.OUT).order_by("pk")
+
+
+LISTS = Share("department", "廃棄を決定していない廃棄予定一覧", Way.FOLLOWS, _lists, "view_disposal", str)
+DOCUMENTS = Share("department", "廃棄予定の文書", Way.FOLLOWS, _documents, "view_disposalitem", str)

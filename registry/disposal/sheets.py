@@ -6,8 +6,6 @@ No such paper is among the sources: wording and ground are a row (`SheetLayout`)
 from collections.abc import Mapping
 from typing import Any
 
-from django.db.models import QuerySet
-
 from nerima_core.common.municipality import current
 from nerima_core.common.wareki import format_date
 from nerima_core.organization.paper_approvals import SKIPPED
@@ -61,10 +59,6 @@ def _in_order(labels: Mapping[str, str], order: tuple[str, ...]) -> dict[str, st
     return {name: labels[name] for name in order if name in labels}
 
 
-def _decided() -> QuerySet[Disposal]:
-    return Disposal.objects.filter(status=DisposalStatus.DECIDED).order_by("pk")
-
-
 def _row(place: int, item: DisposalItem) -> dict[str, str]:
     texts = f"暗号化した内容{item.texts}項目" if item.texts else ""
     kinds = "、".join(f"{label}{count}件" for label, count in sorted(item.destroyed_files.items()))
@@ -87,7 +81,7 @@ SHEET = Sheet(
     code=CODE,
     title="廃棄の記録",
     template="disposal/_sheet_disposal.html",
-    queryset=_decided,
+    queryset=Disposal.objects.filter(status=DisposalStatus.DECIDED).order_by("pk").all,
     values=values,
     context=context,
     form_date=lambda disposal: disposal.decided_on,

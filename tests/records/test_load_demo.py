@@ -291,7 +291,7 @@ def test_a_second_loading_is_refused_and_if_empty_does_nothing(ward):
 def test_the_totals_of_the_demo_year_are_those_of_the_yearly_report(ward):
     found = surveys.totals(2021)
     assert (found.out_of_purpose, found.provision) == (1_710_634, 398_074)
-    assert (found.is_complete, found.is_closed) == (True, True)
+    assert found.is_complete
 
 
 def test_what_rests_on_consent_stays_unknown_since_no_source_says_whether_the_totals_hold_it(ward):

@@ -246,7 +246,7 @@ class TestTwoDepartments:
             answering.return_survey(one, reason=REASON, actor=person(Role.OFFICE), on=DUE_ON)
         found = surveys.totals(YEAR)
         assert (found.out_of_purpose, found.provision, found.sheets, found.submitted) == (30, None, 2, 1)
-        assert (found.is_closed, found.is_complete) == (True, False)
+        assert not found.is_complete
 
     def test_a_reminder_goes_to_those_who_have_not_submitted_and_once_a_day(self, records):
         first, second = records

@@ -19,7 +19,7 @@ from nerima_core.organization.module_fields import hide_links
 from nerima_core.web.forms import CaseForm, LockedForm, area, day_box, text_box
 from oversight.assessments.models import AssessedWork, Exemption
 from oversight.assessments.models.choices import NetworkUse
-from oversight.assessments.services.works import END_FIELDS, PLAN_FIELDS, WORK_FIELDS
+from oversight.assessments.services.works import END_FIELDS, WORK_FIELDS
 from registry.file_register.models import PersonalFile
 
 MOST_PERSONS = 999_999_999
@@ -48,6 +48,7 @@ class FilesField(forms.CharField):
 class AssessedWorkForm(CaseForm):
     """事務."""
 
+    VALUES = WORK_FIELDS
     name = forms.CharField(
         label="事務の名称", max_length=200, help_text="評価書に記載する名称。例：予防接種に関する事務"
     )
@@ -84,10 +85,6 @@ class AssessedWorkForm(CaseForm):
         plain = re.fullmatch(r"(?:第|No\.?)?\s*0*([0-9]+)\s*号?", number, re.IGNORECASE)
         return plain[1] if plain else number
 
-    def values(self) -> dict[str, Any]:
-        """The columns of the 事務 and of the 計画管理書."""
-        return {name: self.cleaned_data[name] for name in (*WORK_FIELDS, *PLAN_FIELDS)}
-
 
 def _figure(label: str, help_text: str) -> forms.IntegerField:
     box = forms.NumberInput(attrs={"class": "w-date"})
@@ -119,11 +116,6 @@ class RegisterWorkForm(FiguresForm, AssessedWorkForm):
             self.fields["department"].empty_label = "選択してください"
         self.fields["department"].label_from_instance = lambda department: department.full_name
 
-    def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
-        given = self.cleaned_data
-        return {name: given[name] for name in ("department", "files")} | {"values": self.values()}
-
 
 class EditWorkForm(AssessedWorkForm, LockedForm):
     """事務の編集; the office names all departments."""
@@ -152,16 +144,6 @@ class EditWorkForm(AssessedWorkForm, LockedForm):
             raise ValidationError(f"課の名称は{_LONGEST_NAME}文字以内で入力してください（「{long[:20]}…」）。")
         return list(dict.fromkeys(names))
 
-    def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
-        given = self.cleaned_data
-        return {
-            "values": self.values(),
-            "files": given["files"],
-            "departments": given.get("departments"),
-            "lock": given["lock"],
-        }
-
 
 class EndWorkForm(LockedForm):
     """事務の終わり."""
@@ -183,13 +165,13 @@ class CountWorkForm(FiguresForm):
     optional_notes = dict.fromkeys(("persons", "handlers"), "少なくとも一方は必須")
     field_order = ("counted_on",)
 
-    counted_on = day_box("基準日")
+    counted_on = day_box("基準日", initial=timezone.localdate)
     note = forms.CharField(label="算定方法・注記", max_length=200, required=False)
 
 
 class LookForm(CaseForm):
     """年1回の見直し."""
 
-    looked_on = day_box("見直した日")
+    looked_on = day_box("見直した日", initial=timezone.localdate)
     needs_correction = yes_or_no("見直しの結果", yes="評価書の修正が必要", no="修正は不要")
     note = text_box("変更点", required=False, help_text="修正が必要な場合は、必ず入力します。")

@@ -7,7 +7,7 @@ from django.db import transaction
 
 from nerima_core.history.writing import Actor
 from oversight.assessments.models import AssessedWork, Counted, WorkFigure, YearlyLook
-from oversight.assessments.services.rows import locked, locked_row, require_past, take_back
+from oversight.assessments.services.rows import locked, remove_part, require_past
 
 
 @transaction.atomic
@@ -43,7 +43,7 @@ def count_assessed_work(
 @transaction.atomic
 def remove_work_figure(row: WorkFigure, *, reason: str, actor: Actor) -> WorkFigure:
     """人数の取消し: it was wrong. Raises ReasonRequired, RowGone."""
-    return take_back(locked_row(row, actor, "remove_work_figure"), actor, "remove_work_figure", reason)
+    return remove_part(row, row.work, actor, "remove_work_figure", reason)
 
 
 @transaction.atomic
@@ -63,4 +63,4 @@ def look_at_assessment(
 @transaction.atomic
 def remove_look(row: YearlyLook, *, reason: str, actor: Actor) -> YearlyLook:
     """見直しの取消し. Raises ReasonRequired, RowGone."""
-    return take_back(locked_row(row, actor, "remove_look"), actor, "remove_look", reason)
+    return remove_part(row, row.work, actor, "remove_look", reason)

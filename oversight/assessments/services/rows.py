@@ -33,14 +33,13 @@ def locked(work: AssessedWork, actor: Actor, action: str) -> AssessedWork:
     return work
 
 
-def locked_row(row: Any, actor: Actor, action: str) -> Any:
-    """A row of a 事務 as it stands, the 事務 under lock. Raises NotPermitted, RowGone."""
-    work = locked(row.work, actor, action)
-    found = type(row).objects.standing().filter(pk=row.pk, work=work).first()
+def remove_part(row: Any, work: AssessedWork, actor: Actor, action: str, reason: str) -> Any:
+    """取消し of a row of `work`, with the 事務 under lock. Raises NotPermitted, ReasonRequired, RowGone."""
+    locked(work, actor, action)
+    found = type(row).objects.standing().filter(pk=row.pk).first()
     if found is None:
         raise RowGone
-    found.work = work
-    return found
+    return take_back(found, actor, action, reason)
 
 
 def locked_assessment(

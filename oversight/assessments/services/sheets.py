@@ -12,7 +12,7 @@ from nerima_core.history.writing import Actor
 from oversight.assessments.keeping import SHEET
 from oversight.assessments.models import Assessment, AssessmentSheet, AssessmentStatus
 from oversight.assessments.services.hand_overs import handing_on
-from oversight.assessments.services.rows import RowGone, locked, require_past, take_back
+from oversight.assessments.services.rows import locked, remove_part, require_past
 
 
 @transaction.atomic
@@ -37,8 +37,4 @@ def attach_assessment_sheet(
 @transaction.atomic
 def remove_assessment_sheet(row: AssessmentSheet, *, reason: str, actor: Actor) -> AssessmentSheet:
     """評価書の取りはずし; the file stays in the trail. Raises ReasonRequired, RowGone."""
-    work = locked(row.assessment.work, actor, "remove_assessment_sheet")
-    found = AssessmentSheet.objects.standing().filter(pk=row.pk, assessment__work=work).first()
-    if found is None:
-        raise RowGone
-    return take_back(found, actor, "remove_assessment_sheet", reason)
+    return remove_part(row, row.assessment.work, actor, "remove_assessment_sheet", reason)

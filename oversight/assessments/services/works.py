@@ -20,8 +20,7 @@ from oversight.assessments.points import PUBLISHED_YEARS, years_after
 from oversight.assessments.services.rows import locked, require_past, set_values, take_back
 from registry.file_register.models import PersonalFile
 
-WORK_FIELDS = ("name", "activity", "exemption", "held_from")
-PLAN_FIELDS = ("number", "legal_basis", "systems", "network_use")  # may be given with them
+WORK_FIELDS = ("name", "activity", "exemption", "held_from", "number", "legal_basis", "systems", "network_use")
 END_FIELDS = ("ended_on", "end_notified_on", "unpublished_on")
 
 
@@ -52,7 +51,7 @@ def edit_assessed_work(
     *,
     values: Mapping[str, Any],
     files: Sequence[PersonalFile],
-    departments: Sequence[str] | None,
+    departments: Sequence[str] | None = None,
     lock: int,
     on: date,
     actor: Actor,

@@ -15,9 +15,6 @@ class CountAssessedWorkView(WorkFormView):
     explanation = "しきい値判断には、両方の人数が必要です。入力済みの人数は、変わった場合にのみ入力します。"
     submit_label = "登録"
 
-    def get_initial(self) -> dict[str, Any]:
-        return {"counted_on": self.today}
-
 
 class RemoveWorkFigureView(WorkFormView):
     form_class = ReasonForm
@@ -34,9 +31,6 @@ class LookAtAssessmentView(WorkFormView):
     service = services.look_at_assessment
     heading = "評価書の見直し"
     submit_label = "見直しを登録"
-
-    def get_initial(self) -> dict[str, Any]:
-        return {"looked_on": self.today}
 
 
 class RemoveLookView(WorkFormView):

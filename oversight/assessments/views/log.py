@@ -1,14 +1,23 @@
-"""特定個人情報保護評価の一覧: every 事務 with what is asked of it, and what is due next."""
+"""特定個人情報保護評価の一覧: every 事務 with what is asked of it, and what is due next.
 
-from django.utils.functional import cached_property
+What is due follows from the whole of a 事務 and is no column: the list reads all of them, some dozens in a ward.
+"""
 
+from nerima_core.common.text import search_key
 from nerima_core.web.columns import Column, Kind, days_left_column
 from nerima_core.web.filters import ParameterFilter, SearchFilter, SelectFilter, YearParameter
 from nerima_core.web.lists import ListView
-from oversight.assessments.listing import LEVEL_CHOICES, STATES, by_urgency, narrowed
 from oversight.assessments.models import LEVELS, AssessedWork
 from oversight.assessments.reading import reviews_of
-from oversight.assessments.standing import Standing, standings
+from oversight.assessments.standing import Standing, by_urgency, standings
+
+STATES = {
+    "late": "期限超過",
+    "pressing": "要対応",
+    "running": "評価を実施中",
+    "unjudged": "人数が未入力",
+}
+LEVEL_CHOICES = [(str(level.value), f"{words}評価") for level, words in LEVELS.items()] + [("0", "義務なし")]
 
 
 def _released_judgement(row: Standing) -> str:
@@ -34,13 +43,12 @@ class AssessedWorkListView(ListView):
     filters = [
         SearchFilter(label="事務の名称で検索"),
         SelectFilter("state", "状況", STATES.items()),
-        ParameterFilter("level", "評価", [(str(level), label) for level, label in LEVEL_CHOICES]),
+        ParameterFilter("level", "評価", LEVEL_CHOICES),
         ParameterFilter("department", "所管課", pattern=".+"),
         YearParameter("reviewed", "第三者点検"),
     ]
     create = ("register_assessed_work", "事務を登録")
 
-    @cached_property
     def everything(self) -> list[Standing]:
         """With `reviewed`, a row for each 第三者点検 of that year, also of a 事務 that has ended since."""
         if "reviewed" not in self.values:
@@ -50,7 +58,26 @@ class AssessedWorkListView(ListView):
         return [row for row in found for _ in range(works.count(row.work.pk))]
 
     def get_rows(self) -> list[Standing]:
-        return by_urgency(narrowed(self.everything, self.request.GET, self.day), self.day)
+        return by_urgency(self.apply_filters(self.everything(), without=["reviewed"]), self.day)
+
+    def filter_q(self, rows: list[Standing], text: str) -> list[Standing]:
+        words = search_key(text).split()
+        return [row for row in rows if all(word in search_key(row.work.name) for word in words)]
+
+    def filter_state(self, rows: list[Standing], state: str) -> list[Standing]:
+        if state == "late":
+            return [row for row in rows if any(point.last and point.last < self.day for point in row.points)]
+        if state == "pressing":
+            return [row for row in rows if any(point.is_pressing(self.day) for point in row.points)]
+        if state == "running":
+            return [row for row in rows if row.running is not None]
+        return [row for row in rows if row.threshold.level is None]
+
+    def filter_level(self, rows: list[Standing], level: str) -> list[Standing]:
+        return [row for row in rows if row.threshold.level == int(level)]
+
+    def filter_department(self, rows: list[Standing], name: str) -> list[Standing]:
+        return [row for row in rows if name in {share.name for share in row.work.shares}]
 
     def is_filtered(self) -> bool:
         return any(self.request.GET.get(name) for name in ("as_of", *(one.name for one in self.filters)))

@@ -14,6 +14,7 @@ from nerima_core.common.views import as_of
 from nerima_core.files.gate.queries import flagged
 from nerima_core.organization import rules
 from nerima_core.organization.models import Role
+from nerima_core.organization.permissions.assessments import ASSESSMENTS
 from nerima_core.web.forms import ReasonForm
 from oversight.assessments.forms.works import EditWorkForm, EndWorkForm, RegisterWorkForm
 from oversight.assessments.models import AssessedWork, Assessment
@@ -26,20 +27,13 @@ from oversight.assessments.uploads import current_files
 from oversight.assessments.views.base import WorkFormView
 from registry.activities.misfits.queries import marks
 
-_ACTIONS = [
-    "edit_assessed_work", "end_assessed_work", "remove_assessed_work", "count_assessed_work", "remove_work_figure",
-    "look_at_assessment", "remove_look", "start_assessment", "take_over_assessment", "hear_assessment",
-    "review_assessment", "submit_assessment", "publish_assessment", "drop_assessment", "correct_assessment",
-    "attach_assessment_sheet", "remove_assessment_sheet", "show_assessment",
-]  # fmt: skip
-
 
 @require_GET
 def view_assessedwork(request: HttpRequest, pk: int) -> HttpResponse:
     """事務: what is due, the しきい値判断 of any day, its assessments and what they rest on."""
     asked, today = as_of(request), timezone.localdate()
     work = rules.find(AssessedWork.objects.standing(), request.user, "view_assessedwork", pk=pk)
-    may = rules.allowed(request.user, _ACTIONS, work)
+    may = rules.allowed(request.user, ASSESSMENTS, work)
     rows = AssessedWork.objects.filter(pk=work.pk).select_related("activity")
     (standing,) = standings(rows, asked.day)
     now = standing if asked.day == today else standings(rows, today)[0]
@@ -83,8 +77,9 @@ class RegisterAssessedWorkView(WorkFormView):
 
     @transaction.atomic
     def perform(self, form: Any) -> Any:
-        work = super().perform(form)
-        figures = {name: form.cleaned_data[name] for name in ("persons", "handlers")}
+        given = form.arguments()
+        figures = {name: given.pop(name) for name in ("persons", "handlers")}
+        work = self.call_service(**given)
         if any(number is not None for number in figures.values()):
             count_assessed_work(work, counted_on=self.today, on=self.today, actor=self.user, **figures)
         return work

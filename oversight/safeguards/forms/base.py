@@ -10,7 +10,7 @@ from nerima_core.common.tables import limits
 from nerima_core.common.tables.reading import ACCEPTED
 from nerima_core.common.tables.shapes import TableError
 from nerima_core.web.forms import CaseForm, ReasonForm, field_of
-from oversight.safeguards.imports import Headings, Lines, read_lines
+from oversight.safeguards.imports import ROSTER, Lines, read_lines
 
 
 class RowForm(CaseForm):
@@ -31,11 +31,10 @@ class RowForm(CaseForm):
 
 
 class TableField(forms.FileField):
-    """A CSV or a workbook; cleans to its `Lines`, or None."""
+    """A roster as a CSV or a workbook; cleans to its `Lines`, or None."""
 
-    def __init__(self, headings: Headings, **options: Any) -> None:
+    def __init__(self, **options: Any) -> None:
         super().__init__(**options)
-        self.headings = headings
         self.widget.attrs |= {"accept": ",".join(ACCEPTED), "data-limit": limits.MAX_BYTES}
 
     def clean(self, data: Any, initial: Any = None) -> Lines | None:
@@ -44,7 +43,7 @@ class TableField(forms.FileField):
             return None
         try:
             limits.check_size(sent.size)
-            return read_lines(sent.name, sent.read(), self.headings)
+            return read_lines(sent.name, sent.read(), ROSTER)
         except TableError as refusal:
             raise forms.ValidationError(str(refusal)) from None
 

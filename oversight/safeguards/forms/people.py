@@ -20,7 +20,6 @@ from nerima_core.organization.models import Department, User
 from nerima_core.web.forms import CaseForm, LockedForm, StepForm, day_box
 from oversight.assessments.models import AssessedWork
 from oversight.audits.forms.boxes import sections_today
-from oversight.safeguards import imports
 from oversight.safeguards.board.evidence import Trainee
 from oversight.safeguards.forms.base import RowForm, TableField
 from oversight.safeguards.imports import Line, Lines
@@ -45,7 +44,6 @@ class DesignateForm(CaseForm):
         help_text=f"{MOST_ROWS}人まで。変更履歴に残るため、職員番号、氏名、職名のほかは入力しないでください。",
     )
     file = TableField(
-        imports.ROSTER,
         label="名簿のファイル",
         required=False,
         help_text="CSVまたはExcel。見出しは、職員番号、氏名、職名です。"

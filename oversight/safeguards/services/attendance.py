@@ -38,19 +38,18 @@ class Sheet:
         self.entered = set(stored.values_list("number", flat=True))
         self.rows: list[CourseAttendance] = []
 
-    def add(self, person: Designation, day: date, is_excused: bool) -> bool:
-        """False for somebody who is entered already. Raises ValueError for a day that cannot be."""
+    def add(self, person: Designation, day: date, is_excused: bool) -> None:
+        """Skip somebody who is entered already. Raises ValueError for a day that cannot be."""
         if not fiscal_year.first_day(self.year) <= day <= self.today:
             raise ValueError(
                 f"{format_date(day)}は、{self.course.plan.year_label}の初日から本日までの日にしてください。"
             )
         if person.number in self.entered:
-            return False
+            return
         self.entered.add(person.number)
         row = CourseAttendance(course=self.course, number=person.number, department_id=person.department_id or 0)
         row.attended_on, row.is_excused, row.token = day, is_excused, self.token
         self.rows.append(row)
-        return True
 
     def save(self) -> int:
         """How many were new."""

@@ -9,7 +9,6 @@ from django.urls import reverse
 from django.utils.functional import cached_property
 
 from nerima_core.common import fiscal_year
-from nerima_core.common.paging import ListPage
 from nerima_core.common.text import row_number
 from nerima_core.common.wareki import FIRST_DAY
 from nerima_core.organization import rules
@@ -111,9 +110,6 @@ class EvidenceListView(YearListView):
     def department_column(self) -> Column:
         """Under today's name."""
         return Column("所管課", lambda line: self.scope.name_of(line.department_id), kind=Kind.CHOICE)
-
-    def page_context(self, page: ListPage) -> dict[str, Any]:
-        return {"plan": self.scope.plan}
 
 
 STATE = Column(

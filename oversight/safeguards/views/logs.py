@@ -61,7 +61,7 @@ class PeriodListView(EvidenceListView):
     def page_context(self, page: ListPage) -> dict[str, Any]:
         """One 課's systems, for a review outside the cycle."""
         systems = evidence.systems(self.scope) if len(self.scope.lines) == 1 else []
-        return super().page_context(page) | {"systems": systems}
+        return {"systems": systems}
 
 
 class ReviewListView(YearListView):
@@ -173,7 +173,7 @@ class ReportIncidentView(ReviewFormView):
         return said | {"department": heir_for(self.user, review.system.department, self.today)}
 
     def page_context(self, form: ReportIncidentForm) -> dict[str, Any]:
-        return super().page_context(form) | {"first_hour": first_hour(self.user, self.today)}
+        return {"first_hour": first_hour(self.user, self.today)}
 
 
 class LinkReviewView(LinkIncidentView):

@@ -146,7 +146,7 @@ class DesignateView(YearMixin, SafeguardFormView):
 
     def get_next_url(self, result: Any) -> str:
         if len(self.scope.lines) == 1 and self.scope.plan.pk:
-            return f"{reverse('safeguard_department')}?year={self.year}&section={self.section.pk}"
+            return self.scope.url("safeguard_department", self.section)
         return f"{reverse('designation_list')}?later=1"
 
 
@@ -210,7 +210,7 @@ class TraineeListView(EvidenceListView):
     def page_context(self, page: ListPage) -> dict[str, Any]:
         first = next((one.course for one in self.lines if one.state in (OPEN, OVERDUE)), None)
         may_record = rules.may(self.user, "record_attendance")
-        return super().page_context(page) | {"courses": self.courses, "first": first, "may_record": may_record}
+        return {"plan": self.scope.plan, "courses": self.courses, "first": first, "may_record": may_record}
 
 
 class PlanCourseView(PlanFormView):
@@ -274,7 +274,7 @@ class RecordAttendanceView(YearMixin, SafeguardFormView):
         return {"explanation": "受講した職員を選択してください。" if form.courses else "未受講の職員はいません。"}
 
     def get_next_url(self, result: Any) -> str:
-        return f"{reverse('safeguard_department')}?year={self.year}&section={self.section.pk}"
+        return self.scope.url("safeguard_department", self.section)
 
 
 class CancelAttendanceView(CancelView):

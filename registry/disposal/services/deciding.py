@@ -17,7 +17,7 @@ from nerima_core.organization.locks import locked
 from nerima_core.organization.paper_approvals import PaperApproval
 from registry.disposal import kinds
 from registry.disposal.models import Disposal, DisposalItem, DisposalStatus
-from registry.disposal.running_out import Key, RunOut, run_out
+from registry.disposal.running_out import Key, run_out
 from registry.disposal.services.destruction import ACTION, destroy
 from registry.disposal.sheets import CODE
 
@@ -84,7 +84,7 @@ def prepare(disposal: Disposal) -> None:
 
 def record_decision(
     disposal: Disposal,
-    expired: Mapping[Key, RunOut],
+    expired: Mapping[Key, kinds.Finished],
     *,
     seen: str,
     on: date,

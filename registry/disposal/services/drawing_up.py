@@ -11,8 +11,9 @@ from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
 from nerima_core.organization.models import User
+from registry.disposal.kinds import Finished
 from registry.disposal.models import Disposal, DisposalItem, ItemStatus
-from registry.disposal.running_out import RunOut, run_out
+from registry.disposal.running_out import run_out
 from registry.records.surveys.services.campaigns import move_due, require_due, tell_department
 
 TIME_TO_CONFIRM = timedelta(days=14)
@@ -79,18 +80,17 @@ def _read(disposal: Disposal, actor: Actor, action: str, on: date) -> list[Dispo
     return [*changed, *new]
 
 
-def _renewed(item: DisposalItem, found: RunOut | None) -> bool:
+def _renewed(item: DisposalItem, found: Finished | None) -> bool:
     """Write into `item` what its document says now; whether anything changed."""
     if found is None:
         values: dict[str, object] = {"status": ItemStatus.OUT}
     else:
-        document = found.document
         state = ItemStatus.UNFILLED if found.years is None else ItemStatus.DUE
         values = {
-            "number": document.number,
-            "title": document.title,
-            "department_id": document.department or item.disposal.department_id,
-            "finished_on": document.finished_on,
+            "number": found.number,
+            "title": found.title,
+            "department_id": found.department or item.disposal.department_id,
+            "finished_on": found.finished_on,
             "years": found.years,
             "status": state if item.again_in is None else ItemStatus.EXTENDED,
         }

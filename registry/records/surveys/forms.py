@@ -14,7 +14,7 @@ from nerima_core.common import fiscal_year
 from nerima_core.common.formfields import WholeDateField
 from nerima_core.common.forms import WardForm
 from nerima_core.common.wareki import format_date
-from nerima_core.web.forms import ECHO, StepForm, day_box, text_box
+from nerima_core.web.forms import StepForm, day_box, text_box
 from registry.records.models import Survey, SurveyRow, SurveySheet
 from registry.records.models.surveys import MOST_PERSONS, MOST_TIMES
 from registry.records.surveys import surveys
@@ -64,9 +64,7 @@ class OpenSurveyForm(WardForm):
     """状況調査の開始."""
 
     year = forms.TypedChoiceField(label="年度", coerce=int)
-    due_on = WholeDateField(label="回答期限", widget=forms.TextInput(attrs=ECHO))
-
-    field_order = ["year", "due_on"]
+    due_on = day_box("回答期限")
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

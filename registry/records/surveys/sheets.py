@@ -4,7 +4,6 @@ That the form exists is known, its number and fields are not (domain §1.2): the
 """
 
 from collections.abc import Mapping, Sequence
-from datetime import date
 from typing import Any
 
 from nerima_core.common.templatetags.wording import grouped, wareki_dense, wareki_plain
@@ -62,7 +61,7 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
             {
                 "name": name,
                 "title": wording["tables"][name],
-                "headings": [(key, words) for key, words in columns],
+                "headings": columns,
                 "rows": [[(key, row.get(key, "")) for key, _ in columns] for row in values.get(name, ())],
                 "total": values.get(f"{name}_total", ""),
             }
@@ -71,13 +70,7 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
         "total_words": wording["total"],
         "none_words": wording["none"],
         "notes": wording["notes"],
-        "width": len(columns),
     }
-
-
-def _form_date(sheet: SurveySheet) -> date | None:
-    """提出日 chooses the layout, so that an old sheet reprints unchanged."""
-    return sheet.submitted_on
 
 
 SURVEY_SHEET = Sheet(
@@ -87,6 +80,6 @@ SURVEY_SHEET = Sheet(
     queryset=SurveySheet.objects.select_related("survey", "department__parent").order_by("pk").all,
     values=survey_values,
     context=context,
-    form_date=_form_date,
+    form_date=lambda sheet: sheet.submitted_on,  # so that an old sheet reprints unchanged
     label=str,
 )

@@ -22,7 +22,6 @@ from registry.records.models import (
     Survey,
     SurveyRow,
     SurveySheet,
-    SurveyStatus,
 )
 from registry.records.models.grounds import MedicalGround
 from registry.records.partners.periods import Sheet, periods_in
@@ -194,7 +193,6 @@ def is_jump(persons: int | None, before: int | None, percent: int | None) -> boo
 class Totals:
     """状況調査の合計 of one fiscal year; None: no submitted sheet has a figure, which is not the same as 0."""
 
-    fiscal_year: int
     out_of_purpose: int | None
     provision: int | None
     # By 本人の同意 alone; in neither of the two above (CONSENT_IS_OPEN).
@@ -202,7 +200,6 @@ class Totals:
     provision_by_consent: int | None
     sheets: int
     submitted: int
-    is_closed: bool
 
     @property
     def is_complete(self) -> bool:
@@ -238,12 +235,8 @@ def totals(year: int) -> Totals:
     found = rows.aggregate(**{f"{name}_sum": Sum("persons", filter=which) for name, which in _SUMS.items()})
     sums = {name: found[f"{name}_sum"] for name in _SUMS}
     submitted = Count("pk", filter=Q(status=SheetStatus.SUBMITTED))
-    closed = Count("pk", filter=Q(survey__status=SurveyStatus.CLOSED))
-    counts = SurveySheet.objects.filter(survey__fiscal_year=year).aggregate(
-        sheets=Count("pk"), submitted=submitted, closed=closed
-    )
-    is_closed = counts.pop("closed") > 0
-    return Totals(year, **sums, **counts, is_closed=is_closed)
+    counts = SurveySheet.objects.filter(survey__fiscal_year=year).aggregate(sheets=Count("pk"), submitted=submitted)
+    return Totals(**sums, **counts)
 
 
 def with_counts(sheets: QuerySet) -> QuerySet:

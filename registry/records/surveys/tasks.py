@@ -7,7 +7,7 @@ from django.urls import reverse, reverse_lazy
 
 from nerima_core.web.tasks import Calendar, Task, TaskSource, register
 from registry.records.models import SheetStatus, Survey, SurveySheet, SurveyStatus
-from registry.records.surveys.surveys import unasked_count
+from registry.records.surveys.surveys import unasked_count, with_counts
 
 if TYPE_CHECKING:
     from django_stubs_ext import WithAnnotations
@@ -42,9 +42,7 @@ class SheetsToAnswer(TaskSource):
     queryset = SurveySheet.objects.filter(status=SheetStatus.DRAFT)
 
     def read(self, rows: QuerySet) -> QuerySet:
-        asked = Q(rows__in_scope=True, rows__by_consent=False)
-        answered = asked & Q(rows__persons__isnull=False)
-        return super().read(rows.annotate(asked=Count("rows", filter=asked), answered=Count("rows", filter=answered)))
+        return super().read(with_counts(rows))
 
 
 @register

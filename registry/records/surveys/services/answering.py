@@ -1,8 +1,9 @@
 """状況調査への回答: a department fills in its sheet, partly or whole, submits it, and the office may give it back."""
 
 from collections.abc import Iterator, Mapping
-from dataclasses import asdict, dataclass
+from dataclasses import dataclass
 from datetime import date
+from typing import Any
 
 from django.db import transaction
 
@@ -29,10 +30,6 @@ class Answer:
     note: str
     jump_reason: str
     lock: int
-
-    def values(self) -> dict[str, object]:
-        """By the names of the row's fields."""
-        return {name: value for name, value in asdict(self).items() if name != "lock"}
 
 
 class StaleAnswers(DomainError):
@@ -101,19 +98,16 @@ def answer_survey(sheet: SurveySheet, *, answers: Mapping[int, Answer], actor: A
     rows = {row.pk: row for row in sheet.rows.filter(pk__in=answers, in_scope=True)}
     if set(answers) - set(rows):
         raise DomainError("この調査票にない行への回答です。画面を開き直して、もう一度入力してください。")
-    changed = [row for pk, row in rows.items() if _values(row) != answers[pk].values()]
+    changed = [row for pk, row in rows.items() if _values(row) != _values(answers[pk])]
     changed = [row for row in changed if not _was_left_alone(row, answers[row.pk])]
     limits = Limits.of(sheet, changed)
-    wrong = [f"{row}：{words}" for row in changed for _, words in faults(row, answers[row.pk].values(), limits)]
+    wrong = [f"{row}：{words}" for row in changed for _, words in faults(row, _values(answers[row.pk]), limits)]
     if wrong:
         raise DomainError("／".join(wrong))
     if stale := [row for row in changed if answers[row.pk].lock != row.lock]:
         raise StaleAnswers(stale)
     for row in changed:
-        for name, value in answers[row.pk].values().items():
-            setattr(row, name, value)
-        row.lock += 1
-        row.store_as(actor, action="answer_survey")
+        row.store_as(actor, action="answer_survey", lock=row.lock + 1, **_values(answers[row.pk]))
     return len(changed)
 
 
@@ -122,10 +116,10 @@ def _was_left_alone(row: SurveyRow, answer: Answer) -> bool:
     if answer.lock == row.lock:
         return False
     seen = SurveyRow.history.filter(id=row.pk, lock=answer.lock).order_by("-history_id").first()
-    return seen is not None and _values(seen) == answer.values()
+    return seen is not None and _values(seen) == _values(answer)
 
 
-def _values(row: SurveyRow) -> dict[str, object]:
+def _values(row: SurveyRow | Answer) -> dict[str, Any]:
     return {name: getattr(row, name) for name in ANSWERED}
 
 

@@ -37,9 +37,10 @@ def open_survey(*, year: int, due_on: date, actor: Actor, on: date, source_note:
     survey = Survey(fiscal_year=year, opened_on=on, due_on=due_on, token=uuid4(), source_note=source_note)
     try:
         survey.store_as(actor, action="open_survey")
-    except IntegrityError as refusal:  # somebody else at the same moment
-        words = "この年度の状況調査は、既にあります。一覧から開いてください。"
-        raise ValidationError({"fiscal_year": words}) from refusal
+    except (ValidationError, IntegrityError) as refusal:  # the latter: somebody else at the same moment
+        if not Survey.objects.filter(fiscal_year=year).exists():
+            raise
+        raise ValidationError(f"{survey.year_label}の状況調査は、既にあります。一覧から開いてください。") from refusal
     found = surveys.due_records(year)
     if not found:
         raise DomainError(

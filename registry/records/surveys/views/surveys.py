@@ -3,11 +3,9 @@
 from dataclasses import replace
 from typing import Any
 
-from django.core.exceptions import ValidationError
 from django.db.models import Count, F, Q
 from django.utils.functional import cached_property
 
-from nerima_core.common import fiscal_year
 from nerima_core.common.paging import ListPage
 from nerima_core.organization import rules
 from nerima_core.web.columns import NUMBER, Column, state_column
@@ -145,24 +143,11 @@ class OpenSurveyView(ServiceFormView):
     template_name = "records/open_survey.html"
     list_page = ("状況調査", "survey_list")
 
-    def perform(self, form: Any) -> Any:
-        try:
-            return super().perform(form)
-        except ValidationError as refusal:
-            raise ValidationError(_in_words(refusal, form.cleaned_data["year"])) from refusal
-
     def get_success_message(self, result: Survey) -> str:
         return f"{result}を開始し、{result.sheets.count()}課に通知しました。"
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return {"policy": SurveyPolicy.objects.as_of(self.today).first()}
-
-
-def _in_words(refusal: ValidationError, year: int) -> list[str]:
-    """The constraint's words; for a year that has its survey already, which one."""
-    if "fiscal_year" in getattr(refusal, "message_dict", {}):
-        return [f"{fiscal_year.label(year)}の状況調査は、既にあります。一覧から開いてください。"]
-    return refusal.messages
 
 
 class SurveyStepView(ServiceFormView):

@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping
 from typing import Any
-from urllib.parse import urlencode
 
 from django.db.models import QuerySet
 from django.urls import reverse
@@ -49,7 +48,7 @@ def _sign_in_method(user: User) -> str:
 
 
 def _assignments_of(user: User) -> list[tuple[str, str]]:
-    return [("担当の一覧", f"{reverse('master_rows', args=['assignments'])}?{urlencode({'q': user.username})}")]
+    return [("担当の一覧", reverse("master_rows", args=["assignments"], query={"q": user.username}))]
 
 
 register(

@@ -49,7 +49,7 @@ def check_run(run: ImportRun, *, actor: Actor, today: date, step: Step = no_step
     reading: dict[str, Any] = {}
     found = None
     try:
-        books = _books(run)
+        books = books_of(run)
         places = [passwords.place_in_book(register, book) for book in books]
         if any(places):
             return discard_files(run, dict(zip(run.files, places, strict=True)))
@@ -67,7 +67,7 @@ def check_run(run: ImportRun, *, actor: Actor, today: date, step: Step = no_step
     reading |= {"unknown": list(report.unknown_values(checked.drafts)), "choices": report.choices_of(checked.drafts)}
     reading["doubts_ids"] = any(fault.column == ID for draft in checked.drafts for fault in draft.faults)
     with write_lock.named_transaction("取込みの確認"):
-        run = _open(run)
+        run = locked_for_check(run)
         reading["labels"] = _keep_rows(run, resource, checked, fates)
         _keep_reading(run, options, reading, fates, actor)
         run.encoding, run.checked_on = found.encoding, today
@@ -88,7 +88,7 @@ def apply_run(run: ImportRun, *, actor: Actor, step: Step = no_step) -> ImportRu
     """
     with nullcontext() if run.job_id else signs().of_import(run.pk), _released_on_failure(run, actor):
         # Before the transaction: on SQLite all others wait.
-        table = importing.interpret(registers.get(run.register), _books(run), Options(**run.options))
+        table = importing.interpret(registers.get(run.register), books_of(run), Options(**run.options))
         with write_lock.named_transaction("データの取込み"):
             run = locked(run)
             if run.status != RunState.APPLYING or run.checked_on is None:
@@ -115,7 +115,7 @@ def _remember(run: ImportRun, options: Options, reading: dict[str, Any], actor: 
     matchings.remember(run.register, key, options, actor=actor, reason=run.file_name, operations=operations)
 
 
-def _books(run: ImportRun) -> list[Book]:
+def books_of(run: ImportRun) -> list[Book]:
     return importing.read_all([(stored.name, content_of(stored)) for stored in run.files])
 
 
@@ -204,7 +204,7 @@ def _refuse(
 ) -> ImportRun:
     fates = found and Fates(found, ())
     with transaction.atomic():
-        run = _open(run)
+        run = locked_for_check(run)
         asked = open_cells.as_json(found, (), fates, options, reading["missing"]) if fates else {}
         _keep_reading(run, options, reading | asked, fates, actor)
         run.notes = []
@@ -214,7 +214,7 @@ def _refuse(
         return run.save_as(actor, action=ACTION, reason=run.file_name)
 
 
-def _open(run: ImportRun) -> ImportRun:
+def locked_for_check(run: ImportRun) -> ImportRun:
     run = locked(run)
     if not run.can_be_checked:
         raise NotConfirmed

@@ -252,13 +252,11 @@ class Answer(Value):
         text = plain(value)
         if not text:
             return self.empty
-        found = self.known.get(search_key(text))
+        word = self.known_word(text, lambda one: search_key(one) in self.known, kwargs.get("draft"))
+        found = self.known.get(search_key(word))
         if found is None:
-            word = self.known_word(text, lambda one: search_key(one) in self.known, kwargs.get("draft"))
-            found = self.known.get(search_key(word))
-        if found is None:
-            words = "、".join(f"「{word}」" for word in self.words.values() if word)
-            raise UnknownValueError(f"{words}または空欄にしてください。", filter(None, self.words.values()))
+            words = "、".join(f"「{word}」" for word in self.options())
+            raise UnknownValueError(f"{words}または空欄にしてください。", self.options())
         return found
 
     def render(self, value: Any, obj: Any = None, **kwargs: Any) -> str:

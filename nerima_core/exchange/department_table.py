@@ -280,7 +280,7 @@ class DepartmentResource(RegisterResource):
         faults = {name: [words] for name, words in refusals(draft.standing, unit).items()}
         for column in self.columns:
             name = column.attribute
-            if column.label not in self._changed(draft) or name in faults or draft.line in self.places.placed:
+            if column.label not in draft.changed_labels or name in faults or draft.line in self.places.placed:
                 continue
             if name in REORGANISED:
                 faults[name] = [BY_REORGANISATION.format(REORGANISED[name])]
@@ -290,7 +290,7 @@ class DepartmentResource(RegisterResource):
 
     def _namesake(self, draft: Draft, unit: Department) -> Department | None:
         """Another of the register under the same one, that bears the name on one of its days."""
-        if draft.standing is not None and not self._changed(draft) & NAMING:
+        if draft.standing is not None and not draft.changed_labels & NAMING:
             return None
         if unit.parent_id is None:
             return None
@@ -299,9 +299,6 @@ class DepartmentResource(RegisterResource):
         return next(
             (row for row in named if row.pk != own and row.parent_id == unit.parent_id and _overlap(row, unit)), None
         )
-
-    def _changed(self, draft: Draft) -> set[str]:
-        return {change.column for change in draft.changes}
 
     def _unit(self, draft: Draft) -> Department:
         """The department that would stand, not saved; its parent only where that stands already."""
@@ -322,30 +319,26 @@ class DepartmentResource(RegisterResource):
             ready = [draft for draft in waiting if self._parent_line(draft) in (None, *made)]
             if not ready:
                 raise ValidationError(CIRCULAR)
-            units = [self._ready(draft, made) for draft in ready]
+            units = [_filled(Department(), draft, made) for draft in ready]
             create_all_as(units, actor, action=ACTION, reason=reason)
             made |= {draft.line: unit for draft, unit in zip(ready, units, strict=True)}
             waiting = [draft for draft in waiting if draft.line not in made]
-        touched = [self._corrected(draft, made) for draft in drafts if draft.standing is not None]
+        touched = [_filled(draft.standing, draft, made) for draft in drafts if draft.standing is not None]
         save_all_as(touched, actor, action=ACTION, reason=reason)
         step(len(drafts), len(drafts))
-
-    def _corrected(self, draft: Draft, made: dict[int, Department]) -> Department:
-        unit: Department = draft.standing
-        for name in FIELDS:
-            value = draft.target(name)
-            setattr(unit, name, made[value.line] if isinstance(value, Coming) else value)
-        return unit
 
     def _parent_line(self, draft: Draft) -> int | None:
         parent = draft.target("parent")
         return parent.line if isinstance(parent, Coming) else None
 
-    def _ready(self, draft: Draft, made: dict[int, Department]) -> Department:
-        unit = self._unit(draft)
-        if (line := self._parent_line(draft)) is not None:
-            unit.parent = made[line]
-        return unit
+
+def _filled(unit: Department, draft: Draft, made: dict[int, Department]) -> Department:
+    """Give `unit` the row's values. `made` has the departments of the rows that are written already, by line."""
+    for name in FIELDS:
+        if name in draft.values or name in draft.state:
+            value = draft.target(name)
+            setattr(unit, name, made[value.line] if isinstance(value, Coming) else value)
+    return unit
 
 
 def _is_chart(labels: set[str]) -> bool:

@@ -49,9 +49,8 @@ class DepartmentTree:
 
         Neither is preferred: a name that both bear must be written out.
         """
-        key = key_of(text)
-        coming = self._coming.get(key, [])
-        standing = [row for row in self.book.by_key.get(key, []) if row.kind in ABOVE and row.exists_on(self.today)]
+        coming = self._coming.get(key_of(text), [])
+        standing = self.book.bearers(text, self.today, ABOVE)
         if coming and len(coming) + len(standing) > 1:
             paths = [*map(self.book.path, standing), *(one.words for one in coming)]
             words = "、".join(f"「{path}」" for path in paths)

@@ -2,7 +2,7 @@
 
 import difflib
 import re
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterable
 from datetime import date, timedelta
 from functools import lru_cache
@@ -18,8 +18,6 @@ from nerima_core.common.wareki import format_date
 from nerima_core.exchange.cells import UnknownValueError, Value, day_of, plain
 from nerima_core.exchange.drafts import Remark
 from nerima_core.organization.models import Department, DepartmentKind, Succession
-
-__all__ = ["DepartmentBook", "DepartmentName", "key_of"]
 
 key_of = lru_cache(maxsize=1024)(name_key)  # each row asks for its department several times
 
@@ -163,9 +161,7 @@ class DepartmentBook:
 
     def _labels(self) -> dict[int, str]:
         """A label is the full name where no other department of any time bears it."""
-        bearers: dict[str, int] = defaultdict(int)
-        for row in self.rows.values():
-            bearers[row.full_name] += 1
+        bearers = Counter(row.full_name for row in self.rows.values())
         return {row.pk: row.full_name if bearers[row.full_name] == 1 else self.path(row) for row in self.rows.values()}
 
 

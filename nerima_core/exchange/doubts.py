@@ -71,7 +71,7 @@ def _era_days(typed: Iterable[str]) -> set[str]:
 def is_stored(draft: Draft, label: str) -> bool:
     if draft.faults and any(fault.column == label for fault in draft.faults):
         return False
-    return draft.is_new or any(change.column == label for change in draft.changes)
+    return draft.is_new or label in draft.changed_labels
 
 
 def _size(draft: Draft, column: Column, text: str) -> float | None:

@@ -83,8 +83,10 @@ class Draft:
     kind: str = ""
     life: Any = None  # of a versioned register: what is to be written (exchange.lives)
 
-    def __str__(self) -> str:
-        return self.title
+    @property
+    def changed_labels(self) -> set[str]:
+        """The headings of the columns that it changes."""
+        return {change.column for change in self.changes}
 
     @property
     def is_new(self) -> bool:

@@ -3,11 +3,12 @@
 from datetime import timedelta
 
 from django.db import connection
+from django.db.models import QuerySet
 from django.utils import timezone
 
 from nerima_core.exchange.applying import ACTION, locked
 from nerima_core.exchange.errors import ImportUnderWay
-from nerima_core.exchange.models import ImportRun, ImportRunQuerySet, RunState
+from nerima_core.exchange.models import ImportRun, RunState
 from nerima_core.history.writing import Actor
 from nerima_core.notices import jobs
 from nerima_core.notices.life import signs
@@ -66,5 +67,5 @@ def refuse_while_written() -> None:
             raise ImportUnderWay(other.owner_name, other.applying_since or other.uploaded_at, other.register_label)
 
 
-def _applying() -> ImportRunQuerySet:
+def _applying() -> QuerySet[ImportRun]:
     return ImportRun.objects.filter(status=RunState.APPLYING).select_related("owner", "job", "file").order_by("pk")

@@ -1,6 +1,6 @@
 """取込み: one file on its way into a register, from the upload to the last row, and what its rows would do."""
 
-from typing import Any, Self
+from typing import Any
 
 from django.db import models
 from django.db.models import Q
@@ -8,7 +8,7 @@ from django.urls import reverse
 
 from nerima_core.exchange import registers
 from nerima_core.exchange.drafts import Outcome
-from nerima_core.history.models import TrackedModel, TrackedQuerySet
+from nerima_core.history.models import TrackedModel
 
 
 class RunState(models.TextChoices):
@@ -26,14 +26,6 @@ class RunState(models.TextChoices):
 
 # What may be looked at again; organization.permissions says the same of the button.
 CHECKABLE = frozenset({RunState.UPLOADED, RunState.READY, RunState.ASKING, RunState.WRONG, RunState.REFUSED})
-
-
-class ImportRunQuerySet(TrackedQuerySet):
-    """Reads of imports."""
-
-    def of(self, register: str) -> Self:
-        """Those of one register, the newest first."""
-        return self.filter(register=register).order_by("-pk")
 
 
 class ImportRun(TrackedModel):
@@ -64,8 +56,6 @@ class ImportRun(TrackedModel):
     job = models.ForeignKey(
         "notices.Job", models.SET_NULL, null=True, blank=True, related_name="+", verbose_name="一括処理"
     )
-
-    objects = ImportRunQuerySet.as_manager()
 
     class Meta:
         verbose_name = "取込み"

@@ -5,7 +5,7 @@ of something that lives on, so each register writes its drafts by a service of i
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from datetime import date
 from itertools import chain
 from typing import Any
@@ -47,9 +47,8 @@ class Checked:
     """確認の結果: the drafts of all rows, and how the header fits the register."""
 
     drafts: list[Draft]
-    matched: list[str] = field(default_factory=list)
-    unknown: list[str] = field(default_factory=list)
-    absent: list[str] = field(default_factory=list)
+    matched: list[str]
+    absent: list[str]
 
     def count(self, outcome: Outcome) -> int:
         """How many rows came out so."""
@@ -113,7 +112,7 @@ class RegisterResource(Resource):
         statements grow with batches, not with rows. `step` is told how many rows of how many are done.
         """
         self.drafts: list[Draft] = []
-        self.lines, self.today, self.locking, self.step = lines, today, locking, step
+        self.lines, self.today, self.locking = lines, today, locking
         for column in self.columns:
             column.widget.encoding, column.widget.today = encoding, today
         self.open_book(dataset)
@@ -129,11 +128,9 @@ class RegisterResource(Resource):
         step(len(lines), len(lines))
         self.check_together()
         self._doubt(read)
-        known = {column.label for column in self.columns}
         return Checked(
             drafts=self.drafts,
-            matched=[name for name in headers if name in known],
-            unknown=[name for name in headers if name not in known],
+            matched=[column.label for column in read],
             absent=[column.label for column in self.columns if column.exported and column.label not in headers],
         )
 
@@ -206,7 +203,7 @@ class RegisterResource(Resource):
             and draft.values.get(column.attribute)
             and not isinstance(column.widget, Answer | Choice)
         ]
-        changed = {change.column for change in draft.changes}
+        changed = draft.changed_labels
         shared = [column for column in told if column.label not in changed]
         named = next((column for column in told if column.required), None)
         # A department or a day is shared by many entries: one of them alone does not make it the same one.

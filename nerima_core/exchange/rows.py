@@ -50,9 +50,6 @@ class Line(int):
     def __str__(self) -> str:
         return str(self.place)
 
-    def __format__(self, spec: str) -> str:
-        return str(self)
-
     def __reduce__(self) -> tuple[type[Self], tuple[int, Place]]:
         return type(self), (int(self), self.place)
 

@@ -15,7 +15,7 @@ from nerima_core.common.tables.reading import is_short
 from nerima_core.common.tables.shapes import TableError
 from nerima_core.common.tables.sheets import Book
 from nerima_core.exchange import importing, registers
-from nerima_core.exchange.applying import ACTION, apply_run, check_run, forget_cells, locked
+from nerima_core.exchange.applying import ACTION, apply_run, books_of, check_run, forget_cells, locked, locked_for_check
 from nerima_core.exchange.errors import HoldsPasswords, NotConfirmed
 from nerima_core.exchange.holding import is_at_work, is_broken_off, refuse_second, refuse_while_written, release
 from nerima_core.exchange.importing import passwords
@@ -151,8 +151,7 @@ def add_section(run: ImportRun, *, actor: User, column: str, text: str, name: st
 
 def _unplaced_cells(run: ImportRun, heading: str) -> Iterator[str]:
     """The files are read again only if the cells are asked for."""
-    books = importing.read_all([(stored.name, content_of(stored)) for stored in run.files])
-    for record in importing.interpret(registers.get(run.register), books, Options(**run.options)).records:
+    for record in importing.interpret(registers.get(run.register), books_of(run), Options(**run.options)).records:
         yield record.unplaced.get(heading, "")
 
 
@@ -222,9 +221,7 @@ def look(run: ImportRun, *, actor: User) -> ImportRun:
     if not _is_long(run.files):
         return check_run(run, actor=actor, today=timezone.localdate())
     with transaction.atomic():
-        run = locked(run)
-        if not run.can_be_checked:
-            raise NotConfirmed
+        run = locked_for_check(run)
         title = f"{run.register_label}の取込みの確認"
         run.job = jobs.start(CHECK, title=title, owner=actor, arguments={"run": run.pk})
         return run.save_as(actor, action=ACTION, reason=run.file_name)

@@ -3,7 +3,6 @@
 import unicodedata
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from typing import Any
 
 from django.core.exceptions import ValidationError
@@ -40,14 +39,6 @@ from nerima_core.organization.models import Assignment, Department, Role, User
 BY_HAND_OVER = "所属や役割の変更は、「異動・引継ぎ」の画面で行ってください。"
 CHARGE = ("department", "role", "valid_from", "valid_to", "stands_in_for")
 PERSON = ("name", "email", "is_active")
-
-
-@dataclass
-class Charge:
-    """担当の一行: a user, with one charge or none."""
-
-    user: User
-    assignment: Assignment | None
 
 
 def sign_in_name(value: Any) -> str:
@@ -165,7 +156,7 @@ class UserResource(RegisterResource):
         charges = self._charges(users)
         for user in users:
             for assignment in charges.get(user.pk) or [None]:
-                yield self._state(Charge(user, assignment))
+                yield self._state(user, assignment)
 
     def _charges(self, users: Sequence[User]) -> dict[int, list[Any]]:
         found: dict[int, list[Any]] = defaultdict(list)
@@ -176,9 +167,8 @@ class UserResource(RegisterResource):
             found[row.user_id].append(row)
         return found
 
-    def _state(self, charge: Charge) -> dict[str, Any]:
-        row = charge.assignment
-        state = {name: getattr(charge.user, name) for name in ("username", *PERSON)}
+    def _state(self, user: User, row: Assignment | None) -> dict[str, Any]:
+        state = {name: getattr(user, name) for name in ("username", *PERSON)}
         if row is None:
             return state
         department = self.names.book.rows[row.department_id]
@@ -186,7 +176,6 @@ class UserResource(RegisterResource):
 
     def open_book(self, dataset: Dataset) -> None:
         """All users and charges: a ward has some hundreds."""
-        self.names.today = self.today
         users = list(User.objects.order_by("pk"))
         self.users = {user.username: user for user in users}
         self.charges = self._charges(users)
@@ -204,7 +193,7 @@ class UserResource(RegisterResource):
             assignment = self.by_id.get(int(text)) if is_number(text) else None
             if assignment is None or user is None or assignment.user_id != user.pk:
                 return {"id": ["この利用者に、この管理番号の担当はありません。新しい担当は空欄にしてください。"]}
-            self._stand(draft, Charge(user, assignment))
+            self._stand(draft, user, assignment)
         elif user is not None:
             self._stand_by_charge(draft, row, user)
         return self._once(draft, row, username)
@@ -218,17 +207,17 @@ class UserResource(RegisterResource):
         """The answer about present roles and the 部 are nothing that the register holds."""
         return [change for change in super().changes_of(draft) if change.column not in (LABEL, "部")]
 
-    def _stand(self, draft: Draft, charge: Charge) -> None:
-        draft.standing, draft.state = charge, self._state(charge)
+    def _stand(self, draft: Draft, user: User, assignment: Assignment | None) -> None:
+        draft.standing, draft.state = user, self._state(user, assignment)
 
     def _stand_by_charge(self, draft: Draft, row: Any, user: User) -> None:
         wanted = self._charge_cells(row)
         if wanted is None:
-            self._stand(draft, Charge(user, None))
+            self._stand(draft, user, None)
             return
         for assignment in self.charges.get(user.pk, []):
             if wanted == (assignment.department_id, assignment.role, assignment.valid_from, assignment.stands_in_for):
-                self._stand(draft, Charge(user, assignment))
+                self._stand(draft, user, assignment)
 
     def _charge_cells(self, row: Any) -> tuple[Any, ...] | None:
         """Department, role, first day and whom it stands in for; None for a row without a charge."""
@@ -296,9 +285,8 @@ class UserResource(RegisterResource):
             for name in ("department", "role")
             if not draft.target(name)
         }
-        changed = {change.column for change in draft.changes}
         for name in ("department", "role"):
-            if draft.standing is not None and self.fields[name].label in changed and draft.state.get("id"):
+            if self.fields[name].label in draft.changed_labels and draft.state.get("id"):
                 faults[name] = [BY_HAND_OVER]
         first, end = draft.target("valid_from"), draft.target("valid_to")
         if first and end and end <= first:
@@ -379,13 +367,13 @@ class UserResource(RegisterResource):
     def _blame(self, written: Sequence[Draft], message: str) -> None:
         names = {row.user.username for row in self.by_id.values() if row.role == Role.ADMIN}
         for draft in [draft for draft in written if draft.target("username") in names] or written[-1:]:
-            labels = {change.column for change in draft.changes}
+            labels = draft.changed_labels
             column = next((name for name in ("is_active", "valid_to") if self.fields[name].label in labels), "")
             shown = self.fields[column].show(draft.target(column)) if column else ""
             draft.faults.append(Fault(self.fields[column].label if column else "", shown, message))
 
     def _write_charge(self, draft: Draft, charges: list[Assignment], corrected: list[Assignment]) -> None:
-        standing = draft.standing.assignment if draft.standing else None
+        standing = self.by_id.get(draft.state.get("id", 0))
         row = standing or Assignment(user=self.users[draft.target("username")])
         before = [getattr(row, f"{name}_id", getattr(row, name, None)) for name in CHARGE] if standing else None
         for name in CHARGE:
@@ -397,7 +385,7 @@ class UserResource(RegisterResource):
 
 
 def _correct_person(draft: Draft, touched: dict[int, User]) -> None:
-    user: User = draft.standing.user
+    user: User = draft.standing
     values = {name: draft.target(name) for name in PERSON}
     if values != {name: getattr(user, name) for name in PERSON}:
         for name, value in values.items():

@@ -43,7 +43,6 @@ class VersionedResource(VersionStates):
     def open_book(self, dataset: Dataset) -> None:
         """The entries that the rows name, in a number of statements that grows with `CHUNK`s only."""
         rows = dataset.dict if len(dataset) else []
-        self.names.today = self.today
         self.lines_of = self._lines_of(rows)
         self.taken: dict[Any, int] = {}
         ids = {int(text) for text in (id_text(row) for row in rows) if is_number(text)}
@@ -235,7 +234,7 @@ class VersionedResource(VersionStates):
         """The attributes that the file says otherwise; all of them for a new entry."""
         if draft.is_new:
             return set(draft.values)
-        labels = {change.column for change in draft.changes}
+        labels = draft.changed_labels
         return {column.attribute for column in self.columns if column.label in labels}
 
     def faults_of(self, draft: Draft) -> Faults:

@@ -1,7 +1,6 @@
 """様式の入力欄: one field for each text of a layout."""
 
 from collections.abc import Iterator
-from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
@@ -17,7 +16,7 @@ from nerima_core.printing.models import SheetLayout
 from nerima_core.printing.part_names import group_of, label_of, meaning_of
 from nerima_core.printing.parts import Path
 from nerima_core.printing.seeds import OWN_LETTER
-from nerima_core.web.forms import StepForm, area, day_box
+from nerima_core.web.forms import Section, StepForm, area, day_box
 
 _LIMITS: dict[Path, int] = {("form_label",): 60, ("title",): 120}
 _LIMIT = 3000
@@ -37,14 +36,6 @@ class PartField(forms.CharField):
         """A required text of blanks alone is none."""
         text = str(super().to_python(value) or "").replace("\r\n", "\n")
         return "" if self.required and not text.strip() else text
-
-
-@dataclass(frozen=True)
-class Group:
-    """Fields under one heading."""
-
-    heading: str
-    fields: list[BoundField]
 
 
 class LayoutForm(StepForm):
@@ -76,9 +67,9 @@ class LayoutForm(StepForm):
             del self.fields["reason"]
 
     @property
-    def groups(self) -> list[Group]:
+    def groups(self) -> list[Section]:
         """The parts' fields."""
-        return [Group(heading, [self[name] for name in names]) for heading, names in self._groups.items()]
+        return [Section(heading, [self[name] for name in names], True) for heading, names in self._groups.items()]
 
     @property
     def new_items(self) -> list[list[BoundField]]:
@@ -121,7 +112,10 @@ class LayoutForm(StepForm):
     def arguments(self) -> dict[str, Any]:
         """The service's."""
         given = self.cleaned_data
-        return {"texts": self.typed(), "valid_from": given["valid_from"], "reason": given.get("reason", "")}
+        arguments = {"texts": self.typed(), "valid_from": given["valid_from"]}
+        if self.stored["code"] == OWN_LETTER:
+            return arguments
+        return arguments | {"lock": given["lock"], "reason": given["reason"]}
 
     def _add_parts(self) -> None:
         texts = parts.texts_of(self.stored)

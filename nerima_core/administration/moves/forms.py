@@ -1,7 +1,6 @@
 """The form of 一括異動."""
 
 from collections.abc import Callable
-from itertools import zip_longest
 from typing import Any
 
 from django import forms
@@ -31,9 +30,7 @@ class TableWidget(RowsWidget):
     row_name = "異動者"
 
     def value_from_datadict(self, data: Any, files: Any, name: str) -> list[Row]:
-        cells = zip_longest(*(data.getlist(each) for each in self.input_names(name)), fillvalue="")
-        names = [column.name for column in self.columns]
-        return [dict(zip(names, row, strict=True)) for row in cells if "".join(row).strip()]
+        return [row for row in super().value_from_datadict(data, files, name) if "".join(row.values()).strip()]
 
 
 class MovesForm(StepForm):

@@ -271,7 +271,7 @@ class _ReviewStep(ViewImportView):
 
     http_method_names = ["post"]
     permission = ""  # the route's
-    anchor = ""
+    anchor = ""  # where the keyboard goes on
 
     def get_form(self) -> Any:
         raise NotImplementedError
@@ -289,11 +289,7 @@ class _ReviewStep(ViewImportView):
     def go_back(self, run: ImportRun) -> HttpResponse:
         if run.job is not None and run.job.is_unfinished:
             return go_on(self.request, run)
-        return go_to(self.request, self.url(range="").removesuffix("?") + self.get_anchor())
-
-    def get_anchor(self) -> str:
-        """Where the keyboard goes on."""
-        return self.anchor
+        return go_to(self.request, self.url(range="").removesuffix("?") + self.anchor)
 
 
 class OperateView(_ReviewStep):
@@ -338,8 +334,11 @@ class AnswerView(_ReviewStep):
 class CorrectView(_ReviewStep):
     """値の修正."""
 
+    anchor = "#h-questions"
+
     def get_form(self) -> Any:
         if "fill" not in self.request.POST:
+            self.anchor = f"#line-{self.number('line')}"
             return self.correction_form(self.request.POST)
         lines = {row_number(name.split("_")[1]) or 0 for name in self.request.POST if name.startswith("fill_")}
         cells = {
@@ -349,9 +348,6 @@ class CorrectView(_ReviewStep):
             if value.fill
         }
         return FillForm(self.request.POST, cells=cells)
-
-    def get_anchor(self) -> str:
-        return "#h-questions" if "fill" in self.request.POST else f"#line-{self.number('line')}"
 
 
 class StepBackView(_ReviewStep):

@@ -107,6 +107,7 @@ class _OfLayout(ServiceView):
     """On the layout that the address names: today's version, or that of `?version=`."""
 
     list_page = ("様式", "layout_list")
+    success_url = "layout_list"
     versions: list[SheetLayout]
     subject = None
 
@@ -116,9 +117,6 @@ class _OfLayout(ServiceView):
             raise Http404
         asked = (one for one in self.versions if str(one.pk) == self.request.GET.get("version"))
         return next(asked, None) or in_use_or_next(self.versions, self.today)
-
-    def get_next_url(self, result: Any) -> str:
-        return reverse("layout_list")
 
 
 class EditLayoutView(_OfLayout, ServiceFormView):
@@ -139,11 +137,6 @@ class EditLayoutView(_OfLayout, ServiceFormView):
         if "HX-Request" in request.headers:
             return render(request, "administration/_layout_preview.html", _preview(self.get_form()))
         return render(request, self.template_name, self.get_context_data())
-
-    def perform(self, form: LayoutForm) -> SheetLayout:
-        """The version that says what was typed."""
-        layout: SheetLayout = self.call_service(**form.arguments(), lock=form.cleaned_data["lock"])
-        return layout
 
     def get_next_url(self, result: SheetLayout) -> str:
         """The page of that version; today's needs no number, and so follows what others save meanwhile."""
@@ -168,11 +161,6 @@ class CreateOwnLetterView(EditLayoutView):
     heading = "独自の通知書の追加"
     submit_label = "追加"
     success_message = "「{result.name}」を追加しました。使用開始日から、開示等請求の通知書等で選択できます。"
-
-    def perform(self, form: LayoutForm) -> SheetLayout:
-        """The new layout."""
-        layout: SheetLayout = self.call_service(**form.arguments())
-        return layout
 
     def get_object(self) -> SheetLayout:
         """The pattern, which has no versions to show."""

@@ -128,7 +128,7 @@ class MasterDetailView(MasterMixin, generic.View):
 
 
 class EditMasterView(MasterMixin, ServiceFormView):
-    """A row's form. `?next=` says where it leads back to, and `?tick=` names a checkbox that opens ticked."""
+    """A row's form. `?next=` says where it leads back to."""
 
     template_name = "administration/master_form.html"
     service = save_master
@@ -185,9 +185,6 @@ class EditMasterView(MasterMixin, ServiceFormView):
     def get_back_url(self) -> str:
         return return_url(self.request) or self.master.list_url
 
-    def get_next_url(self, result: Any) -> str:
-        return self.get_back_url()
-
 
 class CreateMasterView(EditMasterView):
     """A new row. `?copy=` names a row to start from, and a field's name the row or choice to offer."""
@@ -212,7 +209,7 @@ class CreateMasterView(EditMasterView):
         if self.object is not None:
             return {}
         model, query = self.master.model, self.request.GET
-        initial = self.master.initial() | super().get_initial()
+        initial = dict(self.master.initial())
         if any(field.name == "position" for field in model._meta.fields):
             initial["position"] = (model.objects.aggregate(last=Max("position"))["last"] or 0) + 1
         initial |= {

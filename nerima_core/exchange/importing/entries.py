@@ -9,7 +9,7 @@ from nerima_core.exchange.drafts import Remark
 from nerima_core.exchange.importing.headers import NO_HEADING, Parts, distinct, sources_of, stacked
 from nerima_core.exchange.importing.headings import Headings
 from nerima_core.exchange.importing.layouts import Area, Layout, filled, summary
-from nerima_core.exchange.importing.operations import Kind, Operation, Range
+from nerima_core.exchange.importing.operations import Kind, Range
 from nerima_core.exchange.importing.proposals import SECOND_LINE
 from nerima_core.exchange.options import LeftOut, Options
 from nerima_core.exchange.questions import Question
@@ -42,12 +42,6 @@ class OpenCells:
     range: Range | None = None
     kinds: tuple[Kind, ...] = ()
     like: str = ""
-
-    def operation(self, kind: Kind, *, for_all: bool) -> Operation:
-        """One answer."""
-        if for_all and self.like:
-            return Operation(kind, sheet=self.place.sheet, like=(self.like,))
-        return Operation(kind, self.range or Range(), self.place.sheet)
 
 
 class EntryReader:

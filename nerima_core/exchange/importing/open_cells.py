@@ -173,10 +173,10 @@ def _offer(group: dict[str, Any], cells: OpenCells) -> None:
     """One answer is for all that are alike: by their likeness, else for each of the first."""
     for kind in cells.kinds:
         operations = group["answers"].setdefault(kind, [kind.label, []])[1]
-        if cells.like:
-            operations[:] = [cells.operation(kind, for_all=group["count"] > 1).as_json()]
+        if cells.like and group["count"] > 1:
+            operations[:] = [Operation(kind, sheet=cells.place.sheet, like=(cells.like,)).as_json()]
         elif len(operations) < MOST_RANGES:
-            operations.append(cells.operation(kind, for_all=False).as_json())
+            operations.append(Operation(kind, cells.range or Range(), cells.place.sheet).as_json())
 
 
 def _proposals(layout: Layout) -> list[dict[str, str]]:

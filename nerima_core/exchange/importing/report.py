@@ -3,9 +3,9 @@
 import difflib
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from typing import Any, NamedTuple
+from typing import Any
 
-from nerima_core.exchange.drafts import Draft
+from nerima_core.exchange.drafts import Draft, Remark
 from nerima_core.exchange.importing.books import OUTSIDE, Understood, is_open
 from nerima_core.exchange.importing.headings import ALIKE, SERIAL, SYNONYM, is_scaled, looks_sensitive
 from nerima_core.exchange.options import LeftOut, Options
@@ -18,29 +18,22 @@ REMEMBERED = "同じ見出しのファイルで保存した、列と値の対応
 SENSITIVE = "要配慮個人情報に関する列のようです。取り込まないと、その内容は台帳に残りません。"
 
 
-class Note(NamedTuple):
-    """Of the file as a whole, or of one of its columns."""
-
-    column: str
-    message: str
-
-
-def notes(found: Understood, options: Options) -> list[Note]:
+def notes(found: Understood, options: Options) -> list[Remark]:
     """Everything but the rows that were left out, which are only counted here."""
-    told = [Note("", words) for words in (*found.warnings, *_swaps(found), *[REMEMBERED] * options.is_remembered)]
+    told = [Remark("", words) for words in (*found.warnings, *_swaps(found), *[REMEMBERED] * options.is_remembered)]
     told += [
-        Note(source.target, f"列「{heading}」は「{source.target}」として読みました。")
+        Remark(source.target, f"列「{heading}」は「{source.target}」として読みました。")
         for heading, source in found.sources.items()
         if source.verdict in (SYNONYM, ALIKE)
     ]
-    told += [Note(heading, _left_aside(found.sources[heading])) for heading in found.left_aside]
+    told += [Remark(heading, _left_aside(found.sources[heading])) for heading in found.left_aside]
     told += [
-        Note(label, f"「{label}」が空欄の行は「{text}」としました。登録済みの値は変えません。")
+        Remark(label, f"「{label}」が空欄の行は「{text}」としました。登録済みの値は変えません。")
         for label, text in options.constants.items()
         if text
     ]
     if counts := omitted_counts(found.omitted):
-        told.append(Note("", f"取り込まない行またはシートがあります（{omitted_words(counts)}）。"))
+        told.append(Remark("", f"取り込まない行またはシートがあります（{omitted_words(counts)}）。"))
     return told
 
 

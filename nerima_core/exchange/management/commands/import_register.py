@@ -17,7 +17,7 @@ from nerima_core.common.tables.shapes import TableError
 from nerima_core.common.text import name_key, row_number
 from nerima_core.exchange import importing, registers, services
 from nerima_core.exchange.applying import apply_run, check_run
-from nerima_core.exchange.drafts import Outcome
+from nerima_core.exchange.drafts import Outcome, Remark
 from nerima_core.exchange.errors import ColumnsMissing
 from nerima_core.exchange.importing import matchings, open_cells, report
 from nerima_core.exchange.importing.books import Understood
@@ -216,6 +216,11 @@ def _asked(where: Place | int, question: Question) -> dict[str, Any]:
     return question.as_json(0) | _row(where)
 
 
+def _remarked(where: int, remark: Remark) -> dict[str, Any]:
+    facts = {name: value.place.number if isinstance(value, Line) else value for name, value in remark.facts.items()}
+    return {**_row(where), "column": remark.column, "message": remark.message} | facts
+
+
 def _refuse_all(checked: Checked, columns: list[Question]) -> None:
     """--strict: every question makes the rows wrong that it is about."""
     for draft in checked.drafts:
@@ -236,12 +241,7 @@ def _answer(
     questions += [*loose, *(_asked(0, question) for question in columns)]
     if is_strict:
         _refuse_all(checked, columns)
-    remarks = [
-        {**_row(draft.line), "column": remark.column, "message": remark.message}
-        | {name: value.place.number if isinstance(value, Line) else value for name, value in remark.facts.items()}
-        for draft in checked.drafts
-        for remark in draft.remarks
-    ]
+    remarks = [_remarked(draft.line, remark) for draft in checked.drafts for remark in draft.remarks]
     omitted = [
         {
             **_row(one.place),
@@ -251,7 +251,7 @@ def _answer(
         }
         for one in found.omitted
     ]
-    notes = [*remarks, *omitted, *({"row": 0, **note._asdict()} for note in report.notes(found, options))]
+    notes = [*remarks, *omitted, *(_remarked(0, note) for note in report.notes(found, options))]
     told = {(note["row"], note.get("sheet"), note["column"], note["message"]) for note in notes}
     notes += [one for one in questions if (one["row"], one.get("sheet"), one["column"], one["message"]) not in told]
     return {

@@ -11,21 +11,25 @@ class AuditsConfig(AppConfig):
     def ready(self) -> None:
         from disclosures.models import Erasure
         from nerima_core.dispatches import kinds
+        from nerima_core.files import issued
         from nerima_core.history.signals import rows_written
         from nerima_core.notices import hourly, housekeeping, jobs, nightly
         from nerima_core.notices.workers import ticker
+        from nerima_core.printing import sheets
+        from nerima_core.search import documents
         from oversight.audits.demo import load_audits
-        from oversight.audits.disposing import register_audits
+        from oversight.audits.disposing import AUDITS
         from oversight.audits.keeping import register_purposes
         from oversight.audits.paper_kind import AuditPapers
-        from oversight.audits.search import register_documents
+        from oversight.audits.search import AUDIT_DOCUMENTS, TRAINING_DOCUMENTS
         from oversight.audits.services import trail_checks
         from oversight.audits.shares import register_shares
-        from oversight.audits.sheets import register_paper
+        from oversight.audits.sheets import AUDIT_PAPER_SHEET
         from oversight.audits.trail.backlog import keep_grouping, keep_up
         from oversight.audits.trail.erasures import forget
         from oversight.audits.trail.indexing import complete
         from oversight.audits.upgrading import after_migrate
+        from registry.disposal import kinds as disposal_kinds
         from registry.records.demo.demo import register_part
 
         register_part(load_audits)
@@ -35,11 +39,13 @@ class AuditsConfig(AppConfig):
         ticker.register(keep_grouping)
         rows_written.connect(forget, sender=Erasure)
         register_purposes()
-        register_documents()
+        documents.register(AUDIT_DOCUMENTS)
+        documents.register(TRAINING_DOCUMENTS)
         register_shares()
-        register_paper()
+        sheets.register(AUDIT_PAPER_SHEET)
+        issued.register_stored(AUDIT_PAPER_SHEET.code, file=lambda paper: paper.file)
         kinds.register(AuditPapers())
-        register_audits()
+        disposal_kinds.register(AUDITS)
         post_migrate.connect(after_migrate, sender=self)
         jobs.register(trail_checks.KIND, trail_checks.work, name="履歴の検証", repeatable=True)
         nightly.register(trail_checks.check_nightly, trail_checks.TITLE)

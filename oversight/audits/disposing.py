@@ -10,19 +10,6 @@ from registry.disposal import kinds
 from registry.disposal.kinds import Finished, Holding
 
 
-def register_audits() -> None:
-    """Called once, while the application starts."""
-    kinds.register(
-        kinds.Kind(
-            code="audit",
-            label="監査",
-            model=Audit,
-            finished=_finished,
-            holdings=(Holding(AuditAnswer, "file", "audit"), Holding(AuditFinding, "proof", "audit")),
-        )
-    )
-
-
 def _finished(day: date, among: Q) -> Iterable[Finished]:
     """The audits settled with every 指摘事項 put right, by the day of the last 改善; the office keeps them."""
     open_findings = AuditFinding.objects.followed_up().filter(audit=OuterRef("pk"))
@@ -31,3 +18,12 @@ def _finished(day: date, among: Q) -> Iterable[Finished]:
         last = max(filter(None, [audit.held_on, audit.improved_on]))
         if last < day:
             yield Finished(audit.pk, "", str(audit), None, last)
+
+
+AUDITS = kinds.Kind(
+    code="audit",
+    label="監査",
+    model=Audit,
+    finished=_finished,
+    holdings=(Holding(AuditAnswer, "file", "audit"), Holding(AuditFinding, "proof", "audit")),
+)

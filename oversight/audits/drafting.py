@@ -1,6 +1,6 @@
 """監査の資料の下書き: the texts of the paper, from the layout's words and from what the audits of the year found."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from nerima_core.common import municipality
@@ -21,9 +21,8 @@ def overview(wording: Wording, items: Iterable[AuditItem]) -> str:
     return text
 
 
-def results(wording: Wording, audits: Iterable[Audit]) -> str:
+def results(wording: Wording, audits: Sequence[Audit]) -> str:
     """結果概要: the table 監査対象 | 監査実施日 | 指摘事項, then the 所見. What is not settled is to be filled in."""
-    audits = list(audits)
     # Until a department has done something, every finding is simply as it was found.
     states = {finding.status for audit in audits for finding in audit.findings.all()}
     with_states = bool(states & {FindingStatus.REPORTED, FindingStatus.DONE})

@@ -10,49 +10,13 @@ from django.db.models import Q, QuerySet
 from nerima_core.common.wareki import format_date
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department, User
-from nerima_core.search.documents import Document, DocumentKind, Line, Presented, Shown, register
+from nerima_core.search.documents import Document, DocumentKind, Line, Presented, Shown
 from nerima_core.search.places import Audience
 from oversight.audits.models import Audit, AuditAnswer, AuditFinding, Auditor, AuditStatus, Training, TrainingKind
 from registry.records.models import Partner
 
 AUDIT, TRAINING = "audit", "training"
 _AUDIT_PLACE, _TRAINING_PLACE = 13, 14  # stand in primary keys of documents: never changed, never used twice
-
-
-def register_documents() -> None:
-    """Called once, while the application starts. Both are always asked of the permission table, so they are drafts."""
-    register(
-        DocumentKind(
-            code=AUDIT,
-            label="監査",
-            place=_AUDIT_PLACE,
-            view="view_audit",
-            identities=Audit.objects.all,
-            build=build_audits,
-            touched={
-                Audit: lambda rows: [row.pk for row in rows],
-                **{part: lambda rows: {row.audit_id for row in rows} for part in (Auditor, AuditAnswer, AuditFinding)},
-            },
-            present=present_audits,
-        )
-    )
-    register(
-        DocumentKind(
-            code=TRAINING,
-            label="研修",
-            place=_TRAINING_PLACE,
-            view="view_training",
-            identities=Training.objects.all,
-            build=build_trainings,
-            touched={
-                Training: lambda rows: [row.pk for row in rows],
-                TrainingKind: lambda rows: _trainings_of("kind", rows),
-                Department: lambda rows: _trainings_of("department", rows),
-                Partner: lambda rows: _trainings_of("partner", rows),
-            },
-            present=present_trainings,
-        )
-    )
 
 
 def build_audits(identities: Collection[int]) -> Iterable[Document]:
@@ -126,3 +90,34 @@ def _trainings_of(column: str, rows: Sequence[Any]) -> list[int]:
     """The trainings in whose documents the names of `rows` stand."""
     named = Training.objects.filter(**{f"{column}__in": [row.pk for row in rows]})
     return list(named.order_by().values_list("pk", flat=True))
+
+
+# Both are always asked of the permission table, so they are drafts.
+AUDIT_DOCUMENTS = DocumentKind(
+    code=AUDIT,
+    label="監査",
+    place=_AUDIT_PLACE,
+    view="view_audit",
+    identities=Audit.objects.all,
+    build=build_audits,
+    touched={
+        Audit: lambda rows: [row.pk for row in rows],
+        **{part: lambda rows: {row.audit_id for row in rows} for part in (Auditor, AuditAnswer, AuditFinding)},
+    },
+    present=present_audits,
+)
+TRAINING_DOCUMENTS = DocumentKind(
+    code=TRAINING,
+    label="研修",
+    place=_TRAINING_PLACE,
+    view="view_training",
+    identities=Training.objects.all,
+    build=build_trainings,
+    touched={
+        Training: lambda rows: [row.pk for row in rows],
+        TrainingKind: lambda rows: _trainings_of("kind", rows),
+        Department: lambda rows: _trainings_of("department", rows),
+        Partner: lambda rows: _trainings_of("partner", rows),
+    },
+    present=present_trainings,
+)

@@ -6,13 +6,10 @@ It is set like the council's reports on incidents (incidents.statements.sheets),
 from collections.abc import Mapping
 from typing import Any
 
-from django.db.models import QuerySet
-
 from incidents.models import Style
 from incidents.statements import sheets as statements
 from nerima_core.dispatches.papers import PaperStatus
-from nerima_core.files import issued
-from nerima_core.printing.sheets import Sheet, register
+from nerima_core.printing.sheets import Sheet
 from oversight.audits.models import AuditPaper
 
 CODE = "audit-paper"
@@ -40,22 +37,13 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
     return statements.context({**values, "sections": sections}, layout, baseline)
 
 
-def register_paper() -> None:
-    """Called once, while the application starts."""
-    register(
-        Sheet(
-            code=CODE,
-            title="監査の資料",
-            template=statements.TEMPLATE,
-            queryset=_rows,
-            values=values,
-            context=context,
-            form_date=lambda paper: paper.paper_day,
-            label=str,
-        )
-    )
-    issued.register_stored(CODE, file=lambda paper: paper.file)
-
-
-def _rows() -> QuerySet[AuditPaper]:
-    return AuditPaper.objects.standing().order_by("pk")
+AUDIT_PAPER_SHEET = Sheet(
+    code=CODE,
+    title="監査の資料",
+    template=statements.TEMPLATE,
+    queryset=AuditPaper.objects.standing().order_by("pk").all,
+    values=values,
+    context=context,
+    form_date=lambda paper: paper.paper_day,
+    label=str,
+)

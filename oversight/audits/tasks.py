@@ -10,7 +10,7 @@ from nerima_core.dispatches.models import Dispatch
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.organization.charge_holders import SECTION_STAFF, staffed
 from nerima_core.organization.models import Role
-from nerima_core.web.tasks import Calendar, Due, Priority, Task, TaskSource, department_names, register
+from nerima_core.web.tasks import Calendar, Due, Priority, Task, TaskSource, register
 from oversight.audits.independence import with_reporter
 from oversight.audits.models import (
     Audit,
@@ -56,7 +56,7 @@ class Findings(TaskSource):
 
     def dates(self, row: AuditFinding) -> Iterator[Due]:
         if row.status == FindingStatus.OPEN:
-            yield from self.entry(row, departments=department_names(row.audit))
+            yield from self.entry(row)
 
 
 @register
@@ -147,9 +147,6 @@ class PaperDrafts(TaskSource):
     def rows(self) -> QuerySet:
         asked = Dispatch.objects.filter(kind=AuditPaper.PAPER_KIND).exclude(approval="", digest="")
         return AuditPaper.objects.filter(status=PaperStatus.DRAFT).exclude(pk__in=asked.values("row"))
-
-    def task(self, row: AuditPaper) -> Task:
-        return self.line(row, state=("draft", row.get_status_display()))
 
 
 @register

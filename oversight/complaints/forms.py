@@ -10,7 +10,7 @@ from nerima_core.common.formfields import WholeDateField
 from nerima_core.common.values.dates import Side
 from nerima_core.organization.models import Department
 from nerima_core.web.forms import CaseForm, area, day_box
-from oversight.complaints.models import LONGEST, Channel, Complaint, ComplaintReferral, Result, Topic
+from oversight.complaints.models import LONGEST, PERSON, Channel, Complaint, ComplaintReferral, Result, Topic
 from oversight.complaints.services import FACTS
 
 _CHOOSE = ("", "選択してください")
@@ -45,18 +45,17 @@ class _Facts(CaseForm):
         sections = (Department.objects.sections().as_of(timezone.localdate()) | chosen).select_related("parent")
         self.fields["department"].queryset = sections.order_by("parent__name", "name", "pk")  # type: ignore[attr-defined]
 
-    def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
-        values = dict(self.cleaned_data)
-        return ({"lock": values.pop("lock")} if "lock" in values else {}) | {"values": values}
-
 
 class ReceiveForm(_Person, _Facts):
     """苦情の受付."""
 
+    VALUES = (*FACTS, *PERSON, "text")
+
 
 class EditForm(_Facts):
     """苦情の編集; the complainant is edited after a look."""
+
+    VALUES = (*FACTS, "text")
 
     text = forms.CharField(
         label="苦情の内容",

@@ -29,6 +29,7 @@ from registry.records.register.services.amending import correct_record, revise_r
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING
 from registry.records.states import Route
 from tests.audits.change_search import listed
+from tests.audits.sheet_history.other_actions import OTHER_ACTIONS
 from tests.ending import end_transaction
 from tests.forms.served import form_at
 from tests.incidents.pages import signed_in
@@ -212,8 +213,9 @@ def test_every_action_of_the_registers_says_what_it_is_in_a_sheets_history():
         name for name, rule in rules.items() if rule.only is not READS and (rule.only or rule.reverse or rule.final)
     }
     without_rule = actions._ACTIONS.keys() - RULES.keys()
-    assert (writing | without_rule) - KIND_BY_ACTION.keys() == set()
-    assert KIND_BY_ACTION.keys() - actions._ACTIONS.keys() == {"copy_proposal"}  # only stored entries carry it
+    declared = KIND_BY_ACTION.keys() | OTHER_ACTIONS
+    assert (writing | without_rule) - declared == set()
+    assert declared - actions._ACTIONS.keys() == {"copy_proposal"}  # only stored entries carry it
 
 
 def test_a_replaced_count_is_one_change_of_its_incident_and_the_keyword_leads_to_it(auditor):

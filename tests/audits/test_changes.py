@@ -205,7 +205,7 @@ def test_the_filter_offers_registers_and_a_file_keeps_the_released_name_of_the_t
     WatchPolicy(night_from=22, night_to=6, mass_count=3).save_as(SYSTEM, action="edit_reference", reason="試験のため")
     end_transaction()
     page = auditor.get(LIST, {"register": "audits"})
-    assert [row.register_label for row in listed(page)] == ["監査"]
+    assert [registers.label_of(row.register) for row in listed(page)] == ["監査"]
     assert [value for value, _ in page.context["form"].fields["register"].choices] == ["", *registers.REGISTERS]
     assert found(auditor, register="trainings") == []
     assert auditor.get(LIST, {"register": "no.table"}).status_code == 422

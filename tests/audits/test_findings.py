@@ -102,16 +102,6 @@ class TestAFinding:
         with pytest.raises(ValidationError, match="本日以後"):
             move_finding_due(finding, due_on=TODAY - timedelta(days=1), reason="誤り", actor=SYSTEM, on=TODAY)
 
-    def test_as_of_a_day_it_is_open_until_it_was_put_right(self, finding):
-        finding = reported(finding)
-        days = [HELD_ON - timedelta(days=1), HELD_ON, TODAY - timedelta(days=1), TODAY]
-        assert [AuditFinding.objects.as_of(day).filter(pk=finding.pk).exists() for day in days] == [
-            False,
-            True,
-            True,
-            False,
-        ]
-
 
 def _of_an_unmet_item():
     audit, item = planned(), AuditItemFactory(mark="オ", text="安全管理措置を行っている")

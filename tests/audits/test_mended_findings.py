@@ -1,7 +1,5 @@
 """The council's paper on the audits says which findings are mended."""
 
-from datetime import date
-
 import pytest
 
 from nerima_core.common.wareki import format_date
@@ -36,4 +34,4 @@ def test_the_paper_has_three_departments_one_mended_finding_and_one_open():
         f"IDを共用している（{format_date(TODAY)}改善済）",
         "持出し簿がない（改善待ち）",
     ]
-    assert [finding.text for finding in AuditFinding.objects.as_of(date(2025, 4, 2))] == ["持出し簿がない"]
+    assert [finding.text for finding in AuditFinding.objects.followed_up()] == ["持出し簿がない"]

@@ -137,7 +137,7 @@ def plant_in_audits(own, asked, auditor):
     answers = {item: Said("unmet", WORDS["audit_evidence"])}
     answer_audit(audit, held_on=today, answers=answers, remarks=WORDS["audit_remarks"], lock=audit.lock, **by)
     picture = audits.picture(f"{WORDS['audit_file']}.png")
-    attach_audit_evidence(audit, item=item, name=picture.name, content=picture.content, **by)
+    attach_audit_evidence(audit, item=item, file=picture, **by)
     finding = add_finding(audit, item=item, text=WORDS["audit_finding"], due_on=None, **by)
     move_finding_due(finding, due_on=today, reason="期限を定めるため", **by)
     withdraw_finding(add_finding(audit, item=None, text="誤記", due_on=None, **by), reason="誤記のため", **by)

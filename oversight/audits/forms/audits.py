@@ -180,8 +180,3 @@ class EvidenceForm(CaseForm):
         super().__init__(*args, **kwargs)
         self.fields["item"].queryset = items
         self.fields["file"] = CheckedFileField(label="写し", purpose=EVIDENCE)
-
-    def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
-        given = self.cleaned_data
-        return {"item": given["item"], "name": given["file"].name, "content": given["file"].content}

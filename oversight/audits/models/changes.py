@@ -57,11 +57,6 @@ class IndexedChange(models.Model):
         return f"{self.action_label}　{self.subject}"
 
     @property
-    def register_label(self) -> str:
-        """The register that staff know: 記録票, 案件."""
-        return registers.label_of(self.register)
-
-    @property
     def subject_label(self) -> str:
         """`subject`, unless that is a code: of a part of a paper, or of the model of a deleted row."""
         if self.subject != self.register and not _PART.fullmatch(self.subject):

@@ -1,7 +1,6 @@
 """指摘事項: what has to be put right, by when, and that it was."""
 
 from collections.abc import Iterable
-from datetime import date
 from typing import Self
 
 from django.core.exceptions import ValidationError
@@ -39,11 +38,6 @@ class AuditFindingQuerySet(TrackedQuerySet):
     def followed_up(self) -> Self:
         """改善が済んでいないもの of audits whose result was settled."""
         return self.filter(status__in=[FindingStatus.OPEN, FindingStatus.REPORTED], audit__status=AuditStatus.SETTLED)
-
-    def as_of(self, day: date) -> Self:
-        """基準日: the findings of audits held by `day` that were not put right on it."""
-        rows = self.standing().filter(audit__status=AuditStatus.SETTLED, audit__held_on__lte=day)
-        return rows.filter(Q(improved_on=None) | Q(improved_on__gt=day))
 
 
 class AuditFinding(CountedSaves, DepartmentScoped, TrackedModel, HasPage):

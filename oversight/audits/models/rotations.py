@@ -18,14 +18,10 @@ MOST_YEARS = 10
 class RotationQuerySet(TrackedQuerySet):
     """Reads of the plans."""
 
-    def in_use(self) -> Self:
-        """Without the cancelled ones."""
-        return self.filter(is_cancelled=False)
-
     def overlapping(self, first_year: int, last_year: int) -> Self:
         """Those in use that have one of these years."""
         ends = models.F("first_year") + models.F("years")
-        return self.in_use().alias(ends=ends).filter(first_year__lte=last_year, ends__gt=first_year)
+        return self.alias(ends=ends).filter(is_cancelled=False, first_year__lte=last_year, ends__gt=first_year)
 
 
 class AuditRotation(TrackedModel):

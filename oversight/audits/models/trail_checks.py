@@ -1,7 +1,6 @@
 """履歴の検証: when the trail was held against its chain, how long that was, and what did not fit."""
 
 from collections.abc import Sequence
-from typing import Self
 
 from django.db import models
 
@@ -16,10 +15,6 @@ class TrailCheckQuerySet(TrackedQuerySet):
     def last(self) -> "TrailCheck | None":
         """直近の検証."""
         return self.order_by("-pk").first()
-
-    def in_full(self) -> Self:
-        """鎖をはじめから読んだ検証."""
-        return self.filter(is_full=True)
 
 
 class TrailCheck(TrackedModel, HasPage):

@@ -5,7 +5,6 @@ from datetime import date
 from typing import Any
 
 from django.shortcuts import get_object_or_404
-from django.urls import reverse
 from django.utils.functional import cached_property
 
 from nerima_core.common import fiscal_year
@@ -148,9 +147,7 @@ class CancelRotationView(RotationFormView):
     heading = "中期監査計画の取消し"
     explanation = "各課の割当てがなくなります。登録済みの監査は、そのまま残ります。"
     submit_label = "取消し"
-
-    def get_next_url(self, result: Any) -> str:
-        return reverse("rotation_list")
+    success_url = "rotation_list"
 
 
 class RestoreRotationView(RotationFormView):

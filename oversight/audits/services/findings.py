@@ -17,7 +17,7 @@ from oversight.audits.independence import OwnReport, awaits_colleague, is_own_au
 from oversight.audits.keeping import PROOF
 from oversight.audits.models import Audit, AuditAnswer, AuditFinding, AuditItem, AuditStatus, FindingStatus, Reply
 from oversight.audits.services.results import Said
-from oversight.audits.services.rows import locked_finding, locked_for_auditor
+from oversight.audits.services.rows import locked_finding, locked_for_auditor, require_past
 from registry.records.surveys.services.campaigns import tell_department
 
 
@@ -129,10 +129,7 @@ def report_improvement(
     if row.audit.status != AuditStatus.SETTLED:
         raise DomainError("監査の結果が確定してから、改善を報告してください。")
     row.check_lock(lock)
-    if improved_on > on:
-        raise ValidationError(
-            {"improved_on": f"改善した日（{format_date(improved_on)}）には、本日以前の日を入力してください。"}
-        )
+    require_past("improved_on", "改善した日", improved_on, on)
     if proof is not None:
         row.proof = files.store(proof.name, proof.content, actor=actor, purpose=PROOF)
     if row.proof is None:

@@ -20,7 +20,7 @@ from nerima_core.files import services as files
 from nerima_core.history.anchors import Anchor
 from nerima_core.history.errors import DomainError
 from nerima_core.history.facts import Fact, Snapshot
-from nerima_core.history.writing import Actor, SystemActor
+from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.present_names import successor_names
 from nerima_core.printing import output, sheets
@@ -43,7 +43,8 @@ def draft_audit_paper(*, fiscal_year: int, paper_day: date, actor: Actor) -> Aud
         raise DomainError(f"{years.label(fiscal_year)}には、監査の計画がありません。")
     paper = AuditPaper(**given, token=uuid4())
     layout = sheets.layout_for(sheets.get(CODE), paper, today=paper_day)
-    paper.title, paper.issuer = layout.title, _issuer(actor)
+    paper.title = layout.title
+    paper.issuer = actor.acting_as("draft_audit_paper").department.replace(" ", "")  # 総務部情報公開課
     for fact in facts_of(paper):
         setattr(paper, fact.name, fact.value)
     paper.store_as(actor, action="draft_audit_paper")
@@ -164,11 +165,6 @@ def _texts(paper: AuditPaper) -> dict[str, str]:
     """What prints, by the names of the boxes."""
     names = ("title", "issuer", "overview", "results")
     return {str(paper._meta.get_field(name).verbose_name): getattr(paper, name) for name in names}
-
-
-def _issuer(actor: Actor) -> str:
-    """The department of whoever drafts it, as one writes it on a paper: 総務部情報公開課."""
-    return "" if isinstance(actor, SystemActor) else actor.acting_as("draft_audit_paper").department.replace(" ", "")
 
 
 def _locked(paper: AuditPaper, actor: Actor, action: str) -> AuditPaper:

@@ -4,11 +4,10 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import NamedTuple
 
-from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from nerima_core.common.wareki import format_date
 from nerima_core.files import services as files
+from nerima_core.files.forms import Upload
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from nerima_core.notices.services import tell
@@ -16,7 +15,7 @@ from nerima_core.organization.charge_holders import SECTION_STAFF, holders
 from oversight.audits.independence import departments_of, require_other_department
 from oversight.audits.keeping import EVIDENCE
 from oversight.audits.models import Audit, AuditAnswer, AuditItem, AuditStatus, Reply
-from oversight.audits.services.rows import locked_for_auditor
+from oversight.audits.services.rows import locked_for_auditor, require_past
 
 _WITHOUT_FAULT = (Reply.MET, Reply.NOT_APPLICABLE)
 
@@ -70,10 +69,7 @@ def answer_audit(
     """
     audit = locked_for_auditor(audit, actor, "answer_audit", on)
     audit.check_lock(lock)
-    if held_on and held_on > on:
-        raise ValidationError(
-            {"held_on": f"監査実施日（{format_date(held_on)}）には、本日以前の日を入力してください。"}
-        )
+    require_past("held_on", "監査実施日", held_on, on)
     audit.store_as(actor, action="answer_audit", held_on=held_on, remarks=remarks)
     before = {row.item_id: row for row in audit.answers.all()}
     for item, said in answers.items():
@@ -86,16 +82,14 @@ def answer_audit(
 
 
 @transaction.atomic
-def attach_audit_evidence(
-    audit: Audit, *, item: AuditItem, name: str, content: bytes, actor: Actor, on: date
-) -> AuditAnswer:
+def attach_audit_evidence(audit: Audit, *, item: AuditItem, file: Upload, actor: Actor, on: date) -> AuditAnswer:
     """確認資料の写しの添付, to the answer of one item; a second one takes the place of the first.
 
     Raises OwnDepartment, FileRefused.
     """
     audit = locked_for_auditor(audit, actor, "attach_audit_evidence", on)
     row = audit.answers.filter(item=item).first() or AuditAnswer(audit=audit, item=item)
-    row.file = files.store(name, content, actor=actor, purpose=EVIDENCE)
+    row.file = files.store(file.name, file.content, actor=actor, purpose=EVIDENCE)
     return row.store_as(actor, action="attach_audit_evidence")
 
 

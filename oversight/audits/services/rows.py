@@ -2,6 +2,9 @@
 
 from datetime import date
 
+from django.core.exceptions import ValidationError
+
+from nerima_core.common.wareki import format_date
 from nerima_core.history.writing import Actor
 from nerima_core.organization import locks, rules
 from oversight.audits.independence import require_other_actor
@@ -27,3 +30,9 @@ def locked_finding(finding: AuditFinding, actor: Actor, action: str) -> AuditFin
     rules.require(actor, action, finding)
     finding.audit = audit
     return finding
+
+
+def require_past(field: str, label: str, day: date | None, today: date) -> None:
+    """Raise ValidationError at `field` for a day to come."""
+    if day and day > today:
+        raise ValidationError({field: f"{label}（{format_date(day)}）には、本日以前の日を入力してください。"})

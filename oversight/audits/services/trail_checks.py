@@ -61,7 +61,7 @@ def check_trail(
 
 def check_nightly(now: datetime) -> TrailCheck:
     """毎晩の検証: once a week from the beginning of the chain."""
-    recent = TrailCheck.objects.in_full().filter(begun_at__gt=now - FULL_EVERY)
+    recent = TrailCheck.objects.filter(is_full=True, begun_at__gt=now - FULL_EVERY)
     return check_trail(in_full=not recent.exists(), actor=SYSTEM, begun_at=now)
 
 

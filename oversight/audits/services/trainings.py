@@ -5,10 +5,8 @@ from datetime import date
 from typing import Any
 from uuid import uuid4
 
-from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from nerima_core.common.wareki import format_date
 from nerima_core.files import services as files
 from nerima_core.files.forms import Upload
 from nerima_core.history.errors import DomainError
@@ -16,6 +14,7 @@ from nerima_core.history.writing import Actor
 from nerima_core.organization import locks, rules
 from oversight.audits.keeping import MATERIAL
 from oversight.audits.models import Training
+from oversight.audits.services.rows import require_past
 
 FIELDS = ("title", "kind", "held_on", "department", "partner", "attended", "invited", "content", "measure")
 
@@ -52,10 +51,7 @@ def cancel_training(training: Training, *, reason: str, actor: Actor) -> Trainin
 
 
 def _write(row: Training, material: Upload | None, actor: Actor, action: str, on: date) -> Training:
-    if row.held_on > on:
-        raise ValidationError(
-            {"held_on": f"実施日（{format_date(row.held_on)}）には、本日以前の日を入力してください。"}
-        )
+    require_past("held_on", "実施日", row.held_on, on)
     if material is not None:
         row.material = files.store(material.name, material.content, actor=actor, purpose=MATERIAL)
     row.store_as(actor, action=action)

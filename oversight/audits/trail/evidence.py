@@ -7,7 +7,7 @@ the chain), `anchor.txt`, `keys.txt`, `verify.py`, and `files.txt` with the dige
 import json
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import date, datetime
+from datetime import datetime
 from functools import cache
 from hashlib import sha256
 from io import BytesIO
@@ -16,7 +16,6 @@ from zipfile import ZIP_DEFLATED, ZipFile
 
 from django.conf import settings
 from django.template.loader import render_to_string
-from django.utils import timezone
 
 from nerima_core.common.tables.writing import csv_bytes
 from nerima_core.common.zip_entries import add_file
@@ -52,11 +51,6 @@ class Evidence:
     made_at: datetime
     made_by: str
     versions: Mapping[tuple[str, int], str]  # their names, by register and key
-
-    @property
-    def made_on(self) -> date:
-        """The day of `made_at`."""
-        return timezone.localdate(self.made_at)
 
     @property
     def state(self) -> str:

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+from nerima_core.common.batches import batched
 from nerima_core.common.exporting import Column
 from nerima_core.history.chain import tables
 from nerima_core.history.links import Link
@@ -14,10 +15,9 @@ def readable_column(rows: Sequence[IndexedChange]) -> Column:
     """Read the history again for only those rows that changed a coded field."""
     labels = {history.instance_type._meta.label_lower: display.coded_labels(history) for history in tables().values()}
     coded = {row.sequence: row for row in rows if labels.get(row.register, set()) & set(row.fields.splitlines())}
-    sequences = list(coded)
     texts: dict[int, str] = {}
-    for start in range(0, len(sequences), indexing.AT_ONCE):
-        links = list(Link.objects.filter(sequence__in=sequences[start : start + indexing.AT_ONCE]))
+    for sequences in batched(coded, indexing.AT_ONCE):
+        links = list(Link.objects.filter(sequence__in=sequences))
         for named in indexing.told(links, display.between):
             indexed = coded[named.sequence]
             texts[named.sequence] = _merged_lines(indexed, named, labels[indexed.register])

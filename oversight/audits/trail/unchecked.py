@@ -17,6 +17,7 @@ from nerima_core.history.models import TrackedModel, TrackedWrites
 from nerima_core.organization.models import AccessChange, AccessChangeStatus, Assignment, Role
 from nerima_core.organization.paper_approvals import AFTERWARDS, SKIPPED
 from oversight.audits.models import IndexedChange
+from oversight.audits.models.changes import BY_PERSON
 from oversight.audits.trail.searching import found
 from oversight.audits.trail.unusual import CORRECTIONS, SHOWN
 from registry.activities.models import ActivityVersion
@@ -30,7 +31,6 @@ _VERSIONS: list[type[TrackedModel]] = [ActivityVersion, PersonalFileVersion, *_S
 # Actions, by how their codes begin.
 _ASKING = "submit_|request_(approval|renewal)"
 _PROCEDURE = "^((submit|approve|accept|register|decide|reject|report|schedule|unschedule)_|withdraw_proposal)"
-_BY_PERSON = Q(actor__isnull=False)
 _EARLIER = IndexedChange.objects.filter(
     register=OuterRef("register"), record=OuterRef("record"), sequence__lt=OuterRef("sequence")
 ).order_by("-sequence")
@@ -57,7 +57,7 @@ def without_second_person(since: date, until: date) -> dict[str, list[IndexedCha
     }
     # A step of a proposal or of a yearly renewal writes these too.
     parts = [*(model._meta.label_lower for model in _SHEETS), "records.renewalline", "records.periodend"]
-    return _by_kind(since, until, kinds, _BY_PERSON & ~Q(register__in=parts))
+    return _by_kind(since, until, kinds, BY_PERSON & ~Q(register__in=parts))
 
 
 def without_procedure(since: date, until: date) -> dict[str, list[IndexedChange]]:
@@ -69,7 +69,7 @@ def without_procedure(since: date, until: date) -> dict[str, list[IndexedChange]
     kinds = {
         "取込みによる上書き": Q(action=IMPORT) & overwritten,
         "取込み": _wrote(ImportRun, Q(action=IMPORT, status=RunState.APPLIED)),
-        "直接の登録・変更": _BY_PERSON & ~is_known & written,
+        "直接の登録・変更": BY_PERSON & ~is_known & written,
     }
     return _by_kind(since, until, kinds, ~Q(fields=""))
 

@@ -22,6 +22,7 @@ from oversight.audits.services import papers as services
 from oversight.audits.sheets import CODE
 from oversight.audits.views.base import LIST_PAGE
 
+_PAPERS = AuditPaper.objects.select_related("file")
 _ACTIONS = ["edit_audit_paper", "issue_audit_paper", "drop_audit_paper"]
 
 
@@ -40,7 +41,7 @@ class DraftAuditPaperView(ServiceFormView):
 @require_GET
 def view_auditpaper(request: HttpRequest, pk: int) -> HttpResponse:
     """監査の資料: the sheet as it prints, and what is left to be filled in."""
-    paper = _find(request, "view_auditpaper", pk)
+    paper = rules.find(_PAPERS, request.user, "view_auditpaper", pk=pk)
     context = {
         "paper": paper,
         "fragment": sheet_html(CODE, paper),
@@ -53,7 +54,7 @@ def view_auditpaper(request: HttpRequest, pk: int) -> HttpResponse:
 @require_GET
 def print_audit_paper(request: HttpRequest, pk: int) -> HttpResponse:
     """監査の資料の印刷: of an issued one the PDF that went out."""
-    paper = _find(request, "print_audit_paper", pk)
+    paper = rules.find(_PAPERS, request.user, "print_audit_paper", pk=pk)
     if paper.file_id:
         return go_to(request, "download_file", pk=paper.file_id)
     refusal = refuse_output(request, Standing.of(kinds.get(paper.PAPER_KIND), paper).changes, paper.get_absolute_url())
@@ -61,7 +62,7 @@ def print_audit_paper(request: HttpRequest, pk: int) -> HttpResponse:
 
 
 class PaperFormView(ServiceFormView):
-    queryset = AuditPaper.objects.select_related("file")
+    queryset = _PAPERS
     list_page = LIST_PAGE
 
 
@@ -89,7 +90,3 @@ class DropAuditPaperView(PaperFormView):
     service = services.drop_audit_paper
     heading = "監査の資料の取りやめ"
     submit_label = "取りやめ"
-
-
-def _find(request: HttpRequest, action: str, pk: int) -> AuditPaper:
-    return rules.find(AuditPaper.objects.select_related("file"), request.user, action, pk=pk)

@@ -1,12 +1,10 @@
 """An audit's result and a finding's 改善報告 as PDFs. They print the data as it stands."""
 
-from datetime import date
-
 from django.http import HttpResponse
 from django.template.loader import render_to_string
 from django.views.decorators.http import require_GET
 
-from nerima_core.common.wareki import format_date
+from nerima_core.common.templatetags.wording import wareki_plain
 from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
 from nerima_core.printing import output, pdf
@@ -49,7 +47,7 @@ def result_fragment(audit: Audit) -> str:
         answers[answer.item_id][0] += "（指摘事項あり）"  # a draft, or a result that an earlier release settled
     items = [[str(item), *answers.get(item.pk, ["", ""])] for item in items_of(audit)]
     findings = [
-        [str(row.item or ""), row.text, _day(row.due_on), row.get_status_display()]
+        [str(row.item or ""), row.text, wareki_plain(row.due_on), row.get_status_display()]
         for row in audit.findings.standing().select_related("item")
     ]
     tables = [
@@ -66,8 +64,8 @@ def improvement_fragment(row: AuditFinding) -> str:
     """Return the 改善報告 as HTML."""
     facts = [
         ("監査項目", str(row.item or "")),
-        ("改善の期限", _day(row.due_on)),
-        ("改善した日", _day(row.improved_on)),
+        ("改善の期限", wareki_plain(row.due_on)),
+        ("改善した日", wareki_plain(row.improved_on)),
         ("改善を示す資料", row.proof.name if row.proof else ""),
         ("状態", row.shown_state.label),
         *row.entered_by().items(),
@@ -84,12 +82,8 @@ def _evidence(answer: AuditAnswer) -> str:
     return f"{answer.evidence}\n添付：{answer.file.name}".strip() if answer.file else answer.evidence
 
 
-def _day(day: date | None) -> str:
-    return format_date(day) if day else ""
-
-
 def _facts(audit: Audit) -> list[tuple[str, str]]:
-    return [("監査対象", audit.name), ("年度", audit.year_label), ("監査実施日", _day(audit.held_on))]
+    return [("監査対象", audit.name), ("年度", audit.year_label), ("監査実施日", wareki_plain(audit.held_on))]
 
 
 def _text(heading: str, text: str) -> Table:

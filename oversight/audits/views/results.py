@@ -89,10 +89,6 @@ class AnswerAuditView(AuditFormView):
         checked = precheck(audit.department, audit.held_on or self.today, self.user, items) if items else []
         return {"checked": checked, "found": {one.text for one in audit.found}}
 
-    def get_initial(self) -> dict[str, Any]:
-        """The planned day is not offered: saving the first answers would record the audit as held on it."""
-        return super().get_initial() | {"held_on": self.object.held_on}
-
     @transaction.atomic
     def perform(self, form: Any) -> Any:
         audit, given = super().perform(form), form.cleaned_data

@@ -1,7 +1,6 @@
 """Who held which role on a day."""
 
-from datetime import timedelta
-
+from nerima_core.common.last_days import last_day
 from nerima_core.history.periods import PeriodQuerySet
 from nerima_core.organization.models import Assignment
 from nerima_core.web.columns import DATE, Column
@@ -20,7 +19,7 @@ class RoleListView(ListView):
         Column("所属", "department.name"),
         Column("役割", "title"),
         Column("開始日", "valid_from", DATE),
-        Column("最終日", lambda row: row.valid_to and row.valid_to - timedelta(days=1), DATE),
+        Column("最終日", lambda row: last_day(row.valid_to), DATE),
         Column("現在のアカウント", lambda row: "有効" if row.user.is_active else "無効"),
     ]
 

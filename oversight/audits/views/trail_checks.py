@@ -1,6 +1,5 @@
 """履歴の検証のページ: whether the trail is whole, what did not fit, and whether it still holds what a paper says."""
 
-from dataclasses import dataclass
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse
@@ -15,6 +14,7 @@ from nerima_core.common.views import go_to
 from nerima_core.history.anchors import is_in_chain
 from nerima_core.history.changes import Change
 from nerima_core.history.differences import differences
+from nerima_core.history.verifying import Fault
 from nerima_core.notices.presenting import job_row
 from nerima_core.organization import rules
 from nerima_core.web.columns import NUMBER, Column
@@ -25,16 +25,6 @@ from oversight.audits.services import trail_checks as services
 from oversight.audits.trail import registers
 
 EXPLAINED = 20  # faults whose two sides are read for a page; the list names no more than these
-
-
-@dataclass(frozen=True)
-class ShownFault:
-    """見つかったこと as a page says it: in which table, at which row, what, and where the sides differ."""
-
-    table: str
-    row: int | None
-    what: str
-    changes: list[Change]
 
 
 def _result_cell(check: TrailCheck) -> SafeString:
@@ -89,10 +79,7 @@ def view_trailcheck(request: HttpRequest, pk: int) -> HttpResponse:
     return render(request, "audits/trail_check.html", {"check": check, "faults": shown_faults(check)})
 
 
-def shown_faults(check: Any) -> list[ShownFault]:
+def shown_faults(check: Any) -> list[tuple[Fault, list[Change]]]:
     """見つかったこと; of the first EXPLAINED also where the two sides differ, as they do now."""
-    faults = check.faults
-    return [
-        ShownFault(named.table, one.row, one.message, differences(one) if at < EXPLAINED else [])
-        for at, (one, named) in enumerate(zip(faults, registers.labelled(faults), strict=True))
-    ]
+    changes = [differences(fault) if at < EXPLAINED else [] for at, fault in enumerate(check.faults)]
+    return list(zip(registers.labelled(check.faults), changes, strict=True))

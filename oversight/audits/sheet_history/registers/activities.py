@@ -5,7 +5,7 @@ from datetime import date
 from django.db.models import Exists, QuerySet
 
 from nerima_core.common.business_number import BusinessNumberError, parse
-from nerima_core.common.wareki import format_date
+from nerima_core.common.templatetags.wording import wareki_plain
 from nerima_core.organization.models import User
 from nerima_core.web.sheet_margins import SheetCells, read_sheet
 from oversight.audits.sheet_history.fields import Snapshot, TracedField, plain
@@ -85,11 +85,10 @@ def _first_registered_on(snapshot: Snapshot) -> date | None:
 
 
 def _registered_on(snapshot: Snapshot) -> str:
-    day = _first_registered_on(snapshot)
-    return format_date(day) if day else ""
+    return wareki_plain(_first_registered_on(snapshot))
 
 
 def _changed_on(snapshot: Snapshot) -> str:
     version = next(row for row in snapshot.rows_of(ActivityVersion) if row == snapshot.version)
     version.first_registered_on = _first_registered_on(snapshot)
-    return format_date(version.changed_on) if version.changed_on else ""
+    return wareki_plain(version.changed_on)

@@ -4,7 +4,6 @@ import pytest
 from django.urls import reverse
 
 from nerima_core.organization.models import Role
-from registry.records.proposals.presenting import sheet_fragment
 from registry.records.proposals.services.drafting import (
     add_records,
     create_proposal,
@@ -14,6 +13,7 @@ from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
 from tests.client import Client
 from tests.organization.factories import person
 from tests.records.factories import LINKAGE_VALUES, draft, section
+from tests.records.fragments import sheet_fragment
 from tests.records.test_interview import TYPED, answer_all
 from tests.registry.factories import registered_activity
 from tests.wards import shared

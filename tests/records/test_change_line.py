@@ -3,9 +3,9 @@
 import pytest
 from django.utils.html import strip_tags
 
-from registry.records.proposals.presenting import sheet_fragment
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from tests.records.factories import UNDER_THE_ACT, accepted_under_the_act, change_of, draft, the_record
+from tests.records.fragments import sheet_fragment
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
 

@@ -38,9 +38,9 @@ LATER = {"period_from": "令和5年3月1日", "period_to": "令和6年3月31日"
 CASE = {"grounds": ["preapproved"], "criterion_article": 4, "criterion_type": 2, "applied_on": "令和4年4月1日"}
 
 
-def shown(day, **of):
+def shown(day):
     """(類型, using business, is it new) of every case on the day."""
-    return [(t.criterion.number, case.using, case.is_new, case.waits) for t in tables(day, **of) for case in t.cases]
+    return [(t.criterion.number, case.using, case.is_new, case.waits) for t in tables(day) for case in t.cases]
 
 
 def test_a_case_waits_for_its_report_and_becomes_a_precedent_with_it():
@@ -62,15 +62,6 @@ def test_what_an_earlier_report_added_is_not_new_any_more():
     with_day.save_as(SYSTEM, action="edit_reference")
     reported(activity_name="新しい業務")
     assert [(using, new) for _, using, new, _ in shown(COUNCIL_DATE)] == [("古い業務", False), ("新しい業務", True)]
-
-
-def test_a_paper_shows_the_criterion_of_its_case_with_the_case_as_new():
-    reported(activity_name="前の業務")
-    record = the_record(accepted(OUT_OF_PURPOSE, activity_name="今回の業務"))
-    assert [row[1:3] for row in shown(date(2022, 3, 1), records=[record])] == [
-        ("前の業務", False),
-        ("今回の業務", True),
-    ]
 
 
 def test_a_report_without_a_criterion_adds_nothing():

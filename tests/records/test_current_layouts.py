@@ -12,11 +12,11 @@ from nerima_core.printing.models import SheetLayout
 from registry.records.papers.layouts import citing_repealed
 from registry.records.papers.services.papers import create_paper
 from registry.records.papers.sheets import PAPER, paper_values
-from registry.records.proposals.presenting import sheet_fragment
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING
 from registry.records.states import Route
 from tests.organization.factories import DepartmentFactory
 from tests.records.factories import accepted, accepted_under_the_act, draft, the_record
+from tests.records.fragments import sheet_fragment
 from tests.records.paper_factories import layout, texts_of
 
 OURS = ("paper-", "checklist-", "activity", "survey-sheet", "agenda", "convocation", "disposal", "audit-paper")

@@ -10,7 +10,6 @@ from nerima_core.history.errors import DomainError, ReasonRequired, StaleEdit
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.models import Precedent
-from registry.records.proposals.presenting import sheet_fragment
 from registry.records.proposals.services import drafting, settling, steps
 from registry.records.proposals.services.drafting import remove_record
 from registry.records.proposals.services.errors import Ended, NotInForce, RecordContradictory
@@ -21,6 +20,7 @@ from tests.client import Client
 from tests.organization.factories import person
 from tests.records.cast import REASON
 from tests.records.factories import COUNCIL_DATE, NUMBER, change_of, draft, proposal_in, the_record
+from tests.records.fragments import sheet_fragment
 from tests.wards import shared
 from tests.writes import refused, trail_breaks
 

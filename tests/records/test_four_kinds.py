@@ -12,7 +12,6 @@ from nerima_core.printing import sheets
 from registry.activities import services as registry
 from registry.records.filings.links import question_url
 from registry.records.models import OutsourcingVersion, ProvisionVersion
-from registry.records.proposals.presenting import sheet_fragment
 from registry.records.proposals.services import drafting, settling, steps
 from registry.records.proposals.services.errors import RecordContradictory, SamePairInForce
 from registry.records.review.services.completeness import missing_fields
@@ -38,6 +37,7 @@ from tests.records.factories import (
     submitted,
     the_record,
 )
+from tests.records.fragments import sheet_fragment
 from tests.registry.factories import registered_activity
 from tests.wards import shared
 from tests.writes import refused

@@ -8,7 +8,6 @@ from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.filings.links import question_url
 from registry.records.importing.record_tables import ProvisionResource
-from registry.records.proposals.presenting import sheet_fragment
 from registry.records.proposals.services.errors import RecordContradictory
 from registry.records.proposals.services.steps import request_approval
 from registry.records.register.services.amending import correct_record
@@ -20,6 +19,7 @@ from registry.records.sheets.kinds import OUT_OF_PURPOSE, PROVISION, kind_of
 from tests.organization.factories import DepartmentFactory, OrganFactory, person
 from tests.records.cells import send_cell
 from tests.records.factories import UNDER_THE_ACT, accepted_under_the_act, draft, migrated, the_record
+from tests.records.fragments import sheet_fragment
 
 pytestmark = pytest.mark.django_db
 STARTS = [date(2023, 4, 1), date(2026, 10, 1)]

@@ -16,7 +16,6 @@ from registry.records.interview import script, stored
 from registry.records.interview.script import page_url
 from registry.records.interview.services import answer_questions
 from registry.records.models import Proposal
-from registry.records.proposals.presenting import sheet_fragment
 from registry.records.proposals.services import drafting, steps
 from registry.records.proposals.services.drafting import remove_record
 from registry.records.review.checks import RULES
@@ -26,6 +25,7 @@ from registry.records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING, PROVISION
 from tests.organization.factories import person
 from tests.organization.test_modules import switch_off
 from tests.records.factories import add_sheet, change_of, decided, draft, edited, section, the_record
+from tests.records.fragments import sheet_fragment
 from tests.records.test_interview import answer_all, clerk_of, send, start
 from tests.registry.factories import registered_activity
 from tests.writes import nothing_written, rolled_back

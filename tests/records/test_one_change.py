@@ -21,7 +21,6 @@ from registry.records.filings.links import question_url
 from registry.records.filings.services import change_title
 from registry.records.models import OutsourcingVersion
 from registry.records.papers import packet
-from registry.records.proposals.presenting import sheet_fragment
 from registry.records.proposals.services import settling, steps
 from registry.records.proposals.services.errors import RecordContradictory
 from registry.records.register.services.amending import correct_record
@@ -33,6 +32,7 @@ from tests.organization.factories import person
 from tests.records import contracts
 from tests.records import factories as made
 from tests.records.contracts import approve_as_shown
+from tests.records.fragments import sheet_fragment
 from tests.records.registers import SOON, Activity, File
 from tests.records.test_filings import CATEGORIES, cell, clerk_of, press
 from tests.registry.factories import registered_activity, submitted_change_of

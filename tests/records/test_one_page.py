@@ -11,7 +11,6 @@ from nerima_core.organization.models import Role
 from registry.activities.models import ActivityVersion
 from registry.records.interview.script import page_url
 from registry.records.models import Proposal
-from registry.records.proposals.presenting import sheet_fragment
 from registry.records.register.entry_sheet import entry_sheet
 from registry.records.review.checks.running import check_file
 from registry.records.sheets.kinds import KINDS, OUTSOURCING, PROVISION
@@ -19,6 +18,7 @@ from tests.interviews import served
 from tests.organization.factories import person
 from tests.records import factories as made
 from tests.records.complete_answers import CASES, outcome, walk
+from tests.records.fragments import sheet_fragment
 from tests.registry.factories import registered_activity
 from tests.writes import nothing_written, rolled_back
 

@@ -1,21 +1,27 @@
 """資料の書出し: what stands in the .docx is what stands on the sheet."""
 
+from datetime import date
 from io import BytesIO
 
 import pytest
 from docx import Document
 from docx.table import _Cell
 
+from nerima_core.printing import sheets
 from nerima_core.printing.prose.cleaning import BAR
-from registry.records.papers.composing import compose
-from registry.records.papers.word import as_docx
+from nerima_core.printing.word.files import as_docx
+from registry.records.papers.sheets import PAPER_SHEET
 from tests.printing.papers import fold
-from tests.records.papers import NERIMA, PAPERS, SHINJUKU, layout_of, layout_on, values_of
+from tests.records.papers import NERIMA, PAPERS, SHINJUKU, fragment, layout_on, values_of
 from tests.records.test_source_papers import BOLD, expected
 
 
+def in_word(html):
+    return Document(BytesIO(as_docx(html, author="", day=date(2022, 1, 24))))
+
+
 def opened(item, **changes):
-    return Document(BytesIO(as_docx(compose(values_of(item, **changes), layout_of(item)))))
+    return in_word(fragment(item, **changes))
 
 
 def words_of(place):
@@ -71,7 +77,7 @@ def test_a_table_in_a_text_is_a_table_also_inside_a_ruled_row():
 
 
 def test_an_empty_paper_comes_out_too():
-    assert Document(BytesIO(as_docx(compose({}, layout_on("paper-linkage")))))
+    assert in_word(sheets.render_fragment(PAPER_SHEET, {}, layout_on("paper-linkage")))
 
 
 def test_markup_and_the_number_come_out_as_text():

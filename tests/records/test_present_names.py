@@ -14,12 +14,12 @@ from registry.activities.procedure.corrections import undo_registration
 from registry.activities.services import register_activity
 from registry.records.contracts.services import partners, successions
 from registry.records.models import Partner
-from registry.records.proposals.presenting import sheet_fragment
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING
 from tests.organization.factories import person
 from tests.records import factories as made
 from tests.records.cast import REASON
 from tests.records.factories import the_record
+from tests.records.fragments import sheet_fragment
 from tests.registry.factories import registered_activity, submitted_change_of
 from tests.wards import shared
 from tests.writes import refused

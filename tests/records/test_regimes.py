@@ -10,7 +10,6 @@ from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.filings.links import question_url
 from registry.records.models import ActGround, Ground
-from registry.records.proposals.presenting import sheet_fragment
 from registry.records.proposals.services.errors import RecordContradictory
 from registry.records.proposals.services.routes import offered_routes, suggested_route
 from registry.records.proposals.services.settling import accept_proposal
@@ -42,6 +41,7 @@ from tests.records.factories import (
     reported,
     the_record,
 )
+from tests.records.fragments import sheet_fragment
 from tests.wards import shared
 from tests.writes import refused
 

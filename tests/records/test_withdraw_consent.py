@@ -12,7 +12,6 @@ from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from registry.records.models import OutOfPurposeUseVersion
-from registry.records.proposals.presenting import sheet_fragment
 from registry.records.proposals.services import steps, undoing
 from registry.records.proposals.services.errors import ChangeTooEarly, Ended
 from registry.records.register.services import amending, consents, endings
@@ -22,6 +21,7 @@ from tests.organization.factories import person
 from tests.records import factories as made
 from tests.records.cast import REASON, everybody
 from tests.records.factories import the_record
+from tests.records.fragments import sheet_fragment
 from tests.registry.factories import registered_activity
 from tests.wards import shared
 from tests.writes import refused

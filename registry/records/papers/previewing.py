@@ -1,10 +1,7 @@
 """資料の下見: the paper as it would print, from what stands in the form, right or wrong."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from typing import Any
-
-from django.utils.safestring import SafeString
 
 from nerima_core.common.text import row_number
 from nerima_core.common.validators import MAX_TEXT
@@ -18,24 +15,25 @@ from registry.records.papers.layouts import unfinished
 from registry.records.papers.sheets import PAPER, paper_values
 
 
-@dataclass(frozen=True)
-class PaperPreview:
-    """The fragment, the keys of the sections still to be written, and whether a text was too long to be drawn."""
+def preview(form: PaperForm, paper: Paper, layout: SheetLayout) -> dict[str, Any]:
+    """What the editor and the answer to an autosave both show.
 
-    fragment: SafeString
-    missing: list[str]
-    too_long: bool
-
-
-def preview(form: PaperForm, paper: Paper, layout: SheetLayout) -> PaperPreview:
-    """The paper with everything that stands in `form`, when bound; with a text that no paper can hold, as saved."""
+    The paper with everything that stands in `form`, when bound; with a text that no paper can hold, as saved.
+    """
     too_long = form.is_bound and any(len(text) > MAX_TEXT for _, text in typed_texts(form))
     values = paper_values(paper)
     if form.is_bound and not too_long:
         typed = _typed(form, values)
         values = {**values, **typed, "figures": figures_on_screen(paper, typed["sections"])}
     missing = unfinished(layout.wording, {key: clean(text) for key, text in values["sections"].items()})
-    return PaperPreview(sheets.render_fragment(sheets.get(PAPER), values, layout), missing, too_long)
+    return {
+        "fragment": sheets.render_fragment(sheets.get(PAPER), values, layout),
+        "missing": missing,
+        "missing_boxes": " ".join(missing),
+        "missing_links": [(form[f"text_{key}"].id_for_label, form[f"text_{key}"].label) for key in missing],
+        "missing_words": "未入力",
+        "too_long": too_long,
+    }
 
 
 def typed_texts(form: PaperForm) -> list[tuple[str, str]]:

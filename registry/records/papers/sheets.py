@@ -4,8 +4,11 @@ from collections.abc import Mapping
 from datetime import date
 from typing import Any
 
+from django.utils import timezone
+
+from nerima_core.printing.models import SheetLayout
 from nerima_core.printing.prose.setting import pieces
-from nerima_core.printing.sheets import Sheet
+from nerima_core.printing.sheets import Sheet, layout_for
 from registry.records.models import Checklist, Paper
 from registry.records.papers.checklists import former_items
 from registry.records.papers.composing import compose
@@ -13,6 +16,11 @@ from registry.records.papers.figures import figures_in_print, figures_on_screen,
 
 PAPER, CHECKLIST = "paper", "checklist"
 PAPER_FAMILY, CHECKLIST_FAMILY = "paper-", "checklist-"
+
+
+def layout_of(paper: Paper) -> SheetLayout:
+    """The layout in which it prints today."""
+    return layout_for(PAPER_SHEET, paper, today=timezone.localdate())
 
 
 def paper_values(paper: Paper) -> Mapping[str, Any]:

@@ -4,12 +4,13 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 
+from django.template.loader import render_to_string
+
 from nerima_core.common.wareki import format_date
 from nerima_core.printing.prose.setting import pieces
 from registry.records.models import Proposal, RecordVersion
 from registry.records.papers.changed_sheets import reason_of
-from registry.records.papers.composing import Composed, ComposedSection
-from registry.records.papers.word import as_docx
+from registry.records.papers.composing import Composed, ComposedSection, number_of
 from registry.records.proposals.presenting import facts
 from registry.records.proposals.self_approvals import writer_of
 from registry.records.proposals.services.routes import offered_routes
@@ -17,15 +18,12 @@ from registry.records.sheets.kinds import kind_of
 from registry.records.states import Route
 
 EMPTY = "（未記入）"
-_WIDE = str.maketrans("0123456789", "０１２３４５６７８９")
 
 
 @dataclass(frozen=True)
 class Filing:
     """起案文: what stands above, and the parts in their order, each with its heading."""
 
-    title: str
-    number: str
     head: list[str]
     parts: list[tuple[str, list[str]]]
     is_as_accepted: bool = False
@@ -37,27 +35,24 @@ class Filing:
         blocks += ["\n".join([heading, *(f"　{line}" for line in lines)]) for heading, lines in self.parts]
         return "\n\n".join(blocks) + "\n"
 
-    def as_word(self, *, author: str = "", day: date | None = None) -> bytes:
-        """The same as .docx, with the fonts and margins of the papers."""
+    def as_fragment(self) -> str:
+        """Return the same text as the HTML of a paper, for Word."""
         parts = [("", self.head), *self.parts]
-        return as_docx(
-            Composed(
-                arrangement="headed",
-                number="",
-                subject="",
-                title=["起案文"],
-                subtitle="",
-                note="",
-                underlined_only=False,
-                numbering="",
-                sections=[
-                    ComposedSection(str(at), [heading], pieces("\n".join(lines)), "", False)
-                    for at, (heading, lines) in enumerate(parts)
-                ],
-            ),
-            author=author,
-            day=day,
+        paper = Composed(
+            arrangement="headed",
+            number="",
+            subject="",
+            title=["起案文"],
+            subtitle="",
+            note="",
+            underlined_only=False,
+            numbering="",
+            sections=[
+                ComposedSection(str(at), [heading], pieces("\n".join(lines)), "", False)
+                for at, (heading, lines) in enumerate(parts)
+            ],
         )
+        return render_to_string("records/_sheet_paper.html", {"paper": paper})
 
 
 def filing(proposal: Proposal, records: Iterable[RecordVersion], *, day: date, tells_changes: bool = True) -> Filing:
@@ -74,8 +69,8 @@ def filing(proposal: Proposal, records: Iterable[RecordVersion], *, day: date, t
     ]
     if papers := [str(paper) for paper in proposal.papers.in_use()]:
         parts.append(("添付する資料", [f"・{title}" for title in papers]))
-    numbered = [(f"{str(at).translate(_WIDE)}　{heading}", lines) for at, (heading, lines) in enumerate(parts, start=1)]
-    return Filing(proposal.title, proposal.document_number, _head(proposal), numbered)
+    numbered = [(number_of(at, "full") + heading, lines) for at, (heading, lines) in enumerate(parts, start=1)]
+    return Filing(_head(proposal), numbered)
 
 
 def _head(proposal: Proposal) -> list[str]:

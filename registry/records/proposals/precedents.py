@@ -1,6 +1,5 @@
-"""事前一括承認基準の表: the 類型 and their 事例 as of a day, for the page and for a paper (domain §1.11)."""
+"""事前一括承認基準の表: the 類型 and their 事例 as of a day (domain §1.11)."""
 
-from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date
 
@@ -14,7 +13,7 @@ from registry.records.states import Route
 
 @dataclass(frozen=True)
 class Case:
-    """One 事例; `is_new`: added by the last report, or waiting for one: the paper underlines its using business."""
+    """One 事例; `is_new`: added by the last report, or waiting for one: the page underlines its using business."""
 
     providing: str
     using: str
@@ -31,26 +30,23 @@ class CriterionTable:
     cases: list[Case]
 
 
-def tables(day: date, records: Iterable[RecordVersion] | None = None) -> list[CriterionTable]:
+def tables(day: date) -> list[CriterionTable]:
     """The criteria valid on `day` with the cases that stood on it; new ones are marked.
 
-    New are the cases that wait for their report, and those that the last report before `day` added. `records`: only
-    the criteria of these, as a paper on them shows (the cases of these records are the new ones); else all.
+    New are the cases that wait for their report, and those that the last report before `day` added.
     """
-    wanted = list(records) if records is not None else waiting(day)
+    unreported = waiting(day)
     criteria = Criterion.objects.as_of(day).order_by("-scope", "article", "number")  # 目的外利用 first
-    if records is not None:
-        criteria = Criterion.objects.filter(pk__in=[record.criterion_id for record in wanted])
     kept = Precedent.objects.filter(added_on__lte=day, is_removed=False)
     stood = kept.select_related("criterion").order_by("added_on", "pk")
-    last = {} if records is not None else {case.criterion.scope: case.added_on for case in stood}
-    found = {}
+    last = {case.criterion.scope: case.added_on for case in stood}
+    found = []
     for criterion in criteria:
-        same = (criterion.scope, criterion.article, criterion.number)
+        same = _figures(criterion)
         cases = [_stood(case, last) for case in stood if _figures(case.criterion) == same]
-        cases += [_waiting(record) for record in wanted if _figures(record.criterion) == same]
-        found[criterion] = cases
-    return [CriterionTable(criterion, cases) for criterion, cases in found.items()]
+        cases += [_waiting(record) for record in unreported if _figures(record.criterion) == same]
+        found.append(CriterionTable(criterion, cases))
+    return found
 
 
 def waiting(day: date) -> list[RecordVersion]:

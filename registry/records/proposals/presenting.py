@@ -7,7 +7,6 @@ from typing import Any
 
 from django.db.models import Model
 from django.utils import timezone
-from django.utils.safestring import SafeString
 
 from nerima_core.common.rows import RowsField
 from nerima_core.common.wareki import PartialDate, format_date
@@ -155,18 +154,6 @@ def _answerable(user: User, records: Iterable[RecordVersion]) -> set[int]:
     return set(rules.permitted(rows, user, "confirm_provision").values_list("pk", flat=True))
 
 
-def sheet_fragment(record: RecordVersion, *, before: RecordVersion | None = None, on_paper: bool = False) -> SafeString:
-    """The official sheet of a record as HTML.
-
-    What differs from `before` is bold and underlined, and the sheet says from which contents.
-    """
-    sheet = sheets.get(kind_of(record).sheet_code)
-    layout = sheets.layout_for(sheet, record, today=timezone.localdate())
-    baseline = baseline_of(before)
-    mark = sheet.standing(record, timezone.localdate()) if on_paper else ""
-    return sheets.render_fragment(sheet, sheet.values(record), layout, baseline, standing=mark)
-
-
 def baseline_of(before: RecordVersion | None) -> Mapping[str, Any] | None:
     """変更前: the values of the version that a sheet is compared with, and the line that names it."""
     if before is None:
@@ -178,9 +165,14 @@ def baseline_of(before: RecordVersion | None) -> Mapping[str, Any] | None:
 
 def print_changes(record: RecordVersion, allow_missing: bool) -> bytes:
     """変更箇所を示した印刷: the sheet with its changes marked. Raises MissingGlyphs."""
-    marked = sheet_fragment(record, before=version_before(record), on_paper=True)
+    sheet = sheets.get(kind_of(record).sheet_code)
+    today = timezone.localdate()
+    layout = sheets.layout_for(sheet, record, today=today)
+    baseline = baseline_of(version_before(record))
+    standing = sheet.standing(record, today)
+    marked = sheets.render_fragment(sheet, sheet.values(record), layout, baseline, standing=standing)
     fragments = output.checked([marked], allow_missing=allow_missing)
-    return pdf.render(fragments, title=f"{sheets.get(kind_of(record).sheet_code).title} {record}（変更箇所）")
+    return pdf.render(fragments, title=f"{sheet.title} {record}（変更箇所）")
 
 
 def trail_subjects(proposal: Proposal) -> dict[Model, str]:

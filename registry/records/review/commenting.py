@@ -3,14 +3,12 @@
 from collections.abc import Iterable
 
 from django.forms import BaseForm
-from django.utils import timezone
 
 from nerima_core.common.boxes import text_in
-from nerima_core.printing import sheets
 from registry.activities.cells.states import CommentState
 from registry.records.models import Paper, Proposal, ReviewComment
-from registry.records.papers.forms.papers import paper_form
-from registry.records.papers.sheets import PAPER
+from registry.records.papers.forms.papers import PaperForm
+from registry.records.papers.sheets import layout_of
 from registry.records.proposals.forms.proposals import EditProposalForm
 from registry.records.register.forms.record_ends import EditEndForm
 from registry.records.review.services.comments import Part, Place
@@ -31,7 +29,7 @@ def _editor_form(part: Part) -> BaseForm:
     if isinstance(part, Proposal):
         return EditProposalForm(initial={"title": part.title, "filing_reason": part.filing_reason})
     if isinstance(part, Paper):
-        return paper_form(part, sheets.layout_for(sheets.get(PAPER), part, today=timezone.localdate()), None)
+        return PaperForm(part, layout_of(part), None)
     if part.is_end:
         return EditEndForm(initial={"ends_on": part.ends_on, "reason": part.end_reason})
     return FORMS[kind_of(part).code](instance=part)

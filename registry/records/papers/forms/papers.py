@@ -12,7 +12,7 @@ from nerima_core.common.validators import long_text
 from nerima_core.common.wareki import format_date
 from nerima_core.organization.models import User
 from nerima_core.printing.models import SheetLayout
-from registry.records.models import Paper
+from registry.records.models import Paper, PaperSection
 from registry.records.papers.composing import heading_of, number_of
 from registry.records.papers.copying import papers_to_copy
 from registry.records.papers.services.papers import PaperEntry
@@ -40,8 +40,6 @@ class CreatePaperForm(WardForm):
         empty_label="新規に作成",
         help_text="選択すると本文を複写し、変更箇所を太字・下線で示します。",
     )
-
-    field_order = ["layout", "copy_of"]
 
     def __init__(self, *args: Any, layouts: list[SheetLayout], actor: User, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -74,7 +72,7 @@ class SectionRow:
 
 
 class PaperForm(WardForm):
-    """資料の編集. `texts` and `old_texts`: those of the sections as they stand."""
+    """資料の編集: `paper` as it stands, or with `data`."""
 
     title = forms.CharField(
         label="標題",
@@ -98,18 +96,11 @@ class PaperForm(WardForm):
 
     optional_notes = {"title": "", "baseline_name": "変更の場合のみ"}
 
-    def __init__(
-        self,
-        *args: Any,
-        paper: Paper,
-        layout: SheetLayout,
-        texts: Mapping[str, str],
-        old_texts: Mapping[str, str],
-        **kwargs: Any,
-    ) -> None:
-        super().__init__(*args, **kwargs)
+    def __init__(self, paper: Paper, layout: SheetLayout, data: Any) -> None:
+        super().__init__(data)
         self.paper = paper
         self.wording = layout.wording
+        stored = {section.key: section for section in paper.sections.all()}
         for name in ("title", "marks_changes", "baseline_name", "lock"):
             self.fields[name].initial = getattr(paper, name)
         if self.wording.get("fixed_title"):
@@ -120,7 +111,8 @@ class PaperForm(WardForm):
         for position, section in enumerate(self.wording["sections"], start=1):
             key = section["key"]
             self.optional_notes[f"text_{key}"] = "該当がない場合は空欄" if section.get("optional") else ""
-            self._add_section(position, section, texts.get(key, ""), old_texts.get(key, ""))
+            row = stored.get(key) or PaperSection()
+            self._add_section(position, section, row.text, row.baseline_text)
 
     def _add_section(self, position: int, section: Mapping[str, Any], text: str, old: str) -> None:
         key = section["key"]
@@ -186,15 +178,3 @@ class PaperForm(WardForm):
     def _starting(self, prefix: str) -> dict[str, Any]:
         given = self.cleaned_data.items()
         return {name.removeprefix(prefix): value for name, value in given if name.startswith(prefix)}
-
-
-def paper_form(paper: Paper, layout: SheetLayout, data: Any) -> PaperForm:
-    """The form of `paper` as it stands, or with `data`."""
-    sections = list(paper.sections.all())
-    return PaperForm(
-        data,
-        paper=paper,
-        layout=layout,
-        texts={section.key: section.text for section in sections},
-        old_texts={section.key: section.baseline_text for section in sections},
-    )

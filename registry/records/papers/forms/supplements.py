@@ -2,19 +2,15 @@
 
 from typing import Any
 
-from django import forms
-
-from nerima_core.common.formfields import WholeDateField
-from nerima_core.common.validators import reason_text
-from nerima_core.web.forms import ECHO, StepForm, area
+from nerima_core.web.forms import StepForm, day_box, text_box
 from registry.records.models import Proposal
 
 
 class RequestPaperForm(StepForm):
     """資料の提出依頼."""
 
-    due_on = WholeDateField(label="提出期限", widget=forms.TextInput(attrs=ECHO))
-    text = forms.CharField(label="依頼の内容", required=False, widget=area(4), validators=[reason_text])
+    due_on = day_box("提出期限")
+    text = text_box("依頼の内容", rows=4, required=False)
 
     @staticmethod
     def of(proposal: Proposal) -> dict[str, Any]:

@@ -2,9 +2,9 @@
 
 from collections.abc import Iterable, Mapping
 from difflib import SequenceMatcher
-from typing import Any
 
 from nerima_core.history.writing import Write
+from registry.activities.procedure.steps import store
 from registry.records.models import Attachment, Paper, PaperAttachment
 from registry.records.papers.extracting import (
     FoundAttachment,
@@ -41,11 +41,11 @@ def keep_attachments(paper: Paper, text: str, texts: Iterable[str], write: Write
             in_text=found.in_text,
         )
         if row.pk is None or row.position != position:
-            row.position = position
-            written = _write(row, write)
+            store(row, write, position=position)
+            written = True
     for row in standing.values():
-        row.is_removed = True
-        written = _write(row, write)
+        store(row, write, is_removed=True)
+        written = True
     return written
 
 
@@ -80,8 +80,7 @@ def _rename(row: PaperAttachment, name: str, write: Write) -> None:
     if attachment.proposal_id != row.paper.proposal_id or attachment.papers.in_use().exclude(pk=row.pk).exists():
         own_copy(row, write, name=name)
         return
-    attachment.name, attachment.lock = name, attachment.lock + 1
-    _write(attachment, write)
+    store(attachment, write, name=name, lock=attachment.lock + 1)
 
 
 def own_copy(row: PaperAttachment, write: Write, *, name: str = "") -> Attachment:
@@ -96,9 +95,8 @@ def own_copy(row: PaperAttachment, write: Write, *, name: str = "") -> Attachmen
         is_third_party=shared.is_third_party,
         source_note=shared.source_note,
     )
-    _write(own, write)
-    row.attachment = own
-    _write(row, write)
+    store(own, write)
+    store(row, write, attachment=own)
     return own
 
 
@@ -109,10 +107,4 @@ def _attachment(paper: Paper, found: FoundAttachment, write: Write) -> Attachmen
     known = (others.first() if found.is_omitted else None) or same_name.filter(proposal=paper.proposal).first()
     if known is not None:
         return known
-    attachment = Attachment(proposal=paper.proposal, name=found.name)
-    return attachment.store_as(write.actor, action=write.action, reason=write.reason)
-
-
-def _write(row: Any, write: Write) -> bool:
-    row.store_as(write.actor, action=write.action, reason=write.reason)
-    return True
+    return store(Attachment(proposal=paper.proposal, name=found.name), write)

@@ -7,13 +7,11 @@ from typing import Any
 from uuid import uuid4
 
 from django.db import transaction
-from django.utils import timezone
 
 from nerima_core.history.errors import DomainError, StaleEdit
 from nerima_core.history.writing import Actor, Write
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
-from nerima_core.printing import sheets
 from nerima_core.printing.models import SheetLayout
 from nerima_core.printing.prose.cleaning import clean
 from registry.records.models import Attachment, Checklist, Paper, PaperSection, Proposal
@@ -21,7 +19,7 @@ from registry.records.papers.layouts import checklists_of, first_texts, sections
 from registry.records.papers.measure_texts import measure_texts
 from registry.records.papers.services.paper_rows import keep_attachments
 from registry.records.papers.sheet_facts import text_from_sheets
-from registry.records.papers.sheets import PAPER
+from registry.records.papers.sheets import layout_of
 from registry.records.proposals.services.locks import lock_proposal
 from registry.records.sheets.kinds import kind_of
 
@@ -81,7 +79,7 @@ def begin_paper(paper: Paper, *, layout: SheetLayout, copy_of: Paper | None, act
         paper.title, paper.heading_choices, paper.copied_from = copy_of.title, copy_of.heading_choices, copy_of
         paper.marks_changes = True
         old = dict(copy_of.sections.values_list("key", "text"))
-        earlier = sheets.layout_for(sheets.get(PAPER), copy_of, today=timezone.localdate())
+        earlier = layout_of(copy_of)
         texts |= with_current_defaults(old, earlier.wording, layout.wording)
     paper.store_as(actor, action=action)
     _write_sections(paper, texts, {key: old.get(key, "") for key in texts}, actor, action)
@@ -166,7 +164,7 @@ def _write_sections(
 
 def keep_rows(paper: Paper, *, write: Write, layout: SheetLayout | None = None) -> bool:
     """添付資料 as the texts say; part of a step that has asked the table and locked the paper."""
-    wording = (layout or sheets.layout_for(sheets.get(PAPER), paper, today=timezone.localdate())).wording
+    wording = (layout or layout_of(paper)).wording
     texts = dict(PaperSection.objects.filter(paper=paper).values_list("key", "text"))
     attached = [texts.get(section["key"], "") for section in sections_of(wording, "attachments")]
     return keep_attachments(paper, "\n".join(attached), texts.values(), write)

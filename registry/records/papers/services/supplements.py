@@ -14,12 +14,11 @@ from nerima_core.notices.services import tell
 from nerima_core.organization.charge_holders import holders
 from nerima_core.organization.locks import locked
 from nerima_core.organization.models import Role
-from nerima_core.printing import sheets
 from nerima_core.printing.models import SheetLayout
 from registry.records.models import Paper, Proposal
 from registry.records.papers.layouts import has_empty_list, unfinished
 from registry.records.papers.services.papers import begin_paper
-from registry.records.papers.sheets import PAPER
+from registry.records.papers.sheets import layout_of
 from registry.records.proposals.services.telling import tell_department
 
 
@@ -68,7 +67,7 @@ def submit_papers(proposal: Proposal, *, actor: Actor) -> Proposal:
     if not papers:
         raise DomainError("提出する資料がありません。「資料を追加」で作成してから提出してください。")
     for paper in papers:
-        _require_finished(paper, today)
+        _require_finished(paper)
     proposal.store_as(actor, action="submit_papers", paper_due_on=None, paper_request="")
     url = reverse("view_proposal", args=[proposal.pk])
     for user in holders([Role.SECRETARIAT], today) or holders([Role.OFFICE], today):
@@ -77,8 +76,8 @@ def submit_papers(proposal: Proposal, *, actor: Actor) -> Proposal:
     return proposal
 
 
-def _require_finished(paper: Paper, today: date) -> None:
-    wording = sheets.layout_for(sheets.get(PAPER), paper, today=today).wording
+def _require_finished(paper: Paper) -> None:
+    wording = layout_of(paper).wording
     texts = dict(paper.sections.values_list("key", "text"))
     keys = unfinished(wording, texts)
     if headings := [one["heading"].replace("\n", "") or "本文" for one in wording["sections"] if one["key"] in keys]:

@@ -23,7 +23,7 @@ from registry.records.papers.forms.paper_parts import AttachmentForm, ChecklistF
 from registry.records.papers.services import paper_parts as services
 from registry.records.papers.services.policies import attach_policies as attach
 from registry.records.papers.services.policies import offered_policies
-from registry.records.papers.sheets import CHECKLIST, PAPER, checklist_values
+from registry.records.papers.sheets import CHECKLIST, checklist_values, layout_of
 from registry.records.proposals.views.base import DraftFormView
 
 _ATTACHMENTS = Attachment.objects.select_related("proposal__department__parent", "file")
@@ -90,8 +90,7 @@ class AttachPoliciesView(ServiceFormView):
         return reverse("edit_paper", args=[self.object.pk])
 
     def perform(self, form: Any) -> Any:
-        layout = sheets.layout_for(sheets.get(PAPER), self.object, today=self.today)
-        return self.call_service(layout=layout, **form.cleaned_data)
+        return self.call_service(layout=layout_of(self.object), **form.cleaned_data)
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return {"policies": self.policies, "proposal": self.object.proposal}

@@ -25,14 +25,14 @@ from nerima_core.web.word import sheet_word
 from registry.records.interview.unconfirmed import left_for_paper
 from registry.records.models import Paper, PaperAttachment
 from registry.records.papers.composing import heading_of
-from registry.records.papers.forms.papers import CreatePaperForm, PaperForm, paper_form
+from registry.records.papers.forms.papers import CreatePaperForm, PaperForm
 from registry.records.papers.layouts import citing_repealed, offered, with_headings
 from registry.records.papers.packet import print_packet
 from registry.records.papers.previewing import preview, typed_texts
 from registry.records.papers.services import papers as services
 from registry.records.papers.services.paper_errata import correct_paper as correct
 from registry.records.papers.services.policies import takes_policies
-from registry.records.papers.sheets import PAPER, paper_values
+from registry.records.papers.sheets import PAPER, layout_of, paper_values
 from registry.records.proposals.views.base import ProposalFormView, chosen_url
 from registry.records.register.errata import Erratum, paper_errata
 from registry.records.register.forms.errata import CorrectPaperForm
@@ -49,7 +49,7 @@ _PAPERS = Paper.objects.in_use().select_related("proposal__department__parent__p
 def view_paper(request: HttpRequest, pk: int) -> HttpResponse:
     """資料: the paper, its attachments and its checklists."""
     paper = rules.find(_PAPERS, request.user, "view_paper", pk=pk)
-    layout = _layout(paper)
+    layout = layout_of(paper)
     attachments = paper.attachments.in_use().select_related("attachment__file")
     context = {
         "paper": paper,
@@ -83,10 +83,10 @@ class CorrectPaperView(ServiceFormView):
     queryset = _PAPERS
 
     def form_options(self) -> dict[str, Any]:
-        return {"paper": self.object, "layout": _layout(self.object)}
+        return {"paper": self.object, "layout": layout_of(self.object)}
 
     def perform(self, form: Any) -> Any:
-        return self.call_service(layout=_layout(self.object), **form.arguments())
+        return self.call_service(layout=layout_of(self.object), **form.arguments())
 
     def succeed(self, result: Any) -> HttpResponse:
         response = super().succeed(result)
@@ -131,15 +131,15 @@ def edit_paper(request: HttpRequest, pk: int) -> HttpResponse:
 
 def _show_editor(request: HttpRequest, paper: Paper) -> HttpResponse:
     buffer = buffering.find(request.user, paper)
-    layout = _layout(paper)
-    form = paper_form(paper, layout, buffering.as_form_data(buffer) if buffer else None)
+    layout = layout_of(paper)
+    form = PaperForm(paper, layout, buffering.as_form_data(buffer) if buffer else None)
     context = _context(paper, layout, form) | {"buffer": buffer, "differences": []}
     return render(request, "records/edit_paper.html", context)
 
 
 def _save_paper(request: HttpRequest, paper: Paper) -> HttpResponse:
-    layout = _layout(paper)
-    form = paper_form(paper, layout, request.POST)
+    layout = layout_of(paper)
+    form = PaperForm(paper, layout, request.POST)
     stale: list[Difference] = []
     if form.is_valid():
         try:
@@ -170,13 +170,13 @@ def _lines(paper: Paper) -> list[PaperAttachment]:
 def _refuse(form: PaperForm, stale: StaleEdit) -> list[Difference]:
     """Somebody saved in between: every box side by side; the next attempt counts from what stands now."""
     current = _PAPERS.get(pk=stale.current.pk)
-    return conflicts.refuse_form(form, stale, paper_form(current, _layout(current), None))
+    return conflicts.refuse_form(form, stale, PaperForm(current, layout_of(current), None))
 
 
 def _closed(request: HttpRequest, pk: int, refusal: rules.NotPermitted) -> HttpResponse:
     """編集できない状態: what was typed is given back to be copied (409)."""
     paper = _PAPERS.get(pk=pk)
-    form = paper_form(paper, _layout(paper), request.POST)
+    form = PaperForm(paper, layout_of(paper), request.POST)
     return answer_closed(request, paper, "資料", paper.proposal, refusal, typed_texts(form))
 
 
@@ -187,10 +187,10 @@ def autosave_paper(request: HttpRequest, pk: int) -> HttpResponse:
         paper = rules.find(_PAPERS, request.user, "autosave_paper", pk=pk)
     except rules.NotPermitted as refusal:
         return HttpResponse(f"{CLOSED}{refusal}", status=409, content_type="text/plain; charset=utf-8")
-    layout = _layout(paper)
-    form = paper_form(paper, layout, request.POST)
+    layout = layout_of(paper)
+    form = PaperForm(paper, layout, request.POST)
     buffering.keep(request.user, paper, request.POST, names=form.fields, at=timezone.now())
-    return render(request, "records/_autosaved.html", _preview_context(paper, layout, form))
+    return render(request, "records/_autosaved.html", preview(form, paper, layout))
 
 
 @require_POST
@@ -232,13 +232,9 @@ def export_paper(request: HttpRequest, pk: int) -> HttpResponse:
     return sheet_word(PAPER, paper, str(paper)[:60])
 
 
-def _layout(paper: Paper) -> SheetLayout:
-    return sheets.layout_for(sheets.get(PAPER), paper, today=timezone.localdate())
-
-
 def _context(paper: Paper, layout: SheetLayout, form: PaperForm) -> dict[str, Any]:
     rows = form.rows()
-    context = _preview_context(paper, layout, form)
+    context = preview(form, paper, layout)
     missing = context.pop("missing")
     return {
         "paper": paper,
@@ -252,17 +248,4 @@ def _context(paper: Paper, layout: SheetLayout, form: PaperForm) -> dict[str, An
         "repealed": citing_repealed(layout, {row.key: str(row.text.value() or "") for row in rows}),
         "takes_policies": takes_policies(layout),
         **context,
-    }
-
-
-def _preview_context(paper: Paper, layout: SheetLayout, form: PaperForm) -> dict[str, Any]:
-    """What the editor and the answer to an autosave both show of what is typed."""
-    shown = preview(form, paper, layout)
-    return {
-        "fragment": shown.fragment,
-        "missing": shown.missing,
-        "missing_boxes": " ".join(shown.missing),
-        "missing_links": [(form[f"text_{key}"].id_for_label, form[f"text_{key}"].label) for key in shown.missing],
-        "missing_words": "未入力",
-        "too_long": shown.too_long,
     }

@@ -5,9 +5,7 @@ from typing import Any, NamedTuple
 
 from django import forms
 
-from nerima_core.common.formfields import WholeDateField
-from nerima_core.common.validators import reason_text
-from nerima_core.web.forms import ECHO, StepForm, area, text_box
+from nerima_core.web.forms import StepForm, day_box, text_box
 from nerima_core.web.interview import CHIPS
 from registry.records.models import Proposal, RecordVersion
 from registry.records.partners.acceptance import PartnerChoices
@@ -112,7 +110,7 @@ class AcceptForm(StepForm):
 class DecideForm(StepForm):
     """審議会の決定の記入."""
 
-    council_date = WholeDateField(label="審議会の日付", widget=forms.TextInput(attrs=ECHO))
+    council_date = day_box("審議会の日付")
     consultation_number = forms.CharField(
         label="諮問番号", max_length=20, help_text="数字のみ入力します。例：第26号なら 26"
     )
@@ -129,12 +127,12 @@ class RejectForm(DecideForm):
 class ReportForm(StepForm):
     """審議会への報告の記入."""
 
-    on = WholeDateField(label="報告した審議会の日付", widget=forms.TextInput(attrs=ECHO))
-    conditions = forms.CharField(label="付された条件", required=False, widget=area(3), validators=[reason_text])
+    on = day_box("報告した審議会の日付")
+    conditions = text_box("付された条件", required=False)
 
 
 class FulfilForm(StepForm):
     """条件への対応の報告."""
 
-    met_on = WholeDateField(label="対応した日", widget=forms.TextInput(attrs=ECHO))
-    report = forms.CharField(label="対応の内容", widget=area(4), validators=[reason_text])
+    met_on = day_box("対応した日")
+    report = text_box("対応の内容", rows=4)

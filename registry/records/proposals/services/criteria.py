@@ -44,12 +44,12 @@ def _cites(record: RecordVersion) -> bool:
 def _is_new_case(record: RecordVersion) -> bool:
     if not _cites(record) or record.criterion_id is None:
         return False
-    same = {_link(record): getattr(record, kind_of(record).identity)}
-    return not Precedent.objects.filter(**same, is_removed=False).exists()
+    return not Precedent.objects.filter(**_link(record), is_removed=False).exists()
 
 
-def _link(record: RecordVersion) -> str:
-    return "use" if kind_of(record).criterion_scope == CriterionScope.USE else "provision"
+def _link(record: RecordVersion) -> dict[str, Any]:
+    identity = kind_of(record).identity
+    return {identity: getattr(record, identity)}
 
 
 def case_words(record: RecordVersion) -> dict[str, str]:
@@ -70,7 +70,6 @@ def case_words(record: RecordVersion) -> dict[str, str]:
 
 
 def _add_precedent(record: RecordVersion, on: date, actor: Actor, action: str) -> Precedent:
-    identity = getattr(record, kind_of(record).identity)
-    precedent = Precedent.objects.filter(**{_link(record): identity}).first() or Precedent(**{_link(record): identity})
+    precedent = Precedent.objects.filter(**_link(record)).first() or Precedent(**_link(record))
     values = {**case_words(record), "criterion": record.criterion, "added_on": on}
     return precedent.store_as(actor, action=action, is_removed=False, **values)

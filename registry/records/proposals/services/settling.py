@@ -115,7 +115,7 @@ def decide_proposal(
     _require_plausible(council_date, proposal, actor)
     records = proposal.records()
     for record in _open_records(records, Route.CONSULTATION):
-        _fill_bracket(record, PartialDate.of(council_date), number)
+        fill_bracket(record, PartialDate.of(council_date), number)
         record.status = Status.DECIDED
         put_into_force(record, actor=actor, action="decide_proposal")
     set_conditions(proposal, Route.CONSULTATION, conditions)
@@ -136,7 +136,7 @@ def reject_proposal(
     _require_plausible(council_date, proposal, actor)
     records = proposal.records()
     for record in _open_records(records, Route.CONSULTATION):
-        _fill_bracket(record, PartialDate.of(council_date), number)
+        fill_bracket(record, PartialDate.of(council_date), number)
         record.store_as(actor, action="reject_proposal", reason=reason, status=Status.REJECTED)
     proposal.rejection_reason = reason
     tell_department(proposal, "は不承認となりました。", actor=actor)
@@ -195,7 +195,7 @@ def bracket_of(record: RecordVersion) -> tuple[str, str]:
     return bracket or ("council_date", "consultation_number")
 
 
-def _fill_bracket(record: RecordVersion, council_date: PartialDate, number: str) -> None:
+def fill_bracket(record: RecordVersion, council_date: PartialDate, number: str) -> None:
     day_field, number_field = bracket_of(record)
     setattr(record, day_field, council_date)
     setattr(record, number_field, number)

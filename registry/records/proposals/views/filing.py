@@ -6,10 +6,8 @@ from django.utils import timezone
 
 from nerima_core.common.views import download
 from nerima_core.organization import rules
-from nerima_core.web.word import WORD, default_author
-from registry.records.models import Proposal
+from nerima_core.web.word import word_response
 from registry.records.proposals.accepted_filing import filing_of
-from registry.records.proposals.filing import Filing
 from registry.records.proposals.forms.proposals import NumberForm
 from registry.records.proposals.services.documents import number_proposal as number
 from registry.records.proposals.views.base import PROPOSALS, ProposalFormView
@@ -28,7 +26,7 @@ def filing_text(request: HttpRequest, pk: int) -> HttpResponse:
     proposal = rules.find(PROPOSALS, request.user, "filing_text", pk=pk)
     context = {
         "proposal": proposal,
-        "filing": _filing(proposal),
+        "filing": filing_of(proposal, timezone.localdate()),
     }
     return render(request, "records/filing_text.html", context)
 
@@ -36,16 +34,12 @@ def filing_text(request: HttpRequest, pk: int) -> HttpResponse:
 def export_filing_text(request: HttpRequest, pk: int) -> HttpResponse:
     """起案文の書出し: UTF-8, with the line ends of the ward's machines."""
     proposal = rules.find(PROPOSALS, request.user, "export_filing_text", pk=pk)
-    content = _filing(proposal).text.replace("\n", "\r\n").encode()
+    content = filing_of(proposal, timezone.localdate()).text.replace("\n", "\r\n").encode()
     return download(content, f"起案文_{proposal.title[:60]}.txt", "text/plain; charset=utf-8")
 
 
 def export_filing_word(request: HttpRequest, pk: int) -> HttpResponse:
     """起案文の書出し（Word）."""
     proposal = rules.find(PROPOSALS, request.user, "export_filing_word", pk=pk)
-    content = _filing(proposal).as_word(author=default_author(), day=proposal.form_date)
-    return download(content, f"起案文_{proposal.title[:60]}.docx", WORD)
-
-
-def _filing(proposal: Proposal) -> Filing:
-    return filing_of(proposal, timezone.localdate())
+    fragment = filing_of(proposal, timezone.localdate()).as_fragment()
+    return word_response(fragment, f"起案文_{proposal.title[:60]}", title="起案文", day=proposal.form_date)

@@ -97,7 +97,6 @@ def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
         "shows_result": has_result and not mentions.is_closed_to(request.user, proposal),
         "mention_notes": mentions.notes(request.user, proposal),
         "mentions": mentions.shown(request.user, proposal),
-        "may_number": "number_proposal" in rights,
         "rights": rights,
         "may_ask": "ask_inquiry" in rights and (not proposal.transferred_to_id or sides_of(request.user, proposal)),
     }

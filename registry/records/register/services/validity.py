@@ -171,7 +171,7 @@ def take_back_force(record: RecordVersion, *, actor: Actor, action: str, reason:
 
 def is_barred(record: RecordVersion) -> bool:
     """Whether the providing department's consent ends before the record would begin."""
-    return record.consent_ends_on is not None and record.consent_ends_on < (starts_on(record) or date.min)
+    return record.consent_ends_on is not None and record.consent_ends_on < (period_on_paper(record)[0] or date.min)
 
 
 def end_with_consent(record: RecordVersion, *, actor: Actor, action: str, reason: str) -> None:
@@ -247,11 +247,6 @@ def end_problems(record: RecordVersion, today: date | None = None) -> list[str]:
 def period_on_paper(record: RecordVersion) -> tuple[date, date | None]:
     """First day in force and first day no longer in force (the paper's last day …まで plus one; None: no end)."""
     return kind_of(record).period(record)
-
-
-def starts_on(record: RecordVersion) -> date:
-    """The first day in force, as the paper says."""
-    return period_on_paper(record)[0]
 
 
 def require_only_one(record: RecordVersion, start: date, end: date | None) -> None:

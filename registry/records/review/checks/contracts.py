@@ -3,8 +3,8 @@
 from registry.records.review.checks.base import Finding, Passage, Rule, of_parts
 from registry.records.review.checks.parts import DUTY
 from registry.records.review.checks.questions import BOTH, MINUTES, ONLY_OUTSOURCING
-from registry.records.review.checks.reading import Facet, Reading, folded, sentences, together, told
-from registry.records.review.checks.words import is_public_body
+from registry.records.review.checks.reading import Facet, Reading, sentences, together, told
+from registry.records.review.checks.words import folded, is_public_body
 from registry.records.sheets.kinds import OUTSOURCING
 
 # The council's session and its answer identify a decision as 諮問 and number do (新宿区: 「令和元年度第4回…了承済」).

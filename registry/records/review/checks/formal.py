@@ -20,8 +20,8 @@ from registry.records.review.checks.base import Finding, Level, Passage, Rule, S
 from registry.records.review.checks.comparing import differences
 from registry.records.review.checks.fields import field_of_problem, start_field
 from registry.records.review.checks.items import read_items
-from registry.records.review.checks.reading import Facet, Reading, folded
-from registry.records.review.checks.words import is_public_body
+from registry.records.review.checks.reading import Facet, Reading
+from registry.records.review.checks.words import folded, is_public_body
 from registry.records.review.services.completeness import missing_fields, missing_labels
 from registry.records.review.services.contradictions import contradictions
 from registry.records.review.services.remarks import remarks
@@ -131,11 +131,6 @@ class _Business:
         """That of its number."""
         return "activity_number" if self.is_own else "providing_number"
 
-    @property
-    def department_id(self) -> int:
-        """The department of the file."""
-        return self.record.proposal.department_id
-
 
 def _sides(record: RecordVersion) -> Iterator[_Business]:
     yield _Business(record, "業務登録", record.activity_id, record.activity_number, record.activity_name)
@@ -171,7 +166,7 @@ def _of_activity(side: _Business, registered: dict[int, list[ActivityVersion]]) 
     if not standing:
         when = f"効力発生日（{format_date(first)}）に" if first else ""
         yield f"{side.words}は、{when}効力がありません。"
-    elif side.is_own and side.department_id not in {one.department_id for one in standing}:
+    elif side.is_own and side.record.proposal.department_id not in {one.department_id for one in standing}:
         yield f"{side.words}は、{standing[-1].department.name}の所管です（案件の所管課と異なります）。"
     elif side.name and folded(side.name) not in {folded(one.name) for one in standing}:
         yield f"業務の名称が、{side.words}の「{standing[-1].name}」と異なります。"
@@ -196,7 +191,7 @@ def _basis_fits(reading: Reading) -> Finding | None:
 def _criterion_wording(reading: Reading) -> Finding | None:
     """The paper that applies a criterion cites the 類型 of the sheet in the words of the criterion."""
     cited = [one for one in reading.records if kind_of(one).has_grounds and Ground.PREAPPROVED in one.grounds]
-    texts = ["".join(folded(one.text).split()) for one in reading.papers if one.kind and "類型" in one.text]
+    texts = [_squeezed(one.text) for one in reading.papers if one.kind and "類型" in one.text]
     return _of_spots(
         Spot(one, line, "grounds") for one in cited if texts and one.criterion for line in _of_criterion(one, texts)
     )
@@ -205,7 +200,7 @@ def _criterion_wording(reading: Reading) -> Finding | None:
 def _of_criterion(record: RecordVersion, texts: list[str]) -> Iterator[str]:
     if not any(f"類型{record.criterion_type}" in text for text in texts):
         yield f"資料が、記録票の類型{record.criterion_type}を記載していません。"
-    wording = "".join(folded(record.criterion.wording).split())
+    wording = _squeezed(record.criterion.wording)
     if not any(wording in text for text in texts):
         yield f"資料にある類型{record.criterion_type}の文言が、承認基準の文言と異なります。"
 

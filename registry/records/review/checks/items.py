@@ -1,12 +1,11 @@
 """情報項目の一覧: what a list of items says, item by item, and how two lists differ (brackets and order tolerated)."""
 
 import re
-import unicodedata
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 
 from nerima_core.printing.prose.reading import Kind, read, words
-from registry.records.review.checks.words import FREE_TEXT, SENSITIVE, is_no_item
+from registry.records.review.checks.words import FREE_TEXT, SENSITIVE, folded, is_no_item
 
 # 「送信する項目と同じ。」, 「送信する項目に同じ」: the list of the other direction once more.
 _SAME = re.compile(r"^(?:送信|提供)する(?:項目|管理個人情報|個人情報)[とに](?:同じ|同様)")
@@ -30,23 +29,23 @@ class Item:
     @property
     def parts(self) -> list[str]:
         """Return its atoms in the order of its text."""
-        return sorted(self.atoms, key=_folded(self.text).find)
+        return sorted(self.atoms, key=folded(self.text).find)
 
     @property
     def is_explained(self) -> bool:
         """Whether a bracket says what stands there: 「日誌（連絡帳記載内容）」."""
-        return "(" in _folded(self.text)
+        return "(" in folded(self.text)
 
     @property
     def sensitive_words(self) -> list[str]:
         """The words of SENSITIVE in it, also those inside a bracket (「…データ（在外選挙人登録、犯罪歴等）」)."""
-        folded = _folded(self.text)
-        return [word for word in SENSITIVE if word in folded]
+        narrow = folded(self.text)
+        return [word for word in SENSITIVE if word in narrow]
 
     @property
     def is_free_text(self) -> bool:
         """Whether anything may be written under it."""
-        plain = _without_brackets(_folded(self.text))
+        plain = _without_brackets(folded(self.text))
         return any(word in plain for word in FREE_TEXT) or plain == "その他"
 
 
@@ -85,7 +84,7 @@ def received_items(provided: str, received: str) -> list[Item]:
 
 def split_items(text: str) -> list[Item]:
     """The items of a line: 「、」 and line ends part them, but not inside brackets."""
-    return [item for part in _parts(_folded(text), text) if (item := _item(part))]
+    return [item for part in _parts(folded(text), text) if (item := _item(part))]
 
 
 def missing(items: Iterable[Item], other: Iterable[Item]) -> list[Item]:
@@ -120,8 +119,8 @@ def _parts(folded: str, text: str) -> Iterator[str]:
 
 def _item(part: str) -> Item | None:
     text = part.strip().strip("。").strip()
-    folded = _folded(text)
-    plain = _without_brackets(folded) or folded.strip("()")
+    narrow = folded(text)
+    plain = _without_brackets(narrow) or narrow.strip("()")
     atoms = frozenset(filter(None, (_key(atom) for atom in _WITHIN.split(plain))))
     return Item(text, atoms) if atoms and not is_no_item(plain) else None
 
@@ -135,8 +134,3 @@ def _without_brackets(folded: str) -> str:
     for _ in range(_NESTED):
         folded = _INNERMOST.sub("", folded)
     return folded.strip()
-
-
-def _folded(text: str) -> str:
-    """Full and half width alike."""
-    return unicodedata.normalize("NFKC", text)

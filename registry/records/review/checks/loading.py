@@ -1,8 +1,6 @@
 """点検の読取りの元: the rows of a file's papers, put together for the rules."""
 
-from collections.abc import Iterable, Mapping
-from datetime import date
-from typing import Any
+from collections.abc import Mapping
 
 from django.db.models import F
 from django.utils import timezone
@@ -12,6 +10,7 @@ from registry.records.models import Checklist, Paper, Proposal, RecordVersion
 from registry.records.papers import clauses
 from registry.records.papers.composing import heading_of
 from registry.records.papers.extracting import partner_measures
+from registry.records.papers.layouts import Wording
 from registry.records.review.checks.reading import PaperReading, Reading
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 
@@ -27,42 +26,23 @@ def read_file(proposal: Proposal, records: list[RecordVersion] | None = None) ->
     codes |= {checklist.layout_code for paper in papers for checklist in paper.checklists.all()}
     layouts = list(SheetLayout.objects.filter(code__in=codes).order_by(F("valid_from").asc(nulls_first=True)))
     day = proposal.form_date or timezone.localdate()
-    read = [_read_paper(paper, _Wordings(layouts, paper.made_on or day)) for paper in papers]
+    read = []
+    for paper in papers:
+        wordings = {layout.code: layout.wording for layout in layouts if layout.holds_on(paper.made_on or day)}
+        read.append(_read_paper(paper, wordings))
     return Reading(proposal, records or proposal.records(), read, clauses.attached_to(proposal))
 
 
-class _Wordings:
-    """The wording of each layout on the day of a paper."""
-
-    def __init__(self, layouts: Iterable[SheetLayout], day: date) -> None:
-        self._found = {layout.code: layout.wording for layout in layouts if _holds(layout, day)}
-
-    def sections(self, code: str) -> list[Mapping[str, Any]]:
-        """Those of a paper's layout."""
-        return self._found.get(code, {}).get("sections", [])
-
-    def items(self, code: str) -> dict[str, str]:
-        """Those of a checklist by their keys."""
-        return {one["key"]: one["text"] for one in self._found.get(code, {}).get("items", [])}
-
-
-def _holds(layout: SheetLayout, day: date) -> bool:
-    begun = layout.valid_from is None or layout.valid_from <= day
-    return begun and (layout.valid_to is None or day < layout.valid_to)
-
-
-def _read_paper(paper: Paper, wordings: _Wordings) -> PaperReading:
+def _read_paper(paper: Paper, wordings: Mapping[str, Wording]) -> PaperReading:
     texts = {section.key: section.text for section in paper.sections.all()}
-    of_measures = [section for section in wordings.sections(paper.layout_code) if section.get("part") == "measures"]
+    sections = wordings.get(paper.layout_code, {}).get("sections", [])
+    of_measures = [section for section in sections if section.get("part") == "measures"]
     attached = [row.attachment for row in paper.attachments.all() if not row.is_removed]
     return PaperReading(
         paper=paper,
         kind=next((kind.code for family, kind in _KINDS.items() if paper.layout_code.startswith(family)), ""),
         sections=texts,
-        headings={
-            one["key"]: (heading_of(one, paper.heading_choices) or "本文").replace("\n", "")
-            for one in wordings.sections(paper.layout_code)
-        },
+        headings={one["key"]: (heading_of(one, paper.heading_choices) or "本文").replace("\n", "") for one in sections},
         partner_measures=[line for part in of_measures for line in partner_measures(part, texts.get(part["key"], ""))],
         attached=[attachment.name for attachment in attached],
         # A partner's policy is about everything that the partner does; it promises nothing for this file.
@@ -71,8 +51,8 @@ def _read_paper(paper: Paper, wordings: _Wordings) -> PaperReading:
     )
 
 
-def _answered(checklist: Checklist, wordings: _Wordings) -> str:
+def _answered(checklist: Checklist, wordings: Mapping[str, Wording]) -> str:
     """What a checklist states: the items answered with はい, and every explanation."""
-    items = wordings.items(checklist.layout_code)
+    items = {item["key"]: item["text"] for item in wordings.get(checklist.layout_code, {}).get("items", [])}
     stated = [items.get(one.item, "") for one in checklist.answers.all() if one.answer == "yes"]
     return "\n".join([*stated, *(one.note for one in checklist.answers.all())])

@@ -9,7 +9,8 @@ from nerima_core.organization import modules
 from registry.records.interview.script import questions_of
 from registry.records.models import RecordVersion
 from registry.records.review.checks.base import Finding, Rule, Spot
-from registry.records.review.checks.reading import Facet, Reading, folded, sentences, text_of, told
+from registry.records.review.checks.reading import Facet, Reading, sentences, text_of, told
+from registry.records.review.checks.words import folded
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING, PROVISION, RecordKind, kind_of
 from registry.records.sheets.kinds.base import same_partner
 from registry.records.states import Status

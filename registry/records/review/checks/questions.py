@@ -6,7 +6,8 @@ from registry.records.models import RecordVersion
 from registry.records.models.grounds import SensitiveData
 from registry.records.review.checks.base import Finding, Passage, Rule, Spot, of_parts
 from registry.records.review.checks.items import Item, read_items, received_items
-from registry.records.review.checks.reading import Facet, Reading, folded, sentences, text_of, together, told
+from registry.records.review.checks.reading import Facet, Reading, sentences, text_of, together, told
+from registry.records.review.checks.words import folded
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING
 
 MINUTES = "審議会 会議要録（平成25年1月17日）"

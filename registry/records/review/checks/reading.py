@@ -2,7 +2,6 @@
 
 import hashlib
 import re
-import unicodedata
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from enum import Enum
@@ -19,6 +18,7 @@ from registry.records.models import Paper, Proposal, RecordVersion
 from registry.records.partners.changes import changes_partner
 from registry.records.register.services.revisions import START_FIELDS
 from registry.records.review.checks.items import ItemLists, read_items
+from registry.records.review.checks.words import folded
 from registry.records.review.comparing import between
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, kind_of
 
@@ -273,11 +273,6 @@ def _said(row: Model, name: str) -> str:
     if isinstance(value, list):
         return "、".join(str(row.CODE_LISTS.get(name, {}).get(code, code)) for code in value)
     return str(value or "")
-
-
-def folded(text: str) -> str:
-    """Full and half width alike."""
-    return unicodedata.normalize("NFKC", text)
 
 
 def told(pattern: str, text: str) -> bool:

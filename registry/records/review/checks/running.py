@@ -96,11 +96,6 @@ class Checks:
         return [one for one in self.results if one.is_open and not one.is_stop]
 
     @cached_property
-    def answered(self) -> list[Checked]:
-        """The warnings with one."""
-        return [one for one in self.results if one.is_answered]
-
-    @cached_property
     def unconfirmed(self) -> list[Checked]:
         """The rules that wait for an answer which is 未確認."""
         return [one for one in self.results if one.unconfirmed]
@@ -137,12 +132,8 @@ class Checks:
 
 def check_file(proposal: Proposal, records: list[RecordVersion] | None = None) -> Checks:
     """Every rule that is about this file; an answer that was taken back counts as none."""
-    return check_reading(read_file(proposal, records))
-
-
-def check_reading(reading: Reading) -> Checks:
-    """`check_file` of a reading, which may hold what is typed and not saved."""
-    rows = CheckAnswer.objects.filter(proposal=reading.proposal.pk).select_related("answered_by")
+    reading = read_file(proposal, records)
+    rows = CheckAnswer.objects.filter(proposal=proposal.pk).select_related("answered_by")
     answers = {answer.rule: answer for answer in rows}
     asking = [rule for rule in RULES.values() if rule.asks(reading) or rule.code in answers]
     return Checks(reading, [_checked(rule, reading, answers.get(rule.code)) for rule in asking])

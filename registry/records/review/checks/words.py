@@ -1,6 +1,7 @@
 """点検のことば: the words that the rules look for in a list of items, in one place (decision 0010, K7)."""
 
 import re
+import unicodedata
 
 # 配慮を要する項目: the words of K7, and 不登校 (for the 目的外利用 sheets).
 SENSITIVE = (
@@ -32,6 +33,11 @@ _PUBLIC_BODY = re.compile(
     r"|(?:^|[都道府県区市町村])議会(?:事務局)?$"  # no 行政機関等, yet a recipient under 法第69条第2項第3号
 )
 _COMPANY = re.compile(r"会社|法人|組合|協会|協議会|機構|財団|事業者")
+
+
+def folded(text: str) -> str:
+    """Full and half width alike."""
+    return unicodedata.normalize("NFKC", text)
 
 
 def is_no_item(text: str) -> bool:

@@ -6,8 +6,7 @@ from typing import Any, NamedTuple
 from django import forms
 
 from nerima_core.common.forms import WardForm
-from nerima_core.common.validators import reason_text
-from nerima_core.web.forms import area
+from nerima_core.web.forms import text_box
 from registry.records.models import Paper, Proposal, RecordVersion
 from registry.records.papers.layouts import headings_of
 from registry.records.review.services.inquiries import Participant, participants, sides_of
@@ -26,7 +25,7 @@ class Subject(NamedTuple):
 class InquiryTextForm(WardForm):
     """回答 and 再度の照会: a text."""
 
-    text = forms.CharField(label="内容", widget=area(6), validators=[reason_text])
+    text = text_box("内容", rows=6)
 
 
 class AskInquiryForm(WardForm):
@@ -35,9 +34,7 @@ class AskInquiryForm(WardForm):
     asking = forms.ChoiceField(label="照会元", widget=forms.RadioSelect(attrs={"class": "boxes-v"}))
     asked = forms.ChoiceField(label="照会先", widget=forms.RadioSelect(attrs={"class": "boxes-v"}))
     about = forms.ChoiceField(label="対象", required=False, help_text="案件全体についての照会は、変更不要です。")
-    text = forms.CharField(label="照会の内容", widget=area(6), validators=[reason_text])
-
-    field_order = ["asking", "asked", "about", "text"]
+    text = text_box("照会の内容", rows=6)
 
     def __init__(self, *args: Any, proposal: Proposal, actor: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

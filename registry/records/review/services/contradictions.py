@@ -14,13 +14,7 @@ from registry.records.models import CriterionScope, Ground, OutOfPurposeUseVersi
 from registry.records.models.grounds import CURRENT_GROUNDS, NumberData
 from registry.records.proposals.services.errors import ChangeTooEarly, SamePairInForce
 from registry.records.register.services.revisions import UNTOUCHED, is_untouched
-from registry.records.register.services.validity import (
-    end_problems,
-    require_later,
-    require_none_of,
-    require_room,
-    starts_on,
-)
+from registry.records.register.services.validity import end_problems, require_later, require_none_of, require_room
 from registry.records.sheets.kinds import is_judged_by_act, kind_of
 from registry.records.sheets.kinds.base import OTHERS
 from registry.records.sheets.legal_grounds import foreign_problems, ground_problems, open_families
@@ -75,7 +69,7 @@ def _of_the_business(record: RecordVersion) -> Iterator[str]:
     concerned = [(record.activity_id, record.activity_name)]
     if isinstance(record, OutOfPurposeUseVersion):
         concerned.append((record.providing_activity_id, record.providing_activity_name))
-    still = Q(valid_to__isnull=True) | Q(valid_to__gt=starts_on(record))
+    still = Q(valid_to__isnull=True) | Q(valid_to__gt=kind_of(record).period(record)[0])
     for activity, name in concerned:
         if activity is None:
             continue

@@ -4,8 +4,6 @@ Nothing of the file moves: neither its state nor a word of it. Whoever is asked 
 """
 
 from dataclasses import dataclass
-from datetime import date
-from typing import Any
 from uuid import uuid4
 
 from django.db import transaction
@@ -14,7 +12,6 @@ from django.utils import timezone
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from nerima_core.notices.services import tell
-from nerima_core.organization import rules
 from nerima_core.organization.charge_holders import holders
 from nerima_core.organization.locks import locked
 from nerima_core.organization.models import Department, Role, User
@@ -124,8 +121,7 @@ def ask_inquiry(
 @transaction.atomic
 def answer_inquiry(inquiry: Inquiry, *, text: str, actor: User) -> Inquiry:
     """照会への回答: by the side that was asked."""
-    inquiry = _lock(inquiry)
-    rules.require(actor, "answer_inquiry", inquiry)
+    inquiry = _locked(inquiry, actor, "answer_inquiry")
     inquiry.store_as(actor, action="answer_inquiry", state=InquiryState.ANSWERED, waits_for="")
     _write(inquiry, EntryKind.ANSWER, text, actor, "answer_inquiry")
     _tell(inquiry, inquiry.asking, "照会に回答がありました", actor)
@@ -135,8 +131,7 @@ def answer_inquiry(inquiry: Inquiry, *, text: str, actor: User) -> Inquiry:
 @transaction.atomic
 def ask_again(inquiry: Inquiry, *, text: str, actor: User) -> Inquiry:
     """再度の照会: a further question in the same thread. Raises DomainError."""
-    inquiry = _lock(inquiry)
-    rules.require(actor, "ask_again", inquiry)
+    inquiry = _locked(inquiry, actor, "ask_again")
     _require_asker(inquiry, actor)
     if inquiry.state == InquiryState.CLOSED:
         raise DomainError("この照会は終了しています。新たに照会してください。")
@@ -149,8 +144,7 @@ def ask_again(inquiry: Inquiry, *, text: str, actor: User) -> Inquiry:
 @transaction.atomic
 def close_inquiry(inquiry: Inquiry, *, actor: User) -> Inquiry:
     """照会の終了: by the side that asked, answered or not; a second time changes nothing. Raises DomainError."""
-    inquiry = _lock(inquiry)
-    rules.require(actor, "close_inquiry", inquiry)
+    inquiry = _locked(inquiry, actor, "close_inquiry")
     _require_asker(inquiry, actor)
     if inquiry.state == InquiryState.CLOSED:
         return inquiry
@@ -160,8 +154,7 @@ def close_inquiry(inquiry: Inquiry, *, actor: User) -> Inquiry:
 @transaction.atomic
 def reopen_inquiry(inquiry: Inquiry, *, reason: str, actor: User) -> Inquiry:
     """It is as before its closing; a second time changes nothing. Raises DomainError, ReasonRequired."""
-    inquiry = _lock(inquiry)
-    rules.require(actor, "reopen_inquiry", inquiry)
+    inquiry = _locked(inquiry, actor, "reopen_inquiry")
     _require_asker(inquiry, actor)
     if inquiry.state != InquiryState.CLOSED:
         return inquiry
@@ -187,10 +180,9 @@ def _require_asker(inquiry: Inquiry, actor: User) -> None:
         raise DomainError("照会の終了と再照会は、照会元のみ行えます。照会元に依頼してください。")
 
 
-def _lock(inquiry: Inquiry) -> Inquiry:
+def _locked(inquiry: Inquiry, actor: User, action: str) -> Inquiry:
     lock_proposal(inquiry.proposal)
-    rows = Inquiry.objects.select_for_update(of=("self",)).select_related("proposal__department__parent")
-    return rows.get(pk=inquiry.pk)
+    return locked(inquiry, actor, action, ["proposal__department__parent"])
 
 
 def _write(inquiry: Inquiry, kind: EntryKind, text: str, actor: User, action: str) -> InquiryEntry:
@@ -210,17 +202,14 @@ def _write(inquiry: Inquiry, kind: EntryKind, text: str, actor: User, action: st
 def _tell(inquiry: Inquiry, party: str, words: str, actor: Actor) -> None:
     """Everybody of that side but the one who writes."""
     text = f"{words}：案件「{inquiry.proposal}」（{inquiry.subject}）"
-    for user in people_of(inquiry, party, timezone.localdate()):
+    if party in _ROLES:
+        people = holders(_ROLES[Party(party)], timezone.localdate())
+    else:
+        department = inquiry.provider if party == Party.PROVIDER else inquiry.proposal.owner
+        people = holders(DEPARTMENT_ROLES, timezone.localdate(), department)
+    for user in people:
         if user.pk != actor.pk:
             tell(user, text, inquiry.get_absolute_url(), [("inquiries", inquiry)] if inquiry.waits_for else [])
-
-
-def people_of(inquiry: Inquiry, party: str, day: date) -> list[User]:
-    """Who speaks on `day` for a side of the question."""
-    if party in _ROLES:
-        return holders(_ROLES[Party(party)], day)
-    department: Any = inquiry.provider if party == Party.PROVIDER else inquiry.proposal.owner
-    return holders(DEPARTMENT_ROLES, day, department)
 
 
 def warning(proposal: Proposal) -> str:

@@ -13,6 +13,8 @@ from registry.records.proposals.views.base import PROPOSALS, ProposalFormView
 from registry.records.review.forms.inquiries import AskInquiryForm, InquiryTextForm
 from registry.records.review.services import inquiries
 
+_INQUIRIES = Inquiry.objects.select_related("proposal__department__parent", "provider__parent", "paper")
+
 
 class AskInquiryView(ProposalFormView):
     form_class = AskInquiryForm
@@ -31,7 +33,7 @@ class AskInquiryView(ProposalFormView):
 
 def view_inquiry(request: HttpRequest, pk: int) -> HttpResponse:
     """照会: the thread, and what may be done with it."""
-    inquiry = rules.find(_inquiries(), request.user, "view_inquiry", pk=pk)
+    inquiry = rules.find(_INQUIRIES, request.user, "view_inquiry", pk=pk)
     return render(request, "records/inquiry.html", _context(request, inquiry))
 
 
@@ -43,10 +45,10 @@ class InquiryFormView(ServiceFormView):
     creates = True
 
     def get_object(self) -> Any:
-        return self.find(_inquiries(), "view_inquiry" if self.request.method == "POST" else "")
+        return self.find(_INQUIRIES, "view_inquiry" if self.request.method == "POST" else "")
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        return _context(self.request, _inquiries().get(pk=self.object.pk))
+        return _context(self.request, _INQUIRIES.get(pk=self.object.pk))
 
 
 class AnswerInquiryView(InquiryFormView):
@@ -86,7 +88,3 @@ def _context(request: HttpRequest, inquiry: Inquiry) -> dict[str, Any]:
         "may_close": asks,
         "may_reopen": inquiry.state == InquiryState.CLOSED and inquiries.is_asker(inquiry, request.user),
     }
-
-
-def _inquiries() -> Any:
-    return Inquiry.objects.select_related("proposal__department__parent", "provider__parent", "paper")

@@ -39,7 +39,8 @@ class CorrectActivityView(views.CorrectView, VersionFormView):
         return {"instance": copy(self.object)}
 
     def perform(self, form: CorrectActivityForm) -> object:
-        return self.call_service(values=form.values(), lock=form.cleaned_data["lock"])
+        given = form.cleaned_data
+        return self.call_service(values=given, lock=given["lock"], reason=given["reason"])
 
     def compare(self, form: BaseForm, conflict: StaleEdit) -> list[Difference]:
         conflicts.refuse(form, conflict)

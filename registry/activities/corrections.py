@@ -168,11 +168,10 @@ def correct_collecting_forms(
     version: ActivityVersion, *, entries: Iterable[FormEntry], lock: int, reason: str, actor: Actor
 ) -> ActivityVersion:
     """帳票の誤記の訂正: `entries` are all lines of the version."""
-    notices = {form.pk: form.notice for form in version.collecting_forms.in_use()}
     lines = [
-        (one.name.strip(), one.edition.strip(), one.items.strip(), one.notice or notices.get(one.pk or 0, ("", "")))
-        for one in entries
-        if not one.remove
+        (line.name.strip(), line.edition.strip(), line.items.strip(), line.notice)
+        for line in entries
+        if not line.remove
     ]
     write = Write(actor, "correct_collecting_forms", reason)
     return corrections.correct(ACTIVITIES, version, write, values={}, lock=lock, parts=lines)

@@ -16,13 +16,13 @@ from nerima_core.organization.models.departments import successors_on
 from nerima_core.web.forms import ECHO, StepForm, area
 from registry.activities.collecting import FormEntry
 from registry.activities.coming import lasting, timeline_of
-from registry.activities.custom_fields.forms import add_custom_fields, custom_names
+from registry.activities.custom_fields.forms import add_custom_fields
 from registry.activities.explanations import Explanation, clean_explanations
 from registry.activities.kinds import ItemKind
 from registry.activities.models import ActivityStatus, ActivityVersion, Collection, FiledVersion
 from registry.activities.numbering import next_number
 from registry.activities.procedure import filings
-from registry.activities.procedure.forms import AbolitionForm, RegistrationForm, add_start, answer_field, day_field
+from registry.activities.procedure.forms import AbolitionForm, DatedForm, add_start, answer_field, day_field
 from registry.activities.purpose_notices.forms import NoticeFields
 from registry.activities.services import EDITABLE, REQUIRED_TO_SUBMIT
 
@@ -101,11 +101,6 @@ class ActivityForm(WardModelForm):
         clean_explanations(self, [Explanation("collection_note", {"collected_from": Collection.values})])
         return super().clean()
 
-    def values(self) -> dict[str, Any]:
-        """The services' `values`."""
-        names = [*EDITABLE, *custom_names(self), "starts_on"]
-        return {name: self.cleaned_data[name] for name in names if name in self.cleaned_data}
-
 
 class EditActivityForm(ActivityForm):
     """業務登録の編集: with the count of saves that the page was opened at."""
@@ -140,9 +135,11 @@ def _later_starts(lead: FiledVersion, *files: FiledVersion) -> str:
     )
 
 
-class FilingRegistrationForm(RegistrationForm):
+class FilingRegistrationForm(DatedForm):
     """登録 of a whole filing: from when it holds, the number where it has none, and the publication of its files."""
 
+    on = day_field("効力発生日", "例：R4.4.1。変更の場合、現在の内容はこの日の前日まで有効です。")
+    registered_on = day_field("登録年月日", "空欄の場合は、効力発生日と同じ日になります。", required=False)
     number = forms.CharField(
         label="業務登録番号",
         max_length=40,

@@ -82,17 +82,11 @@ def counts(activities: Iterable[int], day: date) -> dict[int, list[LinkCount]]:
     }
 
 
-def boxes(activities: Iterable[int], day: date) -> dict[int, dict[str, bool | None]]:
-    """有無 of each business on `day`, by the names of BOXES; None where no kind is known that could tell."""
+def boxes(activities: Iterable[int], day: date) -> dict[int, dict[str, bool]]:
+    """有無 of each business on `day`, by the names of BOXES."""
     wanted = list(activities)
-    found, known = _numbers(wanted, day), set(_KINDS)
-    return {
-        pk: {
-            box: any(found.get((code, pk)) for code in codes) if known & set(codes) else None
-            for box, codes in BOXES.items()
-        }
-        for pk in wanted
-    }
+    found = _numbers(wanted, day)
+    return {pk: {box: any(found.get((code, pk)) for code in codes) for box, codes in BOXES.items()} for pk in wanted}
 
 
 def boxes_of(counted: Iterable[LinkCount]) -> dict[str, bool]:
@@ -120,7 +114,7 @@ def with_boxes(versions: QuerySet, keys: Iterable[str], day: date) -> QuerySet:
 def _numbers(wanted: list[int], day: date) -> dict[tuple[str, int], int]:
     """{(kind, business): number}, without zeros; one statement."""
     parts = [_grouped(kind, wanted, day) for kind in kinds()]
-    rows = parts[0].union(*parts[1:], all=True).order_by() if parts else []
+    rows = parts[0].union(*parts[1:], all=True).order_by()
     return {(row["link_kind"], row["business"]): row["number"] for row in rows}
 
 

@@ -26,10 +26,9 @@ def print_activity(request: HttpRequest, pk: int) -> HttpResponse:
     sheet = sheets.get(CODE)
     rules.find(ActivityVersion.objects.all(), request.user, "print_activity", pk=pk)
     version = sheet.queryset().get(pk=pk)
-    back = reverse("view_activity", args=[version.activity_id])
     if holds_overlong_text(version):
-        return print_as_job(request, BATCH, [pk], back=back)
-    return sheet_pdf(request, CODE, version, f"{CODE}-{version.pk}", back=back)
+        return print_as_job(request, BATCH, [pk], back=version.get_absolute_url())
+    return sheet_pdf(request, CODE, version, f"{CODE}-{version.pk}")
 
 
 class EditCollectingFormsView(VersionFormView):
@@ -55,7 +54,7 @@ class EditCollectingFormsView(VersionFormView):
 
     def perform(self, form: Any) -> Any:
         entries = [entry for line in self.lines.forms if (entry := line.entry())]
-        return self.call_service(entries=entries, lock=form.cleaned_data["lock"])
+        return self.call_service(entries=entries, **form.cleaned_data)
 
     def compare(self, form: Any, conflict: StaleEdit) -> list[Difference]:
         """The lock stays stale: the page cannot show the other's lines, which a second try would overwrite."""

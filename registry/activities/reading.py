@@ -27,12 +27,7 @@ def lines(version: ActivityVersion) -> list[Line]:
     days = [Line("登録年月日", format_date(first) if first else "")]
     if changed:
         days.append(Line("変更年月日", format_date(changed)))
-    return [*contents(version), *days]
-
-
-def contents(version: ActivityVersion) -> list[Line]:
-    """The lines without the days that the registration itself sets."""
-    return [*_standard_lines(version), *custom_lines(version)]
+    return [*_standard_lines(version), *custom_lines(version), *days]
 
 
 def custom_lines(version: FiledVersion) -> list[Line]:

@@ -77,24 +77,6 @@ def edit_activity(version: ActivityVersion, *, values: dict[str, Any], lock: int
     return version.save_as(actor, action="edit_activity")
 
 
-def submit_activity(version: ActivityVersion, *, actor: Actor) -> ActivityVersion:
-    """業務登録の提出: to the disclosure office, with the files that are filed with it. Raises DomainError."""
-    return filings.submit(version, actor=actor)
-
-
-def return_activity(version: ActivityVersion, *, reason: str, actor: Actor) -> ActivityVersion:
-    """業務登録の差戻し: back to a draft, with the reason for the department."""
-    return filings.send_back(version, reason=reason, actor=actor)
-
-
-def withdraw_activity(version: ActivityVersion, *, reason: str, actor: Actor) -> ActivityVersion:
-    """業務登録の取下げ: an undecided version ends without effect; what is in force stays so, and may change anew.
-
-    A first draft leaves a business that never was. Raises NotPermitted, ReasonRequired.
-    """
-    return filings.withdraw(version, reason=reason, actor=actor)
-
-
 @transaction.atomic
 def register_activity(
     version: ActivityVersion,
@@ -118,8 +100,8 @@ def register_activity(
     request for 廃止 abolishes, and ends its 記録票 by `route`. Raises NumberTaken, DomainError, ValidationError.
     """
     version = locked(version, actor, "register_activity", ["activity"])
+    write = Write(actor, "register_activity", reason)
     if version.ends_on:
-        write = Write(actor, "register_activity", reason)
         last = filings.register_of(version).last_before_end(version, on, write)
         if records := filings.ending_with(version, on):
             timeline_of(records[0]).end_with(version, records, on, route, actor)
@@ -128,7 +110,6 @@ def register_activity(
         filings.register_companions(version, on=on, actor=actor, reason=reason, on_paper=on_paper)
         return version
     version.number_as_printed = version.number_as_printed or number
-    write = Write(actor, "register_activity", reason)
     give_number(version, write)
     filings.register_of(version).enter(version, write, on=on, registered_on=registered_on, on_paper=on_paper)
     if version.is_first and (version.department.valid_to or version.replaced_by.exists()):

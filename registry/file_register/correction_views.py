@@ -33,8 +33,10 @@ class CorrectPersonalFileView(views.CorrectView, VersionStepView):
         return {"instance": copy(self.object)}
 
     def perform(self, form: CorrectPersonalFileForm) -> object:
-        lock = form.cleaned_data["lock"]
-        return self.call_service(values=form.values(), activities=form.chosen_activities(), lock=lock)
+        given = form.cleaned_data
+        return self.call_service(
+            values=given, activities=given["activities"], lock=given["lock"], reason=given["reason"]
+        )
 
     def compare(self, form: BaseForm, conflict: StaleEdit) -> list[Difference]:
         conflicts.refuse(form, conflict)

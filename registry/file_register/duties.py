@@ -96,7 +96,7 @@ def _duty_to_publish(decision: Decision, law: regime.FileRules) -> Duty | None:
 def _duty_to_remove(decision: Decision, register: str, law: regime.FileRules) -> Duty | None:
     if decision.outcome is Outcome.UNDECIDED:
         return None
-    wanted = {Outcome.REQUIRED: PublicRegister.ACT, Outcome.ORDINANCE: PublicRegister.ORDINANCE}.get(decision.outcome)
+    wanted = decision.register
     if wanted == register:
         return None
     if wanted is not None:

@@ -10,9 +10,9 @@ from nerima_core.organization import rules
 from nerima_core.organization.models import Department, Role, User
 from nerima_core.organization.module_fields import hide_links
 from nerima_core.web.forms import ECHO, area
-from registry.activities.custom_fields.forms import add_custom_fields, custom_names
+from registry.activities.custom_fields.forms import add_custom_fields
 from registry.activities.explanations import Explanation, clean_explanations
-from registry.activities.models import Activity, ActivityVersion
+from registry.activities.models import ActivityVersion
 from registry.activities.procedure.forms import add_start, answer_field
 from registry.file_register.activity_lines import ActivityLinesField, as_lines
 from registry.file_register.kinds import EXCLUSION_CHOICES, FileKind, WithheldPart
@@ -137,15 +137,6 @@ class PersonalFileForm(WardModelForm):
             self.add_error("published_items", "記録項目の一部を記載しないときは、公表する記録項目を入力してください。")
         clean_explanations(self, _EXPLANATIONS)
         return given
-
-    def values(self) -> dict[str, Any]:
-        """The services' `values`."""
-        names = [*EDITABLE, *custom_names(self), "starts_on"]
-        return {name: self.cleaned_data[name] for name in names if name in self.cleaned_data}
-
-    def chosen_activities(self) -> list[Activity]:
-        """The services' `activities`."""
-        return self.cleaned_data["activities"]
 
 
 class EditPersonalFileForm(PersonalFileForm):

@@ -5,7 +5,6 @@ from datetime import date
 from typing import Any
 
 from django.db.models import Exists, F, OuterRef, Q, QuerySet, Subquery
-from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.common import regime
@@ -47,9 +46,6 @@ class FileRule(Rule):
 
     def pages(self) -> Mapping[Any, str]:
         return {PersonalFile: "file"}
-
-    def url_of(self, row: Any) -> str:
-        return reverse("view_personalfile", args=[row.file_id])
 
 
 @register
@@ -144,7 +140,6 @@ class FileRelation(FiledRelation, FileRule):
     """Of a file, on its page."""
 
     identity = "file"
-    revise, correct, correct_day = "revise_personal_file", "correct_personal_file", "correct_file_day"
 
 
 _ITSELF = Source("個人情報ファイル", PersonalFileVersion, "file", here="file", there="file")

@@ -8,6 +8,7 @@ from django.db import models
 
 from nerima_core.common import regime
 from nerima_core.common.municipality import localize
+from registry.file_register.kinds import PublicRegister
 
 
 class Outcome(models.TextChoices):
@@ -65,9 +66,9 @@ class Decision:
         return self.withheld or self.outcome in (Outcome.BEFORE_ACT, Outcome.OUTSIDE)
 
     @property
-    def is_public(self) -> bool:
-        """Whether the file belongs into one of the two public registers."""
-        return self.outcome in (Outcome.REQUIRED, Outcome.ORDINANCE)
+    def register(self) -> PublicRegister | None:
+        """Return the public register into which the file belongs."""
+        return {Outcome.REQUIRED: PublicRegister.ACT, Outcome.ORDINANCE: PublicRegister.ORDINANCE}.get(self.outcome)
 
 
 _OUTSIDE_WORDS = "議会のファイルです。議会は法第5章の行政機関等に含まれず、法による作成と公表の義務がありません。"

@@ -86,9 +86,9 @@ def differences(before: PersonalFileVersion, after: PersonalFileVersion) -> list
 def conflicts(form: Any, current: PersonalFileVersion) -> list[Difference]:
     """編集の競合: the fields in which the valid `form` (after) differs from the row as it stands saved (before)."""
     found = fields_in_conflict(form, current, form._meta.fields, shown) + custom_conflicts(form, current)
-    typed_businesses = "、".join(as_lines(form.chosen_activities()))
-    if {row.pk for row in form.chosen_activities()} != {row.pk for row in current.activities}:
-        found.append(Difference(str(form["activities"].label), _businesses(current), typed_businesses))
+    chosen = form.cleaned_data["activities"]
+    if {row.pk for row in chosen} != {row.pk for row in current.activities}:
+        found.append(Difference(str(form["activities"].label), _businesses(current), "、".join(as_lines(chosen))))
     return found
 
 

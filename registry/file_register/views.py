@@ -20,13 +20,11 @@ from nerima_core.common.views import as_of
 from nerima_core.history.errors import DomainError
 from nerima_core.organization import rules
 from nerima_core.organization.department_names import full_name_of, name_of
-from nerima_core.printing import output
-from nerima_core.printing import sheets as printing
-from nerima_core.printing.answering import answer_pdf
 from nerima_core.web.batches import print_as_job
 from nerima_core.web.columns import ASCENDING, NUMBER, Column, Kind, field_columns
 from nerima_core.web.filters import OWN, ChipFilter, LinkFilter, SearchFilter, count_each
 from nerima_core.web.routes import link_to
+from nerima_core.web.sheets import sheet_pdf
 from nerima_core.web.versions import found_by_old, state_chips, state_text
 from nerima_core.web.word import sheet_word
 from registry.activities.coming_lists import COMING, RegisterListView
@@ -178,16 +176,11 @@ def view_personalfile(request: HttpRequest, pk: int) -> HttpResponse:
 def print_file_entry(request: HttpRequest, pk: int) -> HttpResponse:
     """単票の印刷: the official sheet as PDF; characters without a shape are asked about first."""
     version = rules.find(VERSION_ROWS, request.user, "print_file_entry", pk=pk)
-
-    def printed(allow_missing: bool) -> bytes:
-        if not sheets.has_sheet(version):
-            raise DomainError(_NO_SHEET)
-        return output.print_one(printing.get(sheets.CODE), version, timezone.localdate(), allow_missing)
-
-    back = reverse("view_personalfile", args=[version.file_id])
-    if holds_overlong_text(version) and sheets.has_sheet(version):
-        return print_as_job(request, sheets.BATCH, [pk], back=back)
-    return answer_pdf(request, printed, name=f"{sheets.CODE}-{version.pk}", record=version, back=back)
+    if not sheets.has_sheet(version):
+        raise DomainError(_NO_SHEET)
+    if holds_overlong_text(version):
+        return print_as_job(request, sheets.BATCH, [pk], back=version.get_absolute_url())
+    return sheet_pdf(request, sheets.CODE, version, f"{sheets.CODE}-{version.pk}")
 
 
 def export_file_entry(request: HttpRequest, pk: int) -> HttpResponse:

@@ -17,6 +17,7 @@ from nerima_core.administration.master_data.registry import all_masters
 from nerima_core.exchange import registers
 from nerima_core.exchange.applying import check_run
 from nerima_core.exchange.services import begin_import
+from nerima_core.files import scanning
 from nerima_core.history.writing import SYSTEM
 from nerima_core.notices.models import Job
 from nerima_core.notices.services import tell
@@ -31,13 +32,12 @@ from registry.activities.copies import queries
 from registry.activities.copies.services import update_entries
 from registry.activities.models import ActivityVersion
 from registry.activities.plans import services as plans
-from registry.activities.scans import attach_activity_scan
-from registry.activities.services import withdraw_activity
+from registry.activities.procedure import filings
+from registry.activities.scans import SCANS as ACTIVITY_SCANS
 from registry.activities.transfers.services import transfer_activity
 from registry.file_register.interview.cells import AnswerSheet
-from registry.file_register.scans import attach_file_scan
+from registry.file_register.scans import SCANS as FILE_SCANS
 from registry.file_register.services.publishing import remove_file_entry
-from registry.file_register.services.steps import withdraw_personal_file
 from registry.records.contracts.services.supervision import add_supervision
 from registry.records.importing.businesses import Business
 from registry.records.importing.services.completing import complete_record
@@ -366,11 +366,12 @@ def coming_changes(beside, user):
     return OrganizationChange.objects.pending(date(2098, 4, 1))
 
 
-def scanned(attach, version):
+def scanned(scans, version):
     """A scan that hangs on this version."""
     out = BytesIO()
     Image.new("L", (60, 80), "white").save(out, "PNG")
-    return attach(version, name="登録票の写し.png", content=out.getvalue(), actor=person("kokai-tanto")).pk
+    sent = {"name": "登録票の写し.png", "content": out.getvalue(), "title": ""}
+    return scanning.attach(scans, version, **sent, actor=person("kokai-tanto")).pk
 
 
 def commented(submitted, code):
@@ -399,7 +400,7 @@ def activities():
         actor=SYSTEM,
     )
     (left,) = migrated(LINKAGE, department=ended.department, business=Business(ended.activity_id, ended.name)).records()
-    withdrawn = withdraw_activity(activity_draft("還付に関する業務", "submitted"), reason="見本", actor=SYSTEM)
+    withdrawn = filings.withdraw(activity_draft("還付に関する業務", "submitted"), reason="見本", actor=SYSTEM)
     corrections = ["correct_activity", "correct_collecting_forms", "correct_activity_day", "undo_activity_registration"]
     return [
         *[Page(name, "kokai-tanto", [registered.pk]) for name in [*corrections, "transfer_activity"]],
@@ -430,7 +431,7 @@ def activities():
         Page("view_impact", "kansa", ["activity", registered.activity_id]),
         Page("view_impact", "shuno-tanto", ["department", registered.department_id], query="?as_of=R4.6.30"),
         Page("attach_activity_scan", "shuno-tanto", [draft.pk]),
-        Page("remove_activity_scan", "kokai-tanto", [scanned(attach_activity_scan, registered)]),
+        Page("remove_activity_scan", "kokai-tanto", [scanned(ACTIVITY_SCANS, registered)]),
     ]
 
 
@@ -441,7 +442,7 @@ def files():
     held = counted(registered_file(collection), "1,200人")
     out = counted(registered_file(collection), "1,500人")
     published(out)
-    withdrawn = withdraw_personal_file(submitted_file(collection), reason="見本", actor=SYSTEM)
+    withdrawn = filings.withdraw(submitted_file(collection), reason="見本", actor=SYSTEM)
     corrections = [
         "correct_personal_file", "correct_file_day", "undo_file_registration", "correct_file_abolition",
         "undo_file_abolition",
@@ -472,7 +473,7 @@ def files():
         Page("abolish_personal_file", "kokai-tanto", [held.pk]),
         *[Page(name, "kokai-tanto", [held.pk]) for name in corrections],
         Page("attach_file_scan", "kokai-tanto", [held.pk]),
-        Page("remove_file_scan", "kokai-tanto", [scanned(attach_file_scan, held)]),
+        Page("remove_file_scan", "kokai-tanto", [scanned(FILE_SCANS, held)]),
         Page("rename_file_section", "kokai-tanto", [held.pk]),
     ]
 

@@ -14,12 +14,7 @@ from registry.file_register.models import FilePolicy, PersonalFileVersion, Publi
 from registry.file_register.services.counting import count_personal_file
 from registry.file_register.services.drafting import create_personal_file, edit_personal_file
 from registry.file_register.services.publishing import publish_file_entry
-from registry.file_register.services.steps import (
-    register_personal_file,
-    revise_personal_file,
-    submit_personal_file,
-    withdraw_personal_file,
-)
+from registry.file_register.services.steps import register_personal_file, revise_personal_file
 from tests.organization.factories import DepartmentFactory, person
 
 STARTS = date(2023, 4, 1)
@@ -71,7 +66,7 @@ def file_draft(department: Department | None = None, activities: Any = (), **val
 
 def submitted_file(department: Department | None = None, **values: Any) -> PersonalFileVersion:
     """提出済."""
-    return submit_personal_file(file_draft(department, **values), actor=SYSTEM)
+    return filings.submit(file_draft(department, **values), actor=SYSTEM)
 
 
 def registered_file(department: Department | None = None, on: date = STARTS, **values: Any) -> PersonalFileVersion:
@@ -81,7 +76,7 @@ def registered_file(department: Department | None = None, on: date = STARTS, **v
 
 def withdrawn_file(department: Department | None = None, **values: Any) -> PersonalFileVersion:
     """取下げ: a first draft that never became a file."""
-    return withdraw_personal_file(file_draft(department, **values), reason="中止のため", actor=SYSTEM)
+    return filings.withdraw(file_draft(department, **values), reason="中止のため", actor=SYSTEM)
 
 
 def awaiting_file(department: Department | None = None, **values: Any) -> PersonalFileVersion:
@@ -111,7 +106,7 @@ def change_of(version: PersonalFileVersion, **values: Any) -> PersonalFileVersio
 
 def changed_file(version: PersonalFileVersion, on: date, **values: Any) -> PersonalFileVersion:
     """A change that is registered: in force from `on`, in place of `version`."""
-    draft = submit_personal_file(change_of(version, **values), actor=SYSTEM)
+    draft = filings.submit(change_of(version, **values), actor=SYSTEM)
     return register_personal_file(draft, on=on, actor=SYSTEM)
 
 

@@ -5,15 +5,9 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
+from registry.activities.procedure import filings
 from registry.file_register.models import PersonalFileVersion
-from registry.file_register.services.steps import (
-    abolish_personal_file,
-    register_personal_file,
-    return_personal_file,
-    revise_personal_file,
-    submit_personal_file,
-    withdraw_personal_file,
-)
+from registry.file_register.services.steps import abolish_personal_file, register_personal_file, revise_personal_file
 
 REASON = "記入もれのため"
 
@@ -36,12 +30,12 @@ class Step:
 
 ON = date(2026, 4, 1)
 STEPS = {
-    "submit_personal_file": Step(submit_personal_file, {}, ("draft",), ("担当", "課長", "情報公開課"), {}, writes=1),
+    "submit_personal_file": Step(filings.submit, {}, ("draft",), ("担当", "課長", "情報公開課"), {}, writes=1),
     "return_personal_file": Step(
-        return_personal_file, {"reason": REASON}, ("submitted",), ("情報公開課",), {"reason": REASON}, writes=1
+        filings.send_back, {"reason": REASON}, ("submitted",), ("情報公開課",), {"reason": REASON}, writes=1
     ),
     "withdraw_personal_file": Step(
-        withdraw_personal_file,
+        filings.withdraw,
         {"reason": REASON},
         ("submitted",),
         ("担当", "課長", "情報公開課"),

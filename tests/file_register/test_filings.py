@@ -23,14 +23,7 @@ from registry.activities.procedure.corrections import correct_day, undo_registra
 from registry.activities.procedure.withdrawals import undo_withdrawal
 from registry.file_register.models import PersonalFileVersion
 from registry.file_register.services.drafting import create_personal_file
-from registry.file_register.services.steps import (
-    register_personal_file,
-    request_file_abolition,
-    return_personal_file,
-    revise_personal_file,
-    submit_personal_file,
-    withdraw_personal_file,
-)
+from registry.file_register.services.steps import register_personal_file, request_file_abolition, revise_personal_file
 from tests.dispatches.desk import browser
 from tests.file_register.factories import VALUES, counted, published, registered_file, submitted_file
 from tests.home.dashboards import groups, tasks
@@ -112,16 +105,16 @@ def test_an_incomplete_file_holds_all_back_and_is_named(w):
 
 
 def test_is_returned_withdrawn_and_revived_as_one_but_a_draft_file_is_dropped_alone(w):
-    dropped = withdraw_personal_file(file_with(w.activity), actor=w.clerk, **REASON)
+    dropped = filings.withdraw(file_with(w.activity), actor=w.clerk, **REASON)
     filings.hand_on(w.activity, actor=w.clerk)
-    return_personal_file(w.file, actor=w.head, **REASON)
+    filings.send_back(w.file, actor=w.head, **REASON)
     assert states(w.activity, w.file) == ["draft"] * 2
     assert Notice.objects.filter(user=w.clerk, text__contains="差し戻されました").exists()
     to_the_office(w)
-    activities.return_activity(w.activity, actor=w.office, **REASON)
+    filings.send_back(w.activity, actor=w.office, **REASON)
     assert states(w.activity, w.file) == ["draft"] * 2
     to_the_office(w)
-    withdraw_personal_file(w.file, actor=w.clerk, **REASON)
+    filings.withdraw(w.file, actor=w.clerk, **REASON)
     assert states(w.activity, w.file) == ["withdrawn"] * 2
     undo_withdrawal(w.file, actor=w.clerk, **REASON)
     assert states(w.activity, w.file, dropped) == ["submitted", "submitted", "withdrawn"]
@@ -134,7 +127,7 @@ def test_no_file_takes_effect_before_its_activity(w):
         register_personal_file(w.file, on=on, actor=w.office)
     activities.register_activity(w.activity, on=on, actor=w.office)
     assert states(w.activity, w.file, late) == ["registered", "registered", "draft"]
-    submit_personal_file(late, actor=SYSTEM)
+    filings.submit(late, actor=SYSTEM)
     for too_early in (
         lambda: filings.register(late, on=on - timedelta(1), actor=w.office),
         lambda: correct_day(w.file, on=on - timedelta(1), actor=w.office, **REASON),

@@ -103,7 +103,7 @@ def test_no_entry_is_demanded_under_an_exclusion_or_before_the_law(day, lowest, 
     assert decision.reasons
     assert all(reason.words and reason.citation for reason in decision.reasons)
     if exclusions or withheld or regime.files_on(day) is None:
-        assert not decision.is_public
+        assert decision.register is None
 
 
 @given(days, st.integers(0, 3000), st.integers(0, 3000), choices)

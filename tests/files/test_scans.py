@@ -1,6 +1,7 @@
 """写し: attached to the versions of both registers by whom the table lets, read by who sees the version."""
 
 from datetime import date
+from functools import partial
 from types import SimpleNamespace
 
 import pytest
@@ -9,6 +10,7 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
+from nerima_core.files import scanning
 from nerima_core.files.errors import FileRefused
 from nerima_core.files.kinds import FileType
 from nerima_core.files.models import StoredFile
@@ -19,9 +21,9 @@ from nerima_core.organization.permissions import RULES
 from nerima_core.organization.rules import NotPermitted
 from registry.activities.models import ActivityScan
 from registry.activities.moving import move_activity
-from registry.activities.scans import attach_activity_scan, remove_activity_scan
+from registry.activities.scans import SCANS as ACTIVITY_SCANS
 from registry.file_register.models import PersonalFileScan
-from registry.file_register.scans import attach_file_scan, remove_file_scan
+from registry.file_register.scans import SCANS as FILE_SCANS
 from tests.client import Client
 from tests.file_register import factories as files
 from tests.files.conftest import SAMPLES
@@ -38,8 +40,10 @@ OTHERS = [Role.IT, Role.SECRETARIAT, Role.AUDITOR, Role.ADMIN]
 class Register:
     """One of the two registers, as these tests ask it."""
 
-    def __init__(self, name, model, attach, remove, draft, registered, page):
-        self.name, self.model, self.attach, self.remove = name, model, attach, remove
+    def __init__(self, name, model, scans, draft, registered, page):
+        self.name, self.model = name, model
+        self.attach = partial(scanning.attach, scans, title="")
+        self.remove = partial(scanning.remove, scans)
         self.draft, self.registered, self.page = draft, registered, page
 
     def page_of(self, version):
@@ -47,11 +51,11 @@ class Register:
 
 
 ACTIVITIES = Register(
-    "activity", ActivityScan, attach_activity_scan, remove_activity_scan,
+    "activity", ActivityScan, ACTIVITY_SCANS,
     activities.activity_draft, activities.registered_activity, "view_activity",
 )  # fmt: skip
 FILES = Register(
-    "file", PersonalFileScan, attach_file_scan, remove_file_scan,
+    "file", PersonalFileScan, FILE_SCANS,
     files.file_draft, files.registered_file, "view_personalfile",
 )  # fmt: skip
 

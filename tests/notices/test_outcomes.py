@@ -21,7 +21,7 @@ from nerima_core.organization.permissions.outcomes import OUTCOMES
 from oversight.audits.services.planning import drop_audit, plan_audit
 from oversight.safeguards.services.plans import send_self_checks
 from registry.activities.procedure import filings
-from registry.activities.services import register_activity, request_activity_abolition, return_activity, submit_activity
+from registry.activities.services import register_activity, request_activity_abolition
 from registry.file_register.services.drafting import create_personal_file
 from registry.records.proposals.services.steps import withdraw_proposal
 from registry.records.sheets.kinds import OUT_OF_PURPOSE
@@ -73,9 +73,9 @@ def section(db):
 def test_a_return_and_a_registration_reach_the_department_and_whoever_submitted_for_it(section):
     clerk, stranger = person(Role.CLERK, section), person(Role.CLERK)
     asker, officer = person(Role.OFFICE), person(Role.OFFICE)
-    version = submit_activity(activity_draft(section, name="収納"), actor=asker)
-    return_activity(version, reason="不備", actor=officer)
-    submit_activity(version, actor=asker)
+    version = filings.submit(activity_draft(section, name="収納"), actor=asker)
+    filings.send_back(version, reason="不備", actor=officer)
+    filings.submit(version, actor=asker)
     register_activity(version, on=date(2025, 4, 1), number="0301-12", actor=officer)
     assert heard(clerk) == heard(asker)
     assert heard(clerk) == [
@@ -160,6 +160,6 @@ def test_whoever_had_a_task_on_it_hears_of_a_withdrawal(section):
     for one in (proposal, proposals.draft(department=section)):
         withdraw_proposal(one, reason="中止", actor=person(Role.CLERK, one.department))
     assert heard(officer) == heard(provider) == [f"案件「{proposal.title}」が取り下げられました。"]
-    version = submit_activity(activity_draft(section, name="収納"), actor=officer)
+    version = filings.submit(activity_draft(section, name="収納"), actor=officer)
     filings.withdraw(version, reason="中止", actor=person(Role.CLERK, section))
     assert [text[:6] for text in heard(officer)[1:] if "取り下げ" in text] == ["業務「収納」"]

@@ -14,12 +14,7 @@ from nerima_core.organization.models import AccessChange, Role
 from nerima_core.organization.paper_approvals import SKIPPED, PaperApproval
 from oversight.audits.trail import backlog, indexing, unchecked
 from registry.activities.procedure import filings
-from registry.activities.services import (
-    abolish_activity,
-    register_activity,
-    request_activity_abolition,
-    submit_activity,
-)
+from registry.activities.services import abolish_activity, register_activity, request_activity_abolition
 from registry.records.importing.services.completing import complete_record
 from registry.records.proposals.services import settling, steps
 from tests.councils.factories import TermFactory, meeting_of
@@ -76,7 +71,7 @@ def test_the_only_officer_s_paper_approval_is_listed_once_for_each_subject(clien
     proposal = steps.submit_proposal(
         written_by(officer, department), actor=officer, on_paper=approval, on=timezone.localdate()
     )
-    version = submit_activity(activity_draft(department), actor=officer)
+    version = filings.submit(activity_draft(department), actor=officer)
     register_activity(version, on=timezone.localdate(), actor=officer, on_paper=approval)
     assert listed() == [("紙の決裁", "activityversion", version.pk), ("紙の決裁", "proposal", proposal.pk)]
     client.force_login(officer)
@@ -86,8 +81,8 @@ def test_the_only_officer_s_paper_approval_is_listed_once_for_each_subject(clien
 def test_a_registration_is_listed_only_where_its_submitter_registers_it():
     officer, department = person(Role.OFFICE), made.section("住民課")
     AssignmentFactory(user=officer, department=department, role=Role.CLERK)
-    own = submit_activity(activity_draft(department), actor=officer)
-    other = submit_activity(activity_draft(department), actor=person(Role.CLERK, department))
+    own = filings.submit(activity_draft(department), actor=officer)
+    other = filings.submit(activity_draft(department), actor=person(Role.CLERK, department))
     for version in (own, other):
         register_activity(version, on=timezone.localdate(), actor=officer)
     assert listed() == [("自己承認", "activityversion", own.pk)]

@@ -43,7 +43,7 @@ def activity_draft(department: Department | None = None, **values: Any) -> Activ
 
 def submitted_activity(department: Department | None = None, **values: Any) -> ActivityVersion:
     """提出済."""
-    return services.submit_activity(activity_draft(department, **values), actor=SYSTEM)
+    return filings.submit(activity_draft(department, **values), actor=SYSTEM)
 
 
 def registered_activity(department: Department | None = None, on: date = STARTS, **values: Any) -> ActivityVersion:
@@ -53,7 +53,7 @@ def registered_activity(department: Department | None = None, on: date = STARTS,
 
 def withdrawn_activity(department: Department | None = None, **values: Any) -> ActivityVersion:
     """取下げ: a first draft that never became a business."""
-    return services.withdraw_activity(activity_draft(department, **values), reason="中止のため", actor=SYSTEM)
+    return filings.withdraw(activity_draft(department, **values), reason="中止のため", actor=SYSTEM)
 
 
 def awaiting_activity(department: Department | None = None, **values: Any) -> ActivityVersion:
@@ -89,7 +89,7 @@ def change_of(version: ActivityVersion, **values: Any) -> ActivityVersion:
 
 def submitted_change_of(version: ActivityVersion, **values: Any) -> ActivityVersion:
     """A change that waits for the office."""
-    return services.submit_activity(change_of(version, **values), actor=SYSTEM)
+    return filings.submit(change_of(version, **values), actor=SYSTEM)
 
 
 def form_data(**changed: Any) -> dict[str, Any]:

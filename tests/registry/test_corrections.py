@@ -15,6 +15,7 @@ from nerima_privacy.reports.holdings import holdings
 from registry.activities import corrections, services
 from registry.activities.corrections import ACTIVITIES
 from registry.activities.procedure import corrections as procedure
+from registry.activities.procedure import filings
 from registry.activities.procedure.effects import BuiltUpon
 from registry.activities.procedure.withdrawals import undo_withdrawal
 from registry.file_register.services import corrections as file_corrections
@@ -30,6 +31,8 @@ pytestmark = pytest.mark.django_db
 FIRST, CHANGED, ENDED = date(2023, 4, 1), date(2024, 4, 1), date(2025, 4, 1)
 WHY = {"reason": "入力の誤りのため", "actor": SYSTEM}
 SHARED = {
+    "submit": filings.submit,
+    "withdraw": filings.withdraw,
     "correct_day": procedure.correct_day,
     "correct_abolition": procedure.correct_abolition,
     "undo_abolition": procedure.undo_abolition,
@@ -51,7 +54,8 @@ class Kind:
         return service(version, **WHY | arguments)
 
     def step(self, verb, version, **arguments):
-        return getattr(self.steps, f"{verb}_{self.word}")(version, actor=SYSTEM, **arguments)
+        service = SHARED.get(verb) or getattr(self.steps, f"{verb}_{self.word}")
+        return service(version, actor=SYSTEM, **arguments)
 
     def changed(self, version, on=CHANGED, **values):
         return self.step("register", self.step("submit", self.factories.change_of(version, **values)), on=on)
@@ -240,7 +244,7 @@ def test_a_withdrawal_stands_against_the_other_side_and_once_the_register_has_go
     sent = kind.step("submit", kind.factories.change_of(first))
     with refused(BuiltUpon, "別の変更"):
         kind("undo_withdrawal", draft)
-    getattr(kind.steps, kind.register.withdraw)(sent, reason="誤り", actor=office)
+    filings.withdraw(sent, reason="誤り", actor=office)
     for version, actor, words in [(draft, office, "所管課が取り消します"), (sent, clerk, "情報公開課が取り消します")]:
         with refused(BuiltUpon, words):
             kind("undo_withdrawal", version, actor=actor)

@@ -22,7 +22,7 @@ from registry.activities.models import ActivityVersion
 from registry.activities.procedure import filings
 from registry.activities.procedure.corrections import correct_day, undo_registration
 from registry.activities.services import register_activity
-from registry.file_register.services.steps import register_personal_file, revise_personal_file, submit_personal_file
+from registry.file_register.services.steps import register_personal_file, revise_personal_file
 from registry.records.proposals.services import steps
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from registry.records.sheets.services.data_categories import confirm_data_categories
@@ -88,7 +88,7 @@ def accept(pending, on=CHANGED):
     if isinstance(pending, ActivityVersion):
         return register_activity(pending, on=on, actor=SYSTEM)
     if hasattr(pending, "file"):
-        return register_personal_file(submit_personal_file(pending, actor=SYSTEM), on=on, actor=SYSTEM)
+        return register_personal_file(filings.submit(pending, actor=SYSTEM), on=on, actor=SYSTEM)
     return made.the_record(notified(pending.proposal))
 
 

@@ -12,6 +12,7 @@ from nerima_core.organization.models import Role
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from registry.activities import corrections, services
 from registry.activities.collecting import FormEntry
+from registry.activities.procedure import filings
 from registry.activities.procedure.corrections import correct_day, undo_abolition, undo_registration
 from registry.activities.procedure.effects import BuiltUpon
 from registry.records.planning.services import linking
@@ -120,7 +121,7 @@ def test_sheets_that_waited_for_the_registration_wait_again(department):
         actor=person(Role.CLERK, department),
     )  # fmt: skip
     records.carry_on(proposal, Status.ACCEPTED)
-    version, office = services.submit_activity(draft, actor=SYSTEM), person(Role.OFFICE)
+    version, office = filings.submit(draft, actor=SYSTEM), person(Role.OFFICE)
     for _ in range(2):
         services.register_activity(version, on=STARTS, actor=office)
         assert records.the_record(proposal).activity_number == NUMBER

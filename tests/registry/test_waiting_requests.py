@@ -12,6 +12,7 @@ from django.utils import timezone
 
 from nerima_core.common import fiscal_year
 from nerima_core.common.wareki import format_date
+from nerima_core.files import scanning
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM, Write
 from nerima_core.organization.reorganizing import reorganize
@@ -21,7 +22,7 @@ from registry.activities.coming import TIMELINES, timeline_of
 from registry.activities.forms import FilingRegistrationForm
 from registry.activities.plans import services as plans
 from registry.activities.procedure import corrections, filings
-from registry.activities.scans import attach_activity_scan
+from registry.activities.scans import SCANS as ACTIVITY_SCANS
 from registry.activities.transfers.services import transfer_activity
 from registry.file_register.services.drafting import edit_personal_file
 from registry.file_register.services.steps import request_file_abolition, revise_personal_file
@@ -339,4 +340,4 @@ def test_a_superseded_version_takes_no_scan(ward, new_entry):
     superseded = case.last
     case.file_change()()
     with pytest.raises(DomainError, match="置き換えられました"):
-        attach_activity_scan(superseded, name="写し.pdf", content=b"", actor=ward.office)
+        scanning.attach(ACTIVITY_SCANS, superseded, name="写し.pdf", content=b"", title="", actor=ward.office)

@@ -6,14 +6,14 @@
 
     @start(draft)
     def submitted(w):
-        submit_activity(w.version, actor=w.clerk)
+        filings.submit(w.version, actor=w.clerk)
 
     PAIRS = [
         Pair(
             "submit_activity",
             draft,
-            lambda w: submit_activity(w.version, actor=w.clerk),
-            lambda w: return_activity(w.version, reason=REASON, actor=w.office),
+            lambda w: filings.submit(w.version, actor=w.clerk),
+            lambda w: filings.send_back(w.version, reason=REASON, actor=w.office),
             stays={"ActivityVersion.return_reason: *": "the department reads what to correct"},
         ),
     ]

@@ -52,13 +52,13 @@ from registry.activities.copies import queries as copies
 from registry.activities.copies.services import update_entries
 from registry.activities.models import ActivityVersion
 from registry.activities.plans.services import submit_plan_change
+from registry.activities.procedure.filings import submit
 from registry.activities.services import (
     create_activity,
     edit_activity,
     register_activity,
     request_activity_abolition,
     revise_activity,
-    submit_activity,
 )
 from registry.file_register.interview.cells import AnswerSheet
 from registry.file_register.interview.comment_services import reply_to_comment
@@ -160,7 +160,7 @@ def drafted_activity(name, **values):
 
 
 def submitted_activity(name="納付の相談に関する業務（見本）"):
-    return submit_activity(drafted_activity(name), actor=user("shuno-tanto"))
+    return submit(drafted_activity(name), actor=user("shuno-tanto"))
 
 
 def incident(title, figures, values=None, **replies):
@@ -232,7 +232,7 @@ def accepted_end():
 def activity_in_force(name):
     values = VALUES | {"name": name, "responsible": "収納課長"}
     draft = create_activity(department=department(), values=values, actor=SYSTEM)
-    return register_activity(submit_activity(draft, actor=SYSTEM), on=ago(60), actor=SYSTEM)
+    return register_activity(submit(draft, actor=SYSTEM), on=ago(60), actor=SYSTEM)
 
 
 def accepted_activity_change():
@@ -241,7 +241,7 @@ def accepted_activity_change():
     draft = edit_activity(
         draft, values={"name": "還付に関する業務（見本）"}, lock=draft.lock, actor=user("shuno-tanto")
     )
-    return register_activity(submit_activity(draft, actor=SYSTEM), on=LATER, actor=SYSTEM)
+    return register_activity(submit(draft, actor=SYSTEM), on=LATER, actor=SYSTEM)
 
 
 def accepted_activity_end():
@@ -315,7 +315,7 @@ def changed_activity(version, day, **values):
     clerk = user("shuno-tanto")
     draft = revise_activity(version, reason="内容を改めるため（見本）", starts_on=day, actor=clerk)
     draft = edit_activity(draft, values=values, lock=draft.lock, actor=clerk)
-    return register_activity(submit_activity(draft, actor=SYSTEM), on=day, actor=SYSTEM)
+    return register_activity(submit(draft, actor=SYSTEM), on=day, actor=SYSTEM)
 
 
 def drafted_contract_change(record, day, **values):

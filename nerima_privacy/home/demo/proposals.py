@@ -14,6 +14,7 @@ from nerima_privacy.home.demo.timeline import Story, Turn
 from registry.activities import services as registry
 from registry.activities.cells.states import SEE_COMMENTS
 from registry.activities.demo import ALL_FIELDS_NOTE, MARK
+from registry.activities.procedure import filings
 from registry.records.contracts.inspections import INSPECTION, overdue_inspections
 from registry.records.contracts.services import supervision
 from registry.records.interview.script import questions
@@ -138,4 +139,4 @@ def load_activity(scenario: Scenario) -> None:
     values: dict[str, Any] = {name: f"{MARK}{item[name]}" for name in ("name", "purpose", "subjects")}
     values |= {"items": item["items"], "responsible": department.head_title, "item_kinds": ["social_status"]}
     version = registry.create_activity(department=department, values=values, actor=SYSTEM, source_note=ALL_FIELDS_NOTE)
-    registry.submit_activity(version, actor=SYSTEM)
+    filings.submit(version, actor=SYSTEM)

@@ -41,10 +41,6 @@ def _form_field(field: CustomField, version: FiledVersion) -> forms.Field:
     return explicit_answers.ask(form_field)
 
 
-def custom_names(form: forms.BaseForm) -> list[str]:
-    return [name for name in form.fields if values.is_custom(name)]
-
-
 def custom_conflicts(form: forms.BaseForm, current: FiledVersion) -> list[Difference]:
     """Return where a form that came too late differs from the stored version."""
     typed = copy(current)

@@ -106,11 +106,8 @@ class Relation(Rule):
 
 
 class FiledRelation(Relation):
-    """Of an activity or a file. `revise`, `correct` and `correct_day` are its register's actions."""
+    """Settles a misfit of an activity or a file by its register's steps."""
 
-    revise: str
-    correct: str
-    correct_day: str
     audited_in = "activities"
 
     def lasting(self, day: date) -> QuerySet:
@@ -126,16 +123,20 @@ class FiledRelation(Relation):
         return super().read(rows).annotate(is_being_changed=Exists(under_way), entered_at=Subquery(entered_at))
 
     def settle(self, misfit: Misfit, breach: Breach) -> None:
-        row, noun = misfit.row, REGISTERS[self.model].noun
+        row = misfit.row
+        register = REGISTERS[self.model]
         if row.is_migrated and row.entered_at:
             misfit.is_inherited = breach.since < timezone.localdate(row.entered_at)
         if breach.is_early:
-            misfit.remedies = [*moving(row), remedy("効力発生日を訂正", self.correct_day, row)]
+            misfit.remedies = [*moving(row), remedy("効力発生日を訂正", register.correct_day, row)]
         elif row.is_being_changed:
-            misfit.words += f"{noun}の変更が手続中です。"
+            misfit.words += f"{register.noun}の変更が手続中です。"
             misfit.waits_for = CHANGE
         else:
-            misfit.remedies = [remedy(f"{noun}の変更を起案", self.revise, row), remedy("誤記を訂正", self.correct, row)]
+            misfit.remedies = [
+                remedy(f"{register.noun}の変更を起案", register.revise, row),
+                remedy("誤記を訂正", register.correct, row),
+            ]
 
 
 def moving(row: Version) -> list[Remedy]:

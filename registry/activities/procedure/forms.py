@@ -56,13 +56,6 @@ class DatedForm(StepForm):
         return day
 
 
-class RegistrationForm(DatedForm):
-    """登録: from when it holds."""
-
-    on = day_field("効力発生日", "例：R4.4.1。変更の場合、現在の内容はこの日の前日まで有効です。")
-    registered_on = day_field("登録年月日", "空欄の場合は、効力発生日と同じ日になります。", required=False)
-
-
 class AbolitionForm(DatedForm, ReasonForm):
     """廃止: from which day, and why. Each register names the day in its own words."""
 

@@ -5,7 +5,6 @@ from dataclasses import replace
 from typing import Any
 
 from django.forms import BaseForm
-from django.http import HttpResponse
 from django.urls import URLPattern, path
 
 from nerima_core.common.municipality import localize
@@ -119,7 +118,7 @@ class RequestAbolitionView(AbolishView):
 
 
 class CorrectView(ServiceFormView):
-    """誤記の訂正. Its form has a `reason`, which the service gets."""
+    """誤記の訂正."""
 
     heading = "誤記の訂正"
     explanation = (
@@ -127,13 +126,6 @@ class CorrectView(ServiceFormView):
         "内容が実際に変わった場合は、「変更する」を使用してください。"
     )
     success_message = "誤記を訂正しました。"
-
-    def form_valid(self, form: Any) -> HttpResponse:
-        self.reason = form.cleaned_data["reason"]
-        return super().form_valid(form)
-
-    def call_service(self, **arguments: Any) -> Any:
-        return super().call_service(reason=self.reason, **arguments)
 
 
 class CorrectDayView(VersionStep):

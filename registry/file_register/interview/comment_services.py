@@ -1,6 +1,6 @@
 """Comments on the cells of an activity or a file, and the department's replies."""
 
-from typing import Protocol, cast
+from typing import cast
 
 from django.db import transaction
 
@@ -9,22 +9,14 @@ from nerima_core.organization.models import User
 from registry.activities.cells.services import store_reply, write_comment
 from registry.activities.cells.states import CommentState
 from registry.activities.models import ActivityVersion
+from registry.file_register.interview.cells import AnswerLine
 from registry.file_register.interview.facts import Version
 from registry.file_register.interview.steps import kind_of
 from registry.file_register.models import CellComment
 
 
-class CommentedCell(Protocol):
-    @property
-    def version(self) -> Version: ...
-
-    key: str
-    label: str
-    text: str
-
-
 @transaction.atomic
-def comment_on_cell(cell: CommentedCell, *, text: str, actor: User) -> None:
+def comment_on_cell(cell: AnswerLine, *, text: str, actor: User) -> None:
     """Replace what the reviewer has said of the cell in this review. Raises NotPermitted."""
     action = f"review_{kind_of(cell.version).code}"
     version = locked(cell.version, actor, action)

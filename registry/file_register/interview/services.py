@@ -33,7 +33,7 @@ from registry.file_register.interview.steps import QUESTIONS, companion_of, is_n
 from registry.file_register.models import PersonalFileVersion
 from registry.file_register.services.counting import count_on, hold_count
 from registry.file_register.services.drafting import create_personal_file, edit_personal_file
-from registry.file_register.services.steps import revise_personal_file, withdraw_personal_file
+from registry.file_register.services.steps import revise_personal_file
 
 Facts = Mapping[str, Any]
 
@@ -260,7 +260,7 @@ def _keep(activity: ActivityVersion, keeping: str, actor: Actor) -> None:
     own = [one for one in used if one.filed_with_id == activity.pk and not one.replaces_id]
     if is_searchable is False:
         for file in own:
-            withdraw_personal_file(file, reason="検索できる形では保有しないため", actor=actor)
+            filings.withdraw(file, reason="検索できる形では保有しないため", actor=actor)
     elif is_searchable and not used:
         values = {"name": _file_name(activity), "keeping": keeping, "held_from": _coming_start(activity)}
         start_file(department=activity.department, values=values, used_by=[activity.activity], actor=actor)

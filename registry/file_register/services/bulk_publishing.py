@@ -22,11 +22,6 @@ from registry.file_register.publication import Outcome
 from registry.file_register.services.publishing import refuse_ahead
 
 ACTION = "publish_migrated_files"
-_REGISTERS = {
-    Outcome.REQUIRED: PublicRegister.ACT,
-    Outcome.ORDINANCE: PublicRegister.ORDINANCE,
-    Outcome.UNDECIDED: PublicRegister.ACT,
-}
 _NAMED = 3  # files in a message
 
 
@@ -56,7 +51,7 @@ def _candidate(version: PersonalFileVersion, day: date) -> Candidate:
     decision, duty = duties.judged(version, day=day)
     if duty is not None and duty.kind is duties.DutyKind.RENAME:
         return Candidate(version, None, False, duty.words)
-    register = _REGISTERS.get(decision.outcome)
+    register = PublicRegister.ACT if decision.outcome is Outcome.UNDECIDED else decision.register
     obstacle = "" if register else "、".join(reason.words for reason in decision.reasons)
     return Candidate(version, register, decision.outcome is Outcome.UNDECIDED, obstacle)
 
@@ -77,7 +72,7 @@ def publish_migrated_files(*, on: date, seen: str, actor: Actor, with_undecided:
     """
     rules.require_action(actor, ACTION)
     refuse_ahead("on", on)
-    list(PersonalFile.objects.select_for_update().order_by("pk").values_list("pk"))  # as `locked_file` does for one
+    list(PersonalFile.objects.select_for_update().order_by("pk").values_list("pk"))  # as `locked` does for one
     found = candidates(timezone.localdate())
     if digest(found) != seen:
         raise DomainError("画面を開いた後に、対象のファイルが変更されました。一覧を確認して、再度実行してください。")

@@ -24,11 +24,10 @@ from registry.activities.procedure.steps import store
 from registry.activities.signals import row_rewriting
 from registry.activities.transfers.services import forget_move, move_revived
 from registry.file_register import duties
-from registry.file_register.models import FileActivity, PersonalFileVersion
+from registry.file_register.models import FileActivity, PersonalFile, PersonalFileVersion
 from registry.file_register.services import steps
 from registry.file_register.services.counting import inherit_counts
 from registry.file_register.services.drafting import COPIED, EDITABLE, follow_split, link_activities
-from registry.file_register.services.locks import locked_file
 from registry.file_register.services.published_copies import keep_published_words
 from registry.file_register.services.publishing import record_due
 
@@ -62,7 +61,7 @@ class Files(Register):
         steps.follow_abolition(request, actor)
 
     def publish(self, version: Any, actor: Actor) -> None:
-        record_due(locked_file(version.file), actor=actor)
+        record_due(PersonalFile.objects.get(pk=version.file_id), actor=actor)
 
     def parts(self, version: Any) -> Any:
         return set(version.activities)

@@ -9,10 +9,8 @@ from django.utils import timezone
 
 from nerima_core.common import persons
 from nerima_core.history.writing import Actor, Write
-from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
 from registry.file_register.models import FileCount, PersonalFile, PersonalFileVersion
-from registry.file_register.services.locks import locked_file
 
 COUNTED_AHEAD = "本日より後の日付です。調査した日を入力してください。"
 
@@ -44,8 +42,7 @@ def correct_file_count(
 
     Raises ReasonRequired, and as count_personal_file.
     """
-    locked_file(count.file)
-    rules.require(actor, "correct_file_count", count.file)
+    locked(count.file, actor, "correct_file_count")
     _refuse_ahead(counted_on)
     count = FileCount.objects.get(pk=count.pk)
     if count.version is None or counted_on != count.version.valid_from:

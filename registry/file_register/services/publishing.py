@@ -52,7 +52,7 @@ def publish_file_entry(
     refuse_old_section(version, on)
     decision = refuse_forbidden(file, on)
     refuse_closed_register(register, on)
-    if decision and _is_against(decision, register):
+    if decision and decision.outcome is not Outcome.UNDECIDED and decision.register != register:
         if not confirmed:
             raise DomainError(
                 f"その日の掲載の要否は「{decision.outcome.label}」で、{PublicRegister(register).label}への掲載と異なります。"
@@ -110,8 +110,7 @@ def record_due(file: PersonalFile, *, actor: Actor) -> None:
     if duty is None:
         return
     if duty.kind == duties.DutyKind.PUBLISH:
-        register = PublicRegister.ORDINANCE if decision.outcome is Outcome.ORDINANCE else PublicRegister.ACT
-        publish_file_entry(file, register=register, on=today, actor=actor)
+        publish_file_entry(file, register=decision.register, on=today, actor=actor)
     elif duty.kind == duties.DutyKind.CORRECT:
         correct_file_entry(file, on=today, actor=actor)
     elif duty.kind == duties.DutyKind.REMOVE:
@@ -194,14 +193,6 @@ def in_force(file: PersonalFile, day: date) -> PersonalFileVersion:
     if version is None:
         raise DomainError("その日に効力のある登録がありません。")
     return version
-
-
-def _is_against(decision: Decision, register: str) -> bool:
-    """Whether the rule knows better; where the number of persons is unknown it knows nothing."""
-    if decision.outcome is Outcome.UNDECIDED:
-        return False
-    wanted = {Outcome.REQUIRED: PublicRegister.ACT, Outcome.ORDINANCE: PublicRegister.ORDINANCE}
-    return wanted.get(decision.outcome) != register
 
 
 def _says(entry: PublicEntry, *, since: date, actor: Actor, action: str, reason: str = "") -> None:

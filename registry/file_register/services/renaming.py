@@ -14,7 +14,6 @@ from nerima_core.organization.municipality import organ_name
 from registry.activities.models import ActivityStatus
 from registry.file_register.models import PersonalFileVersion
 from registry.file_register.services.drafting import COPIED, link_activities
-from registry.file_register.services.locks import locked_file
 from registry.file_register.services.steps import refuse_unless_newest
 
 ACTION = "rename_file_section"
@@ -37,7 +36,6 @@ def rename_file_section(
     (令第21条第3項). Raises NotPermitted, DomainError (a change under way can carry the new name),
     ReasonRequired, ValidationError, also for the full name of another department.
     """
-    file = locked_file(version.file)
     version = locked(version, actor, ACTION, ["file", "replaces"])
     refuse_unless_newest(version)
     if department not in successors(version, on):
@@ -47,7 +45,7 @@ def rename_file_section(
     kept = {name: getattr(version, name) for name in COPIED}
     renamed = PersonalFileVersion(
         **kept | names,
-        file=file,
+        file=version.file,
         department=department,
         replaces=version,
         status=ActivityStatus.REGISTERED,

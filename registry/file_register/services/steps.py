@@ -14,7 +14,7 @@ from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM, Actor, Write
 from nerima_core.organization import rules
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_parents, locked
 from nerima_core.organization.models.departments import heir_for
 from nerima_core.organization.municipality import organ_name
 from nerima_core.organization.paper_approvals import PaperApproval
@@ -25,7 +25,6 @@ from registry.activities.procedure.registers import notify_departments
 from registry.file_register.models import PersonalFileVersion
 from registry.file_register.services.counting import hold_count, inherit_counts
 from registry.file_register.services.drafting import COPIED, EDITABLE, follow_split, link_activities
-from registry.file_register.services.locks import locked_file
 
 # What a draft may leave empty but a submitted one may not: the four items of the ordinance (domain §1.9), …
 REQUIRED_TO_SUBMIT = ["name", "purpose", "items", "scope"]
@@ -40,24 +39,6 @@ def required_on(day: date) -> list[str]:
     """The fields that a submission needs on `day`, in the order of the 単票."""
     needed = {*REQUIRED_TO_SUBMIT, *(REQUIRED_BY_ACT if regime.files_on(day) else [])}
     return [name for name in EDITABLE if name in needed]
-
-
-def submit_personal_file(version: PersonalFileVersion, *, actor: Actor) -> PersonalFileVersion:
-    """個人情報ファイルの提出: to the disclosure office. Raises NotPermitted, Incomplete."""
-    return filings.submit(version, actor=actor)
-
-
-def return_personal_file(version: PersonalFileVersion, *, reason: str, actor: Actor) -> PersonalFileVersion:
-    """個人情報ファイルの差戻し: back to a draft, with the reason for the department."""
-    return filings.send_back(version, reason=reason, actor=actor)
-
-
-def withdraw_personal_file(version: PersonalFileVersion, *, reason: str, actor: Actor) -> PersonalFileVersion:
-    """個人情報ファイルの取下げ: an undecided version ends without effect; what is in force stays so.
-
-    A first draft leaves a file that never was. Raises NotPermitted, ReasonRequired.
-    """
-    return filings.withdraw(version, reason=reason, actor=actor)
 
 
 @transaction.atomic
@@ -120,7 +101,6 @@ def revise_personal_file(
     The same person with the same reason again (a double click) gets the first draft back. Raises NotPermitted,
     DomainError.
     """
-    locked_file(version.file)
     version = locked(version, actor, "revise_personal_file", ["file", "replaces"])
     _require_lasting(version)
     version = filings.register_of(version).base(version, starts_on)
@@ -138,7 +118,6 @@ def revise_personal_file(
 @transaction.atomic
 def request_file_abolition(version: PersonalFileVersion, *, on: date, reason: str, actor: Actor) -> PersonalFileVersion:
     """個人情報ファイルの廃止の申請: from `on`; handed on. Raises as `revise_personal_file`, and ValidationError."""
-    locked_file(version.file)
     version = locked(version, actor, "request_file_abolition", ["file", "replaces"])
     refuse_unless_newest(version)
     request = _draft_after(version, Write(actor, "request_file_abolition", reason), version.activities, ends_on=on)
@@ -161,7 +140,7 @@ def follow_abolition(request: ActivityVersion, actor: Actor) -> None:
         files_to_follow(request.activity_id, actor),
     )
     for version in files:
-        locked_file(version.file)
+        lock_parents(version)
     if obstacle := filings.REGISTERS[PersonalFileVersion].abolition_obstacle(request.activity_id, actor):
         raise DomainError(obstacle)
     for version in files:
@@ -206,9 +185,8 @@ def abolish_personal_file(
     Raises NotPermitted, DomainError, ReasonRequired, ValidationError for a day that is
     not after the version's start.
     """
-    file = locked_file(version.file)
     version = locked(version, actor, "abolish_personal_file", ["file", "replaces"])
-    version.file = file  # the locked row, so that the caller sees what was written
+    file = version.file
     refuse_unless_newest(version)
     version.store_as(actor, action="abolish_personal_file", reason=reason, valid_to=on)
     file.abolished_on, file.abolition_reason = on, reason.strip()

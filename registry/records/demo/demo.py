@@ -19,6 +19,7 @@ from nerima_core.printing.layouts import seed_layouts
 from registry.activities import services as registry
 from registry.activities.demo import load_samples
 from registry.activities.models import Activity, ActivityVersion
+from registry.activities.procedure import filings
 from registry.file_register.demo import load_files, load_sample_files
 from registry.records.contracts.services import partners
 from registry.records.demo.demo_papers import PaperLoader
@@ -106,7 +107,7 @@ def _load_activity(
         actor=SYSTEM,
         source_note=source_note(item, data["sources"], field_labels(ActivityVersion)),
     )
-    version = registry.submit_activity(version, actor=SYSTEM)
+    version = filings.submit(version, actor=SYSTEM)
     return registry.register_activity(version, on=date.fromisoformat(item["valid_from"]), actor=SYSTEM)
 
 

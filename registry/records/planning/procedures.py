@@ -244,7 +244,7 @@ def _file(plan: Plan, day: date) -> Procedure:
     if decision.outcome is publication.Outcome.UNDECIDED:
         return procedure("file", None, "個人情報ファイル簿への掲載の要否は、本人の数によって決まります。")
     reasons = "、".join(f"{one.words.removesuffix('。')}（{one.citation}）" for one in decision.reasons)
-    if decision.is_public:
+    if decision.register:
         reason = (
             f"{decision.outcome.label}する対象です。{reasons}。適用除外に該当するかどうかは、登録の際に確認します。"
         )

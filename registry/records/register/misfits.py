@@ -99,7 +99,6 @@ class ActivityRelation(FiledRelation):
     """Of an activity, on its page."""
 
     noun, model, case_field, identity = "業務登録", ActivityVersion, "activity", "activity"
-    revise, correct, correct_day = "revise_activity", "correct_activity", "correct_activity_day"
     related = ["department__parent"]
 
     def pages(self) -> Mapping[type[Model], str]:

@@ -9,7 +9,7 @@ from councils.models import Result
 from registry.activities import services as activities
 from registry.activities.plans import services as plans
 from registry.activities.procedure import filings
-from registry.file_register.services.steps import register_personal_file, submit_personal_file, withdraw_personal_file
+from registry.file_register.services.steps import register_personal_file
 from registry.records.proposals.services import settling, steps, undoing
 from registry.records.states import UNDECIDED, Route, Status
 from tests.records.machine.meeting_steps import close, settle
@@ -19,17 +19,20 @@ from tests.records.machine.steps import REASON
 def open_cases(ward):
     """(what it is and the state in which it is, calls). A misfit can be dismissed or refreshed, and is left out."""
     rows = ward.rows
-    for versions, submit, register in [
-        (rows.activities, activities.submit_activity, activities.register_activity),
-        (rows.files, submit_personal_file, register_personal_file),
+    for versions, register in [
+        (rows.activities, activities.register_activity),
+        (rows.files, register_personal_file),
     ]:
         for version in (one for one in versions if one.status in UNDECIDED):
             days = [(one.valid_from, one.valid_to) for one in rows.course(version)]
             on = max([ward.today, *(first for first, _ in days)]) + timedelta(days=1)
-            withdraw = activities.withdraw_activity if version in rows.activities else withdraw_personal_file
-            onward = partial(submit, version) if version.status == Status.DRAFT else partial(register, version, on=on)
+            onward = (
+                partial(filings.submit, version)
+                if version.status == Status.DRAFT
+                else partial(register, version, on=on)
+            )
             onward = partial(filings.approve, version) if version.status == Status.AWAITING_HEAD else onward
-            yield (version, version.status, *days), [onward, partial(withdraw, version, reason=REASON)]
+            yield (version, version.status, *days), [onward, partial(filings.withdraw, version, reason=REASON)]
     for proposal in (one for one in rows.proposals if one.status in UNDECIDED):
         sheets = rows.sheets(proposal)
         state = [(one.status, one.route, *((it.valid_from, it.valid_to) for it in rows.course(one))) for one in sheets]

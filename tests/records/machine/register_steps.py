@@ -15,14 +15,7 @@ from registry.file_register.services import drafting as file_drafting
 from registry.file_register.services import publishing
 from registry.file_register.services import steps as file_steps
 from registry.file_register.services.corrections import FILES, correct_personal_file
-from registry.file_register.services.steps import (
-    abolish_personal_file,
-    register_personal_file,
-    return_personal_file,
-    revise_personal_file,
-    submit_personal_file,
-    withdraw_personal_file,
-)
+from registry.file_register.services.steps import abolish_personal_file, register_personal_file, revise_personal_file
 from tests.file_register.factories import VALUES as FILE
 from tests.records.machine.steps import REASON, by, plain, result, step
 from tests.records.machine.ward import TODAY
@@ -71,9 +64,9 @@ def other_end(ward, row):
     return {"on": ward.day(), **why_abolished(row)}
 
 
-def shared_steps(table, create, submit, send_back, withdraw, register, revise, abolish, correct, its):
+def shared_steps(table, create, register, revise, abolish, correct, its):
     """Both registers have these; `its` is the `Register`, which names the shared ones."""
-    submitted, registered, abolished = ([service.__name__] for service in (submit, register, abolish))
+    submitted, registered, abolished = [its.submit], [register.__name__], [abolish.__name__]
 
     def declare(service, values, name="", **options):
         step(table, name=name or service.__name__, **options)(
@@ -114,13 +107,13 @@ def shared_steps(table, create, submit, send_back, withdraw, register, revise, a
     def give_back(row, result):
         """A return also takes back the parts of its filing that were submitted before."""
         earlier = {one.history.latest().request_id for one in filings.parts_of(result)}
-        return partial(send_back, row, reason=REASON) if len(earlier) == 1 else None
+        return partial(filings.send_back, row, reason=REASON) if len(earlier) == 1 else None
 
-    plain(submit, table, reason=False, weight=6, undo=give_back, after=[create])
-    plain(send_back, table, weight=0.5, undo=hand_on_again, after=submitted)
-    plain(withdraw, table, weight=0.5, after=[create])
+    plain(filings.submit, table, name=its.submit, reason=False, weight=6, undo=give_back, after=[create])
+    plain(filings.send_back, table, name=its.send_back, weight=0.5, undo=hand_on_again, after=submitted)
+    plain(filings.withdraw, table, name=its.withdraw, weight=0.5, after=[create])
     declare(register, day, weight=6, undo=unregister, after=submitted)
-    plain(revise, table, when=can_change, undo=by(withdraw, result))
+    plain(revise, table, when=can_change, undo=by(filings.withdraw, result))
     declare(abolish, day, when=can_change, weight=0.7, undo=by(undo_abolition, result, alone=True))
     declare(correct, words, weight=0.4)
     declare(correct_day, day, its.correct_day, when=lambda rows, row: not row.moved, weight=0.7, undo=old_day)
@@ -137,18 +130,16 @@ def shared_steps(table, create, submit, send_back, withdraw, register, revise, a
 
 
 shared_steps(
-    "activities", "create_activity", activities.submit_activity, activities.return_activity,
-    activities.withdraw_activity, activities.register_activity, activities.revise_activity, activities.abolish_activity,
-    corrections.correct_activity, corrections.ACTIVITIES,
+    "activities", "create_activity", activities.register_activity, activities.revise_activity,
+    activities.abolish_activity, corrections.correct_activity, corrections.ACTIVITIES,
 )  # fmt: skip
 shared_steps(
-    "files", "create_personal_file", submit_personal_file, return_personal_file,
-    withdraw_personal_file, register_personal_file, revise_personal_file, abolish_personal_file,
+    "files", "create_personal_file", register_personal_file, revise_personal_file, abolish_personal_file,
     correct_personal_file, FILES,
 )  # fmt: skip
 
 
-@step("activities", asked=department, weight=0.3, undo=by(activities.withdraw_activity, result))
+@step("activities", asked=department, weight=0.3, undo=by(filings.withdraw, result))
 def create_activity(ward, beside):
     values = {"name": ward.word("業務"), "number_as_printed": f"1304-{ward.random.randrange(1, 100):02}"}
     values["responsible"] = beside.department.head_title
@@ -169,7 +160,7 @@ def edit_activity(ward, version):
     )
 
 
-@step("activities", asked=department, weight=0.3, undo=by(withdraw_personal_file, result))
+@step("activities", asked=department, weight=0.3, undo=by(filings.withdraw, result))
 def create_personal_file(ward, beside):
     values = {"values": new_file(ward), "activities": [beside.activity]}
     return partial(file_drafting.create_personal_file, department=beside.department, **values)

@@ -47,7 +47,7 @@ def step(table, *, name="", action="", **options):
     return declare
 
 
-def plain(service, table, *, reason=True, dated=False, **options):
+def plain(service, table, *, name="", reason=True, dated=False, **options):
     """Declare a service that takes its row, and at most a reason and today as `on`."""
     given = {"reason": REASON} if reason else {}
 
@@ -55,7 +55,7 @@ def plain(service, table, *, reason=True, dated=False, **options):
         day = {"on": timezone.localdate()} if dated else {}
         return partial(service, row, **given, **day)
 
-    step(table, name=service.__name__, **options)(call)
+    step(table, name=name or service.__name__, **options)(call)
 
 
 def by(service, row=lambda row, result: row, **values):

@@ -5,20 +5,23 @@ from datetime import date, timedelta
 import pytest
 from django.utils import timezone
 
+from nerima_core.files import scanning
 from nerima_core.files.kinds import FileType
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.reorganizing import reorganize
 from registry.activities import services as activities
 from registry.activities.copies import queries as copies
 from registry.activities.copies.services import undo_entry_update, update_entries
+from registry.activities.corrections import ACTIVITIES
 from registry.activities.models import ActivityStatus
 from registry.activities.procedure import filings
 from registry.activities.procedure.corrections import undo_abolition, undo_registration
 from registry.activities.procedure.withdrawals import undo_withdrawal
-from registry.activities.scans import attach_activity_scan, remove_activity_scan
+from registry.activities.scans import SCANS as ACTIVITY_SCANS
 from registry.activities.transfers import services as transfers
-from registry.file_register.scans import attach_file_scan, remove_file_scan
+from registry.file_register.scans import SCANS as FILE_SCANS
 from registry.file_register.services import drafting
+from registry.file_register.services.corrections import FILES
 from registry.file_register.services.entry_days import correct_entry_days
 from registry.file_register.services.publishing import remove_file_entry
 from registry.file_register.services.renaming import rename_file_section
@@ -26,10 +29,7 @@ from registry.file_register.services.steps import (
     abolish_personal_file,
     register_personal_file,
     request_file_abolition,
-    return_personal_file,
     revise_personal_file,
-    submit_personal_file,
-    withdraw_personal_file,
 )
 from registry.records.sheets.kinds import OUTSOURCING
 from tests.file_register.factories import VALUES as FILE
@@ -43,7 +43,7 @@ from tests.reverses.running import clock
 from tests.reverses.ward import DAY, business_of
 
 SINCE = date(2024, 4, 1)
-SCAN = {"name": "見本.pdf", "content": SAMPLES[FileType.PDF]}
+SCAN = {"name": "見本.pdf", "content": SAMPLES[FileType.PDF], "title": ""}
 
 
 def create_activity(w):
@@ -55,9 +55,9 @@ def create_personal_file(w):
     return drafting.create_personal_file(department=w.department, values=FILE, actor=w.clerk)
 
 
-def shared_pairs(model, create, services, furnish, first_registration_leaves):
+def shared_pairs(model, create, its, scans, services, furnish, first_registration_leaves):
     """Both registers have these steps. Returns the start at which an entry is in force, and the pairs."""
-    attach, detach, submit, send_back, withdraw, resume, register, unregister, revise, abolish, revive = services
+    register, revise, abolish = services
 
     @start(on=DAY)
     def nothing(w):
@@ -69,7 +69,7 @@ def shared_pairs(model, create, services, furnish, first_registration_leaves):
 
     @start(draft)
     def submitted(w):
-        submit(w.version, actor=w.clerk)
+        filings.submit(w.version, actor=w.clerk)
 
     @start(submitted)
     def registered(w):
@@ -78,46 +78,46 @@ def shared_pairs(model, create, services, furnish, first_registration_leaves):
 
     @start(registered)
     def change_submitted(w):
-        w.change = submit(revise(w.version, reason=REASON, actor=w.clerk), actor=w.clerk)
+        w.change = filings.submit(revise(w.version, reason=REASON, actor=w.clerk), actor=w.clerk)
 
     def withdraw_result(w):
-        withdraw(w.result, reason=REASON, actor=w.clerk)
+        filings.withdraw(w.result, reason=REASON, actor=w.clerk)
 
     return registered, [
         Pair(create.__name__, nothing, create, withdraw_result, stays=withdrawn_first_version(model)),
         Pair(
-            attach.__name__,
+            scans.attach,
             draft,
-            lambda w: attach(w.version, **SCAN, actor=w.clerk),
-            lambda w: detach(w.result, reason=REASON, actor=w.clerk),
+            lambda w: scanning.attach(scans, w.version, **SCAN, actor=w.clerk),
+            lambda w: scanning.remove(scans, w.result, reason=REASON, actor=w.clerk),
             stays=STORED_FILE,
             stays_again=attached_again(f"{model}Scan"),
         ),
         Pair(
-            submit.__name__,
+            its.submit,
             draft,
-            lambda w: submit(w.version, actor=w.clerk),
-            lambda w: send_back(w.version, reason=REASON, actor=w.office),
+            lambda w: filings.submit(w.version, actor=w.clerk),
+            lambda w: filings.send_back(w.version, reason=REASON, actor=w.office),
             stays=returned(f"{model}Version.return_reason: '' -> *", "task *_drafts of *差戻し*"),
         ),
         Pair(
-            withdraw.__name__,
+            its.withdraw,
             submitted,
-            lambda w: withdraw(w.version, reason=REASON, actor=w.clerk),
-            lambda w: resume(w.version, reason=REASON, actor=w.clerk),
+            lambda w: filings.withdraw(w.version, reason=REASON, actor=w.clerk),
+            lambda w: undo_withdrawal(w.version, reason=REASON, actor=w.clerk),
         ),
         Pair(
             register.__name__,
             submitted,
             lambda w: register(w.version, on=DAY, actor=w.office),
-            lambda w: unregister(w.version, reason=REASON, actor=w.office),
+            lambda w: undo_registration(w.version, reason=REASON, actor=w.office),
             stays=first_registration_leaves,
         ),
         Pair(
             register.__name__,
             change_submitted,
             lambda w: register(w.change, on=DAY, reason=REASON, actor=w.office),
-            lambda w: unregister(w.change, reason=REASON, actor=w.office),
+            lambda w: undo_registration(w.change, reason=REASON, actor=w.office),
         ),
         Pair(
             revise.__name__,
@@ -130,7 +130,7 @@ def shared_pairs(model, create, services, furnish, first_registration_leaves):
             abolish.__name__,
             registered,
             lambda w: abolish(w.version, on=DAY, reason=REASON, actor=w.office),
-            lambda w: revive(w.version, reason=REASON, actor=w.office),
+            lambda w: undo_abolition(w.version, reason=REASON, actor=w.office),
         ),
     ]
 
@@ -146,27 +146,21 @@ def publish(w):
 activity, ACTIVITY_PAIRS = shared_pairs(
     "Activity",
     create_activity,
-    [
-        attach_activity_scan, remove_activity_scan, activities.submit_activity, activities.return_activity,
-        activities.withdraw_activity, undo_withdrawal, activities.register_activity,
-        undo_registration, activities.revise_activity, activities.abolish_activity,
-        undo_abolition,
-    ],
+    ACTIVITIES,
+    ACTIVITY_SCANS,
+    [activities.register_activity, activities.revise_activity, activities.abolish_activity],
     add_record,
     {"Activity.number: None -> '1303-01'": "a number that was given out is never given to another business"},
-)  # fmt: skip
+)
 file, FILE_PAIRS = shared_pairs(
     "PersonalFile",
     create_personal_file,
-    [
-        attach_file_scan, remove_file_scan, submit_personal_file, return_personal_file,
-        withdraw_personal_file, undo_withdrawal, register_personal_file,
-        undo_registration, revise_personal_file, abolish_personal_file,
-        undo_abolition,
-    ],
+    FILES,
+    FILE_SCANS,
+    [register_personal_file, revise_personal_file, abolish_personal_file],
     publish,
     {},
-)  # fmt: skip
+)
 
 
 def transfer(w):
@@ -199,7 +193,7 @@ def rename_section(w):
 def undo_renaming(w):
     """As every undone registration, the change waits for the office again, which withdraws it."""
     change = undo_registration(w.result, reason=REASON, actor=w.office)
-    withdraw_personal_file(change, reason=REASON, actor=w.office)
+    filings.withdraw(change, reason=REASON, actor=w.office)
 
 
 @start(on=DAY)

@@ -107,7 +107,7 @@ class _OfLayout(ServiceView):
     """On the layout that the address names: today's version, or that of `?version=`."""
 
     list_page = ("様式", "layout_list")
-    success_url = "layout_list"
+    success_url: Any = "layout_list"
     versions: list[SheetLayout]
     subject = None
 

@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterable, Mapping
 from copy import copy
 from dataclasses import dataclass
 from datetime import date, timedelta
-from typing import Any
+from typing import Any, cast
 from zlib import crc32
 
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
@@ -257,7 +257,7 @@ def _entered_on(sheet: RecordVersion, line: RenewalLine) -> list[ChangedFact]:
     label = kind_of(sheet).label
     if sheet.replaces is None:
         return [ChangedFact(f"{label}の追加", after=sheet.shown_title)]
-    cells = between(sheet.replaces, sheet).items()
+    cells = between(cast(RecordVersion, sheet.replaces), sheet).items()
     if sheet == line.draft:
         return [ChangedFact(cell.label, cell.before, cell.after) for name, cell in cells if name not in NEW_TERM]
     term = [PartialDate.of(day) for day in (line.starts_on, line.ends_on) if day]

@@ -34,6 +34,6 @@ def visit(office: User, documents: int) -> list[Callable[[], object]]:
     edit_documents(case, found=found, lock=case.lock, actor=SYSTEM)
     visitor, step = Visitor(office), reverse("decide_request", args=[case.pk])
     url = reverse("advance_request", args=[case.pk], query={"step": step})
-    preview = partial(visitor.post, url, {"kind": OutcomeKind.PARTIAL, "preview": 1})
+    preview = partial(visitor.post, url, {"kind": OutcomeKind.PARTIAL, "preview": 1}, step=step)
     preview()  # logs the look; and the first POST after a write compares other requests' submitted papers
     return [visitor.getter(case.get_absolute_url()), preview]

@@ -44,9 +44,10 @@ class Visitor:
         """`get` as a call to measure."""
         return partial(self.get, url)
 
-    def post(self, url: str, data: dict[str, Any], *, status: int = 200) -> HttpResponse:
-        """What the server answers to a form; `status` 303 or 302 after a save."""
-        token = page_tokens.sign(page_tokens.new_opening(_END_OF_TRAIL), self.user.pk)
+    def post(self, url: str, data: dict[str, Any], *, status: int = 200, step: str = "") -> HttpResponse:
+        """What the server answers to a form; `status` 303 or 302 after a save. `step`: as `page_versions.step_path`."""
+        opening = page_tokens.new_opening(_END_OF_TRAIL)._replace(step=step)
+        token = page_tokens.sign(opening, self.user.pk)
         return _expect(self.client.post(url, {page_tokens.FIELD: token} | data, secure=True), status)
 
 

@@ -1,6 +1,7 @@
 """Two long cases with approval on. `PAPERS=folder` keeps each paper's PDF, and pictures of the pages of approval."""
 
 import os
+from datetime import timedelta
 from itertools import count
 from pathlib import Path
 
@@ -93,7 +94,8 @@ class Office:
 def fill_letter(page):
     for box in page.locator("main textarea:visible").all():
         box.fill(box.input_value().replace(TO_FILL, "見本") or "見本")
-    for box, value in zip(page.locator("main [name^=blank_]:visible").all(), (DAY, DAY, "3", "110円"), strict=False):
+    values = (DAY, format_date(TODAY + timedelta(days=30)), "3", "110円")
+    for box, value in zip(page.locator("main [name^=blank_]:visible").all(), values, strict=False):
         box.fill(value)
 
 

@@ -30,7 +30,7 @@ ROWS_THAT_TAKE_NO_CELLS = """() => {
 }"""
 # Each field is thought over, not brought from a table.
 QUESTIONS = {"edit_checklist", "add_supervision", "correct_supervision", "answer_duties", "complete_statement"}
-QUESTIONS |= {"answer_self_check", "view_disclosurerequest", "view_incident"}
+QUESTIONS |= {"answer_self_check", "view_disclosurerequest", "view_incident", "confirm_accounts"}
 QUESTIONS |= {"view_meeting", "meeting_results", "meeting_attendance"}  # who explained each item
 
 

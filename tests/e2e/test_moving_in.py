@@ -320,7 +320,7 @@ def carry_an_incident(city, clerk, office):
         ("プレスリリース", "", "札幌市プレスリリース"),
         ("審議会への報告", "", "市の対応"),
     ):
-        incident.draft(office, kind, under, is_first_for_outside=kind == "本人への通知")
+        incident.draft(office, kind, under, is_first_for_outside=kind == "本人への通知", measures="2人で確認します。")
         incident.fill_gaps(office, "なし")
         assert words in city.paper(office, "PDF出力"), kind
         incident.issue(office)

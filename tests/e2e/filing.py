@@ -153,7 +153,7 @@ def open_waiting(page: Page, title: str) -> None:
 
 def take_step(page: Page, link: str, button: str = "", texts: dict[str, str] | None = None) -> None:
     """From the file's page through the page of a step and back."""
-    page.get_by_role("link", name=link, exact=True).click()
+    page.get_by_role("link", name=link, exact=True).first.click()
     fill(page, texts or {})
     page.get_by_role("button", name=button or link, exact=True).click()
     page.wait_for_url(re.compile(r"/proposals/\d+/$"))

@@ -95,7 +95,7 @@ def write_account(page, **parts):
     follow(button)
 
 
-def draft(page, kind, law="", *, is_first_for_outside=False, **parts):
+def draft(page, kind, law="", *, is_first_for_outside=False):
     """A drafted sheet, on the page on which it is read. The first for outsiders leads to the account before."""
     page.get_by_role("link", name=re.compile(r"^書類( \d+)?$")).click()
     page.get_by_role("region", name="書類").get_by_role("link", name="書類を作成").click()
@@ -104,7 +104,7 @@ def draft(page, kind, law="", *, is_first_for_outside=False, **parts):
         field(page, "法律").select_option(label=law)
     page.get_by_role("button", name="下書き作成").click()
     if is_first_for_outside:
-        write_account(page, **parts)
+        write_account(page)
         draft(page, kind)
     expect(page.locator(".chip", has_text="下書き").first).to_be_visible()
 

@@ -318,9 +318,9 @@ def carry_an_incident(city, clerk, office):
         ("漏えい等報告（速報）", law, "御中札幌市長"),
         ("本人への通知", "", "札幌市長"),
         ("プレスリリース", "", "札幌市プレスリリース"),
-        ("審議会への報告", "", "市の対応"),
+        ("審議会への報告", "", "税政部市民税課"),
     ):
-        incident.draft(office, kind, under, is_first_for_outside=kind == "本人への通知", measures="2人で確認します。")
+        incident.draft(office, kind, under, is_first_for_outside=kind == "本人への通知")
         incident.fill_gaps(office, "なし")
         assert words in city.paper(office, "PDF出力"), kind
         incident.issue(office)

@@ -258,8 +258,8 @@ def test_a_year_of_the_demo_in_which_nobody_acts(night, settings, tmp_path):
         night(today + timedelta(days=days), reminders.send_all if days in rounds else legal_only)
     for user in (officer, head):
         sent = Notice.objects.filter(user=user, text__startswith="法定")
-        for day, count in Counter(due.day for due in legal).items():
-            words = f"の期限は、{format_date(day, 'weekday')}です"
+        for (day, is_guideline), count in Counter((due.day, due.is_guideline) for due in legal).items():
+            words = f"の{'目安' if is_guideline else '期限'}は、{format_date(day, 'weekday')}です"
             on = [timezone.localdate(row.created_at) for row in sent for _ in range(row.text.count(words))]
             assert (len(on), max(on) <= day) == (count, True), (user, day)
     a_day = Counter((row.user_id, timezone.localdate(row.created_at)) for row in Notice.objects.all())

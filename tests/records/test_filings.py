@@ -83,7 +83,8 @@ def test_every_field_that_takes_a_comment_is_answered_from_that_comment(code):
         edit_url, reply_url = sheet.root.get_element_by_id(f"comment-{comment.pk}").xpath(".//@action | .//a/@href")
         question = clerk.open(edit_url)
         names = question.fields(question.root.get_element_by_id("questions"))
-        assert comment.field in {name.partition(".")[0] for name in names}
+        asked = "activity" if comment.field == "activity_number" else comment.field  # the list gives the number
+        assert asked in {name.partition(".")[0] for name in names}
         assert COMMENT in question.response.text
         clerk.client.post(reply_url, {"reply": "記載のとおりです。"})
     assert main_buttons(resume(clerk, proposal)) == ["承認依頼"]

@@ -54,6 +54,7 @@ class MeetingForm(WardForm):
         "closed_ground": "非公開のときは必須",
         "replies_due_on": "書面開催のときは必須",
         "term": "空欄のときは日付から判断",
+        "number": "後の日の会議があるときは必須",
     }
 
     def clean(self) -> dict[str, Any]:

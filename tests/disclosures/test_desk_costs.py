@@ -38,7 +38,8 @@ def test_no_view_of_the_desk_takes_more_than_46_queries():
         (button,) = page.xpath("//main//*[contains(@class, 'btn-p')]")
         form = next(button.iterancestors("form"))
         blank = {box.name: "見本" for box in form.xpath(".//*[@id='rows']/details[@open]//textarea")}
-        response = client.post(button.get("formaction") or form.action, values_of(form, button) | blank | typed)
+        typed = blank | {"checked_titles": form.xpath(".//*[@name='checked_titles']/@value")} | typed
+        response = client.post(button.get("formaction") or form.action, values_of(form, button) | typed)
         assert response.status_code == 303, words(html.fromstring(response.text).find_class("summary-errors")[0])
         return response["Location"]
 

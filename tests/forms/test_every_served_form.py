@@ -33,6 +33,9 @@ MAY_DROP_TEXT = {
     "answer_self_check": "only a 否 has a measure, so one beside another reply is not stored",
     "approve_dispatch": "the comment is stored, but encrypted and not on the next page",
     "return_dispatch": "as `approve_dispatch`",
+    "confirm_account": "「写す」 replaces the text of the box that it names",
+    "confirm_accounts": "as `confirm_account`",
+    "settle_incident": "as `confirm_account`",
 }
 
 TRIED_FIELDS = 4
@@ -237,6 +240,8 @@ def test_a_whole_number_with_a_full_stop_before_three_digits_is_refused_with_its
             if is_whole and not field.widget.is_hidden and (key := f"{type(form).__name__}.{name}") not in tried:
                 tried.add(key)
                 form.is_bound, form.data = True, QueryDict(f"{form.add_prefix(name)}=2.000", mutable=True)
+                for group, *_ in getattr(form, "GROUPS", ()):  # else it is refused as the answer to no question
+                    form.data[form.add_prefix(f"{group}-group")] = ""
                 form.full_clean()
                 if "ピリオド" not in str(form.errors.get(name)):
                     faults.append(key)

@@ -64,7 +64,7 @@ def test_every_page_is_cheap_writes_nothing_and_says_once_why_a_step_is_final():
             end_transaction()
             if page.name in RULES and (reason := RULES[page.name].final) and page.name not in said:
                 assert answer.status_code == 200, page
-                if page.name == "issue_statement" and answer.context["missing"]:
+                if page.name == "issue_statement" and (answer.context["missing"] or answer.context["unready_account"]):
                     continue  # it offers no issuing yet
                 notes = texts(answer, of_class("note-warn"))
                 said[page.name] = notes.count(f"この操作は取り消せません。{reason}")

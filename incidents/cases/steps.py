@@ -43,14 +43,16 @@ class Progress(ReportSteps, NoticeSteps, PublicationSteps):
         further_words = [*self._updates(Audience.PERSONS, Audience.PRESS), self._publication()]
         further_reports = list(self._updates(Audience.STATE))
         account = list(self._account())
+        new_facts = list(new_fact_steps(self.incident, self.may))
         if self._is_closed and not closing.done:  # what the law asks for needs the reopening, so that leads
+            new_facts = [replace(step, optional=True) for step in new_facts]
             account = [replace(step, optional=True) for step in account]
             further_words = [replace(step, optional=True) for step in further_words]
             further_reports = [replace(step, optional=True) for step in further_reports]
         return [
             self._acceptance(),
             *self._of_the_department(),
-            *new_fact_steps(self.incident, self.may),
+            *new_facts,
             *earlier_day_steps(self.incident, self.may),
             self._with_own_rules(self._judgement()),
             *other_organ_steps(self.incident, self.duties, self.may),

@@ -114,7 +114,7 @@ class IncidentInvariants(OutwardInvariants):
         elif uncovered := self.uncovered_duties():
             # Whether a paper has left may be corrected after the closing; the page then asks to reopen the case.
             assert self.memory.sent_while_open != sent, uncovered
-            assert self.leading_step().title == "対応の再開"
+            assert self.leading_step().title == "対応の再開", self.leading_step()
 
     def promises(self):
         """By the code of their tasks, the titles that those must have."""

@@ -76,7 +76,7 @@ def test_an_export_comes_in_again_as_the_same(code):
     assert len(table) > 0
     others = [draft for draft in found.drafts if draft.outcome != Outcome.SAME]
     assert [(draft.title, draft.faults, draft.changes) for draft in others] == []
-    assert (found.unknown, found.absent) == ([], [])
+    assert (found.matched, found.absent) == (list(table.headers), [])
 
 
 @pytest.mark.parametrize("code", CODES)

@@ -8,6 +8,7 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
 from django.utils import timezone
+from django.utils.decorators import method_decorator
 from django.views.decorators.http import require_http_methods
 
 from incidents.account import services
@@ -23,6 +24,7 @@ from incidents.outward import drafts
 from incidents.publication import publishing, yearly
 from incidents.statements.joint_releases import statements_about
 from nerima_core.common import fiscal_year
+from nerima_core.common.repeated_reads import shares_reads
 from nerima_core.common.text import row_number
 from nerima_core.common.views import answer_form, go_to
 from nerima_core.history import conflicts
@@ -40,6 +42,7 @@ _PAGE_LABELS = {"発生日": "発生月", "件数・人数": "影響範囲"}
 _MOST_AT_ONCE = 30  # with all their boxes they stay below Django's limit of fields in a request
 
 
+@method_decorator(shares_reads, name="get")
 class ConfirmAccountView(IncidentFormView):
     """`?for=` names a kind of paper whose parts are required, besides the papers that are owed or made."""
 
@@ -81,6 +84,7 @@ def page_items(account: Account) -> list[tuple[str, str]]:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
+@shares_reads
 def confirm_accounts(request: SignedInRequest) -> HttpResponse:
     """The accounts that hold up the table of `?year=`, or the batch of `?period=`."""
     today = timezone.localdate()

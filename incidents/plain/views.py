@@ -5,6 +5,7 @@ from typing import Any
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
+from django.utils.decorators import method_decorator
 
 from incidents.account.forms import COPY
 from incidents.account.versions import public_actor
@@ -15,10 +16,12 @@ from incidents.plain.conditions import is_plain
 from incidents.plain.forms import SettleIncidentForm
 from incidents.plain.services import NotPlain, settle_incident
 from incidents.publication.publishing import policy_on, suggestion
+from nerima_core.common.repeated_reads import shares_reads
 from nerima_core.common.views import go_to
 from nerima_core.history.errors import StalePage
 
 
+@method_decorator(shares_reads, name="get")
 class SettleIncidentView(IncidentFormView):
     form_class = SettleIncidentForm
     form_takes = {"incident": "object"}

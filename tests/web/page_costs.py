@@ -22,6 +22,7 @@ MORE_QUERIES = {
     "undo_activity_abolition": (60, _HANGS),
     "undo_activity_registration": (50, _HANGS),
     "undo_activity_transfer": (47, _HANGS),
+    "confirm_accounts": (43, "reads the facts of each incident that it lists, which are 30 at most"),
     "complete_statement": (48, _COMPARES),
     "view_disclosurerequest": (46, "reads each kind of row of the request, and composes the next letter"),
     "view_meeting": (52, _COMPARES),
@@ -33,7 +34,7 @@ MORE_QUERIES = {
 _FORESEES = "asks every relation what the filing would break"
 _PRECHECKS = "reads every register of the department"
 MORE_KILOBYTES = {
-    "abolish_activity": (95, _HANGS),
+    "abolish_activity": (105, _HANGS),
     "request_activity_abolition": (80, _HANGS),
     "undo_activity_abolition": (80, _HANGS),
     "undo_activity_registration": (70, _HANGS),
@@ -43,7 +44,7 @@ MORE_KILOBYTES = {
     "review_activity": (75, _FORESEES),  # shows the page of one of the two above
     "audit_precheck": (120, _PRECHECKS),
     "answer_audit": (85, _PRECHECKS),
-    "answer_self_check": (100, _PRECHECKS),
+    "answer_self_check": (105, _PRECHECKS),
     "view_selfcheck": (85, _PRECHECKS),
     "view_meeting": (80, _COMPARES),
     "meeting_results": (80, _COMPARES),

@@ -10,7 +10,7 @@ from nerima_core.web.forms import StepForm
 from registry.records.models import Partner, RecordVersion
 from registry.records.partners.changes import changes_partner
 from registry.records.partners.links import keeps_link, new_partner, suggested_partner, with_partners
-from registry.records.partners.names import partner_key, partner_named
+from registry.records.partners.names import PartnerBook, partner_key
 from registry.records.partners.periods import Sheet
 
 _NEW = "new"
@@ -56,10 +56,12 @@ class PartnerChoices:
 def _partner_field(sheet: Sheet) -> forms.ChoiceField:
     suggested = suggested_partner(sheet)
     choices: list[tuple[object, object]] = [(_NONE, "登録しない（総称、個人、複数の団体）")]
-    if partner_named(sheet.partner_name) is None:
+    book = PartnerBook()
+    if book.find(sheet.partner_name) is None:
         choices.insert(0, (_NEW, "新しい相手方として登録する"))
     today = timezone.localdate()
-    known = [(partner.pk, partner.label_on(today)) for partner in Partner.objects.only("name", "former_names")]
+    partners = sorted(book.by_pk.values(), key=lambda partner: partner.name)
+    known = [(partner.pk, partner.label_on(today)) for partner in partners]
     choices.append(("台帳にある相手方", known))
     return forms.ChoiceField(
         label=f"相手方の台帳（{sheet.partner_name}）",

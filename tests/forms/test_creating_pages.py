@@ -218,6 +218,7 @@ MAY_CREATE_AGAIN = {
 def test_every_step_whose_service_gives_a_new_row_its_token_says_that_it_creates():
     steps = {name: view for name, view in views() if isinstance(view, type) and issubclass(view, FormStep)}
     services = {name: view.service for name, view in steps.items() if hasattr(view, "service")}
-    creating = {name for name, service in services.items() if "uuid4()" in inspect.getsource(service)}
+    functions = {name: getattr(service, "func", service) for name, service in services.items()}  # some are partials
+    creating = {name for name, function in functions.items() if "uuid4()" in inspect.getsource(function)}
     assert "receive_complaint" in creating
     assert {name for name in creating if not steps[name].creates} == MAY_CREATE_AGAIN.keys()

@@ -6,7 +6,6 @@ from dataclasses import dataclass
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 
-from nerima_core.common.contexts import set_to
 from nerima_core.common.fields import completed_dates
 from nerima_core.common.middleware import Middleware
 from nerima_core.dispatches.services.lapses import lapse_changed_approvals
@@ -37,7 +36,7 @@ class AfterStepMiddleware(Middleware):
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
         date_sentences: list[str] = []
-        with watch_writes() as writes, set_to(completed_dates, date_sentences):
+        with watch_writes() as writes, completed_dates.set(date_sentences):
             response = self.get_response(request)
         answered = AnsweredRequest(request, response, writes, date_sentences)
         for follow_up in FOLLOW_UPS:

@@ -122,7 +122,7 @@ def manage(argv: list[str]) -> None:
         execute_from_command_line(argv)
     except WrongKeys as wrong:
         sys.exit(f"実行できません（何も保存していません）: {wrong}")
-    except (OperationalError, ProgrammingError):
+    except OperationalError, ProgrammingError:
         if "migrate" in argv or not _lacks_tables():
             raise
         sys.exit(

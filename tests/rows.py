@@ -1,6 +1,7 @@
 """行の写し: every row of the application's tables as the engine itself writes it, and the stored files beside them."""
 
 from dataclasses import dataclass
+from itertools import batched
 from typing import Any
 
 from django.apps import apps
@@ -9,7 +10,6 @@ from django.contrib.contenttypes.models import ContentType
 from django.core.files.base import ContentFile
 from django.db import connection
 
-from nerima_core.common.batches import batched
 from nerima_core.files.models import StoredFile
 from nerima_core.files.services import raw_content
 from nerima_core.files.storage import place_of, store

@@ -11,7 +11,6 @@ from datetime import UTC, datetime, timedelta
 from functools import cache, partial
 from itertools import count
 from pathlib import Path
-from typing import TypeVar
 from unittest.mock import patch
 
 import pytest
@@ -27,7 +26,6 @@ from tests import clock, rows
 from tests.ending import end_transaction
 from tests.kept import digest, kept
 
-Loaded = TypeVar("Loaded")
 _NUMBERS = count()
 NOT_THE_WARDS = {"tests", "docs", "var", "bin", "static"}
 
@@ -72,7 +70,7 @@ def _state() -> str:
 
 
 @contextmanager
-def standing(load: Callable[[], Loaded], blocker: DjangoDbBlocker) -> Iterator[Loaded]:
+def standing[Loaded](load: Callable[[], Loaded], blocker: DjangoDbBlocker) -> Iterator[Loaded]:
     """What `load` writes in one transaction, in which each test of the module has a savepoint of its own.
 
     For a module-scoped fixture. What commits for real or wants an empty database belongs to another module.
@@ -90,7 +88,7 @@ def standing_ward(name: str, blocker: DjangoDbBlocker) -> Iterator[None]:
         yield
 
 
-def shared(build: Callable[[], Loaded], scope: str = "module") -> tuple:
+def shared[Loaded](build: Callable[[], Loaded], scope: str = "module") -> tuple:
     """Two fixtures for costly rows: one builds them once for the module, the other gives each test its own objects.
 
     `_rows, business = shared(build)`. Every test of the module finds the rows in the database; it may have several,

@@ -66,7 +66,7 @@ class Matter:
         raise NotImplementedError
 
     @classmethod
-    def offered(cls, day: date, *, also_listed: bool) -> list["Matter"]:
+    def offered(cls, day: date, *, also_listed: bool) -> list[Matter]:
         """Return those that are on no agenda yet, or were put off."""
         items = _ON_AGENDA.filter(matter_kind=cls.code, matter_row=OuterRef("pk"))
         is_over = Q(outcome__is_undone=False)

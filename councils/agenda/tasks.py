@@ -60,7 +60,7 @@ class Candidates(Secretariats, Proposals):
     def consultations(self) -> set[int]:
         return set(candidates(BlockKind.CONSULTATION).values_list("pk", flat=True))
 
-    def task(self, row: "WithAnnotations[Proposal, _Arrival]") -> Task:
+    def task(self, row: WithAnnotations[Proposal, _Arrival]) -> Task:
         if not self.may(["choose_meeting"]):
             return self.line(row, verb="審議会の結果を登録する", button="登録")  # the meetings are kept elsewhere
         task = self.line(row, step_url=reverse("choose_meeting", args=[row.pk]))
@@ -162,7 +162,7 @@ class ProposalsToAccept(Proposals):
             goes_to_meeting |= Q(Exists(sheets.exclude(route=Route.NOTIFICATION)))
         return super().read(rows.annotate(papers_due_on=Case(When(goes_to_meeting, then=Subquery(first)))))
 
-    def task(self, row: "WithAnnotations[Proposal, _Deadline]") -> Task:
+    def task(self, row: WithAnnotations[Proposal, _Deadline]) -> Task:
         if (due := row.papers_due_on) is None:
             return self.line(row)
         detail = f"{row.department.full_name}　会議資料の期限まで"

@@ -99,7 +99,7 @@ class FollowUpsToReport(Secretariats):
         listed = matters.open_items(matters.Answer.code, OuterRef("pk"))
         return super().read(rows.annotate(has_meeting=Exists(later), is_listed=Exists(listed)))
 
-    def task(self, row: "WithAnnotations[FollowUp, _LaterMeeting]") -> Task:
+    def task(self, row: WithAnnotations[FollowUp, _LaterMeeting]) -> Task:
         if not row.has_meeting or row.answered_on is None:
             return self.line(row, detail="つぎの会議を待っています。", is_awaited=True)
         if row.is_listed:

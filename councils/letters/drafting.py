@@ -118,7 +118,7 @@ class _Resolution(TypedDict):
 
 
 @read_once
-def _decision_on(item: AgendaItem) -> "WithAnnotations[Outcome, _Resolution] | None":
+def _decision_on(item: AgendaItem) -> WithAnnotations[Outcome, _Resolution] | None:
     return queries.decisions().filter(item=item).select_related("item").first()
 
 

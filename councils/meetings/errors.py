@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 class NoBodyRule(DomainError):
     """定めなし: nothing says how the body numbers its meetings on the day."""
 
-    def __init__(self, body: "Body", day: date) -> None:
+    def __init__(self, body: Body, day: date) -> None:
         super().__init__(
             f"{body}の定め（回の数え方、定足数など）が、{format_date(day)}にはありません。管理者がマスタ管理で登録します。"
         )

@@ -9,7 +9,6 @@ from django.db.models import Min, Model
 from django.utils import timezone
 
 from councils.models import AgendaItem, Amendment, Body, ComparedProvision, Meeting, MeetingPaper, MeetingStatus
-from nerima_core.common.contexts import set_to
 from nerima_core.history.past import tables_at
 from nerima_core.organization.models import Department
 from nerima_core.printing.marks import IGNORES_MOVES
@@ -56,5 +55,5 @@ def as_held(meeting: Meeting) -> Iterator[Meeting]:
         return
     sources: list[type[Model]] = [Department, Body, Amendment, ComparedProvision]
     sources += apps.get_app_config("records").get_models()
-    with tables_at(moment, sources, subject=meeting), set_to(IGNORES_MOVES, not meeting.marks_moves):
+    with tables_at(moment, sources, subject=meeting), IGNORES_MOVES.set(not meeting.marks_moves):
         yield Meeting.objects.select_related("body", "term").get(pk=meeting.pk)

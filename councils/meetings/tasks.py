@@ -115,7 +115,7 @@ class MeetingsAhead(Secretariats):
         )
         return super().read(counted)
 
-    def task(self, row: "WithAnnotations[Meeting, _Preparation]") -> Task:
+    def task(self, row: WithAnnotations[Meeting, _Preparation]) -> Task:
         missing = f"　資料のない議題 {row.bare}件" if row.bare else ""
         late = "　開催日を過ぎています" if row.held_on < self.day else ""
         detail = f"諮問 {row.asked}件　報告 {row.told}件{missing}{late}"
@@ -140,7 +140,7 @@ class MeetingsAhead(Secretariats):
         countdown = Countdown((row.held_on - self.day).days)
         return self.line(row, detail=detail, countdown=countdown, begins_on=begins_on, **step)
 
-    def _reissue_task(self, row: "WithAnnotations[Meeting, _Preparation]") -> Task | None:
+    def _reissue_task(self, row: WithAnnotations[Meeting, _Preparation]) -> Task | None:
         """Owed at once, since the members still go by the old notice. From the 決裁依頼 on, its dispatch has it."""
         is_moved = row.status == MeetingStatus.CONVENED and hasattr(row, "convocation") and row.convocation.is_outdated
         if not is_moved or Dispatch.objects.of(NOTICE_KIND, row.pk).submitted().exists():
@@ -164,7 +164,7 @@ class MeetingsAhead(Secretariats):
         cancelled = Meeting.objects.filter(status=MeetingStatus.CANCELLED, held_on__gte=self.day)
         return self.read(self.permitted(cancelled, ("view_meeting",)))
 
-    def dates(self, row: "WithAnnotations[Meeting, _Preparation]") -> Iterator[Due]:
+    def dates(self, row: WithAnnotations[Meeting, _Preparation]) -> Iterator[Due]:
         """Never late here: whether papers or answers are still missing, the meeting's own page says."""
         yield from self.entry(row, is_event=True, starts_at=row.starts_at, ends_at=row.ends_at, place=row.place)
         days = {

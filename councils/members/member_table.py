@@ -136,7 +136,7 @@ class MemberResource(RegisterResource):
         present = [column for column in self.columns if row.get(column.label) is not None]
         try:
             trial.values = {column.attribute: column.widget.clean(row[column.label]) for column in present}
-        except (ValueError, ValidationError):
+        except ValueError, ValidationError:
             return None
         self.settle(trial)
         return trial.values

@@ -7,7 +7,7 @@ for each request.
 from collections.abc import Callable, Hashable, Sequence
 from copy import copy
 from functools import cache
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from django.db.models import Exists, ForeignKey, Model, OuterRef, Prefetch, QuerySet, prefetch_related_objects
 
@@ -39,8 +39,6 @@ _OF_THE_PAGE = RELATIONS | {
 }  # fmt: skip
 # The key of a row that is only previewed: no stored row has it, and a query may ask for it.
 UNSAVED = -1
-T = TypeVar("T")
-Row = TypeVar("Row", bound=AboutRequest)
 
 
 def prefetch(cases: Sequence[DisclosureRequest], *names: str) -> None:
@@ -97,7 +95,7 @@ def _link_rows(case: DisclosureRequest) -> None:
                 setattr(row, field.name, other)
 
 
-def once(case: DisclosureRequest, key: Hashable, read: Callable[[], T]) -> T:
+def once[T](case: DisclosureRequest, key: Hashable, read: Callable[[], T]) -> T:
     """Something else that is read for a request; only once where all its rows were prefetched, or by a page."""
     kept = _kept(case) if case.read_once is None else case.read_once
     if key not in kept:
@@ -163,7 +161,7 @@ def with_rows(case: DisclosureRequest, **rows: list[Any]) -> DisclosureRequest:
     return preview
 
 
-def copied(row: Row, case: DisclosureRequest) -> Row:
+def copied[Row: AboutRequest](row: Row, case: DisclosureRequest) -> Row:
     """A row of `case` that can be changed without changing the one that was prefetched."""
     row = copy(row)
     row.case = case  # type: ignore[attr-defined]

@@ -6,7 +6,7 @@ From fixtures/demo/<ward>-requests.json: no source says anything of a single req
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date, timedelta
 from operator import itemgetter
-from typing import Any, TypeVar
+from typing import Any
 
 from disclosures.deadlines.services.deadlines import recount
 from disclosures.demo.demo_samples import Sample, receive_sample, write_appeals, write_people, write_samples
@@ -31,8 +31,6 @@ from registry.records.demo.demo import DemoWard
 ACTION = "load_demo"
 WITHDRAWN_AFTER = 5  # days
 LEFT_AT_THE_END = 21  # days of the year without new requests, so that a late one moved to an open day stays in it
-
-Value = TypeVar("Value")
 
 
 def load_requests(ward: DemoWard) -> None:
@@ -74,7 +72,7 @@ def _samples(plan: Mapping[str, Any], data: Mapping[str, Any]) -> Iterator[Sampl
         yield Sample(kind, requester, is_resident, received_on, outcome, received_on + days, texts)
 
 
-def spread(shares: Sequence[tuple[Value, int]]) -> list[Value]:
+def spread[Value](shares: Sequence[tuple[Value, int]]) -> list[Value]:
     """Each value as often as its share says, evenly mixed."""
     places = [((place + 0.5) / count, value) for value, count in shares for place in range(count)]
     return [value for _, value in sorted(places, key=itemgetter(0))]

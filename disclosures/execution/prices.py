@@ -15,7 +15,7 @@ class Quantity:
     colour_sheets: int = 0
     discs: int = 0
 
-    def __add__(self, other: "Quantity") -> "Quantity":
+    def __add__(self, other: Quantity) -> Quantity:
         return Quantity(self.sheets + other.sheets, self.colour_sheets + other.colour_sheets, self.discs + other.discs)
 
     def __bool__(self) -> bool:

@@ -197,7 +197,7 @@ class Outcome(AboutRequest, TrackedModel):
     def __str__(self) -> str:
         return f"{self.case.number}　{self.get_kind_display()}"
 
-    def covers(self, document: "Document") -> bool:
+    def covers(self, document: Document) -> bool:
         """Whether it is about `document`. A draft that names neither documents nor a part is about all that is left."""
         if not self.is_draft:
             return document.outcome_id == self.pk

@@ -41,7 +41,7 @@ class ClosedDay(Dated):
             return
         try:
             date(_LEAP_YEAR, self.month, self.day)
-        except (ValueError, OverflowError):
+        except ValueError, OverflowError:
             raise ValidationError({"day": "暦にない月日です。月と日を確認してください。"}) from None
         if self.is_open and (1, 3) < (self.month, self.day) < (12, 29):
             raise ValidationError({"is_open": "選択できるのは、12月29日から1月3日までの日です。"})

@@ -45,7 +45,7 @@ class TermPolicyQuerySet(PeriodQuerySet):
         """Those of which `TermPolicy.is_statutory_maximum` holds."""
         return self.filter(regime=Regime.ACT, is_confirmed=False, days=STATUTORY_DAYS)
 
-    def of(self, kind: RequestKind, day: date) -> "TermPolicy":
+    def of(self, kind: RequestKind, day: date) -> TermPolicy:
         """The policy for a request of `kind` received on `day`. Raises DomainError."""
         row: TermPolicy | None = self.as_of(day).filter(kind=kind).first()
         if row is None:

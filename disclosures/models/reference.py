@@ -26,7 +26,7 @@ def _authority_field() -> models.CharField:
     return models.CharField("代理権の種類", max_length=12, choices=Authority, blank=True, help_text=help_text)
 
 
-def authority_of(row: "RequesterKind | ProofKind") -> Authority:
+def authority_of(row: RequesterKind | ProofKind) -> Authority:
     """As the office has set it, else as the row's name says."""
     named = [kind for kind, words in _AUTHORITY_WORDS.items() if any(word in row.name for word in words)]
     return Authority(row.authority or (named[0] if len(named) == 1 else Authority.EITHER))

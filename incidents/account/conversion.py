@@ -5,6 +5,7 @@ No public page and no issued table changes, and a task is neither raised nor los
 
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
+from itertools import batched
 from typing import Any
 
 from django.db import transaction
@@ -41,7 +42,6 @@ from incidents.models import (
 from incidents.models.choices import MEDIA, Harm
 from incidents.publication import sheets
 from incidents.publication.publishing import is_published
-from nerima_core.common.batches import batched
 from nerima_core.common.municipality import localize
 from nerima_core.history.bulk import create_all_as
 from nerima_core.history.writing import SYSTEM

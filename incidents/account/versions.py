@@ -79,7 +79,7 @@ class Account:
     state_month: str = ""  # in which the office first confirmed this `state`
 
     @classmethod
-    def of(cls, version: AccountVersion) -> "Account":
+    def of(cls, version: AccountVersion) -> Account:
         parts = {name: getattr(version, name) for name in PARTS}
         return cls(version.number or 0, version.confirmed_on, version.no_names, **parts, **version.shown)
 

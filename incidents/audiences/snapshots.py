@@ -68,7 +68,7 @@ class Snapshot:
     coverage: Coverage = field(default_factory=Coverage)
 
     @classmethod
-    def of_record(cls, record: FactRecord) -> "Snapshot":
+    def of_record(cls, record: FactRecord) -> Snapshot:
         return cls(record.facts, Coverage(**record.coverage))
 
     def words(self, name: str) -> str:

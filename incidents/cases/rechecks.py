@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from datetime import date
 from functools import partial
+from itertools import batched
 
 from django.db.models import Model, Q, QuerySet
 
@@ -31,7 +32,6 @@ from incidents.models import (
 from incidents.publication import yearly
 from incidents.publication.sheets import as_it_stands
 from nerima_core.common import fiscal_year, municipality
-from nerima_core.common.batches import batched
 from nerima_core.dispatches.models import Dispatch
 from nerima_core.history.rechecks.comparisons import NO_ROW, Reach, Recheck, through
 

@@ -1,14 +1,10 @@
 """An incident's rows that were not removed, read once for all the parts of a page."""
 
-from typing import TypeVar
-
 from django.db.models import Model
 
 from nerima_core.common.repeated_reads import read_once
 
-Row = TypeVar("Row", bound=Model)
-
 
 @read_once
-def rows_of(model: type[Row], incidents: tuple[int, ...]) -> list[Row]:
+def rows_of[Row: Model](model: type[Row], incidents: tuple[int, ...]) -> list[Row]:
     return list(model._default_manager.filter(incident__in=incidents, is_removed=False))

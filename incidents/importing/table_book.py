@@ -40,7 +40,7 @@ class TableRow:
     cause: Expanded
     facts: RowFacts
     shared: list[Shared] = field(default_factory=list)
-    above: "TableRow | None" = None
+    above: TableRow | None = None
 
     @property
     def told(self) -> Told | None:

@@ -284,7 +284,7 @@ class YearlyTableQuerySet(TrackedQuerySet):
         """基準日: the tables that were published by `day`."""
         return self.filter(issued_on__lte=day)
 
-    def of_year(self, year: int) -> "YearlyTable":
+    def of_year(self, year: int) -> YearlyTable:
         """The table of a fiscal year; one that is not saved where nobody has edited or issued it."""
         return self.filter(fiscal_year=year).first() or YearlyTable(fiscal_year=year)
 

@@ -1,7 +1,7 @@
 """What the pages about one paper share: finding it, and a form that stands beside its preview."""
 
 from functools import cached_property
-from typing import Any, Generic, TypeVar, cast
+from typing import Any, cast
 
 from django.forms import BaseForm
 from django.http import HttpRequest, HttpResponse
@@ -21,8 +21,6 @@ from nerima_core.dispatches.steps import SUBMIT
 from nerima_core.history.casekeys import CaseKeyErased
 from nerima_core.organization.models import User
 from nerima_core.web.editing import ServiceFormView, ServiceView
-
-Form = TypeVar("Form", bound=BaseForm)
 
 _PAST_DAY = (
     "過去の日付にはできません。既に送付した書類は、日付を戻して保存し、"
@@ -55,7 +53,7 @@ class StatementView(ServiceView):
         return cautions_of(self.object)
 
 
-class DraftEditor(StatementView, ServiceFormView, Generic[Form]):
+class DraftEditor[Form: BaseForm](StatementView, ServiceFormView):
     """A POST with `preview` saves nothing. The template extends incidents/draft_editor.html."""
 
     def preview(self, form: Form) -> str:

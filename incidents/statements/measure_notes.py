@@ -27,7 +27,7 @@ def says_the_same(drafted: str, now: str) -> bool:
     """Whether two drafts of a section tell the same. A promise that has been kept since is still true."""
     before = drafted.split("\n")
     after = now.split("\n")
-    return len(before) == len(after) and all(map(_is_same_line, before, after))
+    return len(before) == len(after) and all(map(_is_same_line, before, after, strict=False))
 
 
 def _is_same_line(before: str, after: str) -> bool:

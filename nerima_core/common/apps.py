@@ -2,6 +2,7 @@
 
 from django.apps import AppConfig
 from django.core import checks
+from django.db.models import fields
 
 
 class CommonConfig(AppConfig):
@@ -11,5 +12,6 @@ class CommonConfig(AppConfig):
     def ready(self) -> None:
         from nerima_core.common import database_encoding, newer
 
+        fields.BLANK_CHOICE_LABEL = "---------"  # Django's 「オプションを選択」 reads as if an extra were offered
         checks.register(database_encoding.check, checks.Tags.database)
         checks.register(newer.check, checks.Tags.database)

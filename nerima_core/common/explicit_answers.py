@@ -1,13 +1,11 @@
 """Questions about an outside event or a verdict, which a page serves with nothing chosen."""
 
-from typing import Any, TypeVar
+from typing import Any
 
 from django import forms
 from django.forms.boundfield import BoundField
 from django.utils.html import format_html
 from django.utils.safestring import SafeString
-
-FieldType = TypeVar("FieldType", bound=forms.Field)
 
 
 def question(label: str, choices: object, *, required: bool = True, help_text: str = "") -> forms.ChoiceField:
@@ -32,7 +30,7 @@ def yes_or_no(label: str, *, yes: str, no: str) -> YesOrNoField:
     return YesOrNoField(label=label, widget=widget)
 
 
-def ask(field: FieldType) -> FieldType:
+def ask[FieldType: forms.Field](field: FieldType) -> FieldType:
     """Make the page post a marker beside a field that can appear after the page was opened.
 
     An unticked box posts nothing, so only `was_asked` tells it from one that the page did not show.

@@ -2,16 +2,13 @@
 
 import logging
 from collections.abc import Callable, Iterable
-from typing import TypeVar
 
 logger = logging.getLogger("common.failures")
 
-Row = TypeVar("Row")
-Result = TypeVar("Result")
 _AWAY_IN_A_ROW = 5  # then it is the store that is away, and each further row would only wait for it
 
 
-def each(rows: Iterable[Row], work: Callable[[Row], Result]) -> list[Result]:
+def each[Row, Result](rows: Iterable[Row], work: Callable[[Row], Result]) -> list[Result]:
     """The results of `work` for all `rows`. Each failure is logged, and the first is raised after the last row."""
     results, first, away = [], None, 0
     for row in rows:

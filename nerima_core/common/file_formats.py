@@ -69,5 +69,5 @@ def part_names(content: bytes) -> set[str] | None:
     try:
         with zipfile.ZipFile(BytesIO(content)) as archive:
             return set(archive.namelist())
-    except (zipfile.BadZipFile, ValueError, NotImplementedError):
+    except zipfile.BadZipFile, ValueError, NotImplementedError:
         return None

@@ -7,7 +7,7 @@ stored one is beyond a stylesheet, so a `FollowUpField` is revealed by a script,
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any, TypeVar
+from typing import Any
 
 from django import forms
 from django.core.exceptions import ValidationError
@@ -17,8 +17,6 @@ from nerima_core.common.rows import RowsFormField, RowsWidget
 
 MOST_FOLLOW_UPS = 8  # the numbers that the stylesheet knows
 _TYPED_INTO = (forms.TextInput, forms.Textarea, forms.NumberInput, forms.EmailInput, forms.URLInput)
-
-FieldType = TypeVar("FieldType", bound=forms.Field)
 
 
 class AskingWidget(forms.widgets.ChoiceWidget):
@@ -96,7 +94,7 @@ class RareHelp:
     text: str
 
 
-def with_rare_help(field: FieldType, case: str, text: str) -> FieldType:
+def with_rare_help[FieldType: forms.Field](field: FieldType, case: str, text: str) -> FieldType:
     vars(field)["rare_help"] = RareHelp(case, text)
     return field
 

@@ -14,7 +14,6 @@ from datetime import date
 from django.utils.functional import lazy
 
 from nerima_core.common import regime
-from nerima_core.common.contexts import set_to
 
 KINDS = ("区", "市", "町", "村", "都", "道", "府", "県")
 OFFICE, IT_OFFICE = "情報公開課", "情報政策課"
@@ -131,7 +130,7 @@ def holding(*, reads_on_demand: bool = False) -> Iterator[None]:
 
     With `reads_on_demand` even `last_read` reads them, where nothing has yet.
     """
-    with set_to(_scope, _Scope(reads_on_demand)):
+    with _scope.set(_Scope(reads_on_demand)):
         yield
 
 

@@ -7,11 +7,7 @@ Within a request the listener stops work that takes too long; within a job it sh
 from collections.abc import Callable, Iterable, Iterator, Sized
 from contextlib import AbstractContextManager
 from contextvars import ContextVar
-from typing import TypeVar
 
-from nerima_core.common.contexts import set_to
-
-T = TypeVar("T")
 Listener = Callable[[int, int], None]  # done, total (0: unknown)
 _listener: ContextVar[Listener | None] = ContextVar("progress_listener", default=None)
 _EVERY = 100
@@ -23,7 +19,7 @@ class OutOfTime(BaseException):
 
 def listening(listener: Listener) -> AbstractContextManager[None]:
     """`listener` hears every `report` of the block, and may raise to stop the work."""
-    return set_to(_listener, listener)
+    return _listener.set(listener)
 
 
 def report(done: int = 0, total: int = 0) -> None:
@@ -32,7 +28,7 @@ def report(done: int = 0, total: int = 0) -> None:
         listener(done, total)
 
 
-def tracked(rows: Iterable[T]) -> Iterator[T]:
+def tracked[T](rows: Iterable[T]) -> Iterator[T]:
     """`rows`, with a `report` every hundred."""
     total = len(rows) if isinstance(rows, Sized) else 0
     for done, row in enumerate(rows):

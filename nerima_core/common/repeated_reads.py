@@ -12,15 +12,11 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from functools import wraps
 from inspect import unwrap
-from typing import Any, ParamSpec, TypeVar
+from typing import Any
 
 from django.http import HttpRequest, HttpResponseBase
 from django.template.response import SimpleTemplateResponse
 
-from nerima_core.common.contexts import set_to
-
-P = ParamSpec("P")
-T = TypeVar("T")
 _RESULTS: ContextVar[dict[Hashable, Any] | None] = ContextVar("repeated_reads", default=None)
 
 
@@ -28,7 +24,7 @@ _RESULTS: ContextVar[dict[Hashable, Any] | None] = ContextVar("repeated_reads", 
 def reading_once() -> Iterator[None]:
     """Around code that writes nothing. A block inside another shares its results."""
     outer = _RESULTS.get()
-    with set_to(_RESULTS, {} if outer is None else outer):
+    with _RESULTS.set({} if outer is None else outer):
         yield
 
 
@@ -46,13 +42,13 @@ def shares_reads(view: Callable[..., Any]) -> Callable[..., Any]:
     return respond
 
 
-def remember(function: Callable[..., T], result: T, *args: Hashable) -> None:
+def remember[T](function: Callable[..., T], result: T, *args: Hashable) -> None:
     """Give a `read_once` function the result that the page has read in another way."""
     if (results := _RESULTS.get()) is not None:
         results[unwrap(function), args] = result
 
 
-def read_once(function: Callable[P, T]) -> Callable[P, T]:
+def read_once[**P, T](function: Callable[P, T]) -> Callable[P, T]:
     """Inside `reading_once`, equal arguments give the first result, which callers must not modify."""
 
     @wraps(function)

@@ -8,7 +8,7 @@ import re
 from collections import deque
 from collections.abc import Iterator
 from itertools import zip_longest
-from typing import Any, TypeAlias
+from typing import Any
 from urllib.parse import parse_qsl
 
 from django import forms
@@ -18,7 +18,7 @@ from django.utils.datastructures import MultiValueDict
 from nerima_core.common.boxes import row_text
 from nerima_core.common.rows import RowsFormField
 
-Sent: TypeAlias = "MultiValueDict[str, Any]"
+type Sent = "MultiValueDict[str, Any]"
 FIELD = "field_labels"
 # How the names of hidden fields end.
 _UNSEEN = ("token", "lock", "version", "then", "buffered_as", "labels", "seen", "-asked", "-group")
@@ -65,7 +65,7 @@ def _labels(sent: Sent) -> Iterator[tuple[str, dict[str, str]]]:
     for text in sent.getlist(FIELD):
         try:
             yield from [(str(label), {**columns}) for label, columns in json.loads(text) if columns]
-        except (ValueError, TypeError):  # not what a page of ours has sent
+        except ValueError, TypeError:  # not what a page of ours has sent
             continue
 
 

@@ -36,7 +36,7 @@ def read() -> Marker | None:
         return Marker(**json.loads(_path().read_text(encoding="utf-8")))
     except FileNotFoundError:
         return None
-    except (OSError, ValueError, TypeError):  # as after a power loss
+    except OSError, ValueError, TypeError:  # as after a power loss
         return Marker("不明", "以前の版に戻す方法は、docs/guide.md にあります。", migrations=0)
 
 

@@ -11,14 +11,11 @@ import time
 from collections.abc import Iterable, Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
-from typing import TypeVar
 
 from django.conf import settings
 from django.db import connection, transaction
 
 from nerima_core.common.descriptors import not_inherited
-
-Row = TypeVar("Row")
 
 TURN = 0.4  # seconds of work between two pauses
 PAUSE = 0.2  # seconds; a waiting SQLite connection tries again every 0.1, and later on a busy machine
@@ -26,7 +23,7 @@ MOST_PAUSES = 10  # in a row, so that the work also goes on in a busy hour
 _NAME_BYTES = 200
 
 
-def in_turns(rows: Iterable[Row]) -> Iterator[Row]:
+def in_turns[Row](rows: Iterable[Row]) -> Iterator[Row]:
     """Yield `rows`, each to be written in a transaction of its own, and pause for other writers in between.
 
     SQLite has no queue of waiting writers. They poll, and would hardly ever hit the moment between two transactions.

@@ -7,7 +7,7 @@ from there. An app says which steps a case has, and which of them it shows in an
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property, partial
-from typing import Any, ClassVar, Generic, NamedTuple, TypeGuard, TypeVar
+from typing import Any, ClassVar, NamedTuple, TypeGuard
 from urllib.parse import urlencode
 
 from django.contrib import messages
@@ -32,7 +32,6 @@ from nerima_core.web.refusals import refusals_as_message
 from nerima_core.web.routes import Route
 from nerima_core.web.steps import Button, Link, Step, current
 
-Paper = TypeVar("Paper", bound=Any)
 _NAMING = ("about", "kind", "law")  # the fields of a button that say which paper it drafts
 CHANGE = "change"  # in the desk's query: a paper's form, also where the paper is ready for its 決裁 or issue
 EVENT = "event"  # in the desk's query: the URL of the form for what has ended a wait
@@ -53,7 +52,7 @@ class Bend(NamedTuple):
 
 
 @dataclass
-class Desk(Generic[Paper]):
+class Desk[Paper: Any]:
     """For one request. `may`: the user's actions on `case`; `advance_route`: where its forms post.
 
     `parameter` of the query asks for one of the `papers`: also after its issue, with `offers_issued`.

@@ -96,25 +96,25 @@ class PaperKind:
         """The paper, under the lock that its own services take."""
         return self.model.objects.select_for_update().get(pk=key)
 
-    def url(self, dispatch: "Dispatch", route: str = "") -> str:
+    def url(self, dispatch: Dispatch, route: str = "") -> str:
         """Of its own page, or of `route`."""
         return reverse(route or self.route, args=[*filter(None, [dispatch.case]), dispatch.row])
 
-    def issue_url(self, dispatch: "Dispatch") -> str:
+    def issue_url(self, dispatch: Dispatch) -> str:
         """Where it is issued."""
         return self.url(dispatch, self.action)
 
-    def pdf_url(self, dispatch: "Dispatch") -> str:
+    def pdf_url(self, dispatch: Dispatch) -> str:
         """Return the URL of its PDF; empty for a kind without one."""
         return self.url(dispatch, self.print_route) if self.print_route else ""
 
-    def case_of(self, dispatch: "Dispatch") -> tuple[type[Model], int]:
+    def case_of(self, dispatch: Dispatch) -> tuple[type[Model], int]:
         """Return the model and the key of the case under which the home lists it."""
         if self.case_model and dispatch.case:
             return self.case_model, dispatch.case
         return self.model, dispatch.row
 
-    def desk_url(self, dispatch: "Dispatch") -> str:
+    def desk_url(self, dispatch: Dispatch) -> str:
         """Where its case has one page on which it is approved and issued; else empty."""
         return ""
 
@@ -126,7 +126,7 @@ class PaperKind:
         """Match its dispatches, but those whose 文書番号 the application gave."""
         return Q(kind=self.code)
 
-    def notice_name(self, dispatch: "Dispatch") -> str:
+    def notice_name(self, dispatch: Dispatch) -> str:
         """What a notice calls it; that leaves by mail, and outlives the case."""
         return dispatch.title[:150]
 
@@ -138,7 +138,7 @@ class PaperKind:
         """What a draft would be made from now, the addressee first; nothing that follows its own date."""
         return ()
 
-    def changes(self, row: Any, dispatch: "Dispatch") -> list[ChangedFact]:
+    def changes(self, row: Any, dispatch: Dispatch) -> list[ChangedFact]:
         """Of a draft. A kind that stores the snapshot in its own row overrides this and `refresh_url`."""
         return changes(dispatch.made_from, self.facts(row), dispatch.key) if dispatch.made_from else []
 
@@ -149,7 +149,7 @@ class PaperKind:
     def take_facts(self, row: Any, on: date, actor: Actor) -> None:
         """Save the present facts into the locked draft, and keep what a person wrote."""
 
-    def refresh_url(self, row: Model, dispatch: "Dispatch") -> str:
+    def refresh_url(self, row: Model, dispatch: Dispatch) -> str:
         """The target of the button that takes the new facts."""
         return reverse(self.refresh_action, args=[dispatch.pk])
 
@@ -177,7 +177,7 @@ class PaperKind:
         """Return those of the bundle that a request for its approval would include now."""
         return [row]
 
-    def issued_lead(self, row: Any) -> "Dispatch | None":
+    def issued_lead(self, row: Any) -> Dispatch | None:
         """Return the issued paper beside which this draft was approved elsewhere."""
         return None
 
@@ -216,17 +216,17 @@ class PaperKind:
         """`ways`, where they depend on the paper."""
         return self.ways
 
-    def follow_approval(self, row: Model, dispatch: "Dispatch", on: date, actor: Actor) -> bool:
+    def follow_approval(self, row: Model, dispatch: Dispatch, on: date, actor: Actor) -> bool:
         """Bring its case in line with `dispatch.approved_on`, which a return has emptied. Whether that redated it."""
         return False
 
-    def follow_sending(self, row: Any, dispatch: "Dispatch", before: date | None, on: date, actor: Actor) -> None:
+    def follow_sending(self, row: Any, dispatch: Dispatch, before: date | None, on: date, actor: Actor) -> None:
         """Bring its case in line with `dispatch.counts_from`, which was `before`; raise where it cannot be."""
 
-    def follow_cancellation(self, dispatch: "Dispatch", on: date, actor: Actor) -> None:
+    def follow_cancellation(self, dispatch: Dispatch, on: date, actor: Actor) -> None:
         """Bring its case in line with its cancellation, whether it was sent or not."""
 
-    def sending_note(self, row: Any, dispatch: "Dispatch") -> str:
+    def sending_note(self, row: Any, dispatch: Dispatch) -> str:
         """Return what else recording its sending does, in sentences."""
         return ""
 

@@ -197,7 +197,7 @@ class Dispatch(DepartmentScoped, SealableRow):
         return self.paper_kind.url(self)
 
     @property
-    def paper_kind(self) -> "kinds.PaperKind":
+    def paper_kind(self) -> kinds.PaperKind:
         """What its app has registered."""
         return kinds.get(self.kind)
 

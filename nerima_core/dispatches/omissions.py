@@ -64,7 +64,7 @@ def left_out(kind: PaperKind, row: Model, options: Options) -> list[str]:
     """Return the lines that the layout drops, without those that the writer has put in by hand."""
     try:
         return _left_out(kind, row, options)
-    except (NoLayout, BrokenLayout):  # these refuse the paper with their own message
+    except NoLayout, BrokenLayout:  # these refuse the paper with their own message
         return []
 
 

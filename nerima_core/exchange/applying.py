@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager, nullcontext
 from dataclasses import replace
 from datetime import date
+from itertools import batched
 from typing import Any
 
 from django.core.exceptions import ValidationError
@@ -12,7 +13,6 @@ from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.common import write_lock
-from nerima_core.common.batches import batched
 from nerima_core.common.tables.sheets import Book
 from nerima_core.exchange import importing, registers
 from nerima_core.exchange.drafts import Draft, Outcome

@@ -8,12 +8,12 @@ import logging
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
+from itertools import batched
 from typing import Any
 
 from django.db.models import QuerySet
 from django.urls import reverse
 
-from nerima_core.common.batches import batched
 from nerima_core.common.wareki import format_date
 from nerima_core.files import purposes
 from nerima_core.files import services as files

@@ -18,7 +18,7 @@ from nerima_core.common.fields import MAX_TYPED, refusal_of
 from nerima_core.common.plausibility.kinds import Kind
 from nerima_core.common.tables.characters import same_text
 from nerima_core.common.text import as_seen, name_key, search_key, without_radicals
-from nerima_core.common.values import Read, T, counts, dates, listed, without_note
+from nerima_core.common.values import Read, counts, dates, listed, without_note
 from nerima_core.common.values.choices import listed_choices
 from nerima_core.common.wareki import BLANK, DateTextError, PartialDate, Precision, readings_without_era
 from nerima_core.exchange.drafts import Remark
@@ -45,7 +45,7 @@ def plain(value: Any) -> str:
     return (text.replace("\r\n", "\n").replace("\r", "\n") if "\r" in text else text).strip()
 
 
-def used(read: Read[T], label: str, remarks: list[Remark]) -> T:
+def used[T](read: Read[T], label: str, remarks: list[Remark]) -> T:
     """The value. A part of the cell that it does not hold is remarked, with that part as the fact `unused`."""
     if read.unused:
         words = f"「{read.unused[:60]}」の部分は取り込みません。"
@@ -85,7 +85,7 @@ class Text(Widget):
         """Whether several columns of a file may make one cell, a line each."""
         return type(self) is Text
 
-    def used(self, read: Read[T], draft: Any) -> T:
+    def used[T](self, read: Read[T], draft: Any) -> T:
         """`used` for this column of a row."""
         return used(read, self.label, draft.remarks if draft else [])
 

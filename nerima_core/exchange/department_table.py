@@ -176,7 +176,7 @@ class DepartmentResource(RegisterResource):
     def _is_present(self, row: Any) -> bool:
         try:
             first, end = (day_of(plain(row.get(label))) for label in ("設置日", "廃止日"))
-        except (ValueError, ValidationError):
+        except ValueError, ValidationError:
             return False  # told at its cell
         return (first or date.min) <= self.today < (end or date.max)
 

@@ -220,6 +220,6 @@ class DepartmentName(Value):
     def _last_day(self, row: Any) -> date:
         try:
             ended, begins = (day_of(plain(row.get(label))) for label in ("廃止年月日", "開始日"))
-        except (ValueError, ValidationError):
+        except ValueError, ValidationError:
             return self.today  # the wrong date is told at its own cell
         return ended - timedelta(days=1) if ended else max(self.today, begins or date.min)

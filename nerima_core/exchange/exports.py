@@ -11,7 +11,7 @@ if TYPE_CHECKING:
     from nerima_core.exchange.resources import RegisterResource
 
 
-def whole(resource: "type[RegisterResource]", rows: QuerySet) -> tuple[list[str], Iterable[Sequence[Any]]]:
+def whole(resource: type[RegisterResource], rows: QuerySet) -> tuple[list[str], Iterable[Sequence[Any]]]:
     """The columns of the register, and the cells of the list's rows in their order.
 
     The statements grow with the register's batches, not with its rows.

@@ -30,7 +30,7 @@ def place_of_passwords(register: str, stored: StoredFile) -> str:
     """Say where a stored file has a password. The result is empty if it has none, or if its content is gone."""
     try:
         content = content_of(stored)
-    except (Discarded, ContentChanged):
+    except Discarded, ContentChanged:
         return ""
     return passwords.place_in_file(registers.get(register), stored.name, content)
 

@@ -26,7 +26,7 @@ class Register:
 
     code: str
     label: str
-    resource: "type[RegisterResource]"
+    resource: type[RegisterResource]
     list_url: str
     also: str = ""
     is_exported: bool = True

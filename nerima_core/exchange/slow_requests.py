@@ -116,7 +116,7 @@ def _is_for_staff(request: HttpRequest) -> bool:
 @transaction.atomic
 def _job_for(request: Any) -> Job:
     """A second click finds the job of the first. The query may hold names, so only the folder has it."""
-    digest = salted_hmac(KIND, request.get_full_path()).hexdigest()
+    digest = salted_hmac(KIND, request.get_full_path(), algorithm="sha256").hexdigest()
     under_way = Job.objects.filter(owner=request.user, kind=KIND, state__in=[JobState.WAITING, JobState.RUNNING])
     if job := under_way.filter(arguments__digest=digest).first():
         return job

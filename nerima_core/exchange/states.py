@@ -2,11 +2,11 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
+from itertools import batched
 from typing import Any, ClassVar
 
 from django.db.models import Exists, F, OuterRef, QuerySet
 
-from nerima_core.common.batches import batched
 from nerima_core.exchange.departments import DepartmentName
 from nerima_core.exchange.lives import Entry, LifeWriter
 from nerima_core.exchange.resources import RegisterResource

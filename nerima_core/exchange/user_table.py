@@ -228,7 +228,7 @@ class UserResource(RegisterResource):
             return None
         try:
             read = {name: self.fields[name].widget.clean(cell, row) for name, cell in cells.items()}
-        except (ValueError, ValidationError):
+        except ValueError, ValidationError:
             return (0,)  # told at its cell
         department: Department | None = read["department"]
         return (department.pk if department else 0, read["role"], read["valid_from"], read["stands_in_for"])

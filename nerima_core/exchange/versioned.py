@@ -11,12 +11,12 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
 from functools import cached_property
+from itertools import batched
 from typing import Any, ClassVar
 
 from django.core.exceptions import ValidationError
 from tablib import Dataset
 
-from nerima_core.common.batches import batched
 from nerima_core.common.wareki import format_date
 from nerima_core.exchange import doubts
 from nerima_core.exchange.cells import plain, spelling_key
@@ -162,7 +162,7 @@ class VersionedResource(VersionStates):
     def _department_of(self, row: Any) -> int:
         try:
             found = self.names.clean(row.get(self.fields["department"].label), row)
-        except (ValueError, ValidationError):
+        except ValueError, ValidationError:
             return 0  # told at its own cell
         return found.pk if found else 0
 

@@ -172,7 +172,7 @@ def _require_bounded(name: str, content: bytes) -> None:
         raise LockedFile(name) from None
     except OverBudget:
         raise
-    except (pikepdf.PdfError, ValueError, RuntimeError):
+    except pikepdf.PdfError, ValueError, RuntimeError:
         raise (TooMuchContent if _has_long_object_stream(content) else BrokenFile)(name) from None
     finally:
         settings.set_qpdf_limits(**usual)
@@ -216,7 +216,7 @@ def _examine_pdf(name: str, content: bytes, *, takes_printable: bool = False) ->
             return any(acts(item) for item in (pdf.trailer, *pdf.objects))
     except pikepdf.PasswordError:
         raise LockedFile(name) from None
-    except (pikepdf.PdfError, ValueError, RecursionError):
+    except pikepdf.PdfError, ValueError, RecursionError:
         raise BrokenFile(name) from None
 
 
@@ -276,9 +276,9 @@ def _examine_picture(name: str, content: bytes) -> bool:
                     raise TooMuchContent(name)
                 picture.draft(None, (1, 1))  # a JPEG is read to its end all the same
                 picture.load()
-    except (OverBudget, Image.DecompressionBombError, Image.DecompressionBombWarning):
+    except OverBudget, Image.DecompressionBombError, Image.DecompressionBombWarning:
         raise TooMuchContent(name) from None
-    except (UnidentifiedImageError, OSError, SyntaxError, ValueError, Warning):
+    except UnidentifiedImageError, OSError, SyntaxError, ValueError, Warning:
         raise BrokenFile(name) from None
     finally:
         ImageFile.LOAD_TRUNCATED_IMAGES = lenient

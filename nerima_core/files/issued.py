@@ -15,7 +15,6 @@ from django.db import transaction
 from django.db.models import QuerySet
 
 from nerima_core.common import failures, municipality
-from nerima_core.common.contexts import set_to
 from nerima_core.common.file_names import safe_name
 from nerima_core.files import purposes, sealing, services
 from nerima_core.files.errors import ContentChanged
@@ -112,7 +111,7 @@ def keep_again(code: str, row: Any, key: int | None, *, actor: Actor) -> None:
 
 def printed_later() -> AbstractContextManager[None]:
     """What is kept inside gets its PDF from `print_owed`, or when it is first requested, not at the commit."""
-    return set_to(_prints_at_commit, False)
+    return _prints_at_commit.set(False)
 
 
 def is_kept(code: str, row: Any) -> bool:

@@ -12,8 +12,8 @@ from typing import Any, Self
 from uuid import UUID, uuid4
 
 from django.core.files.base import ContentFile
+from django.tasks import task
 from django.utils import timezone
-from django_tasks import task
 
 from nerima_core.common import failures
 from nerima_core.files.storage import store

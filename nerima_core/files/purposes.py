@@ -51,16 +51,16 @@ class Purpose:
     label: str
     types: frozenset[FileType]
     limit: int
-    may_read: Callable[["User", "StoredFile"], bool]
+    may_read: Callable[[User, StoredFile], bool]
     keep_days: int | None = None
     shown: bool = True
     is_uploaded: bool = True
-    opens: Callable[["StoredFile"], bytes] | None = None
+    opens: Callable[[StoredFile], bytes] | None = None
     reach: Reach | None = None
-    approves: Callable[["User", "StoredFile"], bool] = lambda user, stored: False
-    published: Callable[[], Iterable["SentUpload"]] = tuple
-    bound_from: Callable[["StoredFile"], list["SentUpload"] | None] = lambda stored: None
-    redraws: Callable[["StoredFile"], bytes] | None = None
+    approves: Callable[[User, StoredFile], bool] = lambda user, stored: False
+    published: Callable[[], Iterable[SentUpload]] = tuple
+    bound_from: Callable[[StoredFile], list[SentUpload] | None] = lambda stored: None
+    redraws: Callable[[StoredFile], bytes] | None = None
 
     @property
     def is_gated(self) -> bool:
@@ -68,10 +68,10 @@ class Purpose:
         return self.reach is Reach.OUTGOING
 
 
-def readers_of(model: type[Model], path: str) -> Callable[["User", "StoredFile"], bool]:
+def readers_of(model: type[Model], path: str) -> Callable[[User, StoredFile], bool]:
     """For `may_read`: whoever may see a row of `model` from which `path` leads to the file."""
 
-    def may_read(user: "User", stored: "StoredFile") -> bool:
+    def may_read(user: User, stored: StoredFile) -> bool:
         rows = model._default_manager.filter(**{path: stored})
         return rules.permitted(rows, user, f"view_{model._meta.model_name}").exists()
 
@@ -91,7 +91,7 @@ def get(code: str) -> Purpose:
     return _PURPOSES[code]
 
 
-def opener(code: str) -> Callable[["StoredFile"], bytes] | None:
+def opener(code: str) -> Callable[[StoredFile], bytes] | None:
     """`opens` of the purpose of this code, if it is registered."""
     return _PURPOSES[code].opens if code in _PURPOSES else None
 

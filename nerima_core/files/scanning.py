@@ -51,7 +51,7 @@ class Scans:
         may_attach = Exists(rules.permitted(same, user, self.attach))
         return versions.annotate(may_attach=may_attach, has_scans=Exists(hanging))
 
-    def panel(self, versions: list[Any]) -> "Panel":
+    def panel(self, versions: list[Any]) -> Panel:
         """写し of `versions`, which come from `asked` and are in sight; a statement only where some hang there."""
         by_pk = {version.pk: version for version in versions}
         bearing = [version for version in versions if version.has_scans]

@@ -1,14 +1,12 @@
 """What the trail says of a row under review: why it was filed, who handed it on, and who approved it."""
 
 from collections.abc import Collection, Sequence
-from typing import TypeVar
 
 from nerima_core.common.templatetags.ui import moment_text
 from nerima_core.history import actions
 from nerima_core.history.models import TrackedModel
 
 Line = tuple[str, str]
-Row = TypeVar("Row", bound=TrackedModel)
 SIGNATURES = ("提出者", "課長の承認")
 LAST_RETURN = "前回の差戻し"
 _TOLD = ("action", "actor_name", "history_date", "history_change_reason")
@@ -28,7 +26,7 @@ def change_reasons(versions: Sequence[TrackedModel]) -> list[Line]:
     return [("変更の理由", one) for one in dict.fromkeys(reasons) if one]
 
 
-def as_returned(rows: Sequence[Row], returns: Collection[str]) -> dict[Row, Row]:
+def as_returned[Row: TrackedModel](rows: Sequence[Row], returns: Collection[str]) -> dict[Row, Row]:
     """Return each row as it stood at the last of the actions `returns`; a query for each table."""
     found: dict[Row, Row] = {}
     for model in dict.fromkeys(type(row) for row in rows):

@@ -5,13 +5,12 @@ here too: an actor, a reason, one history row for each row, all or nothing.
 """
 
 from collections.abc import Sequence
-from itertools import groupby
+from itertools import batched, groupby
 from typing import Any
 
 from django.db import connection, models, transaction
 from django.utils import timezone
 
-from nerima_core.common.batches import batched
 from nerima_core.history import actions, unchanged
 from nerima_core.history.chain import await_link
 from nerima_core.history.signals import describe, rows_written

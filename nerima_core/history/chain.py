@@ -7,6 +7,7 @@ asks for no other lock any more: writers wait for one another a moment, and neve
 import json
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from functools import cache
+from itertools import batched
 from typing import Any
 from uuid import UUID
 
@@ -15,7 +16,6 @@ from django.conf import settings
 from django.db import connection, models
 from django.db.backends.base.base import BaseDatabaseWrapper
 
-from nerima_core.common.batches import batched
 from nerima_core.common.wareki import PartialDate
 from nerima_core.history import keys, signing
 from nerima_core.history.links import Link

@@ -166,7 +166,7 @@ def joined(parts: list[Entry]) -> Entry:
     return replace(parts[0], subject="、".join(subjects), changes=changes, reason=reason)
 
 
-def _entry(row: models.Model, before: Any, after: Any, names: "Names", subject: str) -> Entry:
+def _entry(row: models.Model, before: Any, after: Any, names: Names, subject: str) -> Entry:
     return Entry(
         when=after.history_date,
         actor_name=after.actor_name,
@@ -188,7 +188,7 @@ def bookkeeping_of(model: Any) -> set[str]:
     return {*_SNAPSHOT_FIELDS, *model.BOOKKEEPING}
 
 
-def _first_values(after: Any, names: "Names") -> list[Change]:
+def _first_values(after: Any, names: Names) -> list[Change]:
     shown = after.instance_type.SHOWN_AT_CREATION
     if not shown:
         return []
@@ -196,7 +196,7 @@ def _first_values(after: Any, names: "Names") -> list[Change]:
     return [change for change in _changes(None, after, names, others) if change.after]
 
 
-def _changes_on_page(row: models.Model, before: Any, after: Any, names: "Names") -> list[Change]:
+def _changes_on_page(row: models.Model, before: Any, after: Any, names: Names) -> list[Change]:
     """The end of a setting's period is shown as its form asks for it."""
     old, new = (getattr(state, last_days.STORED, None) for state in (before, after))
     if old == new or isinstance(row, VersionModel):
@@ -205,7 +205,7 @@ def _changes_on_page(row: models.Model, before: Any, after: Any, names: "Names")
     return [*_changes(before, after, names, [last_days.STORED]), end]
 
 
-def _changes(before: Any, after: Any, names: "Names", without: Collection[str] = ()) -> list[Change]:
+def _changes(before: Any, after: Any, names: Names, without: Collection[str] = ()) -> list[Change]:
     changed = []
     is_deleted = after.history_type == "-"  # such a row repeats the last values
     for field in after.tracked_fields:

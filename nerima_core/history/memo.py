@@ -7,7 +7,7 @@ is never stale, on any host, and nobody has to invalidate it.
 from collections.abc import Callable, Collection, Hashable
 from contextvars import ContextVar
 from functools import cache, lru_cache
-from typing import Any, Generic, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 from weakref import WeakSet
 
 from django.contrib.contenttypes.models import ContentType
@@ -16,20 +16,18 @@ from django.db import connection
 from django.db.models import BooleanField, Exists, QuerySet
 from django.db.models.expressions import RawSQL
 
-from nerima_core.common.contexts import set_to
 from nerima_core.history import chain
 from nerima_core.history.dependencies import Position, by_trail, changed_by, named_in
 from nerima_core.history.links import Link
 from nerima_core.history.past import IS_READING_PAST
 
-T = TypeVar("T")
 _MOST_LINKS = 1000  # after more changes than these, computing again is as cheap as reading them
 _MOST_COMPARED = 10  # likewise, of the changes to its own tables
 # Untracked tables that no longer change once the database is set up.
 CONSTANT_TABLES: set[str] = set()
 # The tables and columns read for the innermost result that is being looked up.
 _READ: ContextVar[set[tuple[str, str]]] = ContextVar("memo_read")
-_ALL: "WeakSet[Memo]" = WeakSet()
+_ALL: WeakSet[Memo] = WeakSet()
 
 
 class _Kept(NamedTuple):
@@ -39,7 +37,7 @@ class _Kept(NamedTuple):
     read: set[tuple[str, str]]  # as the database names them
 
 
-class Memo(Generic[T]):
+class Memo[T]:
     """Results by key. Callers must not modify them.
 
     A result depends on the columns that its queries name, and on rows being added to or deleted from their tables.
@@ -67,7 +65,7 @@ class Memo(Generic[T]):
             return compute()
         if IS_READING_PAST.get():
             return compute()
-        with set_to(_READ, set()):
+        with _READ.set(set()):
             kept, last = _advanced(self._kept.pop(key, None), {} if trail is None else trail)
             kept = kept or _computed(compute, last, self._ignoring)
         self._keep(key, kept)
@@ -88,7 +86,7 @@ class Probes(Memo[bool]):
         """An answer is found again by its queryset object, so callers keep those."""
         if connection.unlinked or IS_READING_PAST.get():  # type: ignore[attr-defined]
             return _with_rows(probes)
-        with set_to(_READ, set()):
+        with _READ.set(set()):
             before = {one: self._kept.pop(one, None) for one in probes}
             # The oldest first: the links that are read for it serve all others.
             now = {one: _advanced(before[one], trail) for one in sorted(before, key=lambda one: _sequence(before[one]))}

@@ -15,7 +15,6 @@ from django.dispatch import receiver
 from django.http import HttpRequest
 from django.utils.text import Truncator
 
-from nerima_core.common.contexts import set_to
 from nerima_core.common.text import looks_same
 from nerima_core.history import changes, page_tokens
 from nerima_core.history.errors import StaleEdit, StalePage
@@ -46,7 +45,7 @@ def guard(request: HttpRequest, is_guarded: IsGuarded) -> Iterator[None]:
     if opening is None:
         raise StalePage
     try:
-        with set_to(_guard, (opening, is_guarded)):
+        with _guard.set((opening, is_guarded)):
             yield
     except StaleEdit:
         page_tokens.renew(request)  # the user is shown both versions, and may then save

@@ -15,7 +15,6 @@ from datetime import datetime
 from django.db import connection
 from django.db.models import Max, Model
 
-from nerima_core.common.contexts import set_to
 from nerima_core.history.links import Link
 from nerima_core.history.models import TrackedModel
 
@@ -38,7 +37,7 @@ def tables_at(moment: datetime, models: Iterable[type[Model]], *, subject: Track
             params = [*limits * len(needed), *params]
         return execute(sql, params, many, context)
 
-    with connection.execute_wrapper(read), set_to(IS_READING_PAST, True):
+    with connection.execute_wrapper(read), IS_READING_PAST.set(True):
         yield
 
 

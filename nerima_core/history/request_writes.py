@@ -7,7 +7,6 @@ from dataclasses import dataclass, field
 
 from django.dispatch import receiver
 
-from nerima_core.common.contexts import set_to
 from nerima_core.history import actions
 from nerima_core.history.models import TrackedModel
 from nerima_core.history.signals import rows_written
@@ -37,7 +36,7 @@ _WRITES: ContextVar[RequestWrites | None] = ContextVar("request_writes", default
 @contextmanager
 def watch_writes() -> Iterator[RequestWrites]:
     writes = RequestWrites()
-    with set_to(_WRITES, writes):
+    with _WRITES.set(writes):
         yield writes
 
 

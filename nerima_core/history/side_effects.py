@@ -7,8 +7,6 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 
-from nerima_core.common.contexts import set_to
-
 _reported: ContextVar[list[str] | None] = ContextVar("history_side_effects", default=None)
 
 
@@ -22,5 +20,5 @@ def report(name: str) -> None:
 def collected() -> Iterator[list[str]]:
     """The names that are reported inside the block."""
     names: list[str] = []
-    with set_to(_reported, names):
+    with _reported.set(names):
         yield names

@@ -57,7 +57,7 @@ def is_signed(digest: str, signature: str, key: str) -> bool:
         return False
     try:
         _public(known[key]).verify(b64decode(signature), digest.encode())
-    except (InvalidSignature, ValueError):
+    except InvalidSignature, ValueError:
         return False
     return True
 

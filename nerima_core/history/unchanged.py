@@ -13,7 +13,6 @@ from typing import NamedTuple
 
 from django.db import models
 
-from nerima_core.common.contexts import set_to
 from nerima_core.common.text import looks_same
 from nerima_core.history import actions
 from nerima_core.history.actions import Effect
@@ -42,7 +41,7 @@ _saves: ContextVar[Saves | None] = ContextVar("history_saves", default=None)
 @contextmanager
 def watching() -> Iterator[None]:
     """Around a request. What is still held at its end is never written."""
-    with set_to(_saves, Saves()):
+    with _saves.set(Saves()):
         yield
 
 

@@ -7,13 +7,12 @@ order or cut off at the end (against an anchor), a trigger switched off, a live 
 import json
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
-from itertools import compress
+from itertools import batched, compress
 from typing import Any
 
 from django.db import connection, models
 from django.db.models import Exists, Max, OuterRef
 
-from nerima_core.common.batches import batched
 from nerima_core.history import adoptions, signing, triggers
 from nerima_core.history.anchors import Anchor
 from nerima_core.history.chain import content_of, contents_of, digest_of, tables

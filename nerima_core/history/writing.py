@@ -5,8 +5,6 @@ from contextvars import ContextVar
 from dataclasses import dataclass
 from typing import NamedTuple, Protocol
 
-from nerima_core.common.contexts import set_to
-
 
 class ActorText(NamedTuple):
     """操作者: the actor's name, department and role as they read at the moment of the write."""
@@ -60,7 +58,7 @@ def current_write() -> Write | None:
 
 def writing(write: Write) -> AbstractContextManager[None]:
     """Everything saved inside belongs to `write`."""
-    return set_to(_current, write)
+    return _current.set(write)
 
 
 def current_request_id() -> str:
@@ -70,4 +68,4 @@ def current_request_id() -> str:
 
 def request_id(value: str) -> AbstractContextManager[None]:
     """All writes inside carry `value` as their request id."""
-    return set_to(_request_id, value)
+    return _request_id.set(value)

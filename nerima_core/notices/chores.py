@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterable
 from datetime import datetime
 
 from django.db import close_old_connections, connection, transaction
-from django_tasks import TaskResultStatus
+from django.tasks import TaskResultStatus
 from django_tasks_db.models import DBTaskResult
 
 from nerima_core.notices import queue
@@ -55,7 +55,7 @@ def _attempt(name: str, now: datetime) -> None:
         _reconnect()
         entry.set_failed(fault)
         queue.try_later(entry)
-    except (SystemExit, KeyboardInterrupt):  # a stop is no failure
+    except SystemExit, KeyboardInterrupt:  # a stop is no failure
         _reconnect()
         queue.put_back(entry, now)
         raise

@@ -5,14 +5,14 @@ import smtplib
 import ssl
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
-from email.charset import Charset
+from email.message import EmailMessage
+from email.policy import SMTP, EmailPolicy
 from email.utils import parseaddr
 from typing import cast
 
 from django.conf import settings
 from django.core import mail
 from django.core.mail.backends import smtp
-from django.core.mail.message import sanitize_address
 
 from nerima_core.notices.smtp_replies import blames_recipient, reply_of
 
@@ -55,7 +55,7 @@ class _Connection(smtplib.SMTP):
         is_acknowledgement, self._code = self._code == _SEND_THE_MESSAGE, 0
         if self.sock:
             least = ACKNOWLEDGEMENT_TIMEOUT if is_acknowledgement else 0
-            self.sock.settimeout(max(least, settings.EMAIL_TIMEOUT))
+            self.sock.settimeout(max(least, settings.MAIL_SERVER["timeout"]))
         try:
             self._code, text = super().getreply()
         except OSError as error:
@@ -71,7 +71,16 @@ class _TlsConnection(_Connection, smtplib.SMTP_SSL):
     pass
 
 
-class _Backend(smtp.EmailBackend):
+class _SevenBitMessage(mail.EmailMessage):
+    """Not every server takes a byte of 8 bits (RFC 6152)."""
+
+    def message(self, *, policy: EmailPolicy = SMTP) -> EmailMessage:
+        return super().message(policy=policy.clone(cte_type="7bit"))
+
+
+class SmtpBackend(smtp.EmailBackend):
+    """The mailer of a ward that names a mail server."""
+
     @property
     def connection_class(self) -> type[smtplib.SMTP]:
         return _TlsConnection if self.use_ssl else _Connection
@@ -83,17 +92,13 @@ class _Backend(smtp.EmailBackend):
 
 def deliver(address: str, subject: str, text: str, *, key: str) -> None:
     """`key` makes the Message-ID, by which a server knows a repeated mail. Raises Undelivered, and OSError to retry."""
-    backend, domain = mail.get_connection(), _sender().rpartition("@")[2]
+    backend, domain = mail.mailers.default, _sender().rpartition("@")[2]
     headers = {"Message-ID": f"<{key}@{domain}>", "Auto-Submitted": "auto-generated"}  # no absence reply (RFC 3834)
-    message = mail.EmailMessage(subject, text, to=[address], headers=headers)
-    if type(backend) is smtp.EmailBackend:
-        # Base64, whose text has CRLF: Django's own UTF-8 has 8 bits, which not every server takes (RFC 6152).
-        message.encoding = Charset("utf-8")  # type: ignore[assignment]
-        message.body = "\r\n".join(text.splitlines())
+    if isinstance(backend, SmtpBackend):
         with _session(address) as server:
-            server.send_messages([message])
+            server.send_messages([_SevenBitMessage(subject, text, to=[address], headers=headers)])
     else:
-        backend.send_messages([message])
+        backend.send_messages([mail.EmailMessage(subject, text, to=[address], headers=headers)])
 
 
 def probe(address: str) -> None:
@@ -101,17 +106,17 @@ def probe(address: str) -> None:
     with _session(address) as server:
         connection = cast("smtplib.SMTP", server.connection)
         connection.ehlo_or_helo_if_needed()
-        code, reply = connection.mail(sanitize_address(settings.DEFAULT_FROM_EMAIL, "utf-8"))
+        code, reply = connection.mail(server.prep_address(settings.DEFAULT_FROM_EMAIL))
         if code != _ACCEPTED:
             raise smtplib.SMTPSenderRefused(code, reply, _sender())
-        code, reply = connection.rcpt(sanitize_address(address, "utf-8"))
+        code, reply = connection.rcpt(server.prep_address(address))
         if code not in (_ACCEPTED, _FORWARDED):
             raise smtplib.SMTPRecipientsRefused({address: (code, reply)})
 
 
 @contextmanager
-def _session(address: str) -> Iterator[_Backend]:
-    backend = _Backend()
+def _session(address: str) -> Iterator[SmtpBackend]:
+    backend = cast("SmtpBackend", mail.mailers.default)
     if backend.password and not (backend.use_tls or backend.use_ssl):
         raise ServerUnavailable("EMAIL_USE_TLS=false のため、パスワードを送信していません")
     fault: type[ServerFault] = ServerUnavailable

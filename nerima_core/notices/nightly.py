@@ -7,8 +7,8 @@ hour, the entry is done as soon as one does.
 from datetime import datetime, timedelta
 
 from django.db import transaction
+from django.tasks import TaskResultStatus
 from django.utils import timezone
-from django_tasks import TaskResultStatus
 from django_tasks_db.models import DBTaskResult
 
 from nerima_core.notices import chores, hourly, housekeeping, services

@@ -12,9 +12,9 @@ from typing import Any, NamedTuple
 from django.db import transaction
 from django.db.models import Case, Count, Max, Min, Q, QuerySet, When
 from django.dispatch import receiver
+from django.tasks import TaskResultStatus
+from django.tasks.signals import task_finished
 from django.utils import timezone
-from django_tasks import TaskResultStatus
-from django_tasks_db.compat import task_finished  # the worker sends Django's own signal where Django has one
 from django_tasks_db.models import DBTaskResult, get_date_max
 
 from nerima_core.common.shutdown import Stopped

@@ -8,8 +8,8 @@ address that it reached, which ends an earlier refusal of that address.
 import logging
 
 from django.conf import settings
+from django.tasks import TaskContext, task
 from django.urls import reverse
-from django_tasks import TaskContext, task
 
 from nerima_core.notices import mail_filters
 from nerima_core.notices.delivery import Undelivered, deliver
@@ -102,7 +102,7 @@ def _send(context: TaskContext, user: User, subject: str, lines: list[str], what
 def _mail(context: TaskContext, address: str, subject: str, text: str, *, what: str) -> str:
     try:
         deliver(address, f"{SUBJECT_START}{subject}", text, key=context.task_result.id)
-    except (OSError, Undelivered):  # smtplib's errors are of the first class
+    except OSError, Undelivered:  # smtplib's errors are of the first class
         logger.exception("%s could not be mailed", what)
         raise
     return address

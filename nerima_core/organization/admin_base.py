@@ -49,7 +49,7 @@ class _WithLimits(LastDayForm, ConfirmingForm):
     """Texts have a limit, what is off is hidden and a stale save is refused, as on the application's own pages."""
 
     request: HttpRequest
-    table: "ReferenceAdmin"
+    table: ReferenceAdmin
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

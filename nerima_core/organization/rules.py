@@ -8,7 +8,6 @@ from collections.abc import Hashable, Iterable
 from dataclasses import replace
 from datetime import date
 from functools import lru_cache
-from typing import TypeVar
 
 from django.db.models import Exists, Model, OuterRef, Q, QuerySet
 from django.shortcuts import get_object_or_404
@@ -47,8 +46,6 @@ __all__ = [
     "unattended",
 ]
 
-Row = TypeVar("Row", bound=Model)
-Rows = TypeVar("Rows", bound=QuerySet)
 
 _DESKS = {Scope.COUNCIL_PAPERS: "council", Scope.AUDIT_PAPERS: "audit"}  # dispatches.kinds
 
@@ -93,7 +90,7 @@ def is_granted(actor: Actor, action: str) -> bool:
     return bool(charges(actor, action))
 
 
-def permitted(rows: Rows, actor: Actor, action: str) -> Rows:
+def permitted[Rows: QuerySet](rows: Rows, actor: Actor, action: str) -> Rows:
     """The rows of `rows` on which `actor` may do `action` today: the union over their charges, each by itself."""
     return rows.filter(_permission(actor, action, rows.model))
 
@@ -221,7 +218,7 @@ def require(actor: Actor, action: str, row: Model) -> None:
         raise NotPermitted(action, row)
 
 
-def find(rows: QuerySet[Row], actor: Actor, action: str, **lookup: object) -> Row:
+def find[Row: Model](rows: QuerySet[Row], actor: Actor, action: str, **lookup: object) -> Row:
     """The one row of `lookup`: Http404 when out of sight, NotPermitted when seen but not theirs to act on."""
     view = f"view_{rows.model._meta.model_name}"
     row = get_object_or_404(permitted(rows, actor, view), **lookup)

@@ -49,6 +49,6 @@ class PersonScoped:
     PERSON = "owner"
 
     @classmethod
-    def belonging_to(cls, actor: "Actor") -> Q:
+    def belonging_to(cls, actor: Actor) -> Q:
         """The rows of `actor`; none of nobody in particular."""
         return Q(**{cls.PERSON: actor.pk}) if actor.pk is not None else Q(pk__in=[])

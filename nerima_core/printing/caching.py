@@ -19,7 +19,6 @@ from django.conf import settings
 from django.core.cache import caches
 
 from nerima_core.common import scratch
-from nerima_core.common.contexts import set_to
 from nerima_core.printing import imprint, pdf
 
 CACHE = "prints"
@@ -41,7 +40,7 @@ _folder: ContextVar[FolderCache | None] = ContextVar("print_folder", default=Non
 def in_folder(path: Path) -> Iterator[FolderCache]:
     """For work that prints much the same each time: the folder ends up with exactly the prints that the block used."""
     path.mkdir(mode=0o700, parents=True, exist_ok=True)
-    with set_to(_folder, folder := FolderCache(path)):
+    with _folder.set(folder := FolderCache(path)):
         yield folder
     for unused in set(os.listdir(path)) - folder.used:
         (path / unused).unlink(missing_ok=True)

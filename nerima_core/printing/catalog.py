@@ -109,6 +109,6 @@ def problem_with(layout: Mapping[str, Any]) -> str:
         sheet.context({}, layout, None)
     except KeyError as error:
         return f"文言に「{error.args[0]}」がありません。"
-    except (IndexError, TypeError, AttributeError, ValueError):
+    except IndexError, TypeError, AttributeError, ValueError:
         return "文言の組立てが、この様式に合いません。"
     return ""

@@ -47,7 +47,7 @@ def fonts_are_there(app_configs: Any, **kwargs: Any) -> list[CheckMessage]:
     for number, family in enumerate((*glyphs.FAMILIES, *glyphs.OTHER_FAMILIES), start=2):
         try:
             glyphs.find_font(family)
-        except (glyphs.FontNotInstalled, OSError):
+        except glyphs.FontNotInstalled, OSError:
             message = f"様式の印刷に必要な字体「{family}」が入っていません。"
             problems.append(MissingPackage(message, FONT_PACKAGES, id=f"printing.E{number:03}"))
     return problems

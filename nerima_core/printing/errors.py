@@ -41,7 +41,7 @@ class BrokenLayout(DomainError):
 class MissingGlyphs(DomainError):
     """印刷できない文字: the form's fonts have no shape for these characters. `missing` names each of them once."""
 
-    def __init__(self, missing: Sequence["Missing"]) -> None:
+    def __init__(self, missing: Sequence[Missing]) -> None:
         self.missing = list(missing)
         names = "、".join(item.name for item in self.missing) or "〓"
         super().__init__(f"外字・未対応文字があります: {names}")

@@ -180,7 +180,7 @@ def _family_of(char: str) -> str | None:
 def _is_installed(family: str) -> bool:
     try:
         return bool(find_font(family))
-    except (FontNotInstalled, OSError):
+    except FontNotInstalled, OSError:
         return False
 
 

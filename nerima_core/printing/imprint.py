@@ -13,7 +13,6 @@ from typing import Any
 from django.utils import timezone
 
 from nerima_core.common import municipality
-from nerima_core.common.contexts import set_to
 
 PROGRAM = "nerima-privacy"  # a PDF's Creator
 
@@ -46,5 +45,5 @@ def current() -> Imprint:
 @contextmanager
 def using(**changes: Any) -> Iterator[None]:
     """Inside the block, PDFs have these fields of Imprint."""
-    with set_to(_current, replace(current(), **changes)):
+    with _current.set(replace(current(), **changes)):
         yield

@@ -3,7 +3,6 @@
 from contextlib import AbstractContextManager
 from contextvars import ContextVar
 
-from nerima_core.common.contexts import set_to
 from nerima_core.printing.catalog import Layout
 from nerima_core.printing.errors import BrokenLayout
 from nerima_core.printing.faults import WORDING_ERRORS, faults_of, in_words
@@ -27,7 +26,7 @@ def refusal_of(layout: Layout) -> BrokenLayout | None:
 
 def watch_layouts() -> AbstractContextManager[None]:
     """Note the layouts that are read inside."""
-    return set_to(_read, [])
+    return _read.set([])
 
 
 def broken_layout_behind(exception: Exception) -> BrokenLayout | None:

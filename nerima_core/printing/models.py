@@ -30,7 +30,7 @@ class SheetLayout(TrackedModel):
     revised_at = models.DateTimeField("文言の変更日時", null=True, blank=True, editable=False)
     seed_digest = models.CharField("元にした初期値", max_length=64, blank=True, default="", editable=False)
 
-    objects: ClassVar[models.Manager["SheetLayout"]] = PeriodQuerySet.as_manager()
+    objects: ClassVar[models.Manager[SheetLayout]] = PeriodQuerySet.as_manager()
 
     class Meta:
         verbose_name = "様式の版"
@@ -99,7 +99,7 @@ class SheetLayout(TrackedModel):
         """Whether `day` lies in its period."""
         return (self.valid_from or date.min) <= day and (self.valid_to is None or day < self.valid_to)
 
-    def continued(self, day: date) -> "SheetLayout":
+    def continued(self, day: date) -> SheetLayout:
         """End this version before `day`, and give its copy for the rest of its period; neither is saved."""
         kept = ("code", "valid_to", "form_label", "title", "draft_mark", "wording", "adopted_on", "seed_digest")
         rest = SheetLayout(valid_from=day, revised_at=self.revised_at, **{name: getattr(self, name) for name in kept})

@@ -40,7 +40,7 @@ class Printed(NamedTuple):
 class LaidOut(NamedTuple):
     """Pages ready to be written, and the addresses that were refused while they were laid out."""
 
-    document: "Document"
+    document: Document
     refused: list[str]
 
 
@@ -78,7 +78,7 @@ def _report_page(step: logging.LogRecord) -> bool:
     return False
 
 
-def fonts() -> "FontConfiguration":
+def fonts() -> FontConfiguration:
     """This thread's font configuration, for pages that are no sheets (stamps)."""
     return _tools().fonts
 
@@ -114,7 +114,7 @@ def write(html: str, pictures: Pictures = None) -> Printed:
     return Printed(written(laid_out.document), laid_out.refused)
 
 
-def written(pages: "Document") -> bytes:
+def written(pages: Document) -> bytes:
     """Laid-out pages as a tagged PDF that claims the standards it meets."""
     from nerima_core.printing import tagging
 

@@ -46,9 +46,9 @@ class WordsField(models.Field):
         """A vector, or the words with blanks between."""
         return "tsvector" if connection.vendor == "postgresql" else "text"
 
-    def get_placeholder(self, value: Any, compiler: Any, connection: BaseDatabaseWrapper) -> str:
+    def get_placeholder_sql(self, value: Any, compiler: Any, connection: BaseDatabaseWrapper) -> tuple[str, tuple]:
         """PostgreSQL makes the vector from the words with blanks between: the driver quotes a list word by word."""
-        return _VECTOR if connection.vendor == "postgresql" else "%s"
+        return (_VECTOR if connection.vendor == "postgresql" else "%s"), (value,)
 
     def pre_save(self, model_instance: models.Model, add: bool) -> list[str]:
         """The words of the key."""

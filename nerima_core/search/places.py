@@ -48,7 +48,7 @@ class Place:
         ) | self.key
 
     @classmethod
-    def of(cls, number: int) -> "Place":
+    def of(cls, number: int) -> Place:
         """The place that the primary key `number` names."""
         return cls(
             _AUDIENCES[number >> _AUDIENCE_SHIFT],

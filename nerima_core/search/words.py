@@ -45,7 +45,7 @@ def tokens(text_key: str) -> list[str]:
     """
     words: list[str] = []
     for run in text_key.split():
-        words += map(add, run, run[1:])
+        words += map(add, run, run[1:], strict=False)
         words.append(run[-1])
     return words
 

@@ -5,12 +5,12 @@ from collections.abc import Callable, Collection, Sequence
 from contextlib import nullcontext
 from datetime import date
 from functools import cache
+from itertools import batched
 from operator import itemgetter
 from typing import Any
 
 from django.db import connection, models, transaction
 
-from nerima_core.common.batches import batched
 from nerima_core.search import documents, engines, places
 from nerima_core.search.documents import Document, DocumentKind
 from nerima_core.search.models import SearchDocument

@@ -28,7 +28,7 @@ def is_open_to(user: User, address: str) -> bool:
     """Whether `address` is that of a form which a role of `user` may send today."""
     try:
         action = resolve(urlsplit(address).path).url_name
-    except (Resolver404, ValueError):
+    except Resolver404, ValueError:
         return False
     return action in rules.RULES and rules.may(user, action)
 

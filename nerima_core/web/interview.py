@@ -7,7 +7,7 @@ import tomllib
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cache
-from typing import Any, Generic, TypeVar, cast
+from typing import Any, cast
 
 from django.conf import settings
 from django.contrib import messages
@@ -69,12 +69,8 @@ class Question:
             fields[0].help_text = localize(self.example) or fields[0].help_text
 
 
-Asked = TypeVar("Asked", bound=Question)
-Row = TypeVar("Row", bound=Model)
-
-
 @dataclass(frozen=True)
-class Group(Generic[Asked]):
+class Group[Asked: Question]:
     title: str
     questions: Sequence[Asked]
     column: int = 1
@@ -169,7 +165,7 @@ def fixture(name: str) -> dict[str, Any]:
     return tomllib.loads((settings.BASE_DIR / "fixtures" / f"{name}.toml").read_text(encoding="utf-8"))
 
 
-def read_questions(name: str, kind: type[Asked]) -> dict[str, Asked]:
+def read_questions[Asked: Question](name: str, kind: type[Asked]) -> dict[str, Asked]:
     """Those of a fixture, by key."""
     known = {}
     for key, values in fixture(name)["questions"].items():
@@ -178,7 +174,7 @@ def read_questions(name: str, kind: type[Asked]) -> dict[str, Asked]:
     return known
 
 
-def read_groups(name: str, known: Mapping[str, Asked]) -> dict[str, list[Group[Asked]]]:
+def read_groups[Asked: Question](name: str, known: Mapping[str, Asked]) -> dict[str, list[Group[Asked]]]:
     """Those of a fixture, by the code of their kind of sheet."""
     return {
         code: [Group(**group | {"questions": [known[key] for key in group["questions"]]}) for group in rows]
@@ -221,7 +217,7 @@ def note_draft(request: HttpRequest, url: str) -> None:
     request.session["created_draft"] = url
 
 
-def copy_source(request: HttpRequest, sheets: QuerySet[Row]) -> Row | None:
+def copy_source[Row: Model](request: HttpRequest, sheets: QuerySet[Row]) -> Row | None:
     """Return the earlier sheet that 以前の案件から写す has chosen. Raises Http404 for one that is not offered."""
     if "copy" not in request.GET:
         return None

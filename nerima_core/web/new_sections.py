@@ -5,7 +5,7 @@ A form names such fields in `section_fields`; by default it is `department`. dja
 
 from collections.abc import Callable
 from functools import wraps
-from typing import Any, TypeVar
+from typing import Any
 
 from django import forms
 from django.contrib import messages
@@ -21,9 +21,6 @@ from nerima_core.organization.http import SignedInRequest
 from nerima_core.organization.models import Department, Role, User
 from nerima_core.organization.services import section_named
 
-Form = TypeVar("Form", bound=forms.BaseForm)
-Response = TypeVar("Response", bound=HttpResponseBase)
-Result = TypeVar("Result")
 PREFIX = "new_"
 NOTE = localize_lazy("区長の下の課として追加します。他の実施機関の課は、先に「組織」で登録します。")
 
@@ -48,7 +45,7 @@ class NewSections:
         self.request = request
         self.added: dict[str, Department] = {}  # by their values in a list
 
-    def run(self, handler: Callable[[], Result], is_taken: Callable[[Any], bool] = _is_redirect) -> Result:
+    def run[Result](self, handler: Callable[[], Result], is_taken: Callable[[Any], bool] = _is_redirect) -> Result:
         """What was added stays only if the step is taken."""
         if not any(name.startswith(PREFIX) and text for name, text in self.request.POST.items()):
             return handler()
@@ -61,7 +58,7 @@ class NewSections:
             messages.success(self.request, f"「{section.name}」を組織に追加しました。")
         return response
 
-    def form(self, make: Callable[[], Form]) -> Form:
+    def form[Form: forms.BaseForm](self, make: Callable[[], Form]) -> Form:
         """`make` is called again after an addition, because a form reads its choices when it is built."""
         form = make()
         if not (fields := _section_fields(form)) or not may_add(self.request.user):
@@ -100,11 +97,11 @@ class NewSections:
         return str(section.pk)
 
 
-def adds_sections(view: Callable[..., Response]) -> Callable[..., Response]:
+def adds_sections[Response: HttpResponseBase](view: Callable[..., Response]) -> Callable[..., Response]:
     """For a function view, which gets its `NewSections` as `sections`."""
 
     @wraps(view)
-    def run(request: SignedInRequest, *args: object, **kwargs: object) -> Response:
+    def run[Result](request: SignedInRequest, *args: object, **kwargs: object) -> Response:
         sections = NewSections(request)
         return sections.run(lambda: view(request, *args, sections=sections, **kwargs))
 

@@ -19,7 +19,7 @@ class Route(NamedTuple):
     query: str = ""
 
     @classmethod
-    def of(cls, url: str) -> "Route":
+    def of(cls, url: str) -> Route:
         """Raises Resolver404."""
         parts = urlsplit(url)
         return cls(parts.path, resolve("/" + parts.path.removeprefix(get_script_prefix())), parts.query)

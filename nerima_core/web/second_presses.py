@@ -15,7 +15,7 @@ from contextlib import ExitStack, contextmanager, suppress
 from hashlib import file_digest
 from pathlib import Path
 from secrets import token_hex
-from typing import Any, TypeVar
+from typing import Any
 from urllib.parse import urljoin
 
 from cryptography.fernet import Fernet
@@ -44,8 +44,6 @@ logger = logging.getLogger("web.second_presses")
 ALREADY_TAKEN = "この操作は、既に受け付けています。もう一度行う場合は、画面を開き直してから操作してください。"
 _KEPT_SECONDS = buffering.KEPT_FOR.total_seconds()  # as long as an open form's text is
 _SET_BY_SCRIPTS = {"csrfmiddlewaretoken", buffering.FIELD}
-
-Result = TypeVar("Result")
 
 
 class AlreadyCreated(DomainError):
@@ -113,7 +111,9 @@ class SecondPressMiddleware(Middleware):
         return None
 
 
-def create_once(request: HttpRequest, create: Callable[[], Result], *, path: str = "", draft_name: str = "") -> Result:
+def create_once[Result](
+    request: HttpRequest, create: Callable[[], Result], *, path: str = "", draft_name: str = ""
+) -> Result:
     """Call a service that returns a new row, or a list of them. Raises AlreadyCreated where its page has made one.
 
     The note of that is saved with the row or not at all. `path`: of a form inside another page.

@@ -24,7 +24,7 @@ SCANS = 3
 BOXES = [Box(80, top, 240, top + 12) for top in range(100, 700, 60)]
 
 
-def burn_lines(ward: "BenchWard") -> Iterator[Line]:
+def burn_lines(ward: BenchWard) -> Iterator[Line]:
     """Ten boxes on each page, which is compared with its original to choose its tone."""
     from nerima_core.files.redaction.flattening import PDFTOPPM
     from nerima_privacy.bench.redaction import FEW_PAGES, PAGES, document
@@ -48,7 +48,7 @@ def burn_lines(ward: "BenchWard") -> Iterator[Line]:
     )
 
 
-def reading_lines(ward: "BenchWard") -> Iterator[Line]:
+def reading_lines(ward: BenchWard) -> Iterator[Line]:
     """With the extra `suggest` only. The bare OCR has the same models and settings, and is given its pictures."""
     from nerima_privacy.bench.redaction import document
 

@@ -6,6 +6,7 @@ from concurrent.futures import ProcessPoolExecutor
 from datetime import date
 from functools import partial
 from io import BytesIO
+from itertools import batched
 from statistics import median
 from typing import Any
 
@@ -25,7 +26,6 @@ from disclosures.letters.subjects import subjects_of
 from disclosures.models import Letter, OutcomeKind
 from incidents.models import YearlyTable
 from incidents.publication import sheets as yearly_table
-from nerima_core.common.batches import batched
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.files import issued
 from nerima_core.files.models import KeptPaper

@@ -52,7 +52,7 @@ class Line:
         """How much of its target a measured time takes; over 1 where the target is missed."""
         return self.ratio / self.target
 
-    def is_worse_than(self, before: "Line") -> bool:
+    def is_worse_than(self, before: Line) -> bool:
         """Whether there are more statements, or both the medians and the quickest calls say so beyond the noise."""
         if self.unit == STATEMENTS:
             return self.value > before.value

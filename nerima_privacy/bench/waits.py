@@ -72,7 +72,7 @@ def _worker() -> Iterator[None]:
         tempfile.TemporaryDirectory(prefix="bench-") as folder,
         override_settings(
             ALLOWED_HOSTS=[run.HOST],
-            EMAIL_BACKEND="django.core.mail.backends.locmem.EmailBackend",
+            MAILERS={"default": {"BACKEND": "django.core.mail.backends.locmem.EmailBackend"}},
             HISTORY_ANCHOR=Path(folder) / "anchor",
             WATCH_OPERATION=False,
         ),

@@ -31,7 +31,7 @@ def of(incidents: QuerySet[Incident]) -> list[tuple[date, int, str]]:
 
 def _of_releases(incidents: QuerySet[Incident]) -> Iterator[tuple[date, int, str, int | None]]:
     """A correction counts also after it was taken down. A first release of the day of publication is part of that."""
-    rows = _postings(incidents, "incident").union(_postings(incidents, "joint__incident"))
+    rows = _postings(incidents, "incident").union(_postings(incidents, "joint__incident")).order_by()
     for key, published_on, sent_on, posted_on, version, is_correction, is_sequel, is_posted in rows:
         if is_correction:
             yield sent_on, key, _CORRECTION, version

@@ -120,7 +120,7 @@ class SynonymList(TrackedModel):
         return "言い換え辞書"
 
     @classmethod
-    def current(cls) -> "SynonymList":
+    def current(cls) -> SynonymList:
         """The saved list, or an unsaved one with the default text."""
         return cls.objects.first() or cls(text=synonyms.default_text())
 

@@ -32,7 +32,7 @@ class ReportStatus(models.TextChoices):
 class AnnualReportQuerySet(TrackedQuerySet):
     """Reads of the reports."""
 
-    def of_year(self, year: int) -> "AnnualReport":
+    def of_year(self, year: int) -> AnnualReport:
         """The report of a fiscal year; one that is not saved where nobody has edited or issued it."""
         return self.filter(fiscal_year=year).first() or AnnualReport(fiscal_year=year)
 

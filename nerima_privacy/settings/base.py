@@ -3,7 +3,7 @@
 import os
 from datetime import timedelta
 
-from csp.constants import NONE, SELF
+from django.utils.csp import CSP
 
 from nerima_privacy import paths
 from nerima_privacy.operations.deployment import commands
@@ -26,9 +26,7 @@ INSTALLED_APPS = [
     "django.contrib.messages",
     "django.contrib.staticfiles",
     "simple_history",
-    "csp",
     "django_htmx",
-    "django_tasks",
     "nerima_core.notices",  # before django_tasks_db: its db_worker is that one's with the ward's housekeeping
     "django_tasks_db",
     "nerima_core.common",
@@ -66,16 +64,14 @@ INSTALLED_APPS = [
     "nerima_privacy.bench",
 ]
 # An installed package has its apps beside those of the libraries, so the folder does not tell them apart.
-PROJECT_APPS = [
-    name for name in INSTALLED_APPS if not name.startswith(("django", "simple_history", "csp", "allauth", "axes"))
-]
+PROJECT_APPS = [name for name in INSTALLED_APPS if not name.startswith(("django", "simple_history", "allauth", "axes"))]
 INSTALLED_APPS.append("nerima_privacy.admin_config.WardAdminConfig")  # Django's admin, and no app of ours
 
 # tests/setup/test_request_path.py gives the reasons for this order.
 MIDDLEWARE = [
     "django.middleware.security.SecurityMiddleware",
     "django_permissions_policy.PermissionsPolicyMiddleware",
-    "csp.middleware.CSPMiddleware",  # before who answers for the static files: their headers are as strict
+    "django.middleware.csp.ContentSecurityPolicyMiddleware",  # before the static files, whose headers are as strict
     "nerima_privacy.public.site.middleware.public_assets",
     "whitenoise.middleware.WhiteNoiseMiddleware",
     "nerima_core.history.middleware.RequestIdMiddleware",
@@ -129,7 +125,6 @@ DATABASES = {
     if DATABASE_URL
     else databases.sqlite(SQLITE_FILE or VAR_DIR / "ward.sqlite3")
 }
-DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
 
 AUTH_USER_MODEL = "organization.User"
 AUTHENTICATION_BACKENDS = ["axes.backends.AxesStandaloneBackend", "nerima_core.notices.auth.NoticeBackend"]
@@ -215,15 +210,23 @@ WATCH_OPERATION = True  # an overdue backup and the like are tasks and notices (
 METRICS_HOSTS = env.words("METRICS_HOSTS")
 
 # Notices go out by mail too where a mail server is named; the address stands before the links in them.
-EMAIL_HOST = env.text("EMAIL_HOST", "")
-EMAIL_USE_SSL = env.flag("EMAIL_USE_SSL", env.number("EMAIL_PORT", 25) == 465)  # TLS from the first byte
-EMAIL_PORT = env.number("EMAIL_PORT", 465 if EMAIL_USE_SSL else 25)
-EMAIL_HOST_USER = env.text("EMAIL_HOST_USER", "")
-EMAIL_HOST_PASSWORD = env.text("EMAIL_HOST_PASSWORD", "")
 EMAIL_CA_FILE = env.text("EMAIL_CA_FILE", "")
-EMAIL_USE_TLS = env.flag("EMAIL_USE_TLS", bool(EMAIL_HOST_PASSWORD or EMAIL_CA_FILE)) and not EMAIL_USE_SSL  # STARTTLS
-EMAIL_TIMEOUT = env.number("EMAIL_TIMEOUT", 60) or 60  # seconds for each reply; with 0 no socket would wait
-EMAIL_BACKEND = f"django.core.mail.backends.{'smtp' if EMAIL_HOST else 'dummy'}.EmailBackend"
+_mail_password = env.text("EMAIL_HOST_PASSWORD", "")
+_mail_ssl = env.flag("EMAIL_USE_SSL", env.number("EMAIL_PORT", 25) == 465)  # TLS from the first byte
+MAIL_SERVER = {
+    "host": env.text("EMAIL_HOST", ""),
+    "port": env.number("EMAIL_PORT", 465 if _mail_ssl else 25),
+    "username": env.text("EMAIL_HOST_USER", ""),
+    "password": _mail_password,
+    "use_ssl": _mail_ssl,
+    "use_tls": env.flag("EMAIL_USE_TLS", bool(_mail_password or EMAIL_CA_FILE)) and not _mail_ssl,  # STARTTLS
+    "timeout": env.number("EMAIL_TIMEOUT", 60) or 60,  # seconds for each reply; with 0 no socket would wait
+}
+MAILERS = {
+    "default": {"BACKEND": "nerima_core.notices.delivery.SmtpBackend", "OPTIONS": MAIL_SERVER}
+    if MAIL_SERVER["host"]
+    else {"BACKEND": "django.core.mail.backends.dummy.EmailBackend"}
+}
 DEFAULT_FROM_EMAIL = env.text("MAIL_FROM", "nerima-privacy@localhost")
 SITE_ADDRESS = env.text("SITE_ADDRESS", "").rstrip("/")
 
@@ -296,18 +299,16 @@ FILE_UPLOAD_PERMISSIONS = 0o600
 # The text of a reason has no length limit; this must stand before the first migration of a history table.
 SIMPLE_HISTORY_HISTORY_CHANGE_REASON_USE_TEXT_FIELD = True
 
-CONTENT_SECURITY_POLICY = {
-    "DIRECTIVES": {
-        "default-src": [NONE],
-        "script-src": [SELF],
-        "style-src": [SELF],
-        "img-src": [SELF],
-        "font-src": [SELF],
-        "connect-src": [SELF],
-        "form-action": [SELF],
-        "base-uri": [NONE],
-        "frame-ancestors": [NONE],
-    }
+SECURE_CSP = {
+    "default-src": [CSP.NONE],
+    "script-src": [CSP.SELF],
+    "style-src": [CSP.SELF],
+    "img-src": [CSP.SELF],
+    "font-src": [CSP.SELF],
+    "connect-src": [CSP.SELF],
+    "form-action": [CSP.SELF],
+    "base-uri": [CSP.NONE],
+    "frame-ancestors": [CSP.NONE],
 }
 SECURE_REFERRER_POLICY = "same-origin"
 X_FRAME_OPTIONS = "DENY"

@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from django.core.exceptions import ValidationError
 
@@ -20,7 +20,6 @@ from nerima_core.common.wareki import Precision
 from nerima_core.exchange.departments import HEADINGS as DEPARTMENT_HEADINGS
 from nerima_core.exchange.rows import DITTO
 
-T = TypeVar("T")
 Headings = Mapping[str, Sequence[str]]  # by a cell's name; of several in one table, the first in this order holds
 PERSON = {
     "number": (
@@ -105,7 +104,7 @@ def _columns(row: SheetRow, headings: Headings) -> dict[str, int]:
     return {name: found[0] for name, found in places.items() if found}
 
 
-def each(lines: Iterable[Line], read: Callable[[Mapping[str, str]], T]) -> list[T]:
+def each[T](lines: Iterable[Line], read: Callable[[Mapping[str, str]], T]) -> list[T]:
     """`read` of every row's cells. Raises one ValidationError that names the rows which it refused."""
     values, faults = [], []
     for line in lines:

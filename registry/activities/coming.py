@@ -7,7 +7,7 @@ it had not changed itself; it is not rewritten, but superseded by a merged copy.
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
-from typing import Any, NamedTuple, TypeAlias
+from typing import Any, NamedTuple
 
 from django.db.models import QuerySet
 from django.utils import timezone
@@ -27,12 +27,12 @@ LATE_ACTIONS = {
     LATE_CALL_OFF: "遡っての取りやめ",
     STRIKE_DUPLICATE: "重複した登録の取消し",
 }
-Version: TypeAlias = Any  # of an activity, a file or a record
+type Version = Any  # of an activity, a file or a record
 Content = Mapping[str, Any]
-TIMELINES: dict[str, "Timeline"] = {}  # by identity; each app enters its own while it starts
+TIMELINES: dict[str, Timeline] = {}  # by identity; each app enters its own while it starts
 
 
-def timeline_of(version: Version) -> "Timeline":
+def timeline_of(version: Version) -> Timeline:
     """Of the register that holds it."""
     return next(one for one in TIMELINES.values() if isinstance(version, one.model))
 
@@ -77,7 +77,7 @@ class Plan:
     written: PartialDate | None = field(default=None, compare=False)  # its new day, where only a month is named
 
     @property
-    def timeline(self) -> "Timeline":
+    def timeline(self) -> Timeline:
         return timeline_of(self.version)
 
     @property

@@ -39,7 +39,7 @@ def print_impact(request: HttpRequest, kind: str, pk: int, day: str) -> HttpResp
 def _day(text: str) -> date:
     try:
         return WholeDateField().clean(date.fromisoformat(text).isoformat())  # a day that 和暦 can say
-    except (ValueError, ValidationError):
+    except ValueError, ValidationError:
         raise Http404 from None
 
 

@@ -7,7 +7,6 @@ from django.db import DatabaseError, connection
 from django.http import HttpRequest, HttpResponse
 from django.utils import timezone
 
-from nerima_core.common.contexts import set_to
 from nerima_core.common.middleware import Middleware
 from nerima_core.history.writing import request_id
 from nerima_core.organization.http import SignedInRequest
@@ -33,7 +32,7 @@ class RegistryMiddleware(Middleware):
     updates_tried: tuple[date, date] | None = None
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
-        with set_to(REQUEST_CACHE, DefinitionCache()):
+        with REQUEST_CACHE.set(DefinitionCache()):
             return self.get_response(request)
 
     def process_view(self, request: SignedInRequest, *view: object) -> None:

@@ -3,12 +3,10 @@
 from collections.abc import Callable, Iterable, Sequence
 from datetime import date
 from itertools import pairwise
-from typing import NamedTuple, Protocol, TypeVar
+from typing import NamedTuple, Protocol
 
 from nerima_core.common.wareki import format_date
 from nerima_core.history.versions import VersionModel
-
-Version = TypeVar("Version", bound=VersionModel)
 
 
 class Labelled(Protocol):
@@ -35,7 +33,7 @@ def on_its_day(version: VersionModel) -> str:
     return f"?as_of={format_date(version.valid_from, 'short')}" if version.valid_from else "?"
 
 
-def scheduled_changes(
+def scheduled_changes[Version: VersionModel](
     shown: Version,
     versions: Sequence[Version],
     today: date,

@@ -40,7 +40,7 @@ class Figures:
     moved_out: int = 0
     deceased: int = 0
 
-    def __add__(self, other: "Figures") -> "Figures":
+    def __add__(self, other: Figures) -> Figures:
         return Figures(**{each.name: getattr(self, each.name) + getattr(other, each.name) for each in fields(self)})
 
     @property

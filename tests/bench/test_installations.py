@@ -9,7 +9,7 @@ pytestmark = pytest.mark.slow
 
 
 def places():
-    return settings.VAR_DIR, settings.DATABASES["default"]["NAME"], settings.EMAIL_HOST
+    return settings.VAR_DIR, settings.DATABASES["default"]["NAME"], settings.MAIL_SERVER["host"]
 
 
 def test_its_process_has_its_own_folder_and_database_and_no_mail_server(settings, monkeypatch, tmp_path):

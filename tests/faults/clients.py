@@ -34,7 +34,7 @@ def ask(port: int, session: str, address: str, form: dict | None = None) -> Answ
         server.request("POST" if form else "GET", str(address), sent, headers)
         answer = server.getresponse()
         return Answer(answer.status, answer.read().decode())
-    except (OSError, http.client.HTTPException):
+    except OSError, http.client.HTTPException:
         return NONE
     finally:
         server.close()

@@ -37,7 +37,7 @@ def url_of(name):
     for arguments in product(ARGUMENTS, repeat=len(parameters)):
         try:
             return reverse(name, args=arguments)
-        except (NoReverseMatch, AttributeError):  # a converter that wants another type
+        except NoReverseMatch, AttributeError:  # a converter that wants another type
             continue
     raise AssertionError(f"no arguments fit {name}")
 

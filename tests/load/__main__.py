@@ -88,7 +88,7 @@ def answers(address: str) -> bool:
     """Whether there is somebody who says 200."""
     try:
         return urllib.request.urlopen(address, timeout=5).status == 200
-    except (URLError, TimeoutError):
+    except URLError, TimeoutError:
         return False
 
 

@@ -69,7 +69,7 @@ def server(settings):
     with ThreadingTCPServer(("127.0.0.1", 0), Session) as smtp:
         smtp.replies, smtp.commands, smtp.messages, smtp.delay = {}, [], [], 0
         smtp.tls = None
-        configure(settings, "EMAIL_", EMAIL_HOST="127.0.0.1", EMAIL_PORT=smtp.server_address[1])
+        configure(settings, "MAIL", "EMAIL_", EMAIL_HOST="127.0.0.1", EMAIL_PORT=smtp.server_address[1])
         settings.WATCH_OPERATION, settings.DEFAULT_FROM_EMAIL = False, "見本 <privacy@city.example.jp>"
         Thread(target=smtp.serve_forever, args=[0.01]).start()
         yield smtp
@@ -86,8 +86,8 @@ def authority(server, tmp_path):
 
 
 def use_password(settings, **variables):
-    place = {"EMAIL_HOST": settings.EMAIL_HOST, "EMAIL_PORT": settings.EMAIL_PORT}
-    configure(settings, "EMAIL_", EMAIL_HOST_USER="mihon", EMAIL_HOST_PASSWORD="mihon", **place, **variables)
+    place = {"EMAIL_HOST": settings.MAIL_SERVER["host"], "EMAIL_PORT": settings.MAIL_SERVER["port"]}
+    configure(settings, "MAIL", "EMAIL_", EMAIL_HOST_USER="mihon", EMAIL_HOST_PASSWORD="mihon", **place, **variables)
 
 
 @pytest.fixture
@@ -182,9 +182,9 @@ def test_doctor_calls_a_4xx_reply_temporary_unless_it_names_a_setting(server, ma
 
 
 def test_the_timeout_is_a_setting(settings):
-    assert settings.EMAIL_TIMEOUT == 60
-    configure(settings, "EMAIL_TIMEOUT", EMAIL_TIMEOUT=120)
-    assert settings.EMAIL_TIMEOUT == 120
+    assert settings.MAIL_SERVER["timeout"] == 60
+    configure(settings, "MAIL", EMAIL_TIMEOUT=120)
+    assert settings.MAIL_SERVER["timeout"] == 120
 
 
 def test_doctor_gives_no_all_clear_without_an_address_to_try(server):
@@ -253,7 +253,7 @@ def test_a_fault_of_the_server_at_any_stage_blames_no_recipient_and_the_mail_fol
 
 
 def test_a_server_without_the_starttls_that_is_asked_for_is_at_fault(server, mailed, worker, settings):
-    settings.EMAIL_USE_TLS = True
+    settings.MAIL_SERVER["use_tls"] = True
     tell(mailed, "お知らせ。")
     worker()
     assert ("STARTTLS" in queue.backlog(timezone.now()).server_fault, server.messages) == (True, [])
@@ -274,7 +274,10 @@ def test_mails_outlast_an_expired_password_with_one_sign_in_an_hour(server, mail
     assert server.commands.count("AUTH") == 3 + 24
     assert not mails.filter(run_after__gt=timezone.now() + timedelta(hours=1)).exists()
     page = state()
-    assert f"メールサーバー（127.0.0.1:{settings.EMAIL_PORT}）に送信できません（535 5.7.8 Password expired）" in page
+    assert (
+        f"メールサーバー（127.0.0.1:{settings.MAIL_SERVER['port']}）に送信できません（535 5.7.8 Password expired）"
+        in page
+    )
     assert "shuno@example.jp" not in page
     server.replies.clear()
     due_again()
@@ -330,7 +333,7 @@ def test_a_mail_that_is_put_off_comes_again_under_the_same_message_id(server, ma
 def test_a_slow_server_is_waited_for_and_a_silent_one_gets_no_second_copy(
     server, mailed, twice, state, settings, monkeypatch
 ):
-    settings.EMAIL_TIMEOUT, server.delay = 1, 1.2
+    settings.MAIL_SERVER["timeout"], server.delay = 1, 1.2
     tell(mailed, "お知らせ。")
     twice()
     assert (len(server.messages), "shuno@example.jp" in state()) == (1, False)
@@ -343,7 +346,7 @@ def test_a_slow_server_is_waited_for_and_a_silent_one_gets_no_second_copy(
 
 
 def test_a_server_that_is_silent_before_it_has_the_message_is_tried_again(server, mailed, twice, settings):
-    settings.EMAIL_TIMEOUT, server.replies["RCPT"] = 0.3, None
+    settings.MAIL_SERVER["timeout"], server.replies["RCPT"] = 0.3, None
     tell(mailed, "お知らせ。")
     twice()
     assert DBTaskResult.objects.get(task_path__endswith="send_notice").status == "READY"
@@ -354,8 +357,8 @@ def test_port_465_speaks_tls_from_the_first_byte(server, mailed, worker, setting
     context.load_cert_chain(authority, tmp_path / "server.key")
     plain = server.get_request
     server.get_request = lambda: (context.wrap_socket((accepted := plain())[0], server_side=True), accepted[1])
-    configure(settings, "EMAIL_", EMAIL_HOST="127.0.0.1", EMAIL_PORT=465, EMAIL_USE_TLS="true")
-    settings.EMAIL_PORT = server.server_address[1]
+    configure(settings, "MAIL", "EMAIL_", EMAIL_HOST="127.0.0.1", EMAIL_PORT=465, EMAIL_USE_TLS="true")
+    settings.MAIL_SERVER["port"] = server.server_address[1]
     assert "EMAIL_CA_FILE" in next(check_mail()).message
     with monkeypatch.context() as system:
         system.setenv("SSL_CERT_FILE", authority)
@@ -378,7 +381,14 @@ def test_with_a_password_starttls_comes_first_unasked(server, authority, mailed,
 
 
 def test_an_authority_alone_asks_for_starttls_too(server, authority, mailed, settings):
-    configure(settings, "EMAIL_", EMAIL_HOST="127.0.0.1", EMAIL_PORT=settings.EMAIL_PORT, EMAIL_CA_FILE=authority)
+    configure(
+        settings,
+        "MAIL",
+        "EMAIL_",
+        EMAIL_HOST="127.0.0.1",
+        EMAIL_PORT=settings.MAIL_SERVER["port"],
+        EMAIL_CA_FILE=authority,
+    )
     assert (list(check_mail()), server.commands[:2]) == ([], ["EHLO", "STAR"])
 
 

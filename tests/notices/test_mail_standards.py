@@ -42,7 +42,7 @@ def server(settings):
     """With `decode_data` it offers no 8BITMIME, and refuses a byte of 8 bits."""
     options = {"server_hostname": "mihon", "decode_data": True, "enable_SMTPUTF8": False}
     controller = Controller(Mailbox(), hostname="127.0.0.1", port=free_port(), **options)
-    configure(settings, "EMAIL_", EMAIL_HOST="127.0.0.1", EMAIL_PORT=controller.port)
+    configure(settings, "MAIL", "EMAIL_", EMAIL_HOST="127.0.0.1", EMAIL_PORT=controller.port)
     settings.DEFAULT_FROM_EMAIL = "見本 <privacy@city.example.jp>"
     controller.start()
     yield controller.handler
@@ -71,7 +71,7 @@ def test_a_mail_has_seven_bits_and_short_lines_and_says_that_it_is_automatic(ser
     assert (sent.isascii(), max(map(len, sent.splitlines())) < 998) == (True, True)
     mail = read(message)
     assert (mail["Subject"].strip(), mail["From"].addresses[0].display_name) == (subject, "見本")
-    assert (mail.get_content().split("\r\n"), mail["Auto-Submitted"]) == (lines, "auto-generated")
+    assert (mail.get_content().split("\r\n"), mail["Auto-Submitted"]) == ([*lines, ""], "auto-generated")
 
 
 def test_a_deadline_is_mailed_before_it_and_after_it_and_each_time_once(server, worker, monkeypatch):

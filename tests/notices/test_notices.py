@@ -19,6 +19,7 @@ from nerima_core.notices.queue import LOST
 from nerima_core.notices.services import read_notice, tell
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
+from tests.configuring import configure
 from tests.organization.factories import person
 
 pytestmark = pytest.mark.django_db
@@ -142,13 +143,12 @@ def test_nothing_is_told_of_a_step_that_was_undone(mailed, worker):
 @pytest.mark.both_engines
 def test_a_mail_server_that_is_away_is_logged_the_notice_stays_and_the_mail_follows(mailed, worker, settings, caplog):
     with socket.create_server(("127.0.0.1", 0)) as taken:
-        settings.EMAIL_PORT = taken.getsockname()[1]
-    settings.EMAIL_HOST, settings.EMAIL_BACKEND = "127.0.0.1", "django.core.mail.backends.smtp.EmailBackend"
+        configure(settings, "MAIL", EMAIL_HOST="127.0.0.1", EMAIL_PORT=taken.getsockname()[1])
     notice = tell(mailed, "お知らせ。")
     worker()
     assert f"notice {notice.pk} could not be mailed" in caplog.text
     assert Notice.objects.get() == notice
-    settings.EMAIL_BACKEND = "django.core.mail.backends.locmem.EmailBackend"
+    settings.MAILERS = {"default": {"BACKEND": "django.core.mail.backends.locmem.EmailBackend"}}
     worker()
     assert mail.outbox == []  # not yet: the server may need its time
     DBTaskResult.objects.update(run_after=timezone.now())
@@ -180,8 +180,9 @@ def test_a_mail_whose_worker_died_is_sent_by_another_one(mailed, worker):
 
 @commits
 def test_a_letter_is_written_as_a_file_where_there_is_no_mail_server(mailed, worker, settings, tmp_path):
-    settings.EMAIL_BACKEND = "django.core.mail.backends.filebased.EmailBackend"
-    settings.EMAIL_FILE_PATH = tmp_path
+    settings.MAILERS = {
+        "default": {"BACKEND": "django.core.mail.backends.filebased.EmailBackend", "OPTIONS": {"file_path": tmp_path}}
+    }
     tell(mailed, "お知らせ。")
     worker()
     (letter,) = Path(tmp_path).iterdir()

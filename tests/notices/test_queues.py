@@ -33,8 +33,9 @@ def test_a_mail_and_a_print_pass_a_long_job_even_after_a_print_has_died(kind, cl
         job.message = str(os.getpid())
 
     monkeypatch.setattr(housekeeping, "_more", [])
-    settings.EMAIL_BACKEND = "django.core.mail.backends.filebased.EmailBackend"
-    settings.EMAIL_FILE_PATH = tmp_path
+    settings.MAILERS = {
+        "default": {"BACKEND": "django.core.mail.backends.filebased.EmailBackend", "OPTIONS": {"file_path": tmp_path}}
+    }
     end = tmp_path / "end"
     kind(print_or_die, name="print", repeatable=True, interactive=True)
     scan = jobs.start(kind(lambda job, progress: eventually(end.exists, 120)), title="読取り", owner=clerk)

@@ -21,6 +21,7 @@ from nerima_privacy.operations.deployment import system_files, variables
 from nerima_privacy.operations.deployment.system_files import NGINX, SystemFiles
 from nerima_privacy.operations.diagnosis import connections, database, machine, report
 from nerima_privacy.settings import checks
+from tests.configuring import configure
 from tests.setup.ports import free_port
 
 FILES = SystemFiles(configured.BASE_DIR, is_installed=False)
@@ -46,12 +47,11 @@ def test_the_changelog_begins_with_this_release():
 
 @pytest.mark.django_db
 def test_each_fault_is_named_with_its_way_out_and_the_other_checks_go_on(settings, monkeypatch, tmp_path):
-    settings.VAR_DIR, settings.EMAIL_HOST = tmp_path, "127.0.0.1"
-    settings.EMAIL_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
+    settings.VAR_DIR = tmp_path
     monkeypatch.setattr(system_files, "SYSTEM_CONFIGURATION", tmp_path)
     monkeypatch.setattr(machine.shutil, "which", lambda name: None if name == "age" else name)
     said = StringIO()
-    settings.EMAIL_PORT = free_port()
+    configure(settings, "MAIL", EMAIL_HOST="127.0.0.1", EMAIL_PORT=free_port())
     with pytest.raises(SystemExit, match="1"):
         call_command("doctor", format="json", stdout=said)
     checks = {one["code"]: (one["state"], "".join(one["messages"])) for one in json.loads(said.getvalue())["checks"]}

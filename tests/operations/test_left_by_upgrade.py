@@ -20,6 +20,7 @@ from nerima_privacy.operations.diagnosis import report
 from oversight.audits.models import AuditItem
 from oversight.audits.standard_items import standard_items
 from tests.client import Client
+from tests.configuring import configure
 from tests.disclosures.redaction import records
 from tests.home.dashboards import tasks
 from tests.organization.factories import person
@@ -81,8 +82,7 @@ def test_a_scan_that_an_earlier_release_read_asks_to_be_read_again_and_its_copy_
 
 def test_the_operator_is_told_only_what_this_installation_needs(settings, monkeypatch, tmp_path):
     monkeypatch.setattr(system_files, "SYSTEM_CONFIGURATION", tmp_path)
-    settings.EMAIL_HOST = ""
+    configure(settings, "MAIL", EMAIL_HOST="")
     assert report.left_after_upgrade() == []
-    settings.EMAIL_HOST, settings.EMAIL_PORT = "127.0.0.1", free_port()
-    settings.EMAIL_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
+    configure(settings, "MAIL", EMAIL_HOST="127.0.0.1", EMAIL_PORT=free_port())
     assert [result.code for result in report.left_after_upgrade()] == ["mail"]

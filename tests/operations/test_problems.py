@@ -28,6 +28,7 @@ from nerima_privacy.operations.backups import archives
 from nerima_privacy.operations.health import backups, notifications
 from nerima_privacy.operations.health.problems import problems
 from oversight.audits.models import TrailCheck
+from tests.configuring import configure
 from tests.home.dashboards import groups, listed
 from tests.notices.conftest import worker
 from tests.notices.test_chores import mailed
@@ -205,14 +206,13 @@ def test_the_worker_mails_a_problem_and_while_mail_is_down_task_and_notice_still
 
     archives.note_made()
     with socket.create_server(("127.0.0.1", 0)) as taken:
-        settings.EMAIL_PORT = taken.getsockname()[1]
-    settings.EMAIL_HOST, settings.EMAIL_BACKEND = "127.0.0.1", "django.core.mail.backends.smtp.EmailBackend"
+        configure(settings, "MAIL", EMAIL_HOST="127.0.0.1", EMAIL_PORT=taken.getsockname()[1])
     services.tell(administrator, "お知らせ。")
     worker()
     worker()
     assert Notice.objects.filter(text__startswith="送信できていないメール").count() == 1
     assert [task.title for task in groups(administrator)[0].rows] == ["送信できていないメールが1件あります"]
-    settings.EMAIL_BACKEND = "django.core.mail.backends.locmem.EmailBackend"
+    settings.MAILERS = {"default": {"BACKEND": "django.core.mail.backends.locmem.EmailBackend"}}
     due_now()
     worker()
     assert groups(administrator) == []

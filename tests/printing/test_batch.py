@@ -1,13 +1,13 @@
 """合本: contents, page numbers, bookmarks and links agree with the pages, however long a sheet is."""
 
 from io import BytesIO
+from itertools import batched
 
 import pikepdf
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from nerima_core.common.batches import batched
 from nerima_core.printing.batch import CHUNK, Entry, Volume
 from tests.printing.papers import fold, fonts_of, pages_of
 

@@ -2,11 +2,11 @@
 
 import os
 import signal
+from itertools import batched
 
 import pytest
 from django.core.cache import caches
 
-from nerima_core.common.batches import batched
 from nerima_core.printing import caching, pdf, press
 from nerima_core.printing.batch import CHUNK, Volume
 from tests.printing.papers import fold, pages_of

@@ -6,7 +6,8 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 import pytest
-from csp.utils import build_policy
+from django.conf import settings
+from django.utils.csp import build_policy
 
 from nerima_core.printing import pdf
 from tests.conftest import VIEWPORT
@@ -33,7 +34,7 @@ class Desk(BaseHTTPRequestHandler):
         """The document of this path."""
         self.send_response(200)
         self.send_header("Content-Type", TYPES[Path(self.path).suffix])
-        self.send_header("Content-Security-Policy", build_policy())
+        self.send_header("Content-Security-Policy", build_policy(settings.SECURE_CSP))
         self.end_headers()
         self.wfile.write(self.documents[self.path].encode())
 

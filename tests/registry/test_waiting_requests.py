@@ -259,7 +259,7 @@ def test_a_request_does_what_was_approved_or_nothing_whatever_is_written_while_i
                 with rolled_back(write_name):
                     try:
                         transaction.atomic(write)(case)
-                    except (DomainError, ValidationError):
+                    except DomainError, ValidationError:
                         continue  # the entry's state rules this write out
                     written[write_name] += 1
                     if write_name in harmless:

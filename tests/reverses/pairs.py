@@ -36,7 +36,7 @@ REASON = "誤りのため"
 @dataclass(frozen=True)
 class Start:
     build: Callable
-    after: "Start | None"
+    after: Start | None
     on: date | None
 
     @property

@@ -1,7 +1,7 @@
 """What the project assumes of libraries that offer no public way. pyproject.toml pins their versions."""
 
 import pytest
-from django_tasks import TaskResultStatus
+from django.tasks import TaskResultStatus
 from django_tasks_db.models import DBTaskResult, get_date_max
 
 from nerima_core.notices.tasks import run_job

@@ -18,7 +18,7 @@ from tests.seeds import seed_layouts
 
 # Names in the order in which a request must meet them, and why.
 ORDERS = {
-    "CSP WhiteNoise": "static files get the same strict headers",
+    "ContentSecurityPolicy WhiteNoise": "static files get the same strict headers",
     "public_assets WhiteNoise": "it gives /public/static/ the path that WhiteNoise serves",
     "RequestId Watch UploadLimit": "each refusal is logged, with the request's id",
     "UploadLimit CsrfView": "the CSRF check is the first to read the body",

@@ -6,9 +6,9 @@ from itertools import count
 import pytest
 from django.core.cache import caches
 from django.core.management import CommandError, call_command
+from django.tasks import TaskContext
 from django.urls import reverse
 from django.utils import timezone
-from django_tasks_db.compat import TaskContext
 from django_tasks_db.models import DBTaskResult
 
 from nerima_core.history.writing import SYSTEM

@@ -16,10 +16,10 @@ import pytest
 from django.apps import apps
 from django.core import mail
 from django.db import transaction
+from django.tasks import TaskContext
 from django.test import override_settings
 from django.urls import reverse
 from django.utils import timezone
-from django_tasks import TaskContext
 from lxml import html
 
 from nerima_core.printing.prose.filling import TO_FILL
@@ -559,7 +559,7 @@ def run_queued(key):
 
 def send_queued_mail(key):
     mail.outbox = []
-    with override_settings(EMAIL_BACKEND="django.core.mail.backends.locmem.EmailBackend"):
+    with override_settings(MAILERS={"default": {"BACKEND": "django.core.mail.backends.locmem.EmailBackend"}}):
         run_queued(key)
     if (recipients := [message.to for message in mail.outbox]) != [[MAIL_ADDRESS]]:
         raise Stranded(f"sent to {recipients}")

@@ -92,11 +92,12 @@ def test_the_production_settings_read_the_variables(tmp_path):
         return json.loads(subprocess.check_output(call, cwd=settings.BASE_DIR, env=variables))
 
     found = read(texts | others | database)
+    found |= {f"MAIL_SERVER.{key}": value for key, value in found["MAIL_SERVER"].items()}
     assert [name for name, text in texts.items() if text not in str(found)] == []
     assert [name for name, (_, setting, value) in DOCUMENTED["variables"].items() if found[setting] != value] == []
     assert found["DATABASES"]["default"]["NAME"] == f"{tmp_path}/mihon.sqlite3"
     assert found["WSGI_APPLICATION"] == "nerima_privacy.wsgi.application"
-    assert read(texts | {"EMAIL_USE_SSL": "true"})["EMAIL_PORT"] == 465
+    assert read(texts | {"EMAIL_USE_SSL": "true"})["MAIL_SERVER"]["port"] == 465
 
 
 @pytest.mark.django_db

@@ -1,7 +1,6 @@
 """Reads what the three views of a meeting's page share."""
 
 from collections.abc import Iterable, Mapping
-from typing import TypeAlias
 
 from django.db.models import QuerySet
 from django.utils import timezone
@@ -27,7 +26,7 @@ _ACTIONS = [
 ]  # fmt: skip
 
 # The context of the roster, or of a written meeting's replies, where one is open above the view.
-Roster: TypeAlias = Mapping[str, object]
+type Roster = Mapping[str, object]
 
 
 class MeetingPage:

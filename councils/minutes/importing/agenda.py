@@ -51,7 +51,7 @@ class Marker(NamedTuple):
     style: str
     number: int
 
-    def follows(self, other: "Marker") -> bool:
+    def follows(self, other: Marker) -> bool:
         """Whether it is the next of the same list."""
         return self == (other.style, other.number + 1)
 

@@ -30,7 +30,7 @@ def implied_decision(appeal: Appeal) -> tuple[OutcomeKind, list[Part]] | None:
     kind = OutcomeKind.PARTIAL if parts else OutcomeKind.FULL
     try:
         _check_parts(appeal, kind, parts)
-    except (ValidationError, DomainError):  # a part lacks its ground, so the decision's own step asks
+    except ValidationError, DomainError:  # a part lacks its ground, so the decision's own step asks
         return None
     return (kind, parts) if kind in allowed else None
 

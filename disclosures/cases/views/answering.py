@@ -9,8 +9,8 @@ from django.http import Http404, HttpRequest
 from django.urls import reverse
 from django.utils import timezone
 
-from disclosures.cases.related_rows import Row
 from disclosures.models import DisclosureRequest
+from disclosures.models.requests import AboutRequest
 from disclosures.requesters.services.people import note_reading
 from disclosures.requesters.views.guarding import ConfidentialMixin
 from nerima_core.common.repeated_reads import read_once
@@ -39,7 +39,7 @@ def find_open(request: HttpRequest, rows: QuerySet, action: str, pk: int) -> Any
     return row
 
 
-def row_of(rows: Iterable[Row], pk: int) -> Row:
+def row_of[Row: AboutRequest](rows: Iterable[Row], pk: int) -> Row:
     """Among those of a request. Raises Http404."""
     if row := next((one for one in rows if one.pk == pk), None):
         return row

@@ -80,7 +80,7 @@ def set_day(letter: Letter, day: date) -> None:
     letter.paper_day = day
     try:
         _check_day(letter)
-    except (OtherDay, ValidationError):  # the request has it as told on the draft's day
+    except OtherDay, ValidationError:  # the request has it as told on the draft's day
         sources.keep_periods(words, drafted_on)
     letter.paper_day = drafted_on
     date_for_issue(letter, words, day)

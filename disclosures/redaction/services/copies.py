@@ -3,6 +3,7 @@
 import json
 from collections.abc import Callable
 from functools import partial
+from itertools import batched
 from typing import cast
 
 from django.core.exceptions import ValidationError
@@ -19,7 +20,6 @@ from disclosures.redaction.marks import pages_of
 from disclosures.redaction.search import black_boxes
 from disclosures.redaction.services.access import locked, note_opening, reloaded
 from nerima_core.common import municipality, progress
-from nerima_core.common.batches import batched
 from nerima_core.files import issued
 from nerima_core.files.blackout.copies import Compared, Sheet, Tone, burn
 from nerima_core.files.redaction import examine

@@ -5,6 +5,7 @@ It decides nothing itself, but repeats what the clerk has decided about a word t
 
 from collections import defaultdict
 from collections.abc import Callable, Sequence
+from itertools import batched
 
 from django.db import transaction
 
@@ -23,7 +24,6 @@ from disclosures.redaction.marks import Content, content_of, covers, hidden_word
 from disclosures.redaction.parts import same_parts
 from disclosures.redaction.services.access import reloaded
 from nerima_core.common import municipality
-from nerima_core.common.batches import batched
 from nerima_core.files import issued
 from nerima_core.files.blackout.characters import PageText
 from nerima_core.files.blackout.suggestions import DOUBTS, Known, Suggestion, suggest

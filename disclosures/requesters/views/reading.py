@@ -39,7 +39,7 @@ class ShownDocument:
     url: str = ""  # of its originals, for who may open them
     has_originals: bool = False
     note: str = ""  # what a ruling or a withdrawal has made of it
-    before_ruling: "ShownDocument | None" = None
+    before_ruling: ShownDocument | None = None
     purpose: str = ""
 
 

@@ -41,7 +41,7 @@ class _Row:
     state: str
 
     @classmethod
-    def of(cls, layout: SheetLayout, today: date, *, is_wrong: bool) -> "_Row":
+    def of(cls, layout: SheetLayout, today: date, *, is_wrong: bool) -> _Row:
         try:
             kind = for_layout(layout.code).title
         except UnknownSheet:

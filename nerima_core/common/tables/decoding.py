@@ -69,7 +69,7 @@ def decode_leniently(content: bytes) -> str:
     return _convert(content).unicode_markup or ""
 
 
-def _convert(content: bytes) -> "UnicodeDammit":
+def _convert(content: bytes) -> UnicodeDammit:
     from bs4.dammit import EncodingDetector, UnicodeDammit
 
     # Only EUC-JP needs its declaration, since it can pass for CP932. A page that says Shift_JIS means CP932.

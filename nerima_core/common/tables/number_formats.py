@@ -135,7 +135,7 @@ def shown_number(value: int | float, code: str, epoch: datetime) -> str:
     if set(section.codes) & set("ymdhsgera["):
         try:
             return _moment(value, section, epoch)
-        except (OverflowError, ValueError):
+        except OverflowError, ValueError:
             return "#VALUE!"
     return ("-" * (has_sign and value < 0) + _number(abs(value), section)).strip()
 

@@ -45,13 +45,13 @@ class Paragraph:
     struck: str = ""
     number: str = ""
     asides: list[Aside] = field(default_factory=list)
-    boxes: list[list["Block"]] = field(default_factory=list)
+    boxes: list[list[Block]] = field(default_factory=list)
 
 
 class Cell(NamedTuple):
     """`span`: in columns of the grid. `joins_above`, `joins_left`: it is merged with that cell."""
 
-    blocks: list["Block"]
+    blocks: list[Block]
     span: int = 1
     joins_above: bool = False
     joins_left: bool = False

@@ -5,13 +5,12 @@ part (`exchange.cells.used`); a form shows it or refuses it. What cannot be read
 """
 
 import re
-from typing import Generic, NamedTuple, TypeVar
+from typing import NamedTuple
 
-T = TypeVar("T")
 _NOTE = re.compile(r"(?P<text>[^（(※]++)(?:[（(](?P<note>.*)[)）]|(?P<remark>※.*))", re.DOTALL)
 
 
-class Read(NamedTuple, Generic[T]):
+class Read[T](NamedTuple):
     """`unused` is empty where the value says all that the text does."""
 
     value: T

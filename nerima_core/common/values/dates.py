@@ -68,7 +68,7 @@ class Around(NamedTuple):
     side: Side = Side.EITHER
 
     @classmethod
-    def fiscal_year(cls, year: int) -> "Around":
+    def fiscal_year(cls, year: int) -> Around:
         """Within that 年度."""
         return cls(fiscal_year.first_day(year), Side.FUTURE)
 

@@ -29,7 +29,7 @@ class Box:
 
     is_ticked: bool
     words: str = ""
-    within: list["Box"] = field(default_factory=list)
+    within: list[Box] = field(default_factory=list)
 
     @property
     def label(self) -> str:

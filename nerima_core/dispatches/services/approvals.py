@@ -68,7 +68,7 @@ class Standing:
     options: Options
 
     @classmethod
-    def of(cls, kind: PaperKind, row: Any, options: Options | None = None) -> "Standing":
+    def of(cls, kind: PaperKind, row: Any, options: Options | None = None) -> Standing:
         """Without `options`, with those that were submitted."""
         dispatch = of_draft(kind, row)
         return cls(kind, row, dispatch, approval_mode(), dispatch.options if options is None else options)

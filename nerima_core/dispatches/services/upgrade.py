@@ -33,7 +33,7 @@ def after_migrate(using: str, **kwargs: Any) -> None:
             register_issued()
             with municipality.holding(reads_on_demand=True):
                 orphans.drop_all()
-    except (WrongKeys, WardKeyMissing):  # a restore is rehearsed without the municipality's keys
+    except WrongKeys, WardKeyMissing:  # a restore is rehearsed without the municipality's keys
         sys.stderr.write("鍵が合わないため、発出簿は更新していません。鍵を設定して migrate を実行してください。\n")
 
 

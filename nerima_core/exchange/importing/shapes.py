@@ -22,7 +22,7 @@ def doubt(rows: Sequence[SheetRow], header: Header, headings: Headings) -> Quest
     top = cells_of(rows[header.start])
     known = [headings.find((text,))[1] != ASIDE for _, text in top]
     others = [cells for row in rows[: FIRST_ROWS * 2] if len(cells := cells_of(row)) > 1 and cells != top]
-    if header.score > 2 or len(top) < 2 or not others or any(map(min, known, [*known[1:], True])):
+    if header.score > 2 or len(top) < 2 or not others or any(map(min, known, [*known[1:], True], strict=False)):
         return None
     below = [dict(cells) for cells in others]
     for index, (at, text) in enumerate(top):

@@ -45,7 +45,7 @@ class PageText:
         return {"characters": characters, "how": self.how, "reason": self.reason, **shapes}
 
     @classmethod
-    def from_json(cls, data: dict[str, Any]) -> "PageText":
+    def from_json(cls, data: dict[str, Any]) -> PageText:
         """The reverse of `to_json`."""
         characters = [Character(text, Box(*sides), line) for text, *sides, line in data["characters"]]
         rules = [Rule(*ends) for ends in data.get("rules", ())]

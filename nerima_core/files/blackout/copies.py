@@ -3,12 +3,11 @@
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from io import BytesIO
-from itertools import groupby
+from itertools import batched, groupby
 from math import ceil, floor
 from typing import TYPE_CHECKING, Literal, NamedTuple
 
 from nerima_core.common import progress
-from nerima_core.common.batches import batched
 from nerima_core.files.blackout.geometry import Box, Size, turned, unturned
 from nerima_core.files.blackout.originals import from_source
 from nerima_core.files.errors import FileRefused
@@ -76,7 +75,7 @@ def _pages(sheets: Sequence[Sheet], note: Callable[[Compared], object]) -> Itera
             yield page, size
 
 
-def _burnt(source: "Source", sheets: Sequence[Sheet]) -> Iterator[tuple[bytes, Size, Compared]]:
+def _burnt(source: Source, sheets: Sequence[Sheet]) -> Iterator[tuple[bytes, Size, Compared]]:
     from nerima_core.files.blackout.sources import PdfSource, turn_picture
     from nerima_core.files.blackout.undrawn import Undrawn
 
@@ -93,7 +92,7 @@ def _burnt(source: "Source", sheets: Sequence[Sheet]) -> Iterator[tuple[bytes, S
         yield content, size.turned(sheet.turn), compared._replace(faults=[*compared.faults, *lacking])
 
 
-def _drawn(source: "Source", sheets: Sequence[Sheet]) -> Iterator["Image.Image"]:
+def _drawn(source: Source, sheets: Sequence[Sheet]) -> Iterator[Image.Image]:
     """In grey where a preview shows no colour, which saves a third of the time."""
     from nerima_core.files.blackout.picture_pdf import DPI
     from nerima_core.files.blackout.sources import is_grey
@@ -104,7 +103,7 @@ def _drawn(source: "Source", sheets: Sequence[Sheet]) -> Iterator["Image.Image"]
             yield from source.draw([sheet.number for sheet, _ in group], DPI, colour=colour)
 
 
-def _blackened(page: "Image.Image", sheet: Sheet, size: Size) -> tuple[bytes, Compared]:
+def _blackened(page: Image.Image, sheet: Sheet, size: Size) -> tuple[bytes, Compared]:
     """Paints on `page`. All that is compared is decoded from the bytes that go into the copy."""
     from PIL import Image
 

@@ -12,7 +12,7 @@ class Size(NamedTuple):
     width: float
     height: float
 
-    def turned(self, turn: int) -> "Size":
+    def turned(self, turn: int) -> Size:
         """Its size after the turn."""
         return Size(self.height, self.width) if turn % 180 else self
 
@@ -44,25 +44,25 @@ class Box(NamedTuple):
         """Whether the point lies in it."""
         return self.left <= x <= self.right and self.top <= y <= self.bottom
 
-    def meets(self, other: "Box") -> bool:
+    def meets(self, other: Box) -> bool:
         """Whether they overlap."""
         return (
             self.left < other.right and other.left < self.right and self.top < other.bottom and other.top < self.bottom
         )
 
-    def grown(self, edge: float) -> "Box":
+    def grown(self, edge: float) -> Box:
         """With so much more on each side."""
         return Box(self.left - edge, self.top - edge, self.right + edge, self.bottom + edge)
 
-    def scaled(self, x: float, y: float) -> "Box":
+    def scaled(self, x: float, y: float) -> Box:
         """In other units."""
         return Box(self.left * x, self.top * y, self.right * x, self.bottom * y)
 
-    def placed(self, x0: float, y0: float, x1: float, y1: float) -> "Box":
+    def placed(self, x0: float, y0: float, x1: float, y1: float) -> Box:
         """Where a rectangle in a PDF's own places, with y upwards, lies in this part of its sheet."""
         return Box(x0 - self.left, self.bottom - y1, x1 - self.left, self.bottom - y0)
 
-    def within(self, size: Size) -> "Box":
+    def within(self, size: Size) -> Box:
         """What lies on the page, to a hundredth of a point."""
         limits = (*size, *size)
         return Box(*(round(min(max(side, 0.0), limit), 2) for side, limit in zip(self, limits, strict=True)))

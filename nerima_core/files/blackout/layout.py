@@ -34,8 +34,8 @@ class Cell:
     places: list[int]
     boxes: list[Box]
     turn: int  # from the page to the frame
-    row: list["Cell"] = field(default_factory=list, repr=False)  # from left to right, with itself
-    below: list["Cell"] = field(default_factory=list, repr=False)  # the next row
+    row: list[Cell] = field(default_factory=list, repr=False)  # from left to right, with itself
+    below: list[Cell] = field(default_factory=list, repr=False)  # the next row
 
     @cached_property
     def box(self) -> Box:
@@ -47,12 +47,12 @@ class Cell:
         """The size of its characters."""
         return max(1.0, median(box.height for box in self.boxes))
 
-    def next_lines(self) -> Iterator[list["Cell"]]:
+    def next_lines(self) -> Iterator[list[Cell]]:
         """The rows below in which its text may go on."""
         reach = self.box.middle[1] + _NEXT_LINE * self.em
         return takewhile(lambda row: row[0].box.middle[1] <= reach, self.rows_below())
 
-    def rows_below(self) -> Iterator[list["Cell"]]:
+    def rows_below(self) -> Iterator[list[Cell]]:
         """From the next one down."""
         row = self.below
         while row:

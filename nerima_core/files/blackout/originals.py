@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import closing
 from functools import partial
 from io import BytesIO
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from nerima_core.files.blackout.geometry import Size
 from nerima_core.files.errors import BrokenFile, EmptyFile, FileRefused, TooLarge, TooMuchContent
@@ -17,7 +17,6 @@ if TYPE_CHECKING:
 NAME = "原本"  # how messages call a file whose name is not given
 MAX_BYTES = 60 * MEGABYTE
 SECONDS = 40  # for one answer; the server takes a request for a dead one soon after
-T = TypeVar("T")
 
 
 class TooSlow(FileRefused):
@@ -33,7 +32,7 @@ def page_sizes(content: bytes, *, name: str = NAME) -> list[Size]:
     if len(content) > MAX_BYTES:
         raise TooLarge(name, len(content), MAX_BYTES)
 
-    def measure(source: "Source") -> Iterator[list[Size]]:
+    def measure(source: Source) -> Iterator[list[Size]]:
         sizes = [source.size(number) for number in range(1, source.count + 1)]
         for number in range(1, source.count + 1):
             source.verify(number)
@@ -49,8 +48,8 @@ def pictures(content: bytes, numbers: Iterable[int], *, dpi: int = 110) -> Itera
     return from_source(content, partial(_pngs, numbers=pages, dpi=dpi), count=len(pages))
 
 
-def from_source(
-    content: bytes, work: Callable[["Source"], Iterator[T]], *, count: int, name: str = NAME, seconds: int = SECONDS
+def from_source[T](
+    content: bytes, work: Callable[[Source], Iterator[T]], *, count: int, name: str = NAME, seconds: int = SECONDS
 ) -> Iterator[T]:
     """The `count` answers that `work` yields in the limited process, each within `seconds`."""
     from PIL import Image
@@ -64,7 +63,7 @@ def from_source(
                 yield from work(source)
         except FileRefused as refusal:
             yield refusal
-        except (MemoryError, Image.DecompressionBombError):
+        except MemoryError, Image.DecompressionBombError:
             yield TooMuchContent(name)
         except (*UNREADABLE, EOFError, OSError, RuntimeError, SyntaxError, Warning):
             yield BrokenFile(name)
@@ -81,7 +80,7 @@ def from_source(
         raise TooSlow(name) from None
 
 
-def _pngs(source: "Source", numbers: list[int], dpi: int) -> Iterator[bytes]:
+def _pngs(source: Source, numbers: list[int], dpi: int) -> Iterator[bytes]:
     from nerima_core.files.blackout.sources import is_grey
 
     for page in source.draw(numbers, dpi, colour=True):

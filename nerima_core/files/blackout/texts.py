@@ -59,7 +59,7 @@ def read_pages(
             yield PageText([], "unread", _INTRICATE)
 
 
-def _read(source: "Source", numbers: Sequence[int], turns: Mapping[int, int], ocr: bool) -> Iterator[PageText]:
+def _read(source: Source, numbers: Sequence[int], turns: Mapping[int, int], ocr: bool) -> Iterator[PageText]:
     from nerima_core.files.blackout.sources import PdfSource
     from nerima_core.files.blackout.text_layer import TextLayer, text_layer
     from nerima_core.files.redaction.examination import UNREADABLE
@@ -80,7 +80,7 @@ def _read(source: "Source", numbers: Sequence[int], turns: Mapping[int, int], oc
             yield _page(layer, layer.recognised, "unread", _NO_OCR if ocr else _NOT_YET)
 
 
-def _recognised(source: "Source", number: int, turn: int, layer: "TextLayer") -> PageText:
+def _recognised(source: Source, number: int, turn: int, layer: TextLayer) -> PageText:
     """The page's own text, and what the OCR reads beside it. A scanner's text layer is not trusted."""
     from nerima_core.files.blackout.sources import turn_picture
     from nerima_core.files.blackout.text_layer import erase, is_blank
@@ -96,7 +96,7 @@ def _recognised(source: "Source", number: int, turn: int, layer: "TextLayer") ->
         text = [turned(one.box, size, turn).scaled(dots, dots) for one in layer.shown]
         found = ocr.recognise(turn_picture(picture, turn), turn_picture(drawn, turn), text)
         is_legible = found.is_legible or is_blank(picture)
-    except (ImportError, FileNotFoundError):  # a library or a model is missing
+    except ImportError, FileNotFoundError:  # a library or a model is missing
         return _page(layer, layer.recognised, "unread", _NO_OCR)
     except UNREADABLE:
         return _page(layer, layer.recognised, "unread", _INTRICATE)
@@ -110,6 +110,6 @@ def _recognised(source: "Source", number: int, turn: int, layer: "TextLayer") ->
     return replace(page, unread=[on_page(box) for box in sorted(found.unread, key=lambda box: box.top)])
 
 
-def _page(layer: "TextLayer", recognised: Sequence[Character], how: How, reason: str = "") -> PageText:
+def _page(layer: TextLayer, recognised: Sequence[Character], how: How, reason: str = "") -> PageText:
     characters = [*layer.shown, *(one._replace(line=-1 - one.line) for one in recognised)]
     return in_reading_order(PageText(characters, how, reason, list(layer.rules)))

@@ -11,7 +11,7 @@ from datetime import datetime
 
 from django.db import transaction
 from django.db.models import QuerySet
-from django_tasks import task
+from django.tasks import task
 
 from nerima_core.common.shutdown import stoppable
 from nerima_core.files.errors import ContentChanged, Discarded
@@ -78,7 +78,7 @@ def _exposures() -> Iterator[Exposure]:
 def _findings_that_left(sent: SentUpload) -> list[str]:
     try:
         inspection = inspect_file(sent.stored, seconds=WORKER_SECONDS)
-    except (Discarded, ContentChanged):
+    except Discarded, ContentChanged:
         return [_GONE]
     return sent.findings_that_left(inspection)
 

@@ -70,7 +70,7 @@ def _has_lost_content(content: bytes) -> bool:
         try:
             images = _images(content[:end])
             text = _text(content[:end])
-        except (pikepdf.PdfError, pikepdf.PasswordError, subprocess.CalledProcessError):
+        except pikepdf.PdfError, pikepdf.PasswordError, subprocess.CalledProcessError:
             continue  # a file that is laid out for the web has an end mark in its middle
         if images - present_images or not is_read(text, present_text):
             return True

@@ -25,7 +25,7 @@ class SentUpload:
     is_whole: bool
     is_online: bool = False  # the office still has it on the public pages
 
-    def exposure(self, findings: list[str]) -> "Exposure":
+    def exposure(self, findings: list[str]) -> Exposure:
         day = format_date(timezone.localdate(self.at))
         return Exposure(self.title, self.url, day, self.stored.pk, self.stored.name, findings)
 

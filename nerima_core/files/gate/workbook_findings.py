@@ -36,7 +36,7 @@ class WorkbookFindings:
         """Go on after an unreadable part. It may be let pass, and must not take a black box with it."""
         try:
             yield
-        except (TableError, SyntaxError, ValueError, LookupError, TypeError, AttributeError, ArithmeticError):
+        except TableError, SyntaxError, ValueError, LookupError, TypeError, AttributeError, ArithmeticError:
             self._cells[UNREAD_WORKBOOK] = []
 
     def listed(self) -> list[Concealed]:

@@ -9,11 +9,9 @@ from collections.abc import Callable, Generator, Iterator
 from contextlib import contextmanager, suppress
 from multiprocessing.connection import Connection
 from pathlib import Path
-from typing import TypeVar
 
 _MEMORY = 3 * 1024**3  # far more than an honest file needs
 _INHERITED = 1024**3  # the part of it that is allowed for what the forked process starts with
-Answer = TypeVar("Answer")
 Report = Callable[[int, int], None]
 
 
@@ -21,7 +19,7 @@ class Ended(Exception):
     """途中で終わった: it took too long or too much memory, or brought its reader down."""
 
 
-def apart(work: Callable[[Report], Answer], seconds: int, progress: Report | None = None) -> Answer:
+def apart[Answer](work: Callable[[Report], Answer], seconds: int, progress: Report | None = None) -> Answer:
     """The answer of `work`, which starts with all that this process holds and changes nothing of it. Raises Ended.
 
     `progress` hears what the work reports. It is a job's, so the work then gives way to those who wait for a page.
@@ -42,7 +40,7 @@ def apart(work: Callable[[Report], Answer], seconds: int, progress: Report | Non
     raise Ended
 
 
-def streamed(work: Callable[[], Iterator[Answer]], seconds: int, count: int) -> Generator[Answer, None, None]:
+def streamed[Answer](work: Callable[[], Iterator[Answer]], seconds: int, count: int) -> Generator[Answer]:
     """What `work` yields in such a process: `count` answers, each within `seconds`. Raises Ended.
 
     The process waits while an answer is not taken, so they do not pile up. Work for several answers gives way.
@@ -59,7 +57,7 @@ def streamed(work: Callable[[], Iterator[Answer]], seconds: int, count: int) -> 
                 if not receiver.poll(seconds):
                     raise Ended
                 yield receiver.recv()
-        except (EOFError, OSError):
+        except EOFError, OSError:
             raise Ended from None
 
 

@@ -34,7 +34,7 @@ class _Summary:
     def lines(self) -> int:
         return self.operators["l"] + 4 * self.operators["re"]
 
-    def holds(self, other: "_Summary") -> bool:
+    def holds(self, other: _Summary) -> bool:
         """Further curves or lines could be outlined letters."""
         return other.codes in self.codes and other.curves <= self.curves and other.lines <= self.lines
 
@@ -62,7 +62,7 @@ def _plain_text(stream: pikepdf.Stream) -> _Summary | None:
             return None
         with warnings.catch_warnings(action="error"):  # of data after the last operator
             summary = _summary(stream)
-    except (pikepdf.PdfError, TypeError, ValueError, UserWarning):
+    except pikepdf.PdfError, TypeError, ValueError, UserWarning:
         return None
     has_comment = data.count(b"%") > summary.codes.count(b"%")
     if has_comment or not summary.codes or summary.operators.keys() - _KNOWN:

@@ -68,11 +68,11 @@ class Box:
         """The longer side."""
         return max(self.width, self.height)
 
-    def grown(self, edge: float) -> "Box":
+    def grown(self, edge: float) -> Box:
         """With so much more on each side."""
         return Box(self.x0 - edge, self.y0 - edge, self.x1 + edge, self.y1 + edge)
 
-    def shared(self, other: "Box") -> float:
+    def shared(self, other: Box) -> float:
         """How much of `other` lies in this one, from 0 to 1; of a line or a point, whether its middle does."""
         if other.area == 0:
             x, y = (other.x0 + other.x1) / 2, (other.y0 + other.y1) / 2
@@ -80,12 +80,12 @@ class Box:
         both = self.within(other)
         return both.area / other.area if both.x1 > both.x0 and both.y1 > both.y0 else 0.0
 
-    def holds(self, other: "Box", edge: float) -> bool:
+    def holds(self, other: Box, edge: float) -> bool:
         """Whether `other` reaches no farther than `edge` beyond this one."""
         below = other.x0 >= self.x0 - edge and other.y0 >= self.y0 - edge
         return below and other.x1 <= self.x1 + edge and other.y1 <= self.y1 + edge
 
-    def within(self, other: "Box") -> "Box":
+    def within(self, other: Box) -> Box:
         """The part that lies in `other`."""
         return Box(max(self.x0, other.x0), max(self.y0, other.y0), min(self.x1, other.x1), min(self.y1, other.y1))
 

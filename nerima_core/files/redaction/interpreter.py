@@ -69,7 +69,7 @@ class Painting:
         self._is_annotation = False
 
     @classmethod
-    def of(cls, page: pikepdf.Page, pdf: pikepdf.Pdf, fonts: dict[object, Font]) -> "Painting":
+    def of(cls, page: pikepdf.Page, pdf: pikepdf.Pdf, fonts: dict[object, Font]) -> Painting:
         """Read a page."""
         self = cls(pdf, fonts)
         self.matrix = sheet_matrix(page)
@@ -132,7 +132,7 @@ class Painting:
                 self._state = saved.pop()
             try:
                 self._apply(name, instruction)
-            except (ValueError, TypeError, LookupError, AttributeError):
+            except ValueError, TypeError, LookupError, AttributeError:
                 self.is_unclear, self._path = True, []
         self._flush()
         self._content.segments.append(Segment(b"Q " * len(saved), b"Q " * len(saved)))

@@ -76,7 +76,7 @@ def xmp_properties(packet: bytes) -> Iterator[tuple[str, str]]:
     """Name and value of those that have a value and are not known to be harmless."""
     try:
         roots = list(fromstring(packet.strip()).iter(f"{_RDF}RDF"))
-    except (ParseError, ValueError):
+    except ParseError, ValueError:
         roots = []
     if packet.strip() and not roots:
         yield "XMP", ""

@@ -121,7 +121,7 @@ def _exif(data: bytes) -> Iterator[str]:
             exif.load(data)
             tags = {**exif, **exif.get_ifd(ExifTags.IFD.Exif)}
             place, second = exif.get_ifd(ExifTags.IFD.GPSInfo), exif.get_ifd(ExifTags.IFD.IFD1)
-    except (SyntaxError, ValueError, OSError, Warning, struct.error):
+    except SyntaxError, ValueError, OSError, Warning, struct.error:
         yield "Exif"
         return
     if ExifTags.Base.StripOffsets in second:

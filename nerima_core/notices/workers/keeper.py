@@ -46,7 +46,7 @@ class Keeper:
         try:
             os.kill(self._pid, signal.SIGTERM)
             os.waitpid(self._pid, 0)
-        except (ProcessLookupError, ChildProcessError):
+        except ProcessLookupError, ChildProcessError:
             return  # it has ended already, and gunicorn has noticed
 
 

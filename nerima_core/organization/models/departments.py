@@ -114,7 +114,7 @@ class Department(DepartmentScoped, Cancellable):
         if other := self.namesake():
             raise ValidationError({"name": NAMESAKE.format(parent=other.parent, name=other.name)})
 
-    def namesake(self, apart_from: Iterable[int] = ()) -> "Department | None":
+    def namesake(self, apart_from: Iterable[int] = ()) -> Department | None:
         """Another unit under the same one that bears this name on one of its days, whatever way it is written.
 
         Bodies (実施機関) stand under none. `apart_from` are units that are about to end.
@@ -153,7 +153,7 @@ class Department(DepartmentScoped, Cancellable):
         return self.full_name.replace(" ", "\u3000")
 
     @property
-    def lineage(self) -> list["Department"]:
+    def lineage(self) -> list[Department]:
         """This unit and all above it, up to its 実施機関; a statement for each parent that is not loaded."""
         line = [self]
         while line[-1].parent is not None:

@@ -62,7 +62,7 @@ def in_service(prefix: str = "") -> Q:
 class UserManager(BaseUserManager.from_queryset(TrackedQuerySet)):
     """Finds users by name; users are created with `save_as` like every tracked row."""
 
-    def get_by_natural_key(self, username: str | None) -> "User":
+    def get_by_natural_key(self, username: str | None) -> User:
         """The user of that name, exactly as stored."""
         return self.get(username=username)
 
@@ -157,7 +157,7 @@ class User(AbstractBaseUser, TrackedWrites):
         return self.uses_local_password
 
     @cached_property
-    def assignments_today(self) -> list["Assignment"]:
+    def assignments_today(self) -> list[Assignment]:
         """The charges of today, asked once for each request; none for who was made inactive.
 
         The municipality's facts come along, so that no page needs a query for its words. Whoever heads the office, or
@@ -190,7 +190,7 @@ class User(AbstractBaseUser, TrackedWrites):
             return {pk: {pk} for pk in own}
         return each_with_predecessors(own, day=timezone.localdate())
 
-    def departments_of(self, charges: Iterable["Assignment"]) -> set[int]:
+    def departments_of(self, charges: Iterable[Assignment]) -> set[int]:
         """The departments that some of today's charges reach: their own and those whose work these took over."""
         return set().union(
             *(self._every_department if one.is_proxy else self._reach_today[one.department_id] for one in charges)
@@ -214,11 +214,11 @@ class User(AbstractBaseUser, TrackedWrites):
         return {assignment.role for assignment in self.assignments_today}
 
     @cached_property
-    def charges_used(self) -> dict[str, list["Assignment"]]:
+    def charges_used(self) -> dict[str, list[Assignment]]:
         """By action: the charges that allowed it on the row last asked about (filled by `rules.require`)."""
         return {}
 
-    def assignments_for(self, action: str) -> list["Assignment"]:
+    def assignments_for(self, action: str) -> list[Assignment]:
         """Today's assignments whose role has `action`, on whatever row. An unknown action is a KeyError."""
         grants = RULES[action].grants
         return [assignment for assignment in self.assignments_today if assignment.role in grants]

@@ -12,7 +12,6 @@ from django.utils import timezone
 from django.utils.dateparse import parse_datetime
 from django.utils.text import Truncator
 
-from nerima_core.common.contexts import set_to
 from nerima_core.history.writing import Write
 from nerima_core.organization.models import Assignment, Department, HandOver, OrganizationChange, Succession
 
@@ -38,7 +37,7 @@ def recorded(change: OrganizationChange, write: Write) -> Iterator[None]:
     written: dict[Any, Counter[int]] = defaultdict(Counter)
     last = Assignment.objects.aggregate(last=Max("pk"))["last"] or 0
     change.undo_log["entered_at"] = timezone.now().isoformat()
-    with set_to(_written, written):
+    with _written.set(written):
         yield
     change.undo_log |= _log(written) | {"last_assignment": last}
     change.title, change.reason = Truncator(change.title).chars(200), write.reason.strip()

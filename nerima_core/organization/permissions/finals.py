@@ -11,7 +11,7 @@ class Cause(Enum):
     DESTROYED = "消去"
     SENT = "通知"
 
-    def because(self, sentence: str) -> "Final":
+    def because(self, sentence: str) -> Final:
         """The value of `Rule.final`."""
         final = Final(sentence)
         final.cause = self

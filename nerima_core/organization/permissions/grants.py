@@ -42,7 +42,7 @@ class Grant:
 
     scope: Scope = Scope.WARD
     states: frozenset[str] | None = ANY
-    besides: "Grant | None" = None
+    besides: Grant | None = None
 
 
 class Only(Enum):

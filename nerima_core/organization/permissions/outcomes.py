@@ -23,7 +23,7 @@ class Subject:
     departments: tuple[str, ...] = ("department",)
     page: tuple[str, str] | None = None
     request: str = ""
-    lead: "tuple[str, Subject] | None" = None
+    lead: tuple[str, Subject] | None = None
 
 
 @dataclass(frozen=True)

@@ -1,13 +1,13 @@
 """A volume of sheets that are printed already, with contents, page numbers and bookmarks."""
 
 from collections.abc import Iterator, Sequence
+from itertools import batched
 from pathlib import Path
 from typing import IO
 
 import pikepdf
 
 from nerima_core.common import progress
-from nerima_core.common.batches import batched
 from nerima_core.printing import batch, pdf
 from nerima_core.printing.gathering import Gatherer
 from nerima_core.printing.long_volumes.binder import Binder

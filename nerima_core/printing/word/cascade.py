@@ -44,7 +44,7 @@ class Node:
     attributes: Mapping[str, str] = field(default_factory=dict)
     size: float = BODY_SIZE
     style: dict[str, str] = field(default_factory=dict)
-    children: list["Node | str"] = field(default_factory=list)
+    children: list[Node | str] = field(default_factory=list)
 
     def get(self, name: str) -> str:
         return self.style.get(name, "")
@@ -56,11 +56,11 @@ class Node:
     def border(self, side: str) -> float:
         return self.length(f"border-{side}")
 
-    def elements(self, *tags: str) -> list["Node"]:
+    def elements(self, *tags: str) -> list[Node]:
         """The children with one of `tags`; all without."""
         return [one for one in self.children if isinstance(one, Node) and (not tags or one.tag in tags)]
 
-    def walk(self) -> Iterator["Node"]:
+    def walk(self) -> Iterator[Node]:
         yield self
         for child in self.elements():
             yield from child.walk()

@@ -26,7 +26,7 @@ class Room(NamedTuple):
     def width(self) -> float:
         return self.whole - self.left - self.right
 
-    def indented(self, left: float, right: float = 0) -> "Room":
+    def indented(self, left: float, right: float = 0) -> Room:
         return Room(self.whole, self.left + left, self.right + right)
 
 

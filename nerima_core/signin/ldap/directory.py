@@ -11,11 +11,10 @@ from functools import partial
 from importlib.util import find_spec
 from multiprocessing.connection import Connection
 from time import monotonic, time
-from typing import Any, TypeVar
+from typing import Any
 
 from django.conf import settings
 
-T = TypeVar("T")
 TIMEOUT = 10  # seconds for one server, from the lookup of its name to its answer
 TOTAL_TIMEOUT = 25  # seconds for all servers; a sign-in asks twice, and gunicorn ends a request after 60
 CONNECT_TIMEOUT = 3  # seconds for each address of a server's name
@@ -153,7 +152,7 @@ def _bind(server: Any, dn: str, password: str) -> str | None:
     return None
 
 
-def _ask(question: Callable[[Any], T], only: str = "") -> T:
+def _ask[T](question: Callable[[Any], T], only: str = "") -> T:
     """The answer of the first server that gives one.
 
     Each attempt is a child process, which can be killed: libldap's timeouts cover neither the lookup of a name nor
@@ -180,7 +179,7 @@ def _ask(question: Callable[[Any], T], only: str = "") -> T:
     raise failure
 
 
-def _answer(url: str, question: Callable[[Any], T], pipe: Connection) -> None:
+def _answer[T](url: str, question: Callable[[Any], T], pipe: Connection) -> None:
     import ldap
 
     signal.signal(signal.SIGALRM, signal.SIG_DFL)

@@ -5,7 +5,7 @@ from collections.abc import Callable, Hashable, Iterable, Mapping
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import cache, lru_cache, partial
-from typing import Any, TypeVar
+from typing import Any
 
 from django.db.models import Count, Model, OuterRef, Q, QuerySet, Subquery, Value
 
@@ -20,7 +20,6 @@ from nerima_core.web.tasks.keys import case_key_of
 from nerima_core.web.tasks.registry import sources_for
 from nerima_core.web.tasks.sources import USERS_A_DAY, Due, Task, TaskSource, row_of
 
-T = TypeVar("T")
 # A key has no history, but its erasure is also written to its case, which outdates the kept tasks.
 # A recheck's result only says which rows need no comparison.
 IGNORED_TABLES = [CaseKey._meta.db_table, RecheckResult._meta.db_table]
@@ -166,7 +165,7 @@ def _count(sources: list[TaskSource], own: Mapping[TaskSource, Callable[[], Quer
     parts = [own[one]().order_by().values(nth=Value(nth)).annotate(total=total) for nth, one in enumerate(sources)]
     if not parts:
         return {}
-    rows = parts[0].union(*parts[1:], all=True).order_by()  # Django 6.1 would apply the first model's ordering
+    rows = parts[0].union(*parts[1:], all=True).order_by()  # else Django applies the first model's ordering
     return {sources[row["nth"]].key: row["total"] for row in rows}
 
 
@@ -179,7 +178,7 @@ def _computed(source: TaskSource, rows: Callable[[], QuerySet], ahead: bool) -> 
     return Found(source, rows, len(items), items)
 
 
-def _kept(source: TaskSource, purpose: Hashable, read: Callable[[], T]) -> T:
+def _kept[T](source: TaskSource, purpose: Hashable, read: Callable[[], T]) -> T:
     if not source.memo:
         return read()
     key = purpose, source.day, rules.reach(source.user), municipality.last_read()

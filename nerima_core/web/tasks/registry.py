@@ -2,7 +2,7 @@
 
 from datetime import date
 from functools import cache
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from django.core.exceptions import ImproperlyConfigured
 from django.db.models import QuerySet
@@ -15,11 +15,10 @@ from nerima_core.web.menu import PAGES
 from nerima_core.web.tasks.sources import TaskSource
 from nerima_core.web.tasks.unattended import with_fallback
 
-Source = TypeVar("Source", bound=type[TaskSource])
 _SOURCES: list[tuple[type[TaskSource], dict[str, Any]]] = []
 
 
-def register(source: Source, **options: Any) -> Source:
+def register[Source: type[TaskSource]](source: Source, **options: Any) -> Source:
     """A class decorator. Called with `options`, which replace attributes, it registers one class several times.
 
     Raises ImproperlyConfigured for a source that would silently be nobody's task, or be counted nowhere.

@@ -62,7 +62,7 @@ class _Hourly:
         self._seen = rows
         return True
 
-    def _next(self, day: date) -> tuple["_Round", Snapshot]:
+    def _next(self, day: date) -> tuple[_Round, Snapshot]:
         if self.is_round:
             read_done(day)
         rows = Snapshot.of(day, self.is_watched)
@@ -109,7 +109,7 @@ class _Round:
                 self._delivery(recipient).alerts.append(alert)
         self._delivery(user).is_complete = self.is_complete
 
-    def _delivery(self, user: User) -> "_Delivery":
+    def _delivery(self, user: User) -> _Delivery:
         return self.deliveries.setdefault(user, _Delivery(user, self.day, is_round=self.is_round))
 
     def _send(self) -> list[Alert]:

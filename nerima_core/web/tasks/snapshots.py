@@ -23,14 +23,14 @@ class Snapshot(NamedTuple):
     roles: _Rows
 
     @classmethod
-    def of(cls, day: date, is_wanted: Callable[[TaskSource], bool]) -> "Snapshot":
+    def of(cls, day: date, is_wanted: Callable[[TaskSource], bool]) -> Snapshot:
         """One query for each source in which anything waits."""
         wanted = [one for one in sources_for(User(), day) if is_wanted(one) and one.is_on() and not one.is_live]
         found = [source for its in queries.open_by_module(wanted).values() for source in its]
         roles = _written(Assignment.objects.as_of(day).filter(in_service("user__")))
         return cls(day, {source.key: _written(source.rows()) for source in found}, roles)
 
-    def changed_since(self, before: "Snapshot") -> set[Hashable]:
+    def changed_since(self, before: Snapshot) -> set[Hashable]:
         """The sources that have a new or a changed row; all where somebody has a new role or has lost one."""
         if self.roles != before.roles:
             return set(self.rows)

@@ -6,7 +6,7 @@ from datetime import date, time, timedelta
 from enum import Enum, auto
 from functools import reduce
 from operator import attrgetter, or_
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from django.apps import apps
 from django.db.models import Case, Exists, F, Model, OuterRef, QuerySet, When, prefetch_related_objects
@@ -22,7 +22,6 @@ from nerima_core.organization.models import Department, Role, User
 from nerima_core.web.tasks.arrivals import first_written
 from nerima_core.web.tasks.keys import case_key_of
 
-T = TypeVar("T")
 WEEK, MONTH = 7, 30
 MANY = 10  # more tasks of one kind are one row
 USERS_A_DAY = 1000  # whose tasks a process keeps at most
@@ -289,7 +288,7 @@ class TaskSource:
                 return Role.CLERK
         return Role.HEAD
 
-    def for_reminders(self) -> "TaskSource | None":
+    def for_reminders(self) -> TaskSource | None:
         """The source of whose tasks the user is reminded. What is live notifies by itself."""
         return self if self.is_on() and self.is_offered() and not self.is_live else None
 
@@ -361,7 +360,7 @@ class TaskSource:
         held = [action for action in actions if rules.may(self.user, action)]
         return reduce(or_, (rules.permitted(rows, self.user, action) for action in held))
 
-    def shared(self, key: str, read: Callable[[], T]) -> T:
+    def shared[T](self, key: str, read: Callable[[], T]) -> T:
         """What one module's sources need, read once for a page. Not inside `memo`, which would not see it change."""
         if key not in self._shared:
             self._shared[key] = read()

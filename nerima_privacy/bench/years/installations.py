@@ -14,7 +14,6 @@ from concurrent.futures import ProcessPoolExecutor
 from contextlib import ExitStack, contextmanager
 from multiprocessing import get_context
 from pathlib import Path
-from typing import ParamSpec, TypeVar
 from uuid import uuid4
 
 import django
@@ -22,8 +21,6 @@ from django.conf import settings
 from django.core.exceptions import ImproperlyConfigured
 from django.db import connection
 
-P = ParamSpec("P")
-T = TypeVar("T")
 # Any other variable could lead to the municipality's own bucket, directory or mail server.
 _INHERITED = ("PATH", "HOME", "LANG", "LC_", "TMPDIR", "PG", "PYTHON")
 
@@ -43,7 +40,7 @@ class BenchInstallation:
             self.environment["DATABASE_URL"] = f"{settings.DATABASE_URL}{separator}dbname={database}"
         self._process: ProcessPoolExecutor | None = None
 
-    def call(self, function: Callable[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
+    def call[**P, T](self, function: Callable[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
         """Run a function in the installation's process, which starts with the first call."""
         if self._process is None:
             self._process = ProcessPoolExecutor(1, get_context("spawn"), _set_up, (self.environment,))

@@ -8,8 +8,8 @@ from pathlib import Path
 
 from django.conf import settings
 from django.db import transaction
+from django.tasks import task
 from django.utils import timezone
-from django_tasks import task
 
 from nerima_core.dispatches.models import ApprovalPolicy, Mode
 from nerima_core.dispatches.services.upgrade import register_issued

@@ -22,7 +22,7 @@ class Turn:
 
 
 # A story yields a turn, is sent that user, and runs under that clock until it yields the next.
-Story = Generator[Turn, Any, None]
+Story = Generator[Turn, Any]
 
 
 class Timeline:

@@ -64,7 +64,7 @@ def _sequence() -> int:
     return writes + (timezone.localdate() - _FIRST_DAY).days
 
 
-def _add_times(event: "Event", due: Due) -> None:
+def _add_times(event: Event, due: Due) -> None:
     """Only an appointment with an hour makes its reader busy."""
     if due.starts_at is None:
         event.add("dtstart", due.day)

@@ -43,7 +43,7 @@ class Pile:
         return sum(row.size for row in self.rows) + self.more
 
     @cached_property
-    def current(self) -> "Pile":
+    def current(self) -> Pile:
         """Return the part that is not folded. Only that part is ever cut short."""
         return Pile([row for row in self.rows if row.is_current], self.rest)
 

@@ -30,7 +30,7 @@ class Row(NamedTuple):
     rank: int
     days: int
     target: date | None
-    following: Sequence["Row"] = ()  # the other tasks of its case
+    following: Sequence[Row] = ()  # the other tasks of its case
     folded: Sequence[int] = ()  # the ranks of the tasks of its source for which it stands
     departments: Sequence[tuple[str, int, str]] = ()  # of those, where known: name, number and URL
 

@@ -51,7 +51,7 @@ def authority_file_fault(variable: str) -> str:
 def _is_der(path: Path) -> bool:
     try:
         ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT).load_verify_locations(cadata=path.read_bytes())
-    except (ssl.SSLError, ValueError):
+    except ssl.SSLError, ValueError:
         return False
     return True
 

@@ -25,7 +25,7 @@ _SIGN_IN = "利用者名とパスワード（EMAIL_HOST_USER、EMAIL_HOST_PASSWO
 
 def check_mail(test_address: str = "") -> Iterator[Finding]:
     """Go as far as one recipient of each of the staff's domains, or send a whole mail to `test_address`."""
-    if not settings.EMAIL_HOST:
+    if not settings.MAIL_SERVER["host"]:
         message = "EMAIL_HOST が未設定のため、メールでは通知しません。必要なら、メールサーバーを設定してください。"
         yield Finding(message, is_warning=not test_address)
         return
@@ -81,7 +81,7 @@ def _undelivered(refusal: delivery.Undelivered) -> Finding:
 
 
 def _server_fault(failure: delivery.ServerFault) -> Finding:
-    server = f"{settings.EMAIL_HOST}:{settings.EMAIL_PORT}"
+    server = f"{settings.MAIL_SERVER['host']}:{settings.MAIL_SERVER['port']}"
     error = failure.__cause__
     if isinstance(error, OSError) and is_temporary(error):
         return warning(
@@ -98,7 +98,7 @@ def _remedy(failure: delivery.ServerFault) -> str:
         return causes.connection_cause(error, server="EMAIL_HOST、EMAIL_PORT", authority="EMAIL_CA_FILE")
     if error and isinstance(error.__context__, TimeoutError):
         return (
-            f"{settings.EMAIL_TIMEOUT}秒以内に応答がありません。EMAIL_PORT と EMAIL_USE_SSL を確認し、"
+            f"{settings.MAIL_SERVER['timeout']}秒以内に応答がありません。EMAIL_PORT と EMAIL_USE_SSL を確認し、"
             "応答の遅いサーバーでは EMAIL_TIMEOUT を延ばしてください。"
         )
     if remedy := _tls_remedy(reply):
@@ -113,11 +113,11 @@ def _remedy(failure: delivery.ServerFault) -> str:
 
 
 def _tls_remedy(reply: str) -> str:
-    is_encrypted = settings.EMAIL_USE_TLS or settings.EMAIL_USE_SSL
+    is_encrypted = settings.MAIL_SERVER["use_tls"] or settings.MAIL_SERVER["use_ssl"]
     is_about_tls = "starttls" in reply or WANTS_TLS.search(reply)
-    if not is_encrypted and (is_about_tls or settings.EMAIL_HOST_PASSWORD):
+    if not is_encrypted and (is_about_tls or settings.MAIL_SERVER["password"]):
         return "通信を暗号化しない設定です。EMAIL_USE_TLS=true を設定してください。"
-    if is_about_tls and settings.EMAIL_HOST_PASSWORD:
+    if is_about_tls and settings.MAIL_SERVER["password"]:
         return (
             "パスワードは、暗号化した通信でのみ送信します。メールサーバーの STARTTLS を有効にするか、"
             "TLS のポート（587 または 465）を EMAIL_PORT に指定してください。どちらもできないときは、"

@@ -88,7 +88,7 @@ def installation_checks(test_address: str) -> Iterator[Check]:
 
 def left_after_upgrade() -> list[Result]:
     """What this installation still needs from its operator. A ward without mail has chosen that."""
-    codes = _OUTLASTING | ({"mail"} if settings.EMAIL_HOST else set())
+    codes = _OUTLASTING | ({"mail"} if settings.MAIL_SERVER["host"] else set())
     return [result for result in results(one for one in INSTALLATION if one.code in codes) if result.messages]
 
 

@@ -60,6 +60,6 @@ def _storage() -> str:
     try:
         store().save(PROBE, ContentFile(b"written"))  # a full disk still makes empty files
         store().delete(PROBE)
-    except (OSError, StoreAway):
+    except OSError, StoreAway:
         return "書き込めません。VAR_DIR（設定していれば FILES_BUCKET）の空きと権限を確認してください。"
     return ""

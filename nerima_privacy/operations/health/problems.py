@@ -74,7 +74,9 @@ def remarks() -> list[str]:
     """What is no problem, but limits what the operator is told."""
     if _demo_clerks().exists():
         return [DEMO_IS_CALM]
-    return [] if settings.EMAIL_HOST else ["メールサーバー（EMAIL_HOST）が未設定のため、メールでは通知しません。"]
+    return (
+        [] if settings.MAIL_SERVER["host"] else ["メールサーバー（EMAIL_HOST）が未設定のため、メールでは通知しません。"]
+    )
 
 
 def _failed_backup(made: backups.Backups) -> Iterator[Problem]:
@@ -156,7 +158,7 @@ def _mail_remedy(server_fault: str) -> str:
     if not server_fault:
         return "メールサーバー（EMAIL_HOST）、宛先および db_worker を確認してください。約18時間は自動で再送します。"
     return (
-        f"メールサーバー（{settings.EMAIL_HOST}:{settings.EMAIL_PORT}）に送信できません（{server_fault}）。"
+        f"メールサーバー（{settings.MAIL_SERVER['host']}:{settings.MAIL_SERVER['port']}）に送信できません（{server_fault}）。"
         "サーバーの状態、利用者名とパスワード（EMAIL_HOST_USER、EMAIL_HOST_PASSWORD）および差出人（MAIL_FROM）を"
         "確認してください。対処方法は、doctor が表示します。"
         f"{queue.SERVER_PATIENCE.days}日間は、1時間以内の間隔で自動で再送します。"

@@ -21,7 +21,6 @@ from django.http import FileResponse, Http404, HttpRequest, QueryDict
 from django.urls import resolve
 
 from nerima_core.common import progress
-from nerima_core.common.contexts import set_to
 from nerima_core.common.tables.writing import xlsx_bytes
 from nerima_core.common.zip_entries import add_folders, copy_file
 from nerima_privacy.public import assessments, open_data
@@ -73,7 +72,7 @@ class Archive:
         """Write the front page, `pages`, the `former` URLs that still exist, all that they lead to, and attachments."""
         urls = [*pages, *former]
         self._expected = _FILES_A_PAGE * len(urls)
-        with set_to(EXPORTED, self._setting):
+        with EXPORTED.set(self._setting):
             with progress.listening(lambda done, total: self._report_progress()):
                 self._write_registers()
             for url in (ROOT, *urls):

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 from hashlib import sha256
 from io import BytesIO
+from itertools import batched
 from pathlib import Path
 from typing import IO
 
@@ -12,7 +13,6 @@ from django.template.loader import render_to_string
 from django.urls import reverse
 
 from nerima_core.common import scratch
-from nerima_core.common.batches import batched
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 from nerima_core.printing import batch, caching, glyphs, pdf

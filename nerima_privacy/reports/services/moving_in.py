@@ -80,7 +80,7 @@ class Completions:
     presumed: frozenset[str]
 
     @classmethod
-    def read(cls, *, locking: bool = False) -> "Completions":
+    def read(cls, *, locking: bool = False) -> Completions:
         """As they are stored."""
         rows = RegisterCompletion.objects.select_for_update() if locking else RegisterCompletion.objects.all()
         declared = {row.register: row for row in rows}

@@ -24,15 +24,15 @@ STEPS = ("planned_on", "judged_on", "heard_from", "heard_until", "reviewed_on", 
 class AssessmentQuerySet(TrackedQuerySet):
     """Reads of the assessments."""
 
-    def standing(self) -> "AssessmentQuerySet":
+    def standing(self) -> AssessmentQuerySet:
         """取りやめていないもの."""
         return self.exclude(status=AssessmentStatus.DROPPED)
 
-    def running(self) -> "AssessmentQuerySet":
+    def running(self) -> AssessmentQuerySet:
         """実施中のもの."""
         return self.filter(status=AssessmentStatus.RUNNING)
 
-    def on_site(self, day: date) -> "AssessmentQuerySet":
+    def on_site(self, day: date) -> AssessmentQuerySet:
         """Those on the public pages."""
         return self.standing().filter(shown__isnull=False).exclude(work__unpublished_on__lte=day)
 

@@ -83,7 +83,7 @@ class AssessedWork(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
         return self.name
 
     @staticmethod
-    def organs(shares: Iterable["WorkDepartment"]) -> set[str]:
+    def organs(shares: Iterable[WorkDepartment]) -> set[str]:
         """The names of the 実施機関 of these departments."""
         return {share.department.lineage[-1].name for share in shares if share.department}
 

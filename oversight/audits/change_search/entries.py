@@ -68,5 +68,5 @@ def _last_changes(hits: Sequence[queries.Hit]) -> dict[tuple[str, int], datetime
         identities = [hit.identity for hit in hits if hit.kind == code]
         rows = register.versions.history.filter(**{f"{register.identity}__in": identities}).order_by()
         parts.append(rows.values_list(register.identity).annotate(last=Max("history_date"), code=Value(code)))
-    rows = parts[0].union(*parts[1:], all=True) if parts else []
+    rows = parts[0].union(*parts[1:], all=True).order_by() if parts else []
     return {(code, identity): last for identity, last, code in rows}

@@ -82,7 +82,7 @@ def _operations(
             wanted |= Q(sequence__range=(group.first, group.first + _MOST_ROWS), group=group.key)
     found = rows.filter(wanted).annotate(is_found=Value(True)).defer(*_UNSHOWN).order_by()
     read = found.union(_other_rows(groups, may_be_parts=may_be_parts), all=True) if are_operations else found
-    loaded = sorted(read, key=lambda row: row.sequence)
+    loaded = sorted(read.order_by(), key=lambda row: row.sequence)
     keyed_texts.prefetch(loaded, "reason")
     members: dict[int, list[IndexedChange]] = defaultdict(list)
     firsts: dict[int, list[IndexedChange]] = defaultdict(list)

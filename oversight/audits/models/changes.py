@@ -69,7 +69,7 @@ class IndexedChange(models.Model):
         """業務登録, 案件; the name of the table for a register that is no more."""
         try:
             return str(apps.get_model(self.register)._meta.verbose_name)
-        except (LookupError, ValueError):
+        except LookupError, ValueError:
             return self.register
 
 

@@ -12,7 +12,7 @@ from nerima_core.history.verifying import Fault
 class TrailCheckQuerySet(TrackedQuerySet):
     """Reads of the checks."""
 
-    def last(self) -> "TrailCheck | None":
+    def last(self) -> TrailCheck | None:
         """直近の検証."""
         return self.order_by("-pk").first()
 

@@ -3,7 +3,6 @@
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partial
-from typing import TypeVar
 
 from django.db import models
 
@@ -12,7 +11,6 @@ from nerima_core.common.text import as_seen
 from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.history.changes import Names
 
-Row = TypeVar("Row", bound=models.Model)
 _CONTAINS = {True: "含む", False: "含まない"}
 _YES_NO = {
     "has_sensitive": _CONTAINS,
@@ -32,7 +30,7 @@ class Snapshot:
     rows: list[models.Model]
     names: Names
 
-    def rows_of(self, model: type[Row]) -> list[Row]:
+    def rows_of[Row: models.Model](self, model: type[Row]) -> list[Row]:
         return [row for row in self.rows if isinstance(row, model)]
 
 

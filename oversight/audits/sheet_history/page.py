@@ -4,10 +4,10 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
 from functools import cached_property
-from typing import Generic
 
 from nerima_core.history.changes import Change
 from nerima_core.history.stories import Chapter, Story
+from nerima_core.history.versions import VersionModel
 from nerima_core.printing.errors import NoLayout
 from nerima_core.web.sheet_margins import Cell
 from oversight.audits.sheet_history.approvals import request_behind
@@ -27,7 +27,7 @@ from oversight.audits.sheet_history.lines import (
 )
 from oversight.audits.sheet_history.orders import read_orders
 from oversight.audits.sheet_history.reasons import Reasons
-from oversight.audits.sheet_history.registers.base import Entry, PageLink, Version
+from oversight.audits.sheet_history.registers.base import Entry, PageLink
 from oversight.audits.sheet_history.replay import Replay, version_key
 from oversight.audits.sheet_history.steps import Edit, Step, short_label
 from oversight.audits.sheet_history.writes import Write, read_names, read_writes
@@ -39,7 +39,7 @@ _BLANK = "記入なし"
 _HIDDEN = "閲覧できない版での記入"
 
 
-class SheetHistory(Generic[Version]):
+class SheetHistory[Version: VersionModel]:
     """The whole entry is replayed, since a visible version may copy a hidden one. Nothing of that one is shown."""
 
     def __init__(self, entry: Entry[Version], shown: Version, today: date) -> None:

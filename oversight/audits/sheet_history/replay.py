@@ -28,7 +28,7 @@ class VersionState:
 
     created: Write
     last: Write
-    base: "VersionState | None" = None  # what it was drafted from
+    base: VersionState | None = None  # what it was drafted from
     texts: dict[str, str] = field(default_factory=dict)
     edits: dict[str, list[Edit]] = field(default_factory=dict)  # by field, oldest first
     reason: str = ""  # why it was filed

@@ -48,7 +48,7 @@ class Step:
     phase: Phase | None  # None unless it edits a draft
     reason: str
     returned: Write | None = None  # the return that it follows
-    edits: list["Edit"] = dataclasses.field(default_factory=list)
+    edits: list[Edit] = dataclasses.field(default_factory=list)
 
     @property
     def first(self) -> Write:

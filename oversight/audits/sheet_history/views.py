@@ -10,11 +10,12 @@ from django.shortcuts import render
 from django.utils import timezone
 
 from nerima_core.common.views import as_of
+from nerima_core.history.versions import VersionModel
 from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
 from oversight.audits.sheet_history.page import SheetHistory
 from oversight.audits.sheet_history.registers.activities import ActivityEntry
-from oversight.audits.sheet_history.registers.base import Entry, Version
+from oversight.audits.sheet_history.registers.base import Entry
 from oversight.audits.sheet_history.registers.personal_files import FileEntry
 from oversight.audits.sheet_history.registers.records import RecordEntry
 from oversight.audits.sheet_history.verification import verdict_on
@@ -44,18 +45,18 @@ def personal_file_history(request: SignedInRequest, pk: int) -> HttpResponse:
     return _render(request, entry, _present_version(entry))
 
 
-def _in_force(entry: Entry[Version], day: date) -> Version | None:
+def _in_force[Version: VersionModel](entry: Entry[Version], day: date) -> Version | None:
     return next((version for version in entry.versions if version.in_force(day)), None)
 
 
-def _present_version(entry: Entry[Version]) -> Version:
+def _present_version[Version: VersionModel](entry: Entry[Version]) -> Version:
     if not entry.versions:
         raise Http404
     registered = [version for version in entry.versions if version.valid_from]
     return _in_force(entry, timezone.localdate()) or (registered or entry.versions)[-1]
 
 
-def _render(request: SignedInRequest, entry: Entry[Version], default: Version) -> HttpResponse:
+def _render[Version: VersionModel](request: SignedInRequest, entry: Entry[Version], default: Version) -> HttpResponse:
     today = timezone.localdate()
     asked = as_of(request)
     has_day = bool(request.GET.get("as_of")) and not asked.error
@@ -85,7 +86,7 @@ def _on_day(url: str, day: date) -> str:
     return f"{url.partition('?')[0]}?as_of={day}"
 
 
-def _selection(request: SignedInRequest, history: SheetHistory[Version]) -> dict[str, object]:
+def _selection[Version: VersionModel](request: SignedInRequest, history: SheetHistory[Version]) -> dict[str, object]:
     if step := history.step_of(request.GET.get("step", "")):
         return {"panel": history.step_panel(step), "chosen": history.keys_of(step), "chosen_step": step.first.key}
     if line := history.line_of(request.GET.get("cell", "")) or history.latest_line():

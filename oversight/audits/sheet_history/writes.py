@@ -74,7 +74,7 @@ class Write:
         columns = [field.attname for field in self.row._meta.concrete_fields]
         return {name for name in columns if getattr(self.before, name) != getattr(self.row, name)}
 
-    def goes_with(self, other: "Write") -> bool:
+    def goes_with(self, other: Write) -> bool:
         """Return whether the same person wrote both in one request."""
         is_same_request = self.person.pk == other.person.pk and self.request_id == other.request_id
         return is_same_request and abs(self.when - other.when) < _ONE_OPERATION

@@ -2,7 +2,7 @@
 
 from django.db import connection
 from django.http import HttpRequest
-from django_tasks import TaskResultStatus, task
+from django.tasks import TaskResultStatus, task
 from django_tasks_db.models import DBTaskResult
 
 from nerima_core.exchange import slow_requests

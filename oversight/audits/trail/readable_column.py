@@ -1,8 +1,8 @@
 """An export's 変更の内容 keeps its released codes and JSON, so a further column names them as a record's page does."""
 
 from collections.abc import Sequence
+from itertools import batched
 
-from nerima_core.common.batches import batched
 from nerima_core.common.exporting import Column
 from nerima_core.history.chain import tables
 from nerima_core.history.links import Link

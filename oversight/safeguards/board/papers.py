@@ -2,13 +2,13 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
+from itertools import batched
 from typing import Any
 
 from django.db.models import QuerySet
 from django.template.loader import render_to_string
 
 from nerima_core.common import fiscal_year
-from nerima_core.common.batches import batched
 from nerima_core.common.last_days import last_day
 from nerima_core.common.wareki import format_date
 from nerima_core.organization.models import Department

@@ -2,14 +2,12 @@
 
 from collections.abc import Callable
 from datetime import date
-from typing import TypeVar, cast
+from typing import cast
 
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError, StaleEdit
 from nerima_core.history.versions import VersionModel
 from registry.activities.coming import timeline_of
-
-Version = TypeVar("Version", bound=VersionModel)
 
 
 class OtherVersion(DomainError):
@@ -24,7 +22,7 @@ class OtherVersion(DomainError):
         )
 
 
-def version_to_change(
+def version_to_change[Version: VersionModel](
     opened: Version, *, lock: int, starts_on: date | None, read_cell: Callable[[Version], object]
 ) -> Version:
     """Return the version in force on `starts_on`. Raises StaleEdit, and OtherVersion if its cell reads otherwise.

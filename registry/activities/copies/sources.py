@@ -6,7 +6,7 @@ from dataclasses import KW_ONLY, dataclass, field
 from datetime import date
 from hashlib import sha256
 from types import SimpleNamespace as Row
-from typing import ClassVar, NamedTuple, TypeVar, cast
+from typing import ClassVar, NamedTuple, cast
 
 from django.db.models import Model, Q, QuerySet
 from django.urls import reverse
@@ -18,8 +18,7 @@ from registry.activities.models import ActivityStatus
 from registry.activities.procedure.registers import Register
 from registry.activities.transfers.undo_log import UndoLog
 
-Declared = TypeVar("Declared", bound="type[Source]")
-SOURCES: list["type[Source]"] = []
+SOURCES: list[type[Source]] = []
 
 
 @dataclass(frozen=True)
@@ -63,7 +62,7 @@ class Outdated(NamedTuple):
 class Entry:
     """A 業務, a file or a record that one cause has outdated, with the new values of each of its versions."""
 
-    source: "type[Source]"
+    source: type[Source]
     identity: int
     name: str
     department: int
@@ -199,7 +198,7 @@ class Source:
                 entry.lines.append(one.line)
 
 
-def register(source: Declared) -> Declared:
+def register[Declared: "type[Source]"](source: Declared) -> Declared:
     """A class decorator, for a module that its app imports in `ready`."""
     SOURCES.append(source)
     return source

@@ -120,7 +120,7 @@ def reverse_entries(update: EntryUpdate, write: Write, progress: Progress) -> No
     for step in write_lock.in_turns(waiting):
         try:
             _reverse_entry(step, write)
-        except (BuiltUpon, ValidationError):
+        except BuiltUpon, ValidationError:
             progress.fail(f"「{step}」", CHANGED_SINCE)
             step.delete()
         progress.step(progress.done + 1, progress.total)

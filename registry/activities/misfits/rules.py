@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date
 from functools import cache
 from hashlib import sha256
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from django.db.models import Q, QuerySet
 from django.urls import reverse
@@ -58,7 +58,7 @@ class Misfit:
     cause         the misfits that share it are one row of the home
     """
 
-    rule: "Rule"
+    rule: Rule
     row: Any
     words: str
     fact: Sequence[object]
@@ -178,11 +178,10 @@ class Rule:
         yield self.audited_in
 
 
-Declared = TypeVar("Declared", bound=type[Rule])
 _RULES: dict[str, Rule] = {}
 
 
-def register(rule: Declared, *arguments: Any) -> Declared:
+def register[Declared: type[Rule]](rule: Declared, *arguments: Any) -> Declared:
     """A class decorator. Called with `arguments` for its constructor, it registers one class several times."""
     declared = rule(*arguments)
     _RULES[declared.code] = declared

@@ -4,14 +4,14 @@ from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
-from typing import Any, TypeAlias
+from typing import Any
 
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
 from registry.activities.models import ActivityVersion, FiledVersion
 
-Version: TypeAlias = Any  # of an activity, a file or a record
-Entries: TypeAlias = list[list[Version]]  # each entry's versions, oldest first
+type Version = Any  # of an activity, a file or a record
+type Entries = list[list[Version]]  # each entry's versions, oldest first
 NOTICE = timedelta(days=30)  # so long before an accepted end it counts, since mending what depends on it takes time
 
 

@@ -139,7 +139,7 @@ class Activity(DepartmentScoped, TrackedModel):
 class ActivityVersionQuerySet(VersionQuerySet):
     """Reads of 業務登録."""
 
-    def latest_of_each(self) -> "ActivityVersionQuerySet":
+    def latest_of_each(self) -> ActivityVersionQuerySet:
         """One version a business, the one a list shows: in force or last in force, else the undecided one."""
         newer = ActivityVersion.objects.filter(activity=models.OuterRef("activity")).order_by(
             models.Case(
@@ -325,7 +325,7 @@ class ActivityVersion(DepartmentScoped, FiledVersion):
         return Q(status=ActivityStatus.REGISTERED)
 
     @property
-    def forms_in_use(self) -> list["CollectingForm"]:
+    def forms_in_use(self) -> list[CollectingForm]:
         """帳票 in their order, without those taken out; from a prefetch of `collecting_forms` where there is one."""
         forms = self.read_forms if hasattr(self, "read_forms") else self.collecting_forms.all()
         return [form for form in forms if not form.is_removed]

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Mapping
 from contextvars import ContextVar
 from dataclasses import dataclass
-from typing import TypeAlias, TypedDict
+from typing import TypedDict
 
 from django.db import models
 
@@ -13,8 +13,8 @@ KEY_PREFIX = "custom_"
 LONGEST_LABEL = 60
 
 # A text, the code of a choice, or the codes of several. An empty value is not stored.
-Value: TypeAlias = str | list[str]
-Values: TypeAlias = Mapping[str, Value]
+type Value = str | list[str]
+type Values = Mapping[str, Value]
 
 
 class Option(TypedDict):

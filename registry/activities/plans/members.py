@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from datetime import date, datetime
-from typing import Any, TypeAlias
+from typing import Any
 
 from nerima_core.common.wareki import PartialDate
 from nerima_core.history.errors import DomainError
@@ -12,7 +12,7 @@ from nerima_core.organization.models.departments import successors_on
 from registry.activities.coming import TIMELINES, Plan, Timeline, Version
 from registry.activities.models import ActivityStatus, PlanChange
 
-Member: TypeAlias = dict[str, Any]  # an item of `PlanChange.members`
+type Member = dict[str, Any]  # an item of `PlanChange.members`
 
 
 class PlanGone(DomainError):

@@ -5,7 +5,7 @@ Every function takes any part of a filing, and a step returns that part as it is
 
 from datetime import date
 from functools import partial
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from django.db import transaction
 from django.utils import timezone
@@ -25,7 +25,6 @@ from registry.activities.procedure.approvals import require_same_owner
 from registry.activities.procedure.registers import Register
 from registry.activities.procedure.steps import Status, empty_fields, store
 
-Version = TypeVar("Version", bound=FiledVersion)
 REGISTERS: dict[type, Register] = {}  # by model; each app enters its own while it starts
 
 
@@ -73,7 +72,7 @@ def landing_url(version: FiledVersion) -> str:
 
 
 @transaction.atomic
-def submit(version: Version, *, actor: Actor, to: Status = Status.SUBMITTED) -> Version:
+def submit[Version: FiledVersion](version: Version, *, actor: Actor, to: Status = Status.SUBMITTED) -> Version:
     """提出 of the drafts, which must satisfy today's rules. Raises NotPermitted, DomainError."""
     version, parts = _locked(version, actor, "submit")
     for part in _open_to(actor, "submit", parts, version):
@@ -98,7 +97,7 @@ def goes_to_head(actor: Actor, *, has_records: bool = False) -> bool:
 
 
 @transaction.atomic
-def hand_on(version: Version, *, actor: Actor) -> Version:
+def hand_on[Version: FiledVersion](version: Version, *, actor: Actor) -> Version:
     """To the head where the municipality has chosen so, else to the office. What a head hands on is approved."""
     to_head = goes_to_head(actor, has_records=bool(ending_with(lead_of(version))))
     version = submit(version, actor=actor, to=Status.AWAITING_HEAD if to_head else Status.SUBMITTED)
@@ -106,7 +105,7 @@ def hand_on(version: Version, *, actor: Actor) -> Version:
 
 
 @transaction.atomic
-def approve(version: Version, *, actor: Actor, on_paper: PaperApproval | None = None) -> Version:
+def approve[Version: FiledVersion](version: Version, *, actor: Actor, on_paper: PaperApproval | None = None) -> Version:
     """課長承認: on to the office. Raises NotPermitted, PaperApprovalMissing."""
     version, parts = _locked(version, actor, "approve")
     note = note_of(actor, action(version, "approve"), version, on_paper)
@@ -124,7 +123,7 @@ def _keep_comments(version: FiledVersion, write: Write) -> None:
 
 
 @transaction.atomic
-def send_back(version: Version, *, reason: str, actor: Actor) -> Version:
+def send_back[Version: FiledVersion](version: Version, *, reason: str, actor: Actor) -> Version:
     """差戻し, by the head or the office: drafts again. Not validated: what is wrong may be the very reason."""
     version, parts = _locked(version, actor, "send_back")
     for part in (one for one in parts if one.status != Status.DRAFT):
@@ -141,7 +140,7 @@ def withdrawn_with(version: FiledVersion, parts: list[Any]) -> list[Any]:
 
 
 @transaction.atomic
-def withdraw(version: Version, *, reason: str, actor: Actor) -> Version:
+def withdraw[Version: FiledVersion](version: Version, *, reason: str, actor: Actor) -> Version:
     """取下げ: it ends without effect. Raises NotPermitted, ReasonRequired."""
     version, parts = _locked(version, actor, "withdraw")
     for part in withdrawn_with(version, parts):
@@ -150,7 +149,9 @@ def withdraw(version: Version, *, reason: str, actor: Actor) -> Version:
 
 
 @transaction.atomic
-def register(version: Version, *, on: date, actor: Actor, publish: bool = False, **options: Any) -> Version:
+def register[Version: FiledVersion](
+    version: Version, *, on: date, actor: Actor, publish: bool = False, **options: Any
+) -> Version:
     """登録 of what is submitted; `options` are those of the lead's service. `publish`: and what is then due today."""
     version, parts = _locked(version, actor, "register")
     if parts[0].status != Status.SUBMITTED:
@@ -183,7 +184,9 @@ def register_companions(lead: FiledVersion, *, on: date, **arguments: Any) -> No
 
 
 @transaction.atomic
-def complete(version: Version, *, on: date, actor: Actor, on_paper: PaperApproval | None, **options: Any) -> Version:
+def complete[Version: FiledVersion](
+    version: Version, *, on: date, actor: Actor, on_paper: PaperApproval | None, **options: Any
+) -> Version:
     """The only officer's one step, from any state to the publication. Raises PaperApprovalMissing, and as each step."""
     for status, step in ((Status.DRAFT, hand_on), (Status.AWAITING_HEAD, partial(approve, on_paper=on_paper))):
         version.refresh_from_db()
@@ -192,7 +195,7 @@ def complete(version: Version, *, on: date, actor: Actor, on_paper: PaperApprova
     return register(version, on=on, actor=actor, on_paper=on_paper, **options)
 
 
-def _locked(version: Version, actor: Actor, step: str) -> tuple[Version, list[Any]]:
+def _locked[Version: FiledVersion](version: Version, actor: Actor, step: str) -> tuple[Version, list[Any]]:
     """`version` and all parts as they are stored, the lead locked first. Raises NotPermitted."""
     found = parts_of(type(version)._default_manager.get(pk=version.pk))
     for part in found:

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from dataclasses import replace
 from datetime import date
-from typing import Any, TypeVar
+from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.utils import timezone
@@ -16,18 +16,17 @@ from nerima_core.organization.paper_approvals import PaperApproval, require_appr
 from registry.activities.models import UNNAMED, ActivityStatus
 from registry.activities.signals import row_rewriting
 
-Row = TypeVar("Row", bound=TrackedModel)
 # Both registers store the same states.
 Status = ActivityStatus
 ASKS_FOR_END = "廃止の申請は編集できません。内容を変える場合は、取り下げてから改めて申請してください。"
 
 
-def store(row: Row, write: Write, **values: Any) -> Row:
+def store[Row: TrackedModel](row: Row, write: Write, **values: Any) -> Row:
     """Set `values`, validate and save."""
     return row.store_as(write.actor, action=write.action, reason=write.reason, **values)
 
 
-def rewrite(row: Row, write: Write) -> Row:
+def rewrite[Row: TrackedModel](row: Row, write: Write) -> Row:
     """Save a row whose words were changed in memory, though others may have read or published the stored ones."""
     row.full_clean()
     row_rewriting.send(type(row), row=row, write=write)
@@ -69,7 +68,7 @@ def ask_for_end(draft: Any, on: date | None, write: Write, *, since: date | None
     draft.ends_on, draft.end_reason = on, write.reason.strip()
 
 
-def close_request(request: Row, write: Write, on_paper: PaperApproval | None) -> Row:
+def close_request[Row: TrackedModel](request: Row, write: Write, on_paper: PaperApproval | None) -> Row:
     """A request for 廃止 is granted: it makes way for the abolition. Raises PaperApprovalMissing."""
     return store(request, with_paper_approval(request, write, on_paper), status=Status.WITHDRAWN)
 

@@ -1,7 +1,7 @@
 """What a 業務 and its files both say, and which of them follow when one of them changes."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any, TypeAlias
+from typing import Any
 
 from django.db.models import F, Q, QuerySet
 from django.utils import timezone
@@ -11,7 +11,7 @@ from registry.activities.models import ActivityStatus, ActivityVersion
 from registry.file_register.kinds import FileKind
 from registry.file_register.models import PersonalFileVersion
 
-Version: TypeAlias = ActivityVersion | PersonalFileVersion
+type Version = ActivityVersion | PersonalFileVersion
 
 # By the answer to 保有の方法: the file's 種別, and whether it has a twin on paper.
 KEEPING = {"computer": (FileKind.COMPUTER, False), "both": (FileKind.COMPUTER, True), "manual": (FileKind.MANUAL, None)}

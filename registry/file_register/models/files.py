@@ -65,7 +65,7 @@ class PersonalFile(DepartmentScoped, TrackedModel):
 class PersonalFileVersionQuerySet(VersionQuerySet):
     """Reads of the register."""
 
-    def serving(self, activity: int) -> "PersonalFileVersionQuerySet":
+    def serving(self, activity: int) -> PersonalFileVersionQuerySet:
         """The versions that name the business with this number in the database."""
         links = FileActivity.objects.filter(activity=activity, is_linked=True)
         return self.filter(pk__in=links.values("version"))

@@ -3,13 +3,13 @@
 import uuid
 from collections.abc import Iterator, Sequence
 from copy import copy
+from itertools import batched
 from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db.models import QuerySet
 from tablib import Dataset
 
-from nerima_core.common.batches import batched
 from nerima_core.common.values.names import read_party
 from nerima_core.exchange import doubts
 from nerima_core.exchange.applying import ACTION

@@ -3,12 +3,12 @@
 import uuid
 from collections.abc import Iterator, Sequence
 from copy import copy
+from itertools import batched
 from typing import Any, ClassVar
 
 from django.db.models import Exists, OuterRef, QuerySet
 from tablib import Dataset
 
-from nerima_core.common.batches import batched
 from nerima_core.common.wareki import format_date
 from nerima_core.exchange import doubts
 from nerima_core.exchange.applying import ACTION as IMPORT

@@ -2,12 +2,12 @@
 
 from collections.abc import Iterable, Iterator
 from copy import copy
+from itertools import batched
 from typing import Any
 
 from django.db.models import QuerySet
 from django.urls import reverse
 
-from nerima_core.common.batches import batched
 from nerima_core.history import conflicts
 from nerima_core.history.errors import StaleEdit
 from nerima_core.organization.department_names import full_name_of

@@ -3,7 +3,6 @@
 from collections.abc import Callable, Mapping, Sequence
 from copy import copy
 from functools import partial
-from typing import TypeVar
 
 from django.forms import BaseForm
 from django.http import HttpResponse
@@ -44,7 +43,6 @@ from registry.records.sheets.kinds import KINDS, RecordKind, kind_of
 from registry.records.sheets.stale import in_words_of
 from registry.records.sheets.views.closing import answer_closed
 
-Page = TypeVar("Page", bound=SheetPage)
 _QUESTIONNAIRE = {procedures.ANSWERED, *QuestionsForm.base_fields} - {"kind", "activity"}
 
 
@@ -86,7 +84,7 @@ def _keep_unread(request: SignedInRequest, asked: SheetPage, record: RecordVersi
     keep_unread(request, page_url(record), unread, [str(asked.form[name].label) for name in unread])
 
 
-def _with_sections(sections: NewSections, make: Callable[[], Page]) -> Page:
+def _with_sections[Page: SheetPage](sections: NewSections, make: Callable[[], Page]) -> Page:
     """The page is made again after a 課 was added."""
     made = []
 

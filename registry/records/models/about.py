@@ -30,7 +30,7 @@ class AboutRecord(models.Model):
         abstract = True
 
     @property
-    def record(self) -> "RecordVersion | None":
+    def record(self) -> RecordVersion | None:
         """The sheet; None when the row speaks of none."""
         name = next((name for name in COLUMNS if getattr(self, f"{name}_id") is not None), None)
         return getattr(self, name) if name else None
@@ -63,7 +63,7 @@ class AboutPart(AboutRecord):
         return f"{self.part_words or '案件全体'}　{self.place}".strip()
 
 
-def column_of(record: "RecordVersion") -> dict[str, Any]:
+def column_of(record: RecordVersion) -> dict[str, Any]:
     """The column and its value for rows about `record`: for a filter, and for a new row."""
     return {record._meta.model_name: record}
 

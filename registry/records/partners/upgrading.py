@@ -3,12 +3,11 @@
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from datetime import date
-from itertools import count
+from itertools import batched, count
 
 from django.db import transaction
 from django.utils import timezone
 
-from nerima_core.common.batches import batched
 from nerima_core.history.bulk import BATCH, create_all_as, save_all_as
 from nerima_core.history.writing import SYSTEM
 from registry.records.models import Partner

@@ -41,7 +41,7 @@ class _Arrival(TypedDict):
     arrived_at: datetime | None
 
 
-def proposals_in(status: Status) -> "StrOrPromise":
+def proposals_in(status: Status) -> StrOrPromise:
     """The URL of their list."""
     return reverse_lazy("proposal_list", query={"status": status})
 
@@ -109,7 +109,7 @@ class InquiriesToAnswer(TaskSource):
     def read(self, rows: QuerySet) -> QuerySet:
         return super().read(questions(rows))
 
-    def task(self, row: "WithAnnotations[Inquiry, _Question]") -> Task:
+    def task(self, row: WithAnnotations[Inquiry, _Question]) -> Task:
         detail = f"{row.asking_words}から：{Truncator(row.first_text).chars(60)}"
         state = "submitted", row.get_state_display()
         return self.line(row, detail=detail, state=state, day=timezone.localdate(row.asked_at))
@@ -196,7 +196,7 @@ class ProposalDrafts(Proposals, Drafts):
         drafts: QuerySet = super().read(cast(ProposalQuerySet, rows).with_kinds())
         return drafts
 
-    def tasks(self, items: "list[WithAnnotations[Proposal, _Arrival]]") -> list[Task]:
+    def tasks(self, items: list[WithAnnotations[Proposal, _Arrival]]) -> list[Task]:
         """Once its week is over, a draft goes by its 提出期限, and is not late before that day."""
         days = days_ahead([row for row in items if self._has_had_its_week(row)], self.day)
         tasks = []
@@ -207,7 +207,7 @@ class ProposalDrafts(Proposals, Drafts):
             tasks.append(task)
         return tasks
 
-    def _has_had_its_week(self, row: "WithAnnotations[Proposal, _Arrival]") -> bool:
+    def _has_had_its_week(self, row: WithAnnotations[Proposal, _Arrival]) -> bool:
         written_on = local_day(row.arrived_at)
         return written_on is not None and self.target_from(written_on, self.assumed_days) <= self.day
 

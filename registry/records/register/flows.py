@@ -49,7 +49,7 @@ class Flow:
         """向き, as an arrow from the department."""
         return "⇄" if self.goes and self.comes else "←" if self.comes else "→"
 
-    def joined(self, other: "Flow") -> "Flow":
+    def joined(self, other: Flow) -> Flow:
         """Both as one, between the two sides of this one."""
         return replace(
             self, count=self.count + other.count, goes=self.goes or other.goes, comes=self.comes or other.comes

@@ -1,14 +1,12 @@
 """Finds what has taken the place of a superseded sheet, and what a sheet is compared with."""
 
-from typing import TypeVar, cast
+from typing import cast
 
 from registry.activities.coming import timeline_of
 from registry.records.models import RecordVersion
 
-Sheet = TypeVar("Sheet", bound=RecordVersion)
 
-
-def current_version(record: Sheet) -> Sheet:
+def current_version[Sheet: RecordVersion](record: Sheet) -> Sheet:
     """Return the version that replaced a superseded one from its first day. Any other stands for itself."""
     if not record.is_superseded:
         return record

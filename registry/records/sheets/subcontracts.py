@@ -14,7 +14,7 @@ class SubcontractsCell(str):
     lines: Lines
 
     @classmethod
-    def of(cls, lines: Lines) -> "SubcontractsCell":
+    def of(cls, lines: Lines) -> SubcontractsCell:
         cell = cls(_text(lines, ""))
         cell.lines = lines
         return cell

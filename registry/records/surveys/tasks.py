@@ -67,7 +67,7 @@ class SurveysUnderWay(TaskSource):
         submitted = Count("sheets", filter=Q(sheets__status=SheetStatus.SUBMITTED))
         return super().read(rows.annotate(asked=Count("sheets"), submitted=submitted))
 
-    def task(self, row: "WithAnnotations[Survey, _Counts]") -> Task:
+    def task(self, row: WithAnnotations[Survey, _Counts]) -> Task:
         if count := unasked_count(row):
             step = {"verb": "状況調査の対象を更新する", "step_url": reverse("refresh_survey", args=[row.pk])}
             return self.line(row, detail=f"調査に未反映の記録{count:,}件", button="更新", **step)

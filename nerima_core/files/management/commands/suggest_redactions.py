@@ -78,7 +78,7 @@ def _lines(found: dict[str, list[dict[str, Any]]]) -> str:
 def _known(path: Path) -> Known:
     try:
         case = json.loads(decode(path.read_bytes()).text)
-    except (TableError, ValueError):
+    except TableError, ValueError:
         case = None
     if not isinstance(case, dict) or (case and not case.keys() & _PARTIES):
         keys = "、".join(sorted(_PARTIES))

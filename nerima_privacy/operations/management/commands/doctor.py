@@ -35,7 +35,9 @@ class Command(BaseCommand):
             self.stdout.write(json.dumps(whole, ensure_ascii=False, indent=2))
         else:
             self.stdout.write("\n".join([f"nerima-privacy {settings.RELEASE}", *map(str, results)]))
-            if settings.EMAIL_HOST and any(result.code == "mail" and result.state != "error" for result in results):
+            if settings.MAIL_SERVER["host"] and any(
+                result.code == "mail" and result.state != "error" for result in results
+            ):
                 self.stdout.write(_mail_note(address))
         if any(result.state == "error" for result in results):
             sys.exit(1)

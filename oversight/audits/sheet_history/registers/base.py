@@ -4,7 +4,6 @@ from abc import ABC, abstractmethod
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import date
-from typing import Generic, TypeVar
 
 from django.db.models import QuerySet
 
@@ -15,8 +14,6 @@ from oversight.audits.sheet_history.fields import TracedField
 from oversight.audits.sheet_history.writes import Write, read_writes
 from registry.activities.coming import timeline_of
 from registry.activities.models import PlanChange
-
-Version = TypeVar("Version", bound=VersionModel)
 
 
 @dataclass(frozen=True)
@@ -37,7 +34,7 @@ class Comment:
     fields: frozenset[str] = frozenset()  # those that the question of its place fills
 
 
-class Entry(ABC, Generic[Version]):
+class Entry[Version: VersionModel](ABC):
     """`versions` are those that the reader may see."""
 
     register_name: str

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator, Sequence
 from functools import partial
-from typing import TypeVar
 
 from django.db.models import Model
 from django.urls import reverse
@@ -20,11 +19,10 @@ from registry.activities.models.custom_fields import defined_fields
 from registry.activities.sheet_fields import EntryField
 from registry.file_register.models import CellComment
 
-Filed = TypeVar("Filed", bound=FiledVersion)
 _OF_EACH_VERSION = ("starts_on", "abolished_on", "has_my_number")
 
 
-class FiledEntry(Entry[Filed]):
+class FiledEntry[Filed: FiledVersion](Entry[Filed]):
     content_page: str
     comment_column: str
     declared: Sequence[EntryField]

@@ -167,7 +167,7 @@ def _write(record: RecordVersion, values: dict[str, Any], actor: Actor, partner_
     follow_period(record)
     if (after := _columns(record)) == before:
         return
-    if not all(map(looks_same, before.values(), after.values())):
+    if not all(map(looks_same, before.values(), after.values(), strict=False)):
         unchanged.release("edit_record")  # else `save_as` would read the row again to find a change
     # The database asks each constraint once, when it writes.
     record.full_clean(validate_constraints=False)

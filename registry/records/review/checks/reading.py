@@ -137,7 +137,7 @@ class Reading:
         return bool(self.records) and not self.papers and all(record.is_end for record in self.records)
 
     @cached_property
-    def before_change(self) -> "Reading | None":
+    def before_change(self) -> Reading | None:
         """Return the same of the sheets that it changes. None if it also files a new sheet, or another company."""
         changes = [record for record in self.records if not record.is_end]
         if not changes or any(not record.is_change or changes_partner(record) for record in changes):

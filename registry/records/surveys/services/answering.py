@@ -53,7 +53,7 @@ class Limits:
     jump_percent: int | None
 
     @classmethod
-    def of(cls, sheet: SurveySheet, rows: list[SurveyRow]) -> "Limits":
+    def of(cls, sheet: SurveySheet, rows: list[SurveyRow]) -> Limits:
         """Of the sheet's year; the policy is that of the day on which the survey was opened. Two statements."""
         survey = sheet.survey
         policy = SurveyPolicy.objects.as_of(survey.opened_on).first()

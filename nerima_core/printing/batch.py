@@ -119,8 +119,8 @@ class Volume:
         import pikepdf
 
         with pikepdf.open(BytesIO(chunk)) as pages, pages.open_outline() as outline:
-            titles = [title.destination for title in outline.root]
-            starts = [pages.pages.index(pikepdf.Page(place[0])) for place in titles if isinstance(place, pikepdf.Array)]
+            places = [pikepdf.NameTree(pages.Root.Names.Dests)[str(title.destination)] for title in outline.root]
+            starts = [pages.pages.index(pikepdf.Page(place.D[0])) for place in places]
             if len(starts) != len(entries):
                 raise ValueError(f"{len(entries)} sheets have {len(starts)} titles")
             first = self._pages + 1

@@ -4,8 +4,6 @@ It is done here and not in the templates, because users write lists, tables and 
 (a picture without a description, a list item outside a list) costs the PDF its claim to PDF/UA.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any
 
@@ -19,33 +17,35 @@ if TYPE_CHECKING:
 
 Element = Any  # a pydyf.Dictionary of the type StructElem
 
-_HEADINGS = {f"/H{level}": level for level in range(1, 7)}
-_ROW_GROUPS = {"/THead", "/TBody", "/TFoot"}
+_HEADINGS = {b"/H%d" % level: level for level in range(1, 7)}
+_ROW_GROUPS = {b"/THead", b"/TBody", b"/TFoot"}
 # What alone may stand in an element (ISO 14289-1, 7.2), and where alone an element may stand.
 _CHILDREN = {
-    "/L": {"/LI", "/L", "/Caption"},
-    "/LI": {"/LBody", "/Lbl"},
-    "/Table": {"/TR", "/Caption", *_ROW_GROUPS},
-    "/TR": {"/TH", "/TD"},
-    **{group: {"/TR"} for group in _ROW_GROUPS},
+    b"/L": {b"/LI", b"/L", b"/Caption"},
+    b"/LI": {b"/LBody", b"/Lbl"},
+    b"/Table": {b"/TR", b"/Caption", *_ROW_GROUPS},
+    b"/TR": {b"/TH", b"/TD"},
+    **{group: {b"/TR"} for group in _ROW_GROUPS},
 }
 _PARENTS = {
-    "/LI": {"/L"},
-    "/LBody": {"/LI"},
-    "/TR": {"/Table", *_ROW_GROUPS},
-    "/TH": {"/TR"},
-    "/TD": {"/TR"},
-    **{group: {"/Table"} for group in _ROW_GROUPS},
+    b"/LI": {b"/L"},
+    b"/LBody": {b"/LI"},
+    b"/TR": {b"/Table", *_ROW_GROUPS},
+    b"/TH": {b"/TR"},
+    b"/TD": {b"/TR"},
+    **{group: {b"/Table"} for group in _ROW_GROUPS},
 }
-_TAKES_STRAYS = {"/L": "/LI", "/LI": "/LBody"}
+_TAKES_STRAYS = {b"/L": b"/LI", b"/LI": b"/LBody"}
 # They say nothing, and are two thirds of the tree: a volume is joined much faster without them.
-_WRAPPERS = {"/Span", "/NonStruct"}
+_WRAPPERS = {b"/Span", b"/NonStruct"}
 
 
 def finish(document: Document, pdf: pydyf.PDF) -> None:
     """WeasyPrint's `finisher`: mend the tags, and claim what the PDF then meets."""
     about = document.metadata
     is_accessible = _Tree(pdf).mend() and bool(about.title)
+    for destination in pdf.catalog.get("Names", {}).get("Dests", {}).get("Names", [])[1::2]:
+        destination.pop("SD", None)  # of PDF 2.0, and its element may have been unwrapped
     packet = claims.metadata(
         Claims.ARCHIVAL | Claims.ACCESSIBLE if is_accessible else Claims.ARCHIVAL,
         title=about.title or "",
@@ -73,7 +73,7 @@ class _Tree:
 
     def mend(self) -> bool:
         """Answers whether the tree meets PDF/UA afterwards."""
-        self._visit(self._children(self._root)[0], "")
+        self._visit(self._children(self._root)[0], b"")
         for page, owners in self._owners.items():
             self._mark_margins(_object(self._pdf, page), owners)
         return self._is_sound
@@ -82,20 +82,21 @@ class _Tree:
         found = (_object(self._pdf, kid) for kid in element["K"] if isinstance(kid, bytes))
         return [child for child in found if "S" in child]
 
-    def _visit(self, element: Element, parent: str) -> None:
+    def _visit(self, element: Element, parent: bytes) -> None:
         self._reached.add(element.number)
+        element.pop("ID", None)  # it would collide in a volume
         tag = element["S"]
         if tag in _HEADINGS:
             self._level = min(_HEADINGS[tag], self._level + 1)  # no level is skipped
-            element["S"] = f"/H{self._level}"
+            element["S"] = b"/H%d" % self._level
         elif tag in _TAKES_STRAYS:
             self._take_in_strays(element)
-        elif tag == "/Table":
+        elif tag == b"/Table":
             self._mend_table(element)
         if tag not in _CHILDREN and parent:
             element["K"] = pydyf.Array(list(self._unwrapped(element, element)))
         is_misplaced = tag not in _CHILDREN.get(parent, (tag,)) or parent not in _PARENTS.get(tag, (parent,))
-        if is_misplaced or (tag == "/Figure" and "Alt" not in element):
+        if is_misplaced or (tag == b"/Figure" and "Alt" not in element):
             self._is_sound = False
         for child in self._children(element):
             self._visit(child, tag)
@@ -113,7 +114,7 @@ class _Tree:
                 child["P"] = owner.reference
             yield kid
 
-    def _add(self, tag: str, parent: Element) -> Element:
+    def _add(self, tag: bytes, parent: Element) -> Element:
         element = pydyf.Dictionary(
             {"Type": "/StructElem", "S": tag, "K": pydyf.Array(), "Pg": parent["Pg"], "P": parent.reference}
         )
@@ -141,18 +142,16 @@ class _Tree:
     def _mend_table(self, table: Element) -> None:
         """Give each header its scope, and each row as many cells as the widest has."""
         parts = [self._children(one) if one["S"] in _ROW_GROUPS else [one] for one in self._children(table)]
-        rows = [row for part in parts for row in part if row["S"] == "/TR"]
+        rows = [row for part in parts for row in part if row["S"] == b"/TR"]
         widths = [0] * len(rows)
         for at, row in enumerate(rows):
-            cells = [cell for cell in self._children(row) if cell["S"] in _CHILDREN["/TR"]]
-            in_head = _object(self._pdf, row["P"])["S"] == "/THead"
-            scope = "/Column" if in_head or (at == 0 and all(cell["S"] == "/TH" for cell in cells)) else "/Row"
+            cells = [cell for cell in self._children(row) if cell["S"] in _CHILDREN[b"/TR"]]
+            in_head = _object(self._pdf, row["P"])["S"] == b"/THead"
+            scope = "/Column" if in_head or (at == 0 and all(cell["S"] == b"/TH" for cell in cells)) else "/Row"
             for cell in cells:
-                # Its own links from cells to headers miss some, and their ids would collide in a volume.
-                cell.pop("ID", None)
                 attributes = cell["A"]
-                attributes.pop("Headers", None)
-                if cell["S"] == "/TH":
+                attributes.pop("Headers", None)  # WeasyPrint's links from cells to headers miss some
+                if cell["S"] == b"/TH":
                     attributes["Scope"] = scope
                 if "RowSpan" in attributes:  # the rest of the rows may be on the next page
                     attributes["RowSpan"] = min(attributes["RowSpan"], len(rows) - at)
@@ -161,7 +160,7 @@ class _Tree:
         widest = max(widths, default=0)
         for row, width in zip(rows, widths, strict=True):
             for _ in range(widest - width):
-                self._add("/TD", row)
+                self._add(b"/TD", row)
 
     def _mark_margins(self, page: Any, owners: list[Any]) -> None:
         """WeasyPrint marks what stands in a page's margins as content, but leaves it out of the tree: an artifact."""

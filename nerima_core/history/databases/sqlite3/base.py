@@ -1,6 +1,7 @@
 """SQLite, as Django speaks to it, with the chain of the trail."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
+from itertools import batched
 
 from django.db import transaction
 from django.db.backends.sqlite3 import base
@@ -10,13 +11,13 @@ from django.db.backends.sqlite3.operations import DatabaseOperations as SQLiteOp
 from nerima_core.history import triggers
 from nerima_core.history.databases.linking import LinkingWrapper
 
+_MOST_COLUMNS = 2000  # of a result, by SQLite's default
+
 
 class DatabaseFeatures(SQLiteFeatures):
-    """A prefetch along a foreign key uses IN, as on PostgreSQL."""
+    """Django would ask the connection's `getlimit`, which pysqlite3 lacks."""
 
-    # Without it Django 5.2 writes one OR for each key, and SQLite refuses an expression that is 1,000 deep.
-    # No model has a composite key, so each tuple has one column.
-    supports_tuple_lookups = True
+    max_query_params = 32_766  # SQLite's default
 
 
 class DatabaseOperations(SQLiteOperations):
@@ -28,6 +29,14 @@ class DatabaseOperations(SQLiteOperations):
             there = triggers.drop(self.connection)
             super().execute_sql_flush(sql_list)
             triggers.install(self.connection, there)
+
+    def _quote_params_for_last_executed_query(self, params: Sequence[object]) -> tuple[str, ...]:
+        """Django's own would ask `getlimit` too."""
+        quoted: list[str] = []
+        for some in batched(params, _MOST_COLUMNS):
+            columns = ", ".join(["QUOTE(?)"] * len(some))
+            quoted += self.connection.connection.execute(f"SELECT {columns}", some).fetchone()
+        return tuple(quoted)
 
 
 class DatabaseWrapper(LinkingWrapper, base.DatabaseWrapper):

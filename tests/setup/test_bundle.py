@@ -39,9 +39,10 @@ def project(tmp_path: Path, parts: Path) -> Path:
     """Committed and never set up. An extra needs that part; another one, and the tests, a package of the system."""
     folder = tmp_path / "project"
     shutil.copytree(settings.BASE_DIR / "bin", folder / "bin")
+    shutil.copy(settings.BASE_DIR / ".python-version", folder)
     (folder / "deploy").mkdir()
     container = (settings.BASE_DIR / "deploy/Containerfile").read_text()
-    (folder / "deploy/Containerfile").write_text(container.replace("debian:12-slim", "debian:9-slim"))
+    (folder / "deploy/Containerfile").write_text(container.replace("3.14-slim-bookworm", "3.6-slim-stretch"))
     packages = "postgresql: no-such-server\n# For the tests alone.\nno-such-package\n"
     (folder / "bin/system-packages.txt").write_text(packages)
     (folder / "pyproject.toml").write_text('version = "1.2.3"\n')
@@ -68,8 +69,8 @@ def test_a_host_without_any_network_is_set_up_from_the_archive_alone(project, pa
     assert (host / "VERSION").read_text().strip() == host.name
     assert host.name.startswith("nerima-privacy-1.2.3-")
     system = platform.freedesktop_os_release()
-    debian = system.get("VERSION_ID", system["VERSION_CODENAME"]) if system["ID"] == "debian" else "9"
-    assert f"/debian:{debian}-slim\nFROM " in (host / "deploy/Containerfile").read_text()
+    tag = f"3.14-slim-{system['VERSION_CODENAME']}" if system["ID"] == "debian" else "3.6-slim-stretch"
+    assert f"/python:{tag}\nFROM " in (host / "deploy/Containerfile").read_text()
     run(*NO_NETWORK, "bin/setup", folder=host)
     (tmp_path / "ward").symlink_to(host)  # what is served from then on
     run(tmp_path / "ward/bin/setup", "--check")

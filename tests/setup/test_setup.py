@@ -28,6 +28,7 @@ def project() -> Iterator[Path]:
         copy = Path(name)
         copy.chmod(0o777)
         shutil.copytree(settings.BASE_DIR / "bin", copy / "bin")
+        shutil.copy(settings.BASE_DIR / ".python-version", copy)
         (copy / "requirements.txt").write_text(NOTHING_TO_INSTALL)
         yield copy
 
@@ -37,6 +38,7 @@ def pristine(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """The copy of a project that was set up; its environment holds the path of the original, `pristine/../ready`."""
     original = tmp_path_factory.mktemp("setup") / "ready"
     shutil.copytree(settings.BASE_DIR / "bin", original / "bin")
+    shutil.copy(settings.BASE_DIR / ".python-version", original)
     (original / "requirements.txt").write_text(NOTHING_TO_INSTALL)
     assert run(original).returncode == 0
     return Path(shutil.copytree(original, original.with_name("pristine"), symlinks=True))
@@ -104,6 +106,23 @@ def test_an_environment_whose_python_is_gone_is_made_anew_and_serving_needs_no_b
     assert run(project, "--serve").returncode == 0
     assert run(project, "--check", "--serve").returncode == 0
     assert {"postgresql", "chromium", "systemd"} <= set(run(project, "--check").stderr.split())
+
+
+def test_an_older_python_is_refused_before_anything_is_installed(project, tmp_path, monkeypatch):
+    need(project, "no-such-package")
+    script(tmp_path / "old-python", "exit 1")
+    monkeypatch.setenv("PYTHON", str(tmp_path / "old-python"))
+    refused = run(project)
+    assert (refused.returncode, "Python 3.14 以降" in refused.stderr) == (1, True)
+    assert not (project / "var").exists()
+
+
+def test_an_environment_of_an_older_python_is_made_anew(ready):
+    python = ready / "var/venv/bin/python"
+    python.unlink()
+    script(python, f'[ "$1" != -c ] && echo "pip from {ready}/var/venv"')
+    assert run(ready).returncode == 0
+    assert subprocess.check_output([python, "--version"], text=True).startswith("Python 3.14.")
 
 
 def test_an_environment_with_everything_serves_too(ready):

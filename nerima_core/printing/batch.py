@@ -5,8 +5,6 @@ fonts each. Which page a sheet begins on is read off the laid-out pages, so a sh
 are stamped on the whole: so no chunk waits for those before it, and one that was printed before need not be again.
 """
 
-from __future__ import annotations
-
 import logging
 from collections import deque
 from collections.abc import Iterable, Iterator, Sequence

@@ -1,7 +1,5 @@
 """一つのPDFに: own sheets and PDFs from elsewhere, one after the other, each findable."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING

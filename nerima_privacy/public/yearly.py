@@ -28,7 +28,7 @@ COLUMNS = {  # released
 
 def issued_tables() -> QuerySet[YearlyTable]:
     """公表した年度の表, newest year first."""
-    return YearlyTable.objects.as_of(timezone.localdate()).exclude(printed=None)
+    return YearlyTable.objects.as_of(timezone.localdate()).filter(printed__isnull=False)
 
 
 @for_everybody

@@ -13,7 +13,11 @@ def read():
 
     visitor = Client()
     entries = visitor.get(reverse("public_register_json", args=["incidents"])).json()["entries"]
-    years = apps.get_model("incidents.YearlyTable").objects.exclude(printed=None).values_list("fiscal_year", flat=True)
+    years = (
+        apps.get_model("incidents.YearlyTable")
+        .objects.filter(printed__isnull=False)
+        .values_list("fiscal_year", flat=True)
+    )
     codes = ("incident", "own_incidents", "publications", "yearly_tables", "new_facts", "open_reports", "measures")
     users = apps.get_model("organization.User").objects.filter(is_active=True).order_by("username")
     tasks = {

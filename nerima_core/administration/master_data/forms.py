@@ -77,8 +77,9 @@ class MasterForm(WardFormMixin, LastDayForm, ConfirmingForm):
         """Words for the empty choice; the only choice of a required field is chosen."""
         empty = "選択してください" if field.required else "指定しない"
         if hasattr(field, "queryset"):
-            keys = [key.name for key in field.queryset.model._meta.fields if key.is_relation]
-            field.queryset, field.empty_label = field.queryset.select_related(*keys), empty
+            if keys := [key.name for key in field.queryset.model._meta.fields if key.is_relation]:
+                field.queryset = field.queryset.select_related(*keys)
+            field.empty_label = empty
             field.label_from_instance = _choice_label
             offered = list(field.queryset.values_list("pk", flat=True)[:2]) if field.required else []
         else:

@@ -49,7 +49,9 @@ def occasions_for(user: User) -> list[tuple[Occasion, Master, str]]:
 
 def visible_rows(master: Master, user: User) -> QuerySet:
     """As in the admin: all rows, unless the permission table has a rule for viewing them. With what names them."""
-    rows = master.model.objects.select_related(*_relations(master.model, depth=2))
+    rows = master.model.objects.all()
+    if related := list(_relations(master.model, depth=2)):
+        rows = rows.select_related(*related)
     rule = f"view_{master.model._meta.model_name}"
     rows = rules.permitted(rows, user, rule) if rule in rules.RULES else rows
     return rows.order_by(*master.model._meta.ordering, "pk")

@@ -1,6 +1,6 @@
 """The pages of a PDF, a JPEG or a TIFF, behind one interface. For use inside the limited process only."""
 
-import os
+import ctypes
 import subprocess
 import warnings
 from collections.abc import Iterator, Sequence
@@ -24,6 +24,7 @@ _LONGEST, _SHORTEST = 5100, 10  # points; A3 scanned at 300 dpi and saved as 72 
 _MOST_DOTS = 40_000_000  # of a drawing: A2 at 300 dpi; a larger page is drawn more coarsely
 _A4, _A3 = 841.89, 1190.55  # their longer sides
 _INFLATED = 256 * 1024**2
+_CLOSE_ON_EXEC = 1  # MFD_CLOEXEC
 _TIFF = (b"II*\0", b"MM\0*", b"II+\0", b"MM\0+")
 _TURNS = {90: Image.Transpose.ROTATE_270, 180: Image.Transpose.ROTATE_180, 270: Image.Transpose.ROTATE_90}
 
@@ -112,7 +113,7 @@ class PdfSource(Source):
         return is_beyond
 
     def _rewrite(self) -> None:
-        self._file = open(os.memfd_create("trimmed"), "w+b")  # noqa: SIM115  # it goes with the process
+        self._file = _memory_file()  # it goes with the process
         self.pdf.save(cast(BinaryIO, self._file), stream_decode_level=pikepdf.StreamDecodeLevel.none)
         self._file.flush()
 
@@ -176,7 +177,7 @@ def source_of(name: str, content: bytes) -> Iterator[Source]:
     if content.startswith(b"%PDF-"):
         pikepdf.settings.set_qpdf_limits(flate_max_memory=_INFLATED, run_length_max_memory=_INFLATED)
         original = opened(name, BytesIO(content), MAX_PAGES, takes_restricted=True)
-        with original as pdf, open(os.memfd_create("original"), "w+b") as file:
+        with original as pdf, _memory_file() as file:
             file.write(content)  # in memory and without a name: nothing is left when the process is killed
             file.flush()
             yield PdfSource(name, pdf, file)
@@ -191,6 +192,11 @@ def source_of(name: str, content: bytes) -> Iterator[Source]:
         raise FileRefused(
             f"「{name}」は、受け付けられる種類のファイルではありません。PDF、JPEGまたはTIFFで保存し直してください。"
         )
+
+
+def _memory_file() -> IO[bytes]:
+    """From the C library: a Python that was built for older systems, such as conda's, has no `os.memfd_create`."""
+    return open(ctypes.CDLL(None).memfd_create(b"pdf", _CLOSE_ON_EXEC), "w+b")
 
 
 def is_grey(picture: Image.Image) -> bool:

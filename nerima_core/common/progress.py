@@ -17,7 +17,7 @@ class OutOfTime(BaseException):
     """The request has used up its time. Not an Exception: code that skips a row which fails must not catch it."""
 
 
-def listening(listener: Listener) -> AbstractContextManager[None]:
+def listening(listener: Listener) -> AbstractContextManager[object]:
     """`listener` hears every `report` of the block, and may raise to stop the work."""
     return _listener.set(listener)
 

@@ -109,7 +109,7 @@ def keep_again(code: str, row: Any, key: int | None, *, actor: Actor) -> None:
     paper.save_as(actor, action=ACTION)
 
 
-def printed_later() -> AbstractContextManager[None]:
+def printed_later() -> AbstractContextManager[object]:
     """What is kept inside gets its PDF from `print_owed`, or when it is first requested, not at the commit."""
     return _prints_at_commit.set(False)
 

@@ -5,7 +5,7 @@ order or cut off at the end (against an anchor), a trigger switched off, a live 
 """
 
 import json
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import batched, compress
 from typing import Any
@@ -79,7 +79,7 @@ def verify(
             yield from _live(model)
 
 
-def check(links: list[Link]) -> list[Fault]:
+def check(links: Sequence[Link]) -> list[Fault]:
     """What is wrong with these links, wherever in the chain they stand, and with the history rows that they hold."""
     bad = [link.sequence for link in links if not _fits(link) or not _is_signed(link)]
     return [*(Fault(Link._meta.db_table, sequence, BROKEN) for sequence in bad), *_rows(links)]
@@ -115,7 +115,7 @@ def _chain(anchor: Anchor | None, last: Link | None, tell: Callable[[int], None]
         yield Fault(Link._meta.db_table, last.sequence if last else None, CUT)
 
 
-def _are_sound(last: Link | None, links: list[Link]) -> bool:
+def _are_sound(last: Link | None, links: Sequence[Link]) -> bool:
     """Each holds on to the one before; the signature of the last then covers them all."""
     sequence, previous = (last.sequence, last.digest) if last else (0, "")
     for link in links:
@@ -125,7 +125,7 @@ def _are_sound(last: Link | None, links: list[Link]) -> bool:
     return _is_signed(links[-1])
 
 
-def _each(last: Link | None, links: list[Link]) -> Iterator[Fault]:
+def _each(last: Link | None, links: Sequence[Link]) -> Iterator[Fault]:
     """What is wrong with them, link by link. What follows a broken one has nothing to hold on to, and is not blamed."""
     table, sequence = Link._meta.db_table, last.sequence if last else 0
     previous: str | None = last.digest if last else ""
@@ -149,7 +149,7 @@ def _is_signed(link: Link) -> bool:
     return signing.is_signed(link.digest, link.signature, link.key)
 
 
-def _rows(links: list[Link]) -> Iterator[Fault]:
+def _rows(links: Sequence[Link]) -> Iterator[Fault]:
     """The history rows of these links still say what the links hold."""
     by_table: dict[str, dict[int, str]] = {}
     for link in links:

@@ -56,7 +56,7 @@ def current_write() -> Write | None:
     return _current.get()
 
 
-def writing(write: Write) -> AbstractContextManager[None]:
+def writing(write: Write) -> AbstractContextManager[object]:
     """Everything saved inside belongs to `write`."""
     return _current.set(write)
 
@@ -66,6 +66,6 @@ def current_request_id() -> str:
     return _request_id.get()
 
 
-def request_id(value: str) -> AbstractContextManager[None]:
+def request_id(value: str) -> AbstractContextManager[object]:
     """All writes inside carry `value` as their request id."""
     return _request_id.set(value)

@@ -6,7 +6,7 @@ import ssl
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from email.message import EmailMessage
-from email.policy import SMTP, EmailPolicy
+from email.policy import SMTP, Policy
 from email.utils import parseaddr
 from typing import cast
 
@@ -74,7 +74,7 @@ class _TlsConnection(_Connection, smtplib.SMTP_SSL):
 class _SevenBitMessage(mail.EmailMessage):
     """Not every server takes a byte of 8 bits (RFC 6152)."""
 
-    def message(self, *, policy: EmailPolicy = SMTP) -> EmailMessage:
+    def message(self, *, policy: Policy[EmailMessage] = SMTP) -> EmailMessage:  # type: ignore[override]
         return super().message(policy=policy.clone(cte_type="7bit"))
 
 

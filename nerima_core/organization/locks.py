@@ -28,7 +28,7 @@ def lock_parents(row: Model) -> None:
         lock_rows(row.parents_to_lock())
 
 
-def locked(row: rules.Row, actor: Actor, action: str, related: Sequence[str] = ()) -> rules.Row:
+def locked[Row: Model](row: Row, actor: Actor, action: str, related: Sequence[str] = ()) -> Row:
     """`row` as it is stored now, locked until the transaction ends. Raises NotPermitted.
 
     The `related` rows are read with it, and not locked.

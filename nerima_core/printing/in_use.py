@@ -24,7 +24,7 @@ def refusal_of(layout: Layout) -> BrokenLayout | None:
     return BrokenLayout(name_of(layout["code"], layout["title"]), problems[0]) if problems else None
 
 
-def watch_layouts() -> AbstractContextManager[None]:
+def watch_layouts() -> AbstractContextManager[object]:
     """Note the layouts that are read inside."""
     return _read.set([])
 

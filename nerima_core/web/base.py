@@ -3,7 +3,7 @@
 from datetime import date
 from typing import Any, cast
 
-from django.db.models import QuerySet
+from django.db.models import Model, QuerySet
 from django.http import HttpRequest
 from django.utils import timezone
 from django.utils.functional import cached_property
@@ -37,6 +37,6 @@ class PageMixin:
         match = self.route.match if self.route else self.request.resolver_match
         return match.url_name or "" if match else ""
 
-    def find(self, rows: QuerySet[rules.Row], permission: str = "") -> rules.Row:
+    def find[Row: Model](self, rows: QuerySet[Row], permission: str = "") -> Row:
         """The row of the URL's `pk`: 404 out of sight, 403 where the permission does not hold for it."""
         return rules.find(rows, self.user, permission or self.url_name, pk=self.kwargs["pk"])

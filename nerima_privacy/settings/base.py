@@ -213,7 +213,7 @@ METRICS_HOSTS = env.words("METRICS_HOSTS")
 EMAIL_CA_FILE = env.text("EMAIL_CA_FILE", "")
 _mail_password = env.text("EMAIL_HOST_PASSWORD", "")
 _mail_ssl = env.flag("EMAIL_USE_SSL", env.number("EMAIL_PORT", 25) == 465)  # TLS from the first byte
-MAIL_SERVER = {
+MAIL_SERVER: dict = {
     "host": env.text("EMAIL_HOST", ""),
     "port": env.number("EMAIL_PORT", 465 if _mail_ssl else 25),
     "username": env.text("EMAIL_HOST_USER", ""),

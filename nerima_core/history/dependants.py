@@ -49,7 +49,7 @@ def dependants(own: Rows, among: Rows | None = None) -> Rows:
     for relation in _relations(targets):
         referring.setdefault(relation.model, []).append(relation.to(targets).order_by().values_list("pk", flat=True))
     for model, (first, *rest) in referring.items():
-        if keys := set(first.union(*rest) if rest else first) - own.get(model, set()):
+        if keys := set(first.union(*rest).order_by() if rest else first) - own.get(model, set()):
             found[model] = keys
     return found
 

@@ -23,6 +23,10 @@ class DatabaseFeatures(SQLiteFeatures):
 class DatabaseOperations(SQLiteOperations):
     """Django's own, but that `flush` empties the trail too, as TRUNCATE does on PostgreSQL."""
 
+    def conditional_expression_supported_in_where_clause(self, expression: object) -> bool:
+        """`NOT flag`, not `flag = 0`: stored partial indexes say so, and SQLite uses one only for the same words."""
+        return True
+
     def execute_sql_flush(self, sql_list: Iterable[str]) -> None:
         """Without the triggers that refuse a DELETE, which stand again afterwards."""
         with transaction.atomic(using=self.connection.alias):

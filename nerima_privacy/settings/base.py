@@ -147,7 +147,10 @@ LOGOUT_REDIRECT_URL = "login"
 AXES_FAILURE_LIMIT = 5
 AXES_COOLOFF_TIME = timedelta(minutes=15)
 AXES_LOCKOUT_PARAMETERS = ["username"]
-SILENCED_SYSTEM_CHECKS = ["axes.W006"]  # wants the address to be locked too
+SILENCED_SYSTEM_CHECKS = [
+    "axes.W006",  # wants the address to be locked too
+    "mail.E001",  # wants a mail server, which a ward may do without
+]
 AXES_LOCKOUT_TEMPLATE = "signin/locked.html"
 AXES_RESET_ON_SUCCESS = True
 AXES_RESET_COOL_OFF_ON_FAILURE_DURING_LOCKOUT = False  # the end of the lock does not move while somebody goes on trying

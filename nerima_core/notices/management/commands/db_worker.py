@@ -12,7 +12,6 @@ from django.db import OperationalError
 from django.db.migrations.recorder import MigrationRecorder
 from django.db.models.signals import pre_save
 from django.utils import timezone
-from django_tasks_db.compat import TASKS_LOGGER
 from django_tasks_db.management.commands import db_worker
 from django_tasks_db.models import DBTaskResult
 from django_tasks_db.utils import is_locked_database_exception
@@ -36,7 +35,7 @@ class Command(db_worker.Command):
         """Faults alone; -v 2 tells of each task."""
         super().configure_logging(verbosity)
         if verbosity == 1:
-            for name in (TASKS_LOGGER, db_worker.logger.name):
+            for name in ("django.tasks", db_worker.logger.name):
                 logging.getLogger(name).setLevel(logging.ERROR)
 
     def handle(self, *args: Any, **options: Any) -> None:

@@ -28,7 +28,7 @@ def pages_of(pdf):
 def fonts_of(pdf):
     """Names of the embedded fonts, without the prefix of the subset."""
     lines = poppler(pdf, "pdffonts", "-").splitlines()[2:]
-    return {line.split()[0].split("+")[-1] for line in lines}
+    return {"-".join(re.split(" CID | Type | TrueType ", line)[0].split("+")[-1].split()) for line in lines}
 
 
 def fold(text):

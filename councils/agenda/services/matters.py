@@ -21,7 +21,7 @@ def bring_matter(meeting: Meeting, *, matter: Matter, actor: Actor) -> AgendaIte
     Raises DomainError: too early, or on another agenda.
     """
     meeting = locked_meeting(meeting, actor, "add_agenda_item")
-    if there := open_items(matter.code, matter.row.pk).first():
+    if there := open_items(matter.code, matter.row.pk).order_by("pk").first():
         if there.meeting_id != meeting.pk:
             raise DomainError(f"「{matter}」は、{there.meeting}の次第に既にあります。")
         return there

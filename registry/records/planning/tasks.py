@@ -67,5 +67,9 @@ class ActivitiesToNumber(Activities):
     def rows(self) -> QuerySet:
         return unnumbered_activities(self.day)
 
+    def read(self, rows: QuerySet) -> QuerySet:
+        shown: QuerySet = super().read(rows)
+        return shown.only("name", "status", "activity", "department")
+
     def task(self, row: ActivityVersion) -> Task:
         return self.line(row, detail=row.department.full_name)

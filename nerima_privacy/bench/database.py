@@ -32,7 +32,7 @@ def throw_away_database() -> Iterator[None]:
         connection.settings_dict["TEST"]["NAME"] = new
         try:
             keepdb = connection.vendor == "sqlite" and bool(template)
-            connection.creation.create_test_db(verbosity=0, serialize=False, keepdb=keepdb)
+            connection.creation.create_test_db(verbosity=0, keepdb=keepdb)
             yield
         finally:
             _disconnect()

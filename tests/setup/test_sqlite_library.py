@@ -36,3 +36,9 @@ def test_a_process_of_the_application_loads_one_sqlite_in_which_the_bug_is_mende
 
 def test_the_tests_open_a_database_through_the_same_library():
     assert sqlite3.connect is connection.Database.connect
+
+
+def test_the_system_checks_of_a_command_open_no_database(tmp_path):
+    variables = os.environ | {"DJANGO_SETTINGS_MODULE": "nerima_privacy.settings.dev", "VAR_DIR": str(tmp_path)}
+    subprocess.run([sys.executable, "manage.py", "check"], env=variables, cwd=settings.BASE_DIR, check=True)
+    assert list(tmp_path.glob("*.sqlite3*")) == []

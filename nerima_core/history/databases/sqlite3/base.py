@@ -15,9 +15,10 @@ _MOST_COLUMNS = 2000  # of a result, by SQLite's default
 
 
 class DatabaseFeatures(SQLiteFeatures):
-    """Django would ask the connection's `getlimit`, which pysqlite3 lacks."""
+    """What Django would ask the connection."""
 
-    max_query_params = 32_766  # SQLite's default
+    max_query_params = 32_766  # SQLite's default; pysqlite3 has no `getlimit`
+    supports_json_field = True  # or every command's system checks would open the database, and create a missing one
 
 
 class DatabaseOperations(SQLiteOperations):

@@ -8,7 +8,7 @@ from typing import Any
 from django import forms
 
 from nerima_core.common import fiscal_year
-from nerima_core.common.municipality import localize_lazy
+from nerima_core.common.municipality import localize
 from nerima_core.common.validators import long_text
 from nerima_core.common.wareki import format_date
 from nerima_core.files.forms import CheckedFileField
@@ -78,7 +78,6 @@ class NameAuditorForm(CaseForm):
         label="監査員の所属",
         queryset=Department.objects.none(),
         required=False,
-        empty_label=localize_lazy("区の外部（専門家など）"),
     )
 
     optional_notes = dict.fromkeys(["user", "name"], "どちらか一方は必須")
@@ -86,6 +85,7 @@ class NameAuditorForm(CaseForm):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.fields["department"].queryset = sections_today()
+        self.fields["department"].empty_label = localize("区の外部（専門家など）")
 
     def clean(self) -> dict[str, Any]:
         """One person: chosen, or named."""

@@ -7,7 +7,7 @@ from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from incidents.models import Incident, Measure
-from nerima_core.common.municipality import localize_lazy
+from nerima_core.common.municipality import localize
 from nerima_core.files.forms import CheckedFileField
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department, Role, User
@@ -40,7 +40,6 @@ class TrainingForm(CaseForm):
         label="相手方",
         queryset=Partner.objects.order_by("name", "pk"),
         required=False,
-        empty_label=localize_lazy("（区の職員）"),
         help_text="受託者の従事者などを対象とした場合に選択します。",
     )
     attended = _count_box("参加した人数")
@@ -63,6 +62,7 @@ class TrainingForm(CaseForm):
         cases = rules.permitted(Incident.objects.standing(), actor, "view_incident")
         self.fields["kind"].queryset = _or(TrainingKind.objects.as_of(today), kept.kind_id)
         self.fields["department"].queryset = _or(mine, kept.department_id).select_related("parent")
+        self.fields["partner"].empty_label = localize("（区の職員）")
         measures = _or(Measure.objects.in_use().filter(incident__in=cases), kept.measure_id)
         self.fields["measure"].queryset = measures.select_related("incident").order_by("-incident", "position", "pk")
         self.fields["measure"].label_from_instance = lambda row: f"{row.incident}：{row}"[:100]

@@ -92,7 +92,8 @@ class SmtpBackend(smtp.EmailBackend):
 
 def deliver(address: str, subject: str, text: str, *, key: str) -> None:
     """`key` makes the Message-ID, by which a server knows a repeated mail. Raises Undelivered, and OSError to retry."""
-    backend, domain = mail.mailers.default, _sender().rpartition("@")[2]
+    backend = mail.mailers.default
+    domain = _sender().rpartition("@")[2]
     headers = {"Message-ID": f"<{key}@{domain}>", "Auto-Submitted": "auto-generated"}  # no absence reply (RFC 3834)
     if isinstance(backend, SmtpBackend):
         with _session(address) as server:

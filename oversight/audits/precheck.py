@@ -156,7 +156,7 @@ def _outsourcings(about: About) -> Iterator[Fault]:
     recorded = Exists(known.filter(OutsourcingVersion.owned_by(about.departments)))
     cases = Incident.objects.as_of(about.day).filter(~recorded, actor=ActorKind.CONTRACTOR, partner__isnull=False)
     cases = cases.filter(department__in=about.departments, occurred_on__end__gte=about.since.isoformat())
-    cases = cases.select_related("partner").order_by("occurred_on", "pk")
+    cases = cases.select_related("partner").only("partner").order_by("occurred_on", "pk")
     urls = about.urls(cases, "view_incident")
     for case in cases:
         words = "事故の記録に委託事業者として記載されていますが、外部委託記録票がありません。"

@@ -12,6 +12,7 @@ import pytest
 from django.conf import settings
 
 from tests.setup.ports import NO_NETWORK
+from tests.setup.test_ci import script
 
 pytestmark = [pytest.mark.only_on("sqlite"), pytest.mark.sweep]
 
@@ -61,6 +62,7 @@ def test_a_host_without_any_network_is_set_up_from_the_archive_alone(project, pa
         assert done.returncode == 0, done.stderr
         return done.stdout.strip()
 
+    script(project / "var/venv/bin/python", '[ "$*" = "-m pip --version" ]')  # left by a release on an older Python
     archive = run(project / "bin/bundle", tmp_path, "--with", "polite", PIP_NO_INDEX="1", PIP_FIND_LINKS=str(parts))
     shutil.rmtree(parts)
     run("sha256sum", "--check", f"{archive}.sha256")

@@ -17,11 +17,13 @@ pytestmark = pytest.mark.only_on("sqlite")
 
 SCRIPT = str(settings.BASE_DIR / "bin/with-postgresql")
 SHOW_URL_AND_WAIT = ["sh", "-c", "echo $DATABASE_URL; exec sleep 60"]
+# Short sleeps: Python raises a signal that comes just before a sleep only when that sleep is over.
 SAY_WHEN_INTERRUPTED = """
 import os, time
 try:
     print(os.environ["DATABASE_URL"], flush=True)
-    time.sleep(60)
+    for _ in range(600):
+        time.sleep(0.1)
 except KeyboardInterrupt:
     print("stopped")
 """

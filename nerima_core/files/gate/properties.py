@@ -21,6 +21,15 @@ from nerima_core.printing.uploads.pages import to_bytes
 # XMP, the editing program's own data, and what vouches for a signature.
 _PDF_KEYS = {"/Metadata", "/PieceInfo", "/Perms", "/DSS"}
 _NOBODY = "作成者"  # as Excel itself calls the author of a comment after it has removed the name
+_PARTS_WITH_NAMES = ("xl/comments", "xl/persons/", "xl/pivotCache/pivotCacheDefinition", "xl/revisions/")
+# The attribute in which each of these elements names a person.
+_NAME_ATTRIBUTES = {
+    "fileSharing": "userName",
+    "pivotCacheDefinition": "refreshedBy",
+    "header": "userName",
+    "userInfo": "name",
+    "rcmt": "author",
+}
 
 
 class UnreadableFile(DomainError):
@@ -75,7 +84,7 @@ def _strip_workbook(content: bytes) -> bytes:
                 root = _parsed(source.read(name))
                 del root[:]
                 target.writestr(entry, _serialized(root))
-            elif name == WORKBOOK or (name.startswith(("xl/comments", "xl/persons/")) and name.endswith(".xml")):
+            elif name == WORKBOOK or (name.startswith(_PARTS_WITH_NAMES) and name.endswith(".xml")):
                 root = _parsed(source.read(name))
                 _remove_names(root)
                 target.writestr(entry, _serialized(root))
@@ -89,8 +98,10 @@ def _remove_names(root: etree._Element) -> None:
     for wrapper in root.findall("{*}AlternateContent"):
         if wrapper.find(".//{*}absPath") is not None:  # the folder in which the file was saved
             root.remove(wrapper)
-    for sharing in root.iterfind("{*}fileSharing[@userName]"):
-        sharing.set("userName", _NOBODY)
+    for tag, attribute in _NAME_ATTRIBUTES.items():
+        for element in root.iter(f"{{*}}{tag}"):
+            if attribute in element.attrib:
+                element.set(attribute, _NOBODY)
     for author in root.iterfind("{*}authors/{*}author"):
         if not (author.text or "").startswith("tc="):  # this ties a note to its thread
             author.text = _NOBODY

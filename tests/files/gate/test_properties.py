@@ -119,3 +119,16 @@ def test_a_workbook_is_published_without_its_author_and_folder(comment, office):
     assert [name for name, part in parts_of(served).items() if b"Himitsu" in part] == []
     assert list(load_workbook(BytesIO(served)).active.values) == [("項目", "内容"), ("担当", "見本 太郎")]
     assert parts_of(served)["xl/worksheets/sheet1.xml"] == parts_of(content)["xl/worksheets/sheet1.xml"]
+
+
+@pytest.mark.parametrize(
+    ("name", "part"),
+    [
+        ("xl/pivotCache/pivotCacheDefinition1.xml", '<pivotCacheDefinition refreshedBy="Himitsu" recordCount="2"/>'),
+        ("xl/revisions/revisionHeaders.xml", '<headers><header userName="Himitsu" maxSheetId="2"/></headers>'),
+        ("xl/revisions/userNames.xml", '<users><userInfo name="Himitsu" id="2"/></users>'),
+    ],
+)
+def test_a_workbook_that_is_let_pass_names_nobody_who_refreshed_or_edited_it(name, part, office):
+    served = published("評価書.xlsx", workbook(parts={name: part}), office)
+    assert part.replace("Himitsu", "作成者") in parts_of(served)[name].decode()

@@ -1,11 +1,23 @@
 """One row's history in the admin, where an administrator reads entries whose filings they may not open."""
 
+from dataclasses import replace
+
 from django.db.models import Max, Model
 
 from nerima_core.history import changes
 from nerima_core.history.versions import VersionModel
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
+
+# Their reason is the wording of a result, or speaks of one. Undoing a 継続審議 also unschedules, with the same reason.
+COUNCIL_STEPS = [
+    "record_outcome",
+    "reject_proposal",
+    "undo_outcome",
+    "undo_decision",
+    "undo_fulfilment",
+    "unschedule_proposal",
+]
 
 
 def readable_entries(user: User, row: Model) -> list[changes.Entry]:
@@ -16,4 +28,5 @@ def readable_entries(user: User, row: Model) -> list[changes.Entry]:
         return entries
     unaccepted = type(version).history.filter(id=version.pk, valid_from=None)
     filed_until = unaccepted.aggregate(last=Max("history_date"))["last"]
-    return [entry for entry in entries if filed_until is None or entry.when > filed_until]
+    accepted = [entry for entry in entries if filed_until is None or entry.when > filed_until]
+    return [replace(entry, reason="") if entry.action in COUNCIL_STEPS else entry for entry in accepted]

@@ -8,6 +8,8 @@ from nerima_core.history.writing import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from registry.records.sheets.kinds import OUT_OF_PURPOSE
+from tests.audits.sheet_history.pages import history_of
+from tests.audits.sheet_history.test_closed_filings import admin_history, everything_on
 from tests.councils.sittings import consulted, sitting, told
 from tests.organization.factories import person
 from tests.records.factories import accepted
@@ -58,3 +60,20 @@ def test_the_words_of_a_result_and_of_its_undo_reach_the_department_but_no_other
     assert pages_with(WORDS, other, proposal) + pages_with(REASON, other, proposal) == []
     assert Notice.objects.filter(user=clerk, text__contains=REASON).exists()
     assert not [notice for notice in Notice.objects.all() if "処分" in notice.mail_text]
+
+
+def test_the_reason_for_undoing_a_result_is_in_a_sheets_history_only_for_those_who_read_its_filing():
+    item = closed_item(Result.REPORTED)
+    (sheet,) = item.proposal.records()
+    secretariat = Visitor(person(Role.SECRETARIAT)).client
+    typed = {"items": item.pk, "result": Result.REPORTED, "method": "none"}
+    secretariat.post(reverse("run_meeting", args=[item.meeting_id]), typed)
+    secretariat.post(reverse("undo_outcome", args=[Outcome.objects.get().pk]), {"reason": REASON})
+
+    pages = {
+        "own department": everything_on(history_of(sheet, person(Role.CLERK, item.proposal.department))),
+        "other staff": everything_on(history_of(sheet, person(Role.IT))),
+        "office in the admin": admin_history(sheet, person(Role.OFFICE)),
+        "administrator": admin_history(sheet, person(Role.ADMIN)),
+    }
+    assert [reader for reader, page in pages.items() if REASON in page] == ["own department", "office in the admin"]

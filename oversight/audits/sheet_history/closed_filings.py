@@ -5,6 +5,7 @@ from dataclasses import replace
 
 from django.db.models import Model
 
+from nerima_core.organization.row_history import COUNCIL_STEPS
 from oversight.audits.sheet_history.replay import version_key
 from oversight.audits.sheet_history.writes import Write
 
@@ -24,8 +25,13 @@ def without_closed_filings(writes: Iterable[Write], readable: Collection[int]) -
         elif write.row.serializable_value("valid_from") is None:
             held.setdefault(version, []).append(write)
         else:
-            shown += _accepted(write, held.pop(version, []))
+            shown += _accepted(_without_council_reason(write), held.pop(version, []))
     return list(_relinked(shown))
+
+
+def _without_council_reason(write: Write) -> Write:
+    """The council may have heard the filing in a closed session."""
+    return replace(write, reason="") if write.action in COUNCIL_STEPS else write
 
 
 def _accepted(acceptance: Write, filing: Sequence[Write]) -> list[Write]:

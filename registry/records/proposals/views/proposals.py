@@ -13,6 +13,7 @@ from django.utils import timezone
 
 from nerima_core.history import changes
 from nerima_core.organization import rules
+from nerima_core.organization.row_history import COUNCIL_STEPS
 from nerima_core.web.editing import ServiceFormView
 from registry.activities.cells.states import CommentState
 from registry.activities.misfits.queries import marks
@@ -47,15 +48,6 @@ from registry.records.sheets.kinds import kind_of
 
 _RETURNS = ["return_proposal", "send_back_proposal"]
 _COUNCIL_FIELDS = ["conditions", "report_conditions", "conditions_report", "rejection_reason"]
-# Their reason is the wording of a result, or speaks of one. Undoing a 継続審議 also unschedules, with the same reason.
-_COUNCIL_STEPS = [
-    "record_outcome",
-    "reject_proposal",
-    "undo_outcome",
-    "undo_decision",
-    "undo_fulfilment",
-    "unschedule_proposal",
-]
 
 
 def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
@@ -149,7 +141,7 @@ def _readable_entries(user: Any, proposal: Proposal) -> list[changes.Entry]:
         steps += _RETURNS
     if mentions.is_closed_to(user, proposal):
         fields += _COUNCIL_FIELDS
-        steps += _COUNCIL_STEPS
+        steps += COUNCIL_STEPS
     return changes.entries(subjects, subjects, partial(_without, fields, steps))
 
 

@@ -161,6 +161,8 @@ class Official(FastHttpUser):
             if not (forms := page.xpath("//form[@id='questions']")):
                 break
             self.wait()
+            if "title" in forms[0].fields:  # a second draft of one name in a 課 would be asked about
+                forms[0].fields["title"] = f"職員{self.number}の電算結合"
             page = self.press("質問への回答", forms[0])
         assert page.xpath("//form[@id='review']"), "回答の確認に進めません"
         done[Work.INTERVIEW] += 1
@@ -196,21 +198,12 @@ class Official(FastHttpUser):
             form.fields[field] = value
         return self.page_of(self.client.post(form.action or form.base_url, form.form_values(), name=name))
 
-    def press(self, name: str, form: Any, *, is_second: bool = False) -> Any:
+    def press(self, name: str, form: Any) -> Any:
         """The page that answers the primary button, after whatever the form needs was filled in."""
         answer(form)
         button = primary_button(form)
         pressed = [(button.get("name"), button.get("value", ""))] if button.get("name") else []
-        address = form.action or form.base_url
-        with self.client.post(address, form.form_values() + pressed, name=name, catch_response=True) as response:
-            # The clerks of one 課 begin drafts of the same name, and each is asked once whether that is meant.
-            is_asked = not is_second and response.status_code == 422 and "同じ名称の下書き" in response.text
-            if is_asked:
-                response.success()
-        if is_asked:
-            (again,) = html.fromstring(response.content, base_url=response.url).xpath("//form[@id='questions']")
-            return self.press(name, again, is_second=True)
-        return self.page_of(response)
+        return self.page_of(self.client.post(form.action or form.base_url, form.form_values() + pressed, name=name))
 
     def page_of(self, response: Any) -> Any:
         """What stands on it, as a tree; when it failed, which is counted, the person begins something else."""

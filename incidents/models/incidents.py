@@ -152,8 +152,8 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, FormerWording, HasP
     corrected_on = models.DateField("公表した内容を訂正した日", null=True, blank=True, editable=False)
     # Closed undecided under a policy of publication. An imported or old case owes none.
     owes_publication = models.BooleanField("公表方法が未決定のまま終了", default=False, editable=False)
-    # Closed while an audience had not heard of a change (incidents.audiences).
-    owes_updates = models.BooleanField("伝えた内容との相違を残して終了", default=False, editable=False)
+    # An audience had not heard of a change at closing or since (incidents.audiences). Telling it leaves this set.
+    owes_updates = models.BooleanField("終了後も続報の要否を確認", default=False, editable=False)
     # By the key of an update: the reason for not telling it, and the changes that the reason was given for.
     waived_updates = models.JSONField("続報・再通知を行わない理由", null=True, blank=True, editable=False)
     receivers = models.PositiveIntegerField("受け取った相手の数", null=True, blank=True)

@@ -42,6 +42,8 @@ from nerima_core.signin import buffering
 logger = logging.getLogger("web.second_presses")
 
 ALREADY_TAKEN = "この操作は、既に受け付けています。もう一度行う場合は、画面を開き直してから操作してください。"
+# Digests with this salt are stored, so it must not follow the module's name.
+_SALT = "nerima_core.web.second_presses"  # released
 _KEPT_SECONDS = buffering.KEPT_FOR.total_seconds()  # as long as an open form's text is
 _SET_BY_SCRIPTS = {"csrfmiddlewaretoken", buffering.FIELD}
 
@@ -67,10 +69,10 @@ class Sending:
 
     def __init__(self, request: HttpRequest) -> None:
         sent = _sent_values(request)
-        digest = salted_hmac(__name__, sent, algorithm="sha256").hexdigest()
+        digest = salted_hmac(_SALT, sent, algorithm="sha256").hexdigest()
         self.key = f"press:{digest}"
         # The URL may hold a searched name, which must not outlast its erasure. Only the same press has this key.
-        self.cipher = Fernet(urlsafe_b64encode(salted_hmac(f"{__name__}.url", sent, algorithm="sha256").digest()))
+        self.cipher = Fernet(urlsafe_b64encode(salted_hmac(f"{_SALT}.url", sent, algorithm="sha256").digest()))
         self.has_written = False
 
     def __call__(
@@ -158,7 +160,7 @@ def _ask_about(request: HttpRequest, opening: page_tokens.Opening, row: Model) -
 
 
 def _page_digest(opening: page_tokens.Opening, path: str) -> str:
-    return salted_hmac(f"{__name__}.page", f"{opening.nonce}:{path}", algorithm="sha256").hexdigest()
+    return salted_hmac(f"{_SALT}.page", f"{opening.nonce}:{path}", algorithm="sha256").hexdigest()
 
 
 def _sent_values(request: HttpRequest) -> str:

@@ -2,9 +2,11 @@
 
 from typing import Any
 
+from django.conf import settings
 from django.contrib.sessions.base_session import AbstractBaseSession
 from django.db import models
 from django.db.models import F
+from django.utils.module_loading import import_string
 
 from nerima_core.history import casekeys
 from nerima_core.history.models import TrackedModel
@@ -25,9 +27,7 @@ class Session(AbstractBaseSession):
     @classmethod
     def get_session_store_class(cls) -> Any:
         """The store of the setting SESSION_ENGINE."""
-        from nerima_core.signin.sessions import SessionStore
-
-        return SessionStore
+        return import_string(f"{settings.SESSION_ENGINE}.SessionStore")
 
 
 class SharedNote(models.Model):

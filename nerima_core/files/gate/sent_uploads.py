@@ -7,7 +7,6 @@ from datetime import datetime
 from django.utils import timezone
 
 from nerima_core.common.wareki import format_date
-from nerima_core.files import purposes
 from nerima_core.files.gate.findings import DOUBTFUL_LAYER, SPELLING_FONT, UNTRIMMED_FONT, Concealed, Concealment
 from nerima_core.files.gate.models import Clearance
 from nerima_core.files.models import ExposureReview, FileInspection, StoredFile
@@ -67,15 +66,6 @@ SOURCES: list[Callable[[], Iterable[SentUpload]]] = []
 def all_sent() -> list[SentUpload]:
     """Return what the apps that have registered (`exposures.register`) have distributed or published."""
     return [sent for source in SOURCES for sent in source()]
-
-
-def publications_of(stored: StoredFile) -> list[SentUpload]:
-    """Return where the file's content is, or once was, on the public pages."""
-    return [sent for sent in purposes.get(stored.purpose).published() if sent.stored.digest == stored.digest]
-
-
-def is_online(stored: StoredFile) -> bool:
-    return any(sent.is_online for sent in publications_of(stored))
 
 
 def add_to_review(exposures: Sequence[Exposure]) -> None:

@@ -6,11 +6,12 @@ from django.db import transaction
 from django.db.models import Exists, OuterRef
 from django.utils import timezone
 
+from nerima_core.files import purposes
 from nerima_core.files import services as files
 from nerima_core.files.gate.findings import UNTRIMMED_FONT, Result
 from nerima_core.files.gate.models import EDITION, Clearance, Interim
 from nerima_core.files.gate.queries import known_inspection
-from nerima_core.files.gate.sent_uploads import add_to_review, all_sent, is_online
+from nerima_core.files.gate.sent_uploads import add_to_review, all_sent
 from nerima_core.files.kinds import FileType
 from nerima_core.files.models import FileInspection, StoredFile
 from nerima_core.history.writing import SYSTEM
@@ -40,9 +41,15 @@ def _has_lost_copy(inspection: FileInspection) -> bool:
     return bool(inspection.copy and inspection.copy.discarded_at)
 
 
+def _is_online(stored: StoredFile) -> bool:
+    """Return whether the file's content is on the public pages now."""
+    publications = purposes.get(stored.purpose).published()
+    return any(sent.is_online and sent.stored.digest == stored.digest for sent in publications)
+
+
 def _must_stay_held(earlier: FileInspection, stored: StoredFile) -> bool:
     """A person's hold is stored just as no decision is, so only the trail tells them apart."""
-    return earlier.is_held and (earlier.history.filter(action="clear_file").exists() or is_online(stored))
+    return earlier.is_held and (earlier.history.filter(action="clear_file").exists() or _is_online(stored))
 
 
 @transaction.atomic
@@ -83,9 +90,9 @@ def _start_afresh(inspection: FileInspection, stored: StoredFile, result: Result
     inspection.grounds = ""
     inspection.interim = ""
     # A file that is online before its first examination went up without the gate, and may be a leak.
-    if result.copy and not is_online(stored):
+    if result.copy and not _is_online(stored):
         inspection.interim = Interim.COPY
-    elif inspection.is_unjudged and is_online(stored):
+    elif inspection.is_unjudged and _is_online(stored):
         inspection.interim = Interim.ONLINE
 
 
@@ -114,7 +121,7 @@ def _renew(inspection: FileInspection, stored: StoredFile, result: Result) -> No
     inspection.interim = ""
     if result.copy and not (stays_held or inspection.clearance):
         inspection.interim = Interim.COPY
-    elif may_stay_online and Clearance.AS_IS in inspection.possible_clearances and is_online(stored):
+    elif may_stay_online and Clearance.AS_IS in inspection.possible_clearances and _is_online(stored):
         inspection.interim = Interim.ONLINE
     exposures = [sent.exposure(sent.findings_that_left(inspection)) for sent in sendings]
     add_to_review([exposure for exposure in exposures if news.intersection(exposure.findings)])

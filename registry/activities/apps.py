@@ -29,10 +29,11 @@ class RegistryConfig(AppConfig):
         from registry.activities.copies.jobs import finish_without_job
         from registry.activities.corrections import ACTIVITIES, transfers_in_the_way
         from registry.activities.impact_subjects import register_subjects
-        from registry.activities.models import ActivityTransfer, CustomField, EntryUpdate
+        from registry.activities.models import ActivityTransfer, CustomField, EntryUpdate, PlanChange
         from registry.activities.models.custom_fields import clear_cache
         from registry.activities.moving import register_shares
         from registry.activities.numbering import require_numbers_fit
+        from registry.activities.plans.base_model import AbstractPlanChange
         from registry.activities.plans.services import CALL_OFF, LAPSE, MOVE, lapse_outdated
         from registry.activities.procedure import effects, filings
         from registry.activities.reorganizations import move_back
@@ -45,6 +46,7 @@ class RegistryConfig(AppConfig):
         from registry.activities.transfers.splits import follow_moved_work, follow_splits
 
         filings.REGISTERS[ACTIVITIES.model] = TIMELINES[ACTIVITIES.identity] = ACTIVITIES
+        AbstractPlanChange.table = PlanChange
         calls_off = (CALL_OFF, "終了・廃止の取りやめ"), (CALL_OFF_START, "開始・変更の取りやめ")
         for action, label in ((CARRY, "変更の引継ぎ"), (MOVE, "日付の変更"), *calls_off, *LATE_ACTIONS.items()):
             actions.register(action, label)

@@ -15,6 +15,7 @@ from django.utils import timezone
 from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.history import call_offs, side_effects
 from nerima_core.history.writing import Actor, Write
+from nerima_core.organization.locks import lock_rows
 from nerima_core.organization.models import Department
 
 CARRY = "carry_change"
@@ -293,6 +294,10 @@ class Timeline:
     def lock(self, version: Version) -> None:
         """Lock its entry with all versions."""
         raise NotImplementedError
+
+    def lock_entries(self, keys: Sequence[int]) -> None:
+        """Lock the entries with these keys, without their versions."""
+        lock_rows(self.model._meta.get_field(self.identity).related_model.objects.filter(pk__in=keys))
 
     def supersede(self, version: Version, values: Content, write: Write) -> None:
         """Put a copy with `values` in its place."""

@@ -6,7 +6,7 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.db.models import QuerySet
+from django.db.models import Model, QuerySet
 from django.utils import timezone
 
 from nerima_core.common.business_number import validate_business_number
@@ -15,17 +15,17 @@ from nerima_core.organization.models import Department
 from registry.activities import collecting, departments, services
 from registry.activities.collecting import FormEntry
 from registry.activities.coming import CARRY, Content, Plan, version_on
+from registry.activities.custom_fields.registers import CustomFieldRegister
 from registry.activities.misfits import leftovers
 from registry.activities.models import ActivityTransfer, ActivityVersion, CollectingForm
 from registry.activities.moving import retitled
 from registry.activities.procedure import corrections
 from registry.activities.procedure.effects import Effect
-from registry.activities.procedure.registers import Register
 from registry.activities.procedure.steps import store
 from registry.activities.signals import activity_revived
 
 
-class Activities(Register):
+class Activities(CustomFieldRegister):
     model, identity, noun, page = ActivityVersion, "activity", "業務", "view_activity"
     editable, parts_label, start_field, rank = services.EDITABLE, "帳票", "started_on", 0
     revise, endings = "revise_activity", ("request_activity_abolition", "abolish_activity")
@@ -63,6 +63,9 @@ class Activities(Register):
 
     def concerned(self, last: Any, on: date) -> list[Department]:
         return leftovers.concerned(last, on)
+
+    def dependent_rows(self, last: ActivityVersion, on: date) -> list[Model]:
+        return [row for _, row in leftovers.hung_on(last.activity_id, on)]
 
     def set_abolition(self, last: Any, on: date | None, reason: str, write: Write) -> None:
         store(last, write, valid_to=on, abolished_on=on, abolition_reason=reason)

@@ -8,5 +8,4 @@ activity_registered = Signal()  # version, actor; sent inside the registration's
 activity_moved = Signal()
 activity_split = Signal()  # activity (its key), heirs, write; sent when what hangs on it goes to its half
 activity_revived = Signal()  # activity (its key), write; sent when its abolition is undone or corrected
-row_rewriting = Signal()  # row, write; sent before a correction or a transfer saves other words onto a row
 activity_numbered = Signal()  # activity, write; sent when a business is given its number

@@ -1,14 +1,10 @@
 """The tables of 業務登録, and of the steps that the three registers share."""
 
 from registry.activities.models.activities import (
-    HANDED_ON,
     ONE_NOTICE,
     OTHER_NUMBER,
-    UNDECIDED,
-    UNNAMED,
     Activity,
     ActivityScan,
-    ActivityStatus,
     ActivityVersion,
     CollectingForm,
     Collection,
@@ -22,6 +18,7 @@ from registry.activities.models.dismissals import Dismissal
 from registry.activities.models.entry_updates import EntryUpdate, EntryUpdateStep
 from registry.activities.models.plan_changes import PlanChange
 from registry.activities.models.transfers import ActivityTransfer
+from registry.activities.procedure.states import HANDED_ON, UNDECIDED, UNNAMED, ActivityStatus
 
 __all__ = [
     "HANDED_ON",

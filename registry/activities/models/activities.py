@@ -22,30 +22,16 @@ from nerima_core.organization.models import Department
 from nerima_core.organization.scoping import DepartmentScoped
 from registry.activities.kinds import ItemKind
 from registry.activities.models.custom_fields import CustomField, CustomValuesField
-
-
-class ActivityStatus(models.TextChoices):
-    """業務登録の状態."""
-
-    DRAFT = "draft", "下書き"
-    AWAITING_HEAD = "awaiting_head", "課長承認待ち"
-    SUBMITTED = "submitted", "提出済"
-    REGISTERED = "registered", "登録済"
-    WITHDRAWN = "withdrawn", "取下げ"
-
+from registry.activities.procedure.states import UNDECIDED, ActivityStatus
+from registry.activities.procedure.versions import RegisterVersion
 
 OTHER_NUMBER = "この業務の業務登録番号は %s です。登録した番号は変更できません。"
-HANDED_ON = [ActivityStatus.AWAITING_HEAD, ActivityStatus.SUBMITTED]
-UNNAMED = "（名称未入力）"  # lists show it for a draft that was paused without a name
-UNDECIDED = [ActivityStatus.DRAFT, *HANDED_ON]
 
 
-class FiledVersion(VersionModel):
+class FiledVersion(RegisterVersion):
     """A version of either register. With `ends_on` it asks for 廃止: it takes the same steps, and is never in force."""
 
     REGISTER: ClassVar[str]  # as a custom field names it
-    status: models.CharField
-    replaces_id: int | None
     printed_fields: list[CustomField] | None = None  # registry.custom_fields.sheets.complete
 
     custom_values = CustomValuesField("独自項目", default=dict, blank=True, editable=False)

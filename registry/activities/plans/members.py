@@ -10,7 +10,8 @@ from nerima_core.history.errors import DomainError
 from nerima_core.organization.models import Department
 from nerima_core.organization.models.departments import successors_on
 from registry.activities.coming import TIMELINES, Plan, Timeline, Version
-from registry.activities.models import ActivityStatus, PlanChange
+from registry.activities.models import ActivityStatus
+from registry.activities.plans.base_model import AbstractPlanChange
 
 type Member = dict[str, Any]  # an item of `PlanChange.members`
 
@@ -49,7 +50,7 @@ def version_for(member: Member) -> Version:
     return timeline_for(member).model.objects.get(pk=member["version"])
 
 
-def plans_of(change: PlanChange, day: date) -> list[Plan]:
+def plans_of(change: AbstractPlanChange, day: date) -> list[Plan]:
     """Return its members as they are planned for `day`, which is `change.on` for an undo. Raises PlanGone."""
     found = []
     for member in change.members:
@@ -62,7 +63,7 @@ def plans_of(change: PlanChange, day: date) -> list[Plan]:
     return found
 
 
-def require_unchanged(change: PlanChange) -> None:
+def require_unchanged(change: AbstractPlanChange) -> None:
     """Raise PlanGone if an entry has other versions, days or another owner than when the request was made."""
     asked_at = _asked_at(change)
     for member in change.members:
@@ -79,7 +80,7 @@ def require_unchanged(change: PlanChange) -> None:
     plans_of(change, change.day)
 
 
-def why_outdated(change: PlanChange) -> str:
+def why_outdated(change: AbstractPlanChange) -> str:
     """Return the refusal of `require_unchanged`, or an empty text."""
     try:
         require_unchanged(change)
@@ -88,7 +89,7 @@ def why_outdated(change: PlanChange) -> str:
     return ""
 
 
-def later_writes(change: PlanChange) -> Iterator[str]:
+def later_writes(change: AbstractPlanChange) -> Iterator[str]:
     """Name what was written on the same versions since the request, such as a correction or a contract's number."""
     asked_at = _asked_at(change)
     for member in change.members:
@@ -120,6 +121,6 @@ def _final_successors(department_id: int) -> list[Department]:
     return successors_on(department, date.max) if department else []
 
 
-def _asked_at(change: PlanChange) -> datetime:
+def _asked_at(change: AbstractPlanChange) -> datetime:
     asked_at: datetime = change.history.earliest("history_id").history_date
     return asked_at

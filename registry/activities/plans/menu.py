@@ -21,8 +21,9 @@ from registry.activities.coming import (
     lasting,
     timeline_of,
 )
-from registry.activities.models import HANDED_ON, PlanChange
+from registry.activities.models import HANDED_ON
 from registry.activities.plans import services
+from registry.activities.plans.base_model import AbstractPlanChange
 from registry.activities.plans.members import why_outdated
 
 # A department's page looks for a waiting request only so long after a plan's day, which saves the others a query.
@@ -41,7 +42,7 @@ class Menu(NamedTuple):
     """For registry/_change_menu.html. `waiting`: the request under way that names the entry."""
 
     options: list[Option]
-    waiting: PlanChange | None = None
+    waiting: AbstractPlanChange | None = None
     corrections: Sequence[Option] = ()
 
 

@@ -17,7 +17,7 @@ from nerima_core.history.writing import Actor, Write
 from nerima_core.notices.services import tell
 from nerima_core.organization import rules
 from nerima_core.organization.charge_holders import holders
-from nerima_core.organization.locks import lock_rows, locked
+from nerima_core.organization.locks import locked
 from nerima_core.organization.models import Role
 from nerima_core.organization.models.departments import heir_for
 from nerima_core.organization.paper_approvals import PaperApproval, note_of
@@ -31,7 +31,8 @@ from registry.activities.coming import (
     Version,
     timeline_of,
 )
-from registry.activities.models import HANDED_ON, Activity, PlanChange
+from registry.activities.models import HANDED_ON
+from registry.activities.plans.base_model import AbstractPlanChange, plan_changes
 from registry.activities.plans.members import member_for, plans_of, require_unchanged, version_for, why_outdated
 from registry.activities.procedure import corrections
 from registry.activities.procedure.filings import goes_to_head
@@ -43,10 +44,10 @@ MOVE, CALL_OFF = "move_day", "call_off_end"  # in the trail of the entries
 LAPSE = "lapse_plan_change"
 
 
-def of_entry(version: Version) -> QuerySet[PlanChange]:
+def of_entry(version: Version) -> QuerySet[AbstractPlanChange]:
     """The requests that name its entry and were not given up, newest first."""
     named = Q(members__icontains=f'"{timeline_of(version).key(version)}')
-    return PlanChange.objects.filter(named).exclude(status=Status.WITHDRAWN).order_by("-pk")
+    return plan_changes().filter(named).exclude(status=Status.WITHDRAWN).order_by("-pk")
 
 
 def together(plan: Plan, *, calls_off: bool, is_duplicate: bool = False) -> list[Plan]:
@@ -95,7 +96,7 @@ def submit_plan_change(
     last_days: Mapping[str, date | None] | None = None,
     is_duplicate: bool = False,
     written: PartialDate | None = None,
-) -> PlanChange:
+) -> AbstractPlanChange:
     """予定の変更の申請: move `plan` to `on`, or with None call it off; `chosen` are the keys of what goes with it.
 
     `last_days` gives, by key, the new ends of sheets whose start moves. `is_duplicate` calls off the whole entry.
@@ -112,7 +113,7 @@ def submit_plan_change(
         raise DomainError("業務の廃止に伴う変更です。業務の「変更する」から、廃止を取りやめてください。")
     if on == plan.day:
         raise ValidationError({"on": "現在の予定と同じ日です。変更後の日を入力してください。"})
-    change = PlanChange(
+    change = AbstractPlanChange.table(
         title=_title(replace(plan, written=written), on, is_duplicate), day=plan.day, on=on, reason=reason
     )
     if (change.is_late or is_duplicate) and not rules.may(actor, "accept_plan_change"):
@@ -145,7 +146,9 @@ def submit_plan_change(
 
 
 @transaction.atomic
-def approve_plan_change(change: PlanChange, *, actor: Actor, on_paper: PaperApproval | None = None) -> PlanChange:
+def approve_plan_change(
+    change: AbstractPlanChange, *, actor: Actor, on_paper: PaperApproval | None = None
+) -> AbstractPlanChange:
     """課長承認: on to the office. Raises PlanGone, PaperApprovalMissing."""
     change = locked(change, actor, action := "approve_plan_change")
     require_unchanged(change)
@@ -153,7 +156,9 @@ def approve_plan_change(change: PlanChange, *, actor: Actor, on_paper: PaperAppr
 
 
 @transaction.atomic
-def accept_plan_change(change: PlanChange, *, actor: Actor, on_paper: PaperApproval | None = None) -> PlanChange:
+def accept_plan_change(
+    change: AbstractPlanChange, *, actor: Actor, on_paper: PaperApproval | None = None
+) -> AbstractPlanChange:
     """受理: all its members or none. Raises PlanGone, DomainError, ValidationError, PaperApprovalMissing."""
     _lock_entries(map(version_for, change.members))
     change = locked(change, actor, action := "accept_plan_change")
@@ -165,14 +170,14 @@ def accept_plan_change(change: PlanChange, *, actor: Actor, on_paper: PaperAppro
 
 
 @transaction.atomic
-def withdraw_plan_change(change: PlanChange, *, reason: str, actor: Actor) -> PlanChange:
+def withdraw_plan_change(change: AbstractPlanChange, *, reason: str, actor: Actor) -> AbstractPlanChange:
     """差戻し・取下げ: it ends without effect. It has nothing to edit, so it is asked for again."""
     change = locked(change, actor, action := "withdraw_plan_change")
     return store(change, Write(actor, action, reason), status=Status.WITHDRAWN, return_reason=reason)
 
 
 @transaction.atomic
-def undo_plan_change(change: PlanChange, *, reason: str, actor: Actor) -> PlanChange:
+def undo_plan_change(change: AbstractPlanChange, *, reason: str, actor: Actor) -> AbstractPlanChange:
     """受理の取消し: its members have their day again, while that is still to come. Raises DomainError."""
     _lock_entries(map(version_for, change.members))
     change = locked(change, actor, action := "undo_plan_change")
@@ -193,13 +198,13 @@ def undo_plan_change(change: PlanChange, *, reason: str, actor: Actor) -> PlanCh
 
 def lapse_outdated(write: Write, **kwargs: object) -> None:
     """End the requests that a transfer or a reorganization has overtaken, which the new owner could not even see."""
-    for change in PlanChange.objects.filter(status__in=HANDED_ON).order_by("pk"):
+    for change in plan_changes().filter(status__in=HANDED_ON).order_by("pk"):
         _lapse_if_outdated(change, write.actor)
 
 
-def _lapse_if_outdated(change: PlanChange, actor: Actor) -> bool:
+def _lapse_if_outdated(change: AbstractPlanChange, actor: Actor) -> bool:
     reason = why_outdated(change)
-    if not (reason and PlanChange.objects.select_for_update().filter(pk=change.pk, status__in=HANDED_ON).first()):
+    if not (reason and plan_changes().select_for_update().filter(pk=change.pk, status__in=HANDED_ON).first()):
         return False
     today = timezone.localdate()
     readers = set(holders([Role.OFFICE], today)) if change.status == Status.SUBMITTED else set()
@@ -218,7 +223,7 @@ def _lock_entries(versions: Iterable[Version]) -> None:
     """Every writer locks activities, then files, then proposals with their sheets, and a request last."""
     entries = [(timeline_of(version), version) for version in versions]
     activities = [pk for timeline, version in entries for pk in timeline.activities_to_lock(version)]
-    lock_rows(Activity.objects.filter(pk__in=activities))
+    TIMELINES["activity"].lock_entries(activities)
     for timeline, version in sorted(entries, key=lambda entry: (entry[0].rank, entry[0].key(entry[1]))):
         timeline.lock(version)
 
@@ -251,7 +256,7 @@ def _with_last_days(plans: Sequence[Plan], on: date, typed: Mapping[str, date | 
     return found
 
 
-def _action(change: PlanChange) -> str:
+def _action(change: AbstractPlanChange) -> str:
     """Return what the trail of its entries calls its acceptance today."""
     if change.is_duplicate:
         return STRIKE_DUPLICATE
@@ -262,7 +267,7 @@ def _action(change: PlanChange) -> str:
     return CALL_OFF_START if change.is_final else CALL_OFF
 
 
-def _apply(change: PlanChange, day: date, on: date | None, write: Write) -> None:
+def _apply(change: AbstractPlanChange, day: date, on: date | None, write: Write) -> None:
     plans = plans_of(change, day)
     loses_activity = any(plan.timeline.rank == 0 and plan.is_start and not plan.version.replaces_id for plan in plans)
     # Each write leaves a register that holds: what is put off first is what depends on the others, or follows them.

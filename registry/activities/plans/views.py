@@ -22,8 +22,9 @@ from nerima_core.web.forms import ECHO, StepForm, text_box
 from nerima_core.web.menu import in_menu
 from nerima_core.web.paper_approvals import PaperApprovalMixin
 from registry.activities.coming import LATE_ACTIONS, STRIKE_DUPLICATE, TIMELINES, Plan
-from registry.activities.models import HANDED_ON, PlanChange
+from registry.activities.models import HANDED_ON
 from registry.activities.plans import members, services
+from registry.activities.plans.base_model import AbstractPlanChange, plan_changes
 from registry.activities.procedure.forms import ReasonForm, UndoForm, day_field
 from registry.activities.procedure.views import handed_on_message, links_to
 
@@ -174,16 +175,16 @@ class SubmitView(ServiceFormView):
     def get_breadcrumbs(self) -> list[str]:
         return [self.plan.timeline.title(self.object), self.get_back_url()]
 
-    def get_success_message(self, result: PlanChange) -> str:
+    def get_success_message(self, result: AbstractPlanChange) -> str:
         return "" if rules.may(self.user, "accept_plan_change") else handed_on_message(self.user, result)
 
-    def get_next_url(self, result: PlanChange) -> str:
+    def get_next_url(self, result: AbstractPlanChange) -> str:
         """The office would wait for its own acceptance."""
         route = "accept_plan_change" if rules.may_on(self.user, "accept_plan_change", result) else "view_planchange"
         return reverse(route, args=[result.pk])
 
 
-def _context(change: PlanChange) -> dict[str, Any]:
+def _context(change: AbstractPlanChange) -> dict[str, Any]:
     is_waiting = change.status in HANDED_ON
     outdated = members.why_outdated(change) if is_waiting else ""
     warnings: list[str] = []
@@ -208,14 +209,15 @@ def _new_last_day(member: members.Member) -> date | None:
 @require_safe
 def view_planchange(request: SignedInRequest, pk: int) -> HttpResponse:
     """With the steps that are open."""
-    change = rules.find(PlanChange.objects.all(), request.user, "view_planchange", pk=pk)
+    change = rules.find(plan_changes(), request.user, "view_planchange", pk=pk)
     return render(request, "registry/view_planchange.html", _context(change))
 
 
 class StepView(ServiceFormView):
     """A step of a request, under what it asks for."""
 
-    queryset, template_name = PlanChange.objects.all(), "registry/plan_change.html"
+    queryset = plan_changes()
+    template_name = "registry/plan_change.html"
 
     def page_context(self, form: StepForm) -> dict[str, Any]:
         return _context(self.object)

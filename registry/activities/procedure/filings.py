@@ -19,32 +19,32 @@ from nerima_core.organization.models import User
 from nerima_core.organization.paper_approvals import PaperApproval, note_of, works_alone
 from registry.activities.cells.services import end_review, notify_of_comments
 from registry.activities.coming import TIMELINES
-from registry.activities.custom_fields import values as custom_values
-from registry.activities.models import UNDECIDED, FiledVersion
+from registry.activities.models import UNDECIDED
 from registry.activities.procedure.approvals import require_same_owner
 from registry.activities.procedure.registers import Register
-from registry.activities.procedure.steps import Status, empty_fields, store
+from registry.activities.procedure.steps import Status, store
+from registry.activities.procedure.versions import RegisterVersion
 
 REGISTERS: dict[type, Register] = {}  # by model; each app enters its own while it starts
 
 
-def register_of(version: FiledVersion) -> Register:
+def register_of(version: RegisterVersion) -> Register:
     """The register that holds it."""
     return REGISTERS[type(version)]
 
 
-def action(version: FiledVersion, step: str) -> str:
+def action(version: RegisterVersion, step: str) -> str:
     """The action and route of a step (submit, approve, send_back, withdraw, register) in the version's register."""
     return str(getattr(register_of(version), step))
 
 
-def lead_of(version: FiledVersion) -> FiledVersion:
+def lead_of(version: RegisterVersion) -> RegisterVersion:
     """The undecided version of the business that it is filed with, else itself."""
     lead = getattr(version, "filed_with", None)
     return lead if lead is not None and lead.status in UNDECIDED else version
 
 
-def parts_of(version: FiledVersion) -> list[Any]:
+def parts_of(version: RegisterVersion) -> list[Any]:
     """The lead, then its undecided files. One that was drafted later may be a step behind."""
     lead = lead_of(version)
     companions = getattr(lead, "companions", None)
@@ -53,41 +53,35 @@ def parts_of(version: FiledVersion) -> list[Any]:
     return [lead, *companions.filter(status__in=UNDECIDED).select_related("department__parent").order_by("pk")]
 
 
-def ending_with(request: FiledVersion, on: date | None = None) -> list[Any]:
+def ending_with(request: RegisterVersion, on: date | None = None) -> list[Any]:
     """The 記録票 that end with the activity of a request for 廃止, from `on` or from the day that it asks for."""
     if not (hasattr(request, "activity") and (day := on or request.ends_on)):
         return []
     return [row for its in TIMELINES.values() for row in its.ending_with(request, day)]
 
 
-def page_of(version: FiledVersion) -> str:
+def page_of(version: RegisterVersion) -> str:
     """The URL of its business or file."""
     return register_of(version).url(version)
 
 
-def landing_url(version: FiledVersion) -> str:
+def landing_url(version: RegisterVersion) -> str:
     """After a registration: the page of the only file, which shows its publication; else the version's own."""
     files = list(version.companions.filter(status=Status.REGISTERED)) if hasattr(version, "companions") else []
     return page_of(files[0] if len(files) == 1 else version)
 
 
 @transaction.atomic
-def submit[Version: FiledVersion](version: Version, *, actor: Actor, to: Status = Status.SUBMITTED) -> Version:
+def submit[Version: RegisterVersion](version: Version, *, actor: Actor, to: Status = Status.SUBMITTED) -> Version:
     """提出 of the drafts, which must satisfy today's rules. Raises NotPermitted, DomainError."""
     version, parts = _locked(version, actor, "submit")
     for part in _open_to(actor, "submit", parts, version):
         its = register_of(part)
-        if not part.ends_on and (labels := _missing_labels(part)):
+        if not part.ends_on and (labels := its.missing_labels(part)):
             whose = f"{its.noun}「{part.name}」の" if len(parts) > 1 else ""
             raise DomainError(f"提出するには、{whose}{'、'.join(labels)}の入力が必要です。")
         store(part, Write(actor, its.submit, ""), status=to, return_reason="")
     return version
-
-
-def _missing_labels(version: FiledVersion) -> list[str]:
-    register = register_of(version)
-    labels = [register.label(name) for name in empty_fields(version, register.required())]
-    return labels + custom_values.missing_labels(version)
 
 
 def goes_to_head(actor: Actor, *, has_records: bool = False) -> bool:
@@ -97,7 +91,7 @@ def goes_to_head(actor: Actor, *, has_records: bool = False) -> bool:
 
 
 @transaction.atomic
-def hand_on[Version: FiledVersion](version: Version, *, actor: Actor) -> Version:
+def hand_on[Version: RegisterVersion](version: Version, *, actor: Actor) -> Version:
     """To the head where the municipality has chosen so, else to the office. What a head hands on is approved."""
     to_head = goes_to_head(actor, has_records=bool(ending_with(lead_of(version))))
     version = submit(version, actor=actor, to=Status.AWAITING_HEAD if to_head else Status.SUBMITTED)
@@ -105,7 +99,9 @@ def hand_on[Version: FiledVersion](version: Version, *, actor: Actor) -> Version
 
 
 @transaction.atomic
-def approve[Version: FiledVersion](version: Version, *, actor: Actor, on_paper: PaperApproval | None = None) -> Version:
+def approve[Version: RegisterVersion](
+    version: Version, *, actor: Actor, on_paper: PaperApproval | None = None
+) -> Version:
     """課長承認: on to the office. Raises NotPermitted, PaperApprovalMissing."""
     version, parts = _locked(version, actor, "approve")
     note = note_of(actor, action(version, "approve"), version, on_paper)
@@ -116,14 +112,14 @@ def approve[Version: FiledVersion](version: Version, *, actor: Actor, on_paper: 
     return version
 
 
-def _keep_comments(version: FiledVersion, write: Write) -> None:
+def _keep_comments(version: RegisterVersion, write: Write) -> None:
     part = cast(Any, version)  # each register's model declares these fields itself
     kept = end_review(part.comments.all(), write, is_returned=False)
     notify_of_comments(kept, part.department, f"{register_of(part).noun}「{part.name}」", page_of(part), write.actor)
 
 
 @transaction.atomic
-def send_back[Version: FiledVersion](version: Version, *, reason: str, actor: Actor) -> Version:
+def send_back[Version: RegisterVersion](version: Version, *, reason: str, actor: Actor) -> Version:
     """差戻し, by the head or the office: drafts again. Not validated: what is wrong may be the very reason."""
     version, parts = _locked(version, actor, "send_back")
     for part in (one for one in parts if one.status != Status.DRAFT):
@@ -134,13 +130,13 @@ def send_back[Version: FiledVersion](version: Version, *, reason: str, actor: Ac
     return version
 
 
-def withdrawn_with(version: FiledVersion, parts: list[Any]) -> list[Any]:
+def withdrawn_with(version: RegisterVersion, parts: list[Any]) -> list[Any]:
     """Those of `parts` that its 取下げ ends: all, but the draft of a file is dropped alone."""
     return [file for file in parts[1:] if file == version and file.status == Status.DRAFT] or parts
 
 
 @transaction.atomic
-def withdraw[Version: FiledVersion](version: Version, *, reason: str, actor: Actor) -> Version:
+def withdraw[Version: RegisterVersion](version: Version, *, reason: str, actor: Actor) -> Version:
     """取下げ: it ends without effect. Raises NotPermitted, ReasonRequired."""
     version, parts = _locked(version, actor, "withdraw")
     for part in withdrawn_with(version, parts):
@@ -149,7 +145,7 @@ def withdraw[Version: FiledVersion](version: Version, *, reason: str, actor: Act
 
 
 @transaction.atomic
-def register[Version: FiledVersion](
+def register[Version: RegisterVersion](
     version: Version, *, on: date, actor: Actor, publish: bool = False, **options: Any
 ) -> Version:
     """登録 of what is submitted; `options` are those of the lead's service. `publish`: and what is then due today."""
@@ -167,7 +163,7 @@ def register[Version: FiledVersion](
     return version
 
 
-def own_start(file: FiledVersion, lead: FiledVersion) -> date | None:
+def own_start(file: RegisterVersion, lead: RegisterVersion) -> date | None:
     """Return the coming day from which a new file is held, if that is after the day which its business asks for."""
     register = register_of(file)
     day = register.wanted_day(file)
@@ -176,7 +172,7 @@ def own_start(file: FiledVersion, lead: FiledVersion) -> date | None:
     return day if day > register.filed_on(file) else None
 
 
-def register_companions(lead: FiledVersion, *, on: date, **arguments: Any) -> None:
+def register_companions(lead: RegisterVersion, *, on: date, **arguments: Any) -> None:
     """The submitted files of a business that has just been registered. One that is not goes on alone."""
     for part in parts_of(lead)[1:]:
         if part.status == Status.SUBMITTED:
@@ -184,7 +180,7 @@ def register_companions(lead: FiledVersion, *, on: date, **arguments: Any) -> No
 
 
 @transaction.atomic
-def complete[Version: FiledVersion](
+def complete[Version: RegisterVersion](
     version: Version, *, on: date, actor: Actor, on_paper: PaperApproval | None, **options: Any
 ) -> Version:
     """The only officer's one step, from any state to the publication. Raises PaperApprovalMissing, and as each step."""
@@ -195,7 +191,7 @@ def complete[Version: FiledVersion](
     return register(version, on=on, actor=actor, on_paper=on_paper, **options)
 
 
-def _locked[Version: FiledVersion](version: Version, actor: Actor, step: str) -> tuple[Version, list[Any]]:
+def _locked[Version: RegisterVersion](version: Version, actor: Actor, step: str) -> tuple[Version, list[Any]]:
     """`version` and all parts as they are stored, the lead locked first. Raises NotPermitted."""
     found = parts_of(type(version)._default_manager.get(pk=version.pk))
     for part in found:
@@ -206,6 +202,6 @@ def _locked[Version: FiledVersion](version: Version, actor: Actor, step: str) ->
     return version, [part for part in parts if part.status in UNDECIDED]
 
 
-def _open_to(actor: Actor, step: str, parts: list[Any], version: FiledVersion) -> list[Any]:
+def _open_to(actor: Actor, step: str, parts: list[Any], version: RegisterVersion) -> list[Any]:
     """Not those in another state, nor one that a transfer has left with another department."""
     return [part for part in parts if part == version or rules.may_on(actor, action(part, step), part)]

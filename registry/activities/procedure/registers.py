@@ -5,6 +5,7 @@ from datetime import date
 from typing import Any
 
 from django.core.exceptions import ValidationError
+from django.db.models import Model
 from django.urls import reverse
 from django.utils import timezone
 
@@ -19,9 +20,16 @@ from nerima_core.organization.locks import lock_parents, lock_rows
 from nerima_core.organization.models import Department, Role
 from nerima_core.organization.paper_approvals import PaperApproval
 from registry.activities.coming import CARRY, Content, Plan, Timeline, Version, lasting, version_on
-from registry.activities.custom_fields import values as custom_values
 from registry.activities.duplicates import is_nearly_same
-from registry.activities.procedure.steps import Status, ending_of, give_way, rewrite, store, with_paper_approval
+from registry.activities.procedure.steps import (
+    Status,
+    empty_fields,
+    ending_of,
+    give_way,
+    rewrite,
+    store,
+    with_paper_approval,
+)
 
 PARTS = "parts"
 
@@ -72,13 +80,18 @@ class Register(Timeline):
         return version.department  # type: ignore[no-any-return]
 
     def label(self, name: str) -> str:
-        if custom_values.is_custom(name):
-            return custom_values.field_named(name).label
         return self.parts_label if name == PARTS else super().label(name)
 
     def content(self, version: Any) -> dict[str, Any]:
-        columns = {name: getattr(version, name) for name in self.editable}
-        return columns | custom_values.by_name(version) | {PARTS: self.parts(version)}
+        return self.field_values(version) | {PARTS: self.parts(version)}
+
+    def field_values(self, version: Version) -> dict[str, object]:
+        """Return the editable values of the version's own row, by name."""
+        return {name: getattr(version, name) for name in self.editable}
+
+    def missing_labels(self, version: Version) -> list[str]:
+        """Return the labels of the empty fields that a submission requires."""
+        return [self.label(name) for name in empty_fields(version, self.required())]
 
     def say(self, version: Any, values: Content, write: Write) -> None:
         """Save some of `content`."""
@@ -263,6 +276,10 @@ class Register(Timeline):
         """The departments that a 廃止 from `on` concerns."""
         return [last.department]
 
+    def dependent_rows(self, last: Version, on: date) -> list[Model]:
+        """Return the rows of other registers that referred to the entry before its abolition from `on`."""
+        return []
+
     def required(self) -> Sequence[str]:
         """The fields that a submission needs today, and that a correction may not empty."""
         raise NotImplementedError
@@ -287,9 +304,7 @@ class Register(Timeline):
     def fill(self, version: Any, values: Mapping[str, Any], write: Write) -> None:
         """Set editable `values` and what follows from them, and validate; the version is not saved."""
         for name, value in values.items():
-            if not custom_values.is_custom(name):
-                setattr(version, name, value)
-        custom_values.fill(version, values)
+            setattr(version, name, value)
         version.full_clean()
 
     def parts(self, version: Any) -> Any:

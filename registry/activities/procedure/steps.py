@@ -6,6 +6,7 @@ from datetime import date
 from typing import Any
 
 from django.core.exceptions import ValidationError
+from django.dispatch import Signal
 from django.utils import timezone
 
 from nerima_core.history.models import TrackedModel
@@ -14,11 +15,12 @@ from nerima_core.history.writing import Actor, Write
 from nerima_core.organization.models import User
 from nerima_core.organization.paper_approvals import PaperApproval, require_approval, works_alone
 from registry.activities.models import UNNAMED, ActivityStatus
-from registry.activities.signals import row_rewriting
 
 # Both registers store the same states.
 Status = ActivityStatus
 ASKS_FOR_END = "廃止の申請は編集できません。内容を変える場合は、取り下げてから改めて申請してください。"
+
+row_rewriting = Signal()  # row, write; sent before a correction or a transfer saves other words onto a row
 
 
 def store[Row: TrackedModel](row: Row, write: Write, **values: Any) -> Row:

@@ -13,8 +13,6 @@ from nerima_core.organization.models import User
 from nerima_core.organization.paper_approvals import works_alone
 from nerima_core.web.editing import ServiceFormView
 from registry.activities.coming import Version, timeline_of
-from registry.activities.misfits.leftovers import hung_on
-from registry.activities.models import ActivityVersion
 from registry.activities.procedure import corrections, filings, withdrawals
 from registry.activities.procedure.forms import (
     CorrectAbolitionForm,
@@ -176,8 +174,7 @@ class UndoAbolitionView(RemaindersMixin, VersionStep):
         last = self.register.last(self.object)
         own = [last, getattr(last, self.register.identity)]
         ended_on = self.register.abolition(last)[0]
-        near = hung_on(last.activity_id, ended_on or self.today) if isinstance(last, ActivityVersion) else []
-        return Scope(own, near=[row for _, row in near], ended_on=ended_on)
+        return Scope(own, near=self.register.dependent_rows(last, ended_on or self.today), ended_on=ended_on)
 
 
 def step_urls(register: Register, **options: object) -> list[URLPattern]:

@@ -16,12 +16,11 @@ from nerima_core.history.writing import Actor, Write
 from nerima_core.organization.models import Department
 from registry.activities.coming import TIMELINES, Plan
 from registry.activities.corrections import ACTIVITIES
+from registry.activities.custom_fields.registers import CustomFieldRegister
 from registry.activities.models import UNDECIDED, Activity, ActivityStatus, ActivityVersion
 from registry.activities.procedure import corrections, effects, filings
 from registry.activities.procedure.effects import Effect, named
-from registry.activities.procedure.registers import Register
-from registry.activities.procedure.steps import store
-from registry.activities.signals import row_rewriting
+from registry.activities.procedure.steps import row_rewriting, store
 from registry.activities.transfers.services import forget_move, move_revived
 from registry.file_register import duties
 from registry.file_register.models import FileActivity, PersonalFile, PersonalFileVersion
@@ -32,7 +31,7 @@ from registry.file_register.services.published_copies import keep_published_word
 from registry.file_register.services.publishing import record_due
 
 
-class Files(Register):
+class Files(CustomFieldRegister):
     model, identity, noun, page = PersonalFileVersion, "file", "個人情報ファイル", "view_personalfile"
     editable, parts_label, start_field, rank = EDITABLE, "利用する業務", "held_from", 1
     revise, endings = "revise_personal_file", ("request_file_abolition", "abolish_personal_file")

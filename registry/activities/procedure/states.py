@@ -1,0 +1,18 @@
+"""The states of an activity's or a file's version, and of a request to change a plan."""
+
+from django.db import models
+
+
+class ActivityStatus(models.TextChoices):
+    """The state of a filing on its route from the clerk to the office."""
+
+    DRAFT = "draft", "下書き"
+    AWAITING_HEAD = "awaiting_head", "課長承認待ち"
+    SUBMITTED = "submitted", "提出済"
+    REGISTERED = "registered", "登録済"
+    WITHDRAWN = "withdrawn", "取下げ"
+
+
+HANDED_ON = [ActivityStatus.AWAITING_HEAD, ActivityStatus.SUBMITTED]
+UNNAMED = "（名称未入力）"  # lists show it for a draft that was paused without a name
+UNDECIDED = [ActivityStatus.DRAFT, *HANDED_ON]

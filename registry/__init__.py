@@ -1,1 +1,1 @@
-"""The registers of activities, personal files and records, and the disposal of what has ended."""
+"""The registers of activities, personal files and records, how they are filed, and the disposal of what has ended."""

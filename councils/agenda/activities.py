@@ -15,7 +15,8 @@ from councils.models.votes import NO_DECISION
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 from nerima_core.printing.prose.cleaning import BAR
-from registry.activities.models import ActivityStatus, ActivityVersion
+from registry.activities.models import ActivityVersion
+from registry.filing.states import ActivityStatus
 
 _HEADINGS = {"new": "登録", "changed": "変更", "abolished": "廃止"}
 

@@ -12,7 +12,7 @@ from councils.papers import filings
 from councils.papers.readiness import UNDER_WAY
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
-from registry.activities.coming import timeline_of
+from registry.filing.timeline import timeline_of
 from registry.records.models import Proposal, RecordVersion
 from registry.records.proposals import mentions
 from registry.records.states import Status

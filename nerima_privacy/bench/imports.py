@@ -15,7 +15,8 @@ from nerima_core.history.signals import rows_written
 from nerima_core.search.writing import renew_after, renew_waiting
 from nerima_privacy.bench.rows import BenchWard
 from nerima_privacy.bench.timing import MEGABYTES, Line, in_turn, line, milliseconds, peak_megabytes
-from registry.activities.models import Activity, ActivityStatus, ActivityVersion
+from registry.activities.models import Activity, ActivityVersion
+from registry.filing.states import ActivityStatus
 
 HEADER = [
     "業務登録番号", "業務の名称", "所管課", "登録年月日", "業務の目的", "対象者（個人の範囲）", "記録項目",

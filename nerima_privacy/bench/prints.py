@@ -36,8 +36,9 @@ from nerima_privacy.bench.requests import TEXTS
 from nerima_privacy.bench.rows import BenchWard
 from nerima_privacy.bench.timing import Line, line, milliseconds, timed
 from nerima_privacy.bench.visitors import Visitor
-from registry.activities.models import ActivityStatus, ActivityVersion
+from registry.activities.models import ActivityVersion
 from registry.activities.sheets import BATCH
+from registry.filing.states import ActivityStatus
 from registry.records.models import LinkageVersion
 from registry.records.sheets.kinds import LINKAGE
 

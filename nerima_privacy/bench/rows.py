@@ -14,7 +14,8 @@ from django.db import transaction
 from nerima_core.history import bulk
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role, User
-from registry.activities.models import Activity, ActivityStatus, ActivityVersion
+from registry.activities.models import Activity, ActivityVersion
+from registry.filing.states import ActivityStatus
 from registry.records.demo.demo import load_ward
 from registry.records.models import LinkageVersion, OutOfPurposeUseVersion, OutsourcingVersion, Proposal, RecordVersion
 from registry.records.proposals.services import drafting

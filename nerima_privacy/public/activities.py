@@ -18,7 +18,8 @@ from nerima_privacy.public.fields import ACTIVITY_FIELDS, PublicField
 from nerima_privacy.public.models import PublicPolicy
 from nerima_privacy.public.setting import Setting
 from registry.activities import links, sheets
-from registry.activities.models import ActivityStatus, ActivityVersion, CustomField
+from registry.activities.models import ActivityVersion, CustomField
+from registry.filing.states import ActivityStatus
 
 KIND = "activities"
 LABEL = "業務登録簿"

@@ -17,10 +17,11 @@ from nerima_privacy.public import activities, custom_fields, files
 from nerima_privacy.public.fields import ACTIVITY_FIELDS, FILE_FIELDS, labels
 from nerima_privacy.public.models import PublicPolicy
 from registry.activities import sheets
-from registry.activities.models import Activity, ActivityStatus
+from registry.activities.models import Activity
 from registry.activities.search import KIND as ACTIVITY
 from registry.file_register.models import PublicEntry, PublishedState
 from registry.file_register.search import KIND as FILE
+from registry.filing.states import ActivityStatus
 
 
 def register_documents() -> None:

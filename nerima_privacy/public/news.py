@@ -15,8 +15,9 @@ from nerima_privacy.public.entries import CHANGES, Event
 from nerima_privacy.public.setting import Setting
 from nerima_privacy.public.site.catalog import memo_key
 from registry.activities import sheets
-from registry.activities.models import ActivityStatus, ActivityVersion
+from registry.activities.models import ActivityVersion
 from registry.file_register.models import PublicEntry
+from registry.filing.states import ActivityStatus
 
 
 @dataclass(frozen=True)

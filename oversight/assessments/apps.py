@@ -20,7 +20,7 @@ class AssessmentsConfig(AppConfig):
         from oversight.assessments.shares import SHARE
         from oversight.assessments.uploads import published_uploads
         from registry.activities.count_columns import register_count
-        from registry.activities.procedure import effects
+        from registry.filing.procedure import undo_effects
         from registry.records.demo.demo import register_part
 
         register_count("保護評価の事務", AssessedWork.objects.as_of, "view_assessedwork")
@@ -29,4 +29,4 @@ class AssessmentsConfig(AppConfig):
         exposures.register(published_uploads)
         documents.register(DOCUMENTS)
         reassignment.register(WorkDepartment, SHARE)
-        effects.register("undo_activity_registration", works_in_the_way)
+        undo_effects.register("undo_activity_registration", works_in_the_way)

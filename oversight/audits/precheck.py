@@ -27,10 +27,10 @@ from oversight.audits.independence import same_work
 from oversight.audits.models import AuditItem, Register, Training
 from registry.activities.misfits import queries
 from registry.activities.misfits.rules import Misfit
-from registry.activities.models import ActivityStatus
 from registry.file_register import duties
 from registry.file_register.models import PersonalFileVersion
 from registry.file_register.publication import Outcome
+from registry.filing.states import ActivityStatus
 from registry.records.contracts.inspections import overdue_inspections
 from registry.records.models import (
     LinkageVersion,

@@ -1,5 +1,5 @@
-"""Activities (業務登録), and what the three registers share. Start at `services.py`.
+"""Activities (業務登録). Start at `services.py`. The pages on which they are filed are in `registry.activity_filing`.
 
-Shared are the procedure (`procedure/`), the sheet on which they are filed and reviewed (`cells/`), 移管 (`transfers/`),
-台帳の点検 (`misfits/`), 変更の一括反映 (`copies/`) and plans for a later day (`coming.py`, `plans/`).
+The app also holds what follows an activity into the other registers: transfers (移管, `transfers/`), the consistency
+check (台帳の点検, `misfits/`), entry updates (変更の一括反映, `copies/`) and custom fields (`custom_fields/`).
 """

@@ -24,7 +24,6 @@ class RegistryConfig(AppConfig):
         from nerima_core.organization.moves import cancellations
         from nerima_core.organization.signals import work_moved
         from nerima_core.printing import sheets
-        from registry.activities.coming import CARRY, LATE_ACTIONS, TIMELINES
         from registry.activities.copies import departments, services  # noqa: F401  the first declares its source
         from registry.activities.copies.jobs import finish_without_job
         from registry.activities.corrections import ACTIVITIES, transfers_in_the_way
@@ -33,9 +32,6 @@ class RegistryConfig(AppConfig):
         from registry.activities.models.custom_fields import clear_cache
         from registry.activities.moving import register_shares
         from registry.activities.numbering import require_numbers_fit
-        from registry.activities.plans.base_model import AbstractPlanChange
-        from registry.activities.plans.services import CALL_OFF, LAPSE, MOVE, lapse_outdated
-        from registry.activities.procedure import effects, filings
         from registry.activities.reorganizations import move_back
         from registry.activities.resources import ActivityResource
         from registry.activities.scans import SCANS
@@ -44,8 +40,12 @@ class RegistryConfig(AppConfig):
         from registry.activities.signals import activity_revived
         from registry.activities.transfers.services import complete_due_transfers, complete_passed_transfers
         from registry.activities.transfers.splits import follow_moved_work, follow_splits
+        from registry.filing.plan_changes.base_model import AbstractPlanChange
+        from registry.filing.plan_changes.services import CALL_OFF, LAPSE, MOVE, lapse_outdated
+        from registry.filing.procedure import transitions, undo_effects
+        from registry.filing.timeline import CARRY, LATE_ACTIONS, TIMELINES
 
-        filings.REGISTERS[ACTIVITIES.model] = TIMELINES[ACTIVITIES.identity] = ACTIVITIES
+        transitions.REGISTERS[ACTIVITIES.model] = TIMELINES[ACTIVITIES.identity] = ACTIVITIES
         AbstractPlanChange.table = PlanChange
         calls_off = (CALL_OFF, "終了・廃止の取りやめ"), (CALL_OFF_START, "開始・変更の取りやめ")
         for action, label in ((CARRY, "変更の引継ぎ"), (MOVE, "日付の変更"), *calls_off, *LATE_ACTIONS.items()):
@@ -63,7 +63,7 @@ class RegistryConfig(AppConfig):
         activity_revived.connect(complete_passed_transfers)
         work_moved.connect(follow_moved_work)
         work_moved.connect(lapse_outdated)
-        effects.register(ACTIVITIES.undo_registration, transfers_in_the_way)
+        undo_effects.register(ACTIVITIES.undo_registration, transfers_in_the_way)
         housekeeping.register(lambda now: complete_due_transfers(timezone.localdate(now)), "業務の移管の実施")
         housekeeping.register(lambda now: follow_splits(timezone.localdate(now)), "課の分割の反映")
         auth.ANNOTATIONS["next_split_on"] = Subquery(OrganizationChange.objects.waiting_splits().values("on")[:1])

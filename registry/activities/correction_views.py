@@ -14,10 +14,10 @@ from registry.activities.custom_fields.forms import custom_conflicts
 from registry.activities.forms import EditActivityForm
 from registry.activities.models import ActivityVersion
 from registry.activities.paper_views import EditCollectingFormsView
-from registry.activities.procedure import views
-from registry.activities.procedure.forms import correction_reason
 from registry.activities.services import EDITABLE
 from registry.activities.views import VersionFormView
+from registry.filing.procedure import views
+from registry.filing.procedure.forms import correction_reason
 
 
 class CorrectActivityForm(EditActivityForm):

@@ -1,4 +1,4 @@
-"""業務登録の訂正と取消し: the services. `registry.procedure.corrections` says what each does and refuses."""
+"""業務登録の訂正と取消し: the services. `registry.filing.procedure.corrections` says what each does and refuses."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
@@ -14,15 +14,15 @@ from nerima_core.history.writing import Actor, Write
 from nerima_core.organization.models import Department
 from registry.activities import collecting, departments, services
 from registry.activities.collecting import FormEntry
-from registry.activities.coming import CARRY, Content, Plan, version_on
 from registry.activities.custom_fields.registers import CustomFieldRegister
 from registry.activities.misfits import leftovers
 from registry.activities.models import ActivityTransfer, ActivityVersion, CollectingForm
 from registry.activities.moving import retitled
-from registry.activities.procedure import corrections
-from registry.activities.procedure.effects import Effect
-from registry.activities.procedure.steps import store
 from registry.activities.signals import activity_revived
+from registry.filing.procedure import corrections
+from registry.filing.procedure.undo_effects import Effect
+from registry.filing.procedure.version_writes import store
+from registry.filing.timeline import CARRY, Content, Plan, version_on
 
 
 class Activities(CustomFieldRegister):

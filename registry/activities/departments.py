@@ -9,8 +9,9 @@ from django.db.models import Q, QuerySet
 from nerima_core.history.writing import Write
 from nerima_core.organization.models import Department
 from nerima_core.organization.models.departments import successors_on
-from registry.activities.models import ActivityStatus, ActivityTransfer, ActivityVersion
+from registry.activities.models import ActivityTransfer, ActivityVersion
 from registry.activities.moving import move_activity
+from registry.filing.states import ActivityStatus
 
 
 def lasting(activity: int, day: date) -> QuerySet[ActivityVersion]:

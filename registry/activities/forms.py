@@ -15,16 +15,17 @@ from nerima_core.organization.models import Department, Role, User
 from nerima_core.organization.models.departments import successors_on
 from nerima_core.web.forms import ECHO, StepForm, area
 from registry.activities.collecting import FormEntry
-from registry.activities.coming import lasting, timeline_of
 from registry.activities.custom_fields.forms import add_custom_fields
-from registry.activities.explanations import Explanation, clean_explanations
 from registry.activities.kinds import ItemKind
-from registry.activities.models import ActivityStatus, ActivityVersion, Collection, FiledVersion
+from registry.activities.models import ActivityVersion, Collection, FiledVersion
 from registry.activities.numbering import next_number
-from registry.activities.procedure import filings
-from registry.activities.procedure.forms import AbolitionForm, DatedForm, add_start, answer_field, day_field
 from registry.activities.purpose_notices.forms import NoticeFields
 from registry.activities.services import EDITABLE, REQUIRED_TO_SUBMIT
+from registry.filing.checkbox_explanations import Explanation, clean_explanations
+from registry.filing.procedure import transitions
+from registry.filing.procedure.forms import AbolitionForm, DatedForm, add_start, answer_field, day_field
+from registry.filing.states import ActivityStatus
+from registry.filing.timeline import lasting, timeline_of
 
 NUMBER = {"class": "num-in"}
 NUMBER_HELP = with_example_lazy("例：1309-14。未定の場合は空欄で構いません。")
@@ -131,7 +132,7 @@ def _later_starts(lead: FiledVersion, *files: FiledVersion) -> str:
     return "".join(
         f"{timeline_of(file).title(file)}は、保有を始める{format_date(held_from)}より前には効力を生じません。"
         for file in files
-        if (held_from := filings.own_start(file, lead))
+        if (held_from := transitions.own_start(file, lead))
     )
 
 
@@ -166,7 +167,7 @@ class FilingRegistrationForm(DatedForm):
     optional_notes = {"number": "未定の場合は空欄"}
 
     def __init__(self, *args: Any, version: Any, parts: Any = None, **kwargs: Any) -> None:
-        self.parts = parts or filings.parts_of(version)
+        self.parts = parts or transitions.parts_of(version)
         if version.status == ActivityStatus.SUBMITTED and self.parts[0].status != version.status:
             self.parts = [version]
         lead, today = self.parts[0], timezone.localdate()
@@ -179,7 +180,7 @@ class FilingRegistrationForm(DatedForm):
             self.initial["on"] = wanted
             self.fields["on"].help_text = "所管課が入力した日を表示しています。別の日にもできます。"
         self.fields["on"].help_text = f"{self.fields['on'].help_text}{_later_starts(*self.parts)}"
-        if records := filings.ending_with(lead):
+        if records := transitions.ending_with(lead):
             routes = timeline_of(records[0]).routes_of_ends(records)
             self.fields["route"].choices, self.initial["route"] = list(routes.items()), next(iter(routes))
         if not records or len(routes) < 2:

@@ -12,7 +12,8 @@ from nerima_core.organization.models import Department, User
 from nerima_core.organization.models.departments import with_predecessors
 from registry.activities import impact, impact_paper
 from registry.activities.impact import Subject, name_on, register_subject
-from registry.activities.models import Activity, ActivityStatus, ActivityVersion
+from registry.activities.models import Activity, ActivityVersion
+from registry.filing.states import ActivityStatus
 
 
 def register_subjects() -> None:

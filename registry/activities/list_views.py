@@ -25,13 +25,14 @@ from nerima_core.web.filters import OWN, ChipFilter, LinkFilter, SearchFilter, c
 from nerima_core.web.routes import link_to
 from nerima_core.web.versions import found_by_old, state_chips, state_text
 from registry.activities import statistics
-from registry.activities.coming_lists import COMING, RegisterListView
 from registry.activities.count_columns import GROUP, count_columns
 from registry.activities.custom_fields.lists import with_custom_columns
-from registry.activities.models import UNDECIDED, ActivityVersion
-from registry.activities.procedure.lists import STATES, USUAL_STATE, state_conditions
+from registry.activities.models import ActivityVersion
 from registry.activities.search import VERSIONS
 from registry.activities.sheets import BATCH
+from registry.filing.procedure.list_states import STATES, USUAL_STATE, state_conditions
+from registry.filing.scheduled_lists import COMING, RegisterListView
+from registry.filing.states import UNDECIDED
 
 _MARKS = {"sensitive": Q(has_sensitive=True), "deceased": Q(has_deceased=True)}
 _NUMBER, _OWNER = Coalesce("activity__number", "number_as_printed"), full_name_of("department")

@@ -17,7 +17,8 @@ from nerima_core.exchange.lives import ACTION, Faults, Life, LifeWriter
 from nerima_core.history.bulk import create_all_as, save_all_as
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
-from registry.activities.models import Activity, ActivityStatus, ActivityVersion, CollectingForm
+from registry.activities.models import Activity, ActivityVersion, CollectingForm
+from registry.filing.states import ActivityStatus
 
 CHUNK = 500
 Notices = dict[str, tuple[str, str]]

@@ -2,7 +2,8 @@
 
 from nerima_core.organization.modules import Module, register
 from nerima_core.web.menu import routes_of
-from registry.activities.models import HANDED_ON, ActivityVersion
+from registry.activities.models import ActivityVersion
+from registry.filing.states import HANDED_ON
 
 _RELATED = {"view_impact", "print_impact"}  # a file and a department have these too
 _NAMES = {

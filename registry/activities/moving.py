@@ -13,7 +13,8 @@ from nerima_core.organization.models import Department, Succession
 from nerima_core.organization.models.walking import reached
 from nerima_core.organization.reassignment import Share, Transferring, Way, WithActivity
 from registry.activities import collecting
-from registry.activities.models import UNDECIDED, ActivityStatus, ActivityTransfer, ActivityVersion, PlanChange
+from registry.activities.models import ActivityTransfer, ActivityVersion, PlanChange
+from registry.filing.states import UNDECIDED, ActivityStatus
 
 ACTION = "reorganize"
 # What a version of its own has for itself; everything else goes over as it stands.

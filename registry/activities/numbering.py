@@ -8,7 +8,8 @@ from django.core.exceptions import ValidationError
 from nerima_core.common import municipality
 from nerima_core.common.business_number import BusinessNumberError, parse_as
 from nerima_core.organization.models import Department, Ward
-from registry.activities.models import Activity, ActivityStatus, ActivityVersion
+from registry.activities.models import Activity, ActivityVersion
+from registry.filing.states import ActivityStatus
 
 
 def require_numbers_fit(sender: Any, ward: Ward, **kwargs: Any) -> None:

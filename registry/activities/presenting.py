@@ -14,16 +14,16 @@ from nerima_core.organization import modules, rules
 from nerima_core.organization.models import User
 from nerima_core.printing.errors import NoLayout
 from registry.activities import links, sheets
-from registry.activities.cells.lines import SheetLine
 from registry.activities.corrections import ACTIVITIES
 from registry.activities.custom_fields.sheets import with_registration_time
 from registry.activities.models import Activity, ActivityTransfer, ActivityVersion, CustomField
-from registry.activities.plans.menu import change_menu
-from registry.activities.plans.services import of_entry
-from registry.activities.procedure import filings
-from registry.activities.procedure.pages import Button, EntryPage, buttons_to, in_sight
 from registry.activities.reading import differences, lines
 from registry.activities.scans import SCANS
+from registry.filing.plan_changes.change_menu import change_menu
+from registry.filing.plan_changes.services import of_entry
+from registry.filing.procedure import transitions
+from registry.filing.procedure.entry_page import Button, EntryPage, buttons_to, in_sight
+from registry.filing.sheets.lines import SheetLine
 
 
 class ActivityPage(EntryPage):
@@ -44,7 +44,7 @@ class ActivityPage(EntryPage):
         super().__init__(user, versions, day, today, query)
         shown, registered = self.shown, self.registered
         self.activity = activity = shown.activity
-        files = filings.parts_of(self.pending)[1:] if self.pending else []
+        files = transitions.parts_of(self.pending)[1:] if self.pending else []
         self.companions = [one for one in files if rules.may_on(user, f"view_{one._meta.model_name}", one)]
         self.deceased_article = regime.on(day).living_only if shown.has_deceased else ""
         is_coming = shown.valid_from is not None and today <= day < shown.valid_from

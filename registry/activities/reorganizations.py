@@ -11,10 +11,11 @@ from django.db.models import Q
 
 from nerima_core.history.writing import Write
 from nerima_core.organization.models import Department
-from registry.activities.models import UNDECIDED, ActivityStatus, ActivityTransfer, ActivityVersion
+from registry.activities.models import ActivityTransfer, ActivityVersion
 from registry.activities.moving import retitled
-from registry.activities.procedure.corrections import drop_move
-from registry.activities.procedure.steps import store
+from registry.filing.procedure.corrections import drop_move
+from registry.filing.procedure.version_writes import store
+from registry.filing.states import UNDECIDED, ActivityStatus
 
 
 def move_back(successors: Mapping[int, set[int]], on: date, write: Write) -> None:

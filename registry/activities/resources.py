@@ -21,7 +21,8 @@ from nerima_core.exchange.versioned import ID, id_text
 from registry.activities.custom_fields.resources import CustomFieldsResource
 from registry.activities.kinds import ItemKind
 from registry.activities.migrating import CHUNK, ActivityWriter, form_faults, form_line
-from registry.activities.models import UNDECIDED, Activity, ActivityVersion, CollectingForm, Collection
+from registry.activities.models import Activity, ActivityVersion, CollectingForm, Collection
+from registry.filing.states import UNDECIDED
 
 NUMBER = "業務登録番号"
 MARK = "移行"

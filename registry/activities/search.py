@@ -9,14 +9,8 @@ from nerima_core.organization.models import Department, Succession
 from nerima_core.search.documents import DocumentKind, register
 from nerima_core.search.versioned import Versioned
 from registry.activities.custom_fields import values as custom_values
-from registry.activities.models import (
-    Activity,
-    ActivityStatus,
-    ActivityVersion,
-    CollectingForm,
-    CustomField,
-    with_forms,
-)
+from registry.activities.models import Activity, ActivityVersion, CollectingForm, CustomField, with_forms
+from registry.filing.states import ActivityStatus
 
 KIND, PLACE = "activity", 1
 FIELDS = [

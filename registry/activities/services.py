@@ -20,14 +20,15 @@ from nerima_core.organization.models import Department
 from nerima_core.organization.paper_approvals import PaperApproval
 from nerima_core.organization.services import one_at_a_time
 from registry.activities import collecting, departments, moving
-from registry.activities.coming import lasting, timeline_of
 from registry.activities.custom_fields import values as custom_values
 from registry.activities.misfits import leftovers
-from registry.activities.models import OTHER_NUMBER, UNDECIDED, Activity, ActivityStatus, ActivityVersion
+from registry.activities.models import OTHER_NUMBER, Activity, ActivityVersion
 from registry.activities.numbering import next_number
-from registry.activities.procedure import filings, steps
-from registry.activities.procedure.registers import notify_departments
 from registry.activities.signals import activity_numbered, activity_registered
+from registry.filing.procedure import transitions, version_writes
+from registry.filing.procedure.registers import notify_departments
+from registry.filing.states import UNDECIDED, ActivityStatus
+from registry.filing.timeline import lasting, timeline_of
 
 # What a person fills in; number, state and dates of validity are set by the steps of the procedure.
 EDITABLE = [
@@ -70,8 +71,8 @@ def edit_activity(version: ActivityVersion, *, values: dict[str, Any], lock: int
     version = locked(version, actor, "edit_activity", ["activity"])
     version.check_lock(lock)
     if version.ends_on:
-        raise DomainError(steps.ASKS_FOR_END)
-    filings.register_of(version).ask_for_day(version, values.get("starts_on", version.starts_on))
+        raise DomainError(version_writes.ASKS_FOR_END)
+    transitions.register_of(version).ask_for_day(version, values.get("starts_on", version.starts_on))
     version.has_my_number = values.get("has_my_number", version.has_my_number)
     fill(version, values)
     return version.save_as(actor, action="edit_activity")
@@ -92,7 +93,7 @@ def register_activity(
 ) -> ActivityVersion:
     """業務の登録: put a submitted version into force from `on`, and end the one that it replaces.
 
-    A change before a later version holds until that begins, and is merged into it (`registry.coming`).
+    A change before a later version holds until that begins, and is merged into it (`registry.filing.timeline`).
 
     `number` is the 業務登録番号 that the office gives, in any spelling, where the department left it empty. Gives the
     business its number when the version carries one. A first draft follows the reorganisations of its department;
@@ -102,16 +103,16 @@ def register_activity(
     version = locked(version, actor, "register_activity", ["activity"])
     write = Write(actor, "register_activity", reason)
     if version.ends_on:
-        last = filings.register_of(version).last_before_end(version, on, write)
-        if records := filings.ending_with(version, on):
+        last = transitions.register_of(version).last_before_end(version, on, write)
+        if records := transitions.ending_with(version, on):
             timeline_of(records[0]).end_with(version, records, on, route, actor)
-        steps.close_request(version, write, on_paper)
+        version_writes.close_request(version, write, on_paper)
         abolish_activity(last, on=on, reason=version.end_reason, actor=actor)
-        filings.register_companions(version, on=on, actor=actor, reason=reason, on_paper=on_paper)
+        transitions.register_companions(version, on=on, actor=actor, reason=reason, on_paper=on_paper)
         return version
     version.number_as_printed = version.number_as_printed or number
     give_number(version, write)
-    filings.register_of(version).enter(version, write, on=on, registered_on=registered_on, on_paper=on_paper)
+    transitions.register_of(version).enter(version, write, on=on, registered_on=registered_on, on_paper=on_paper)
     if version.is_first and (version.department.valid_to or version.replaced_by.exists()):
         departments.realign(version.activity_id, date.min, write, heir)
         if departments.outlasts_department(version.activity_id, on):
@@ -121,7 +122,7 @@ def register_activity(
             )
         version.refresh_from_db()
     activity_registered.send(ActivityVersion, version=version, actor=actor)
-    filings.register_companions(
+    transitions.register_companions(
         version, on=on, actor=actor, reason=reason, registered_on=registered_on, on_paper=on_paper
     )
     return version
@@ -141,7 +142,7 @@ def revise_activity(
     base = timeline_of(version).base(version, starts_on)
     under_way = version.activity.versions.filter(status__in=UNDECIDED).first()
     if under_way is not None:
-        if steps.is_second_click(under_way, base, actor=actor, action="revise_activity", reason=reason):
+        if version_writes.is_second_click(under_way, base, actor=actor, action="revise_activity", reason=reason):
             return under_way
         raise DomainError(_UNDER_WAY)
     return _draft_after(base, version.department, Write(actor, "revise_activity", reason), starts_on=starts_on)
@@ -158,9 +159,9 @@ def request_activity_abolition(version: ActivityVersion, *, on: date, reason: st
         raise DomainError(_UNDER_WAY)
     _ending(version, on)
     request = _draft_after(version, version.department, Write(actor, "request_activity_abolition", reason), ends_on=on)
-    for register in filings.REGISTERS.values():
+    for register in transitions.REGISTERS.values():
         register.follow_abolition(request, actor)
-    return filings.hand_on(request, actor=actor)
+    return transitions.hand_on(request, actor=actor)
 
 
 def _draft_after(
@@ -174,8 +175,8 @@ def _draft_after(
     draft = ActivityVersion(activity=version.activity, replaces=version, department=department)
     draft.is_searchable = version.is_searchable
     draft.custom_values = version.custom_values
-    filings.register_of(draft).ask_for_day(draft, starts_on)
-    steps.ask_for_end(draft, ends_on, write, since=None)
+    transitions.register_of(draft).ask_for_day(draft, starts_on)
+    version_writes.ask_for_end(draft, ends_on, write, since=None)
     fill(draft, {name: getattr(version, name) for name in EDITABLE})
     draft.save_as(write.actor, action=write.action, reason=write.reason)
     collecting.copy_forms(version, draft, actor=write.actor)
@@ -193,10 +194,10 @@ def number_activity(version: ActivityVersion, *, number: str, actor: Actor) -> A
     version.number_as_printed, write = number, Write(actor, "number_activity", "")
     give_number(version, write)
     for one in version.activity.versions.exclude(status=ActivityStatus.WITHDRAWN):
-        steps.store(one, write, number_as_printed=number, lock=one.lock + 1)
+        version_writes.store(one, write, number_as_printed=number, lock=one.lock + 1)
     version.refresh_from_db()
     text = f"業務「{version.name}」の業務登録番号が、{version.activity.number}になりました。記録票にも記入しています。"
-    notify_departments([version.department], text, filings.page_of(version), actor)
+    notify_departments([version.department], text, transitions.page_of(version), actor)
     return version
 
 
@@ -213,7 +214,7 @@ def abolish_activity(version: ActivityVersion, *, on: date, reason: str, actor: 
     version, *moves = _ending(version, on)
     for move in moves:
         write = Write(actor, moving.ACTION, f"{format_date(on)}の廃止により、効力を生じない")
-        steps.store(move, write, status=ActivityStatus.WITHDRAWN, valid_from=None, valid_to=None)
+        version_writes.store(move, write, status=ActivityStatus.WITHDRAWN, valid_from=None, valid_to=None)
     version.valid_to = version.abolished_on = on
     version.abolition_reason = actions.reason_or_label("abolish_activity", reason)
     version.store_as(actor, action="abolish_activity", reason=reason)
@@ -242,7 +243,7 @@ def _ending(version: ActivityVersion, on: date) -> list[ActivityVersion]:
     line = _require_lasting(version)
     if line[-1].abolished_on:
         raise DomainError(_ABOLISHED)
-    if fault := filings.register_of(version).day_fault(version, on, is_end=True):
+    if fault := transitions.register_of(version).day_fault(version, on, is_end=True):
         raise ValidationError({"on": fault})
     return line[sum(one.valid_from is not None and one.valid_from < on for one in line) - 1 :]
 
@@ -253,7 +254,7 @@ def give_number(version: ActivityVersion, write: Write) -> None:
         return
     number = business_number.parse(version.number_as_printed).number
     try:
-        steps.store(version.activity, write, number=number)
+        version_writes.store(version.activity, write, number=number)
     except (ValidationError, IntegrityError) as refusal:  # the latter when it was given at the same moment
         if not Activity.objects.filter(number=number).exists():
             raise

@@ -20,7 +20,8 @@ from nerima_core.printing.cells import Filler, Values
 from nerima_core.printing.sheets import Sheet
 from registry.activities import links
 from registry.activities.custom_fields import sheets as custom_sheets
-from registry.activities.models import UNDECIDED, ActivityVersion, CustomField, with_forms
+from registry.activities.models import ActivityVersion, CustomField, with_forms
+from registry.filing.states import UNDECIDED
 
 CODE = "activity"
 TEMPLATE = "registry/_sheet_activity.html"

@@ -14,7 +14,8 @@ from django.db.models import Count, F, Min, Q
 from nerima_core.common import fiscal_year, regime
 from nerima_core.history.versions import in_force_on
 from nerima_core.organization.models import Department, DepartmentKind
-from registry.activities.models import ActivityStatus, ActivityVersion
+from registry.activities.models import ActivityVersion
+from registry.filing.states import ActivityStatus
 
 REGISTERED = Q(status=ActivityStatus.REGISTERED)
 # 動き: the three kinds of events, with their words.

@@ -7,8 +7,9 @@ from django.urls import reverse_lazy
 from nerima_core.web.tasks import Drafts, Priority, Task, TaskSource, register
 from registry.activities.copies.tasks import OutdatedCopies
 from registry.activities.misfits.tasks import Misfits, WatchedMisfits
-from registry.activities.models import ActivityStatus, ActivityVersion
-from registry.activities.plans.tasks import PlanChangesToAccept, PlanChangesToApprove
+from registry.activities.models import ActivityVersion
+from registry.activities.plan_change_tasks import PlanChangesToAccept, PlanChangesToApprove
+from registry.filing.states import ActivityStatus
 
 
 class Activities(TaskSource):

@@ -5,9 +5,9 @@ from django.urls import path
 from nerima_core.web.menu import in_menu
 from registry.activities import correction_views, list_views, paper_views, reading, scan_views, views
 from registry.activities.corrections import ACTIVITIES
-from registry.activities.procedure.views import step_urls
 from registry.activities.purpose_notices import views as notice_views
 from registry.activities.transfers import views as transfer_views
+from registry.filing.procedure.views import step_urls
 
 urlpatterns = in_menu(
     "activity_list",

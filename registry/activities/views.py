@@ -11,15 +11,15 @@ from nerima_core.common.views import as_of
 from nerima_core.organization.models import User
 from nerima_core.web.editing import ServiceFormView
 from registry.activities import impact_paper, offers, presenting, reading, services
-from registry.activities.coming import timeline_of
 from registry.activities.forms import AbolishActivityForm, NumberForm
 from registry.activities.impact_subjects import of_activity
 from registry.activities.misfits import leftovers
 from registry.activities.misfits.queries import marks
 from registry.activities.models import ActivityVersion
 from registry.activities.number_offers import NumberOfferView
-from registry.activities.procedure import filings
-from registry.activities.procedure import views as steps
+from registry.filing.procedure import transitions
+from registry.filing.procedure import views as steps
+from registry.filing.timeline import timeline_of
 
 
 def view_activity(request: HttpRequest, pk: int) -> HttpResponse:
@@ -33,7 +33,7 @@ def view_activity(request: HttpRequest, pk: int) -> HttpResponse:
         context["leftovers"] = leftovers.hanging_on(request.user, activity.pk, max(today, last.abolished_on))
         context["offers"] = offers.shown(request.user, last) if context["leftovers"] else []
     elif page.undecided:
-        context["ending"] = steps.links_to(filings.ending_with(page.undecided))
+        context["ending"] = steps.links_to(transitions.ending_with(page.undecided))
     return render(request, "registry/activity.html", context)
 
 
@@ -63,7 +63,7 @@ class ActivityStepView(VersionFormView):
 
 def ending_context(user: User, version: ActivityVersion, on: date, today: date) -> dict[str, Any]:
     """For a request for 廃止: what ends with the activity, and what else hangs on it. Each is listed once."""
-    rows = filings.ending_with(version, on)
+    rows = transitions.ending_with(version, on)
     ended = {timeline_of(row).url(one) for row in rows for one in timeline_of(row).line(row)}
     hanging = leftovers.hanging_on(user, version.activity_id, today)
     left = [one for one in hanging if one.url not in ended]
@@ -100,6 +100,6 @@ class RequestActivityAbolitionView(steps.RequestAbolitionView, AbolishActivityVi
 
     def page_context(self, form: Any) -> dict[str, Any]:
         first = max(self.today, self.object.valid_from) + timedelta(days=1)
-        found = (one.abolition_obstacle(self.object.activity_id, self.user) for one in filings.REGISTERS.values())
+        found = (one.abolition_obstacle(self.object.activity_id, self.user) for one in transitions.REGISTERS.values())
         ending = ending_context(self.user, self.object, first, self.today)
         return {"lines": reading.lines(self.object), "obstacle": "".join(found)} | ending

@@ -1,4 +1,4 @@
-"""Personal files (個人情報ファイル), and the interview that files an activity with its files.
+"""Personal files (個人情報ファイル). The pages on which they are filed are in `registry.activity_filing`.
 
 Start at `duties.py`, which says what the ファイル簿 must list.
 """

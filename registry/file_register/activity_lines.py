@@ -9,7 +9,8 @@ from django.db.models import F, Q, QuerySet
 from django.utils import timezone
 
 from nerima_core.common.business_number import BusinessNumberError, parse, with_example_lazy
-from registry.activities.models import UNDECIDED, Activity, ActivityStatus, ActivityVersion
+from registry.activities.models import Activity, ActivityVersion
+from registry.filing.states import UNDECIDED, ActivityStatus
 
 
 def names_of(activities: Iterable[Activity]) -> dict[int, str]:

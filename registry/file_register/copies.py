@@ -15,12 +15,13 @@ from nerima_core.history.writing import Write
 from nerima_core.organization.models import Department, Succession, Ward
 from registry.activities.copies.departments import Units, cause_of, is_written_for
 from registry.activities.copies.sources import Cause, Line, Outdated, Source, register
-from registry.activities.models import ActivityStatus, ActivityTransfer
+from registry.activities.models import ActivityTransfer
 from registry.activities.transfers.undo_log import UndoLog
 from registry.file_register.defaults import COUNTERS, settings_office
 from registry.file_register.models import FilePolicy, PersonalFileVersion, PublicEntry
 from registry.file_register.services import publishing, transfers
 from registry.file_register.services.corrections import FILES
+from registry.filing.states import ActivityStatus
 
 
 class FileSource(Source):

@@ -8,13 +8,13 @@ from django.forms import BaseForm
 from nerima_core.history import conflicts
 from nerima_core.history.conflicts import Difference
 from nerima_core.history.errors import StaleEdit
-from registry.activities.procedure import views
-from registry.activities.procedure.forms import correction_reason
 from registry.file_register import reading
 from registry.file_register.forms import EditPersonalFileForm
 from registry.file_register.models import PersonalFileVersion
 from registry.file_register.services.corrections import correct_personal_file
 from registry.file_register.step_views import VersionStepView
+from registry.filing.procedure import views
+from registry.filing.procedure.forms import correction_reason
 
 
 class CorrectPersonalFileForm(EditPersonalFileForm):

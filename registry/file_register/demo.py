@@ -15,13 +15,13 @@ from nerima_core.organization.models import Department
 from nerima_core.organization.municipality import organ_name
 from registry.activities.demo import ALL_FIELDS_NOTE, MARK, Sample
 from registry.activities.models import Activity, ActivityVersion
-from registry.activities.procedure import filings
 from registry.file_register.kinds import FileKind, PublicRegister
 from registry.file_register.migrating import migrate_files
 from registry.file_register.services.counting import count_personal_file
 from registry.file_register.services.drafting import create_personal_file
 from registry.file_register.services.publishing import publish_file_entry
 from registry.file_register.services.steps import register_personal_file
+from registry.filing.procedure import transitions
 
 COUNTED = ("2022-03-31", "2026-03-31")
 PUBLISHED = date(2023, 4, 1)
@@ -48,7 +48,7 @@ def _load_file(item: Mapping[str, Any], department: Department, used: list[Activ
         actor=SYSTEM,
         source_note=f"{SAMPLE}：名称を含むすべての項目。{item['note']}",
     )
-    version = filings.submit(version, actor=SYSTEM)
+    version = transitions.submit(version, actor=SYSTEM)
     version = register_personal_file(version, on=starts, actor=SYSTEM)
     for count in item["counts"]:
         count_personal_file(

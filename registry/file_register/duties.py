@@ -11,7 +11,6 @@ from django.db.models.lookups import Exact
 from nerima_core.common import persons, regime
 from nerima_core.history.versions import in_force_on
 from nerima_core.organization.models.departments import body_of
-from registry.activities.models import ActivityStatus
 from registry.file_register.kinds import PublicRegister
 from registry.file_register.models import (
     FileCount,
@@ -22,6 +21,7 @@ from registry.file_register.models import (
     PublishedState,
 )
 from registry.file_register.publication import Decision, Facts, Outcome, decide
+from registry.filing.states import ActivityStatus
 
 
 class DutyKind(models.TextChoices):

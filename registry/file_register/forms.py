@@ -11,14 +11,14 @@ from nerima_core.organization.models import Department, Role, User
 from nerima_core.organization.module_fields import hide_links
 from nerima_core.web.forms import ECHO, area
 from registry.activities.custom_fields.forms import add_custom_fields
-from registry.activities.explanations import Explanation, clean_explanations
 from registry.activities.models import ActivityVersion
-from registry.activities.procedure.forms import add_start, answer_field
 from registry.file_register.activity_lines import ActivityLinesField, as_lines
 from registry.file_register.kinds import EXCLUSION_CHOICES, FileKind, WithheldPart
 from registry.file_register.models import PersonalFileVersion
 from registry.file_register.services.drafting import EDITABLE
 from registry.file_register.services.steps import required_on
+from registry.filing.checkbox_explanations import Explanation, clean_explanations
+from registry.filing.procedure.forms import add_start, answer_field
 
 _YES_NO = [("True", "含む"), ("False", "含まない")]
 _HAS = [("True", "有"), ("False", "無")]

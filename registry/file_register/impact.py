@@ -22,8 +22,9 @@ from registry.activities.impact import (
     register_subject,
     shortened,
 )
-from registry.activities.models import ActivityStatus, ActivityVersion
+from registry.activities.models import ActivityVersion
 from registry.file_register.models import FileActivity, PersonalFile, PersonalFileVersion
+from registry.filing.states import ActivityStatus
 
 FILES = Group(
     "files",

@@ -5,8 +5,8 @@ from datetime import date
 from django.db.models import QuerySet
 
 from registry.activities.links import LinkKind
-from registry.activities.models import ActivityStatus
 from registry.file_register.models import FileActivity, PersonalFileVersion
+from registry.filing.states import ActivityStatus
 
 
 def _in_force(day: date) -> QuerySet:

@@ -18,10 +18,10 @@ from nerima_core.exchange.lives import ACTION, Faults, Life, LifeWriter
 from nerima_core.history.bulk import create_all_as, save_all_as
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
-from registry.activities.models import ActivityStatus
 from registry.file_register.kinds import WithheldPart
 from registry.file_register.models import FileActivity, FileCount, PersonalFile, PersonalFileVersion
 from registry.file_register.services.counting import COUNTED_AHEAD
+from registry.filing.states import ActivityStatus
 
 PUBLISHED = "公表した内容です。修正する場合は変更年月日を記入して新しい版とし、その後に公表の内容を修正してください。"
 # 調査日, 本人の数, 算定方法・注記

@@ -14,8 +14,9 @@ from registry.activities.misfits.relations import FiledRelation
 from registry.activities.misfits.rules import CHANGE, OFFICE, Misfit, Rule, register, remedy
 from registry.activities.misfits.shapes import Among, Implies, SensitiveItems, Within
 from registry.activities.misfits.sources import Source
-from registry.activities.models import UNDECIDED, ActivityVersion
+from registry.activities.models import ActivityVersion
 from registry.file_register.models import FileActivity, PersonalFile, PersonalFileVersion, PublicEntry
+from registry.filing.states import UNDECIDED
 
 # Before the Act the registers asked for 要注意情報, which is another thing.
 SENSITIVE_SINCE = next(one.first for one in regime.TABLE if one.regime is regime.Regime.ACT) or date.min

@@ -2,8 +2,8 @@
 
 from nerima_core.organization.modules import Module, register
 from nerima_core.organization.permissions import PARTS
-from registry.activities.models import HANDED_ON
 from registry.file_register.models import PersonalFileVersion
+from registry.filing.states import HANDED_ON
 
 register(
     Module(

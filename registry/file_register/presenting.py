@@ -13,18 +13,19 @@ from nerima_core.common.wareki import format_date
 from nerima_core.history.stories import Story
 from nerima_core.organization import modules, rules
 from nerima_core.organization.models import Department, User
-from registry.activities.cells.lines import SheetLine
 from registry.activities.custom_fields.values import INTERNAL_MARK
-from registry.activities.models import ActivityStatus, ActivityTransfer, ActivityVersion
-from registry.activities.plans.menu import Option, actions_of, change_menu
-from registry.activities.procedure.pages import Button, EntryPage, buttons_to, in_sight
-from registry.activities.schedule import Scheduled
+from registry.activities.models import ActivityTransfer, ActivityVersion
 from registry.file_register import duties, listing, sheets
 from registry.file_register.models import FileActivity, FileCount, PersonalFile, PersonalFileVersion, PublicEntry
 from registry.file_register.reading import differences, lines_beside, old_lines, withheld_lines
 from registry.file_register.scans import SCANS
 from registry.file_register.services.corrections import FILES
 from registry.file_register.services.renaming import names_of
+from registry.filing.plan_changes.change_menu import Option, actions_of, change_menu
+from registry.filing.procedure.entry_page import Button, EntryPage, buttons_to, in_sight
+from registry.filing.scheduled_notes import Scheduled
+from registry.filing.sheets.lines import SheetLine
+from registry.filing.states import ActivityStatus
 
 _RENAME = {"rename_file_section": Button("名称を変更")}
 _PUBLIC_BUTTONS = {

@@ -8,12 +8,12 @@ from nerima_core.history.conflicts import Difference
 from nerima_core.history.conflicts import conflicts as fields_in_conflict
 from registry.activities.custom_fields import values as custom_values
 from registry.activities.custom_fields.forms import custom_conflicts
-from registry.activities.models import ActivityStatus
 from registry.activities.reading import Line, custom_lines
 from registry.file_register.activity_lines import as_lines
 from registry.file_register.kinds import EXCLUSIONS, FileKind, WithheldPart
 from registry.file_register.models import PersonalFileVersion
 from registry.file_register.services.drafting import EDITABLE
+from registry.filing.states import ActivityStatus
 
 # What the register holds beside the 単票.
 _BESIDE = ["held_from", "exclusions", "is_withheld", "withheld_parts", "published_items", "withholding_reason"]

@@ -34,11 +34,12 @@ from nerima_core.exchange.lives import Entry
 from nerima_core.exchange.rows import Record
 from nerima_core.exchange.versioned import ID, is_number
 from registry.activities.custom_fields.resources import CustomFieldsResource
-from registry.activities.models import UNDECIDED, Activity, ActivityStatus
+from registry.activities.models import Activity
 from registry.file_register.kinds import EXCLUSION_CHOICES, FileKind, WithheldPart
 from registry.file_register.migrating import FileWriter, count_faults
 from registry.file_register.models import FileActivity, FileCount, PersonalFileVersion, PublishedState
 from registry.file_register.services.renaming import names_of
+from registry.filing.states import UNDECIDED, ActivityStatus
 
 MARK = "移行"
 BY_ID = "#"  # before the 管理番号 of a business that has no number

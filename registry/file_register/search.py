@@ -9,8 +9,9 @@ from nerima_core.organization.models import Department, Succession
 from nerima_core.search.documents import DocumentKind, register
 from nerima_core.search.versioned import Versioned
 from registry.activities.custom_fields import values as custom_values
-from registry.activities.models import Activity, ActivityStatus, CustomField
+from registry.activities.models import Activity, CustomField
 from registry.file_register.models import FileActivity, PersonalFile, PersonalFileVersion
+from registry.filing.states import ActivityStatus
 
 KIND, PLACE = "file", 2
 FIELDS = [

@@ -10,9 +10,10 @@ from django.utils.safestring import SafeString
 
 from nerima_core.organization import reassignment
 from nerima_core.organization.reassignment import Share, Way, WithActivity
-from registry.activities.models import ActivityStatus, ActivityVersion
+from registry.activities.models import ActivityVersion
 from registry.file_register.models import FileActivity, PersonalFileVersion
 from registry.file_register.services import transfers
+from registry.filing.states import ActivityStatus
 
 
 def register_shares() -> None:

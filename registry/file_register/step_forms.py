@@ -11,10 +11,10 @@ from nerima_core.common import persons
 from nerima_core.organization.models import Department
 from nerima_core.web.forms import StepForm, area
 from registry.activities.models import Activity, ActivityVersion
-from registry.activities.procedure.forms import AbolitionForm, ReasonForm, day_field
 from registry.file_register.kinds import PublicRegister
 from registry.file_register.models import PersonalFileVersion, PublicEntry
 from registry.file_register.services.renaming import names_of, successors
+from registry.filing.procedure.forms import AbolitionForm, ReasonForm, day_field
 
 
 class AbolishPersonalFileForm(AbolitionForm):

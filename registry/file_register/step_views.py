@@ -9,7 +9,6 @@ from nerima_core.common.municipality import localize_lazy
 from nerima_core.common.wareki import format_date
 from nerima_core.web.editing import ServiceFormView
 from registry.activities import impact_paper
-from registry.activities.procedure import views as steps
 from registry.file_register import duties, presenting, reading
 from registry.file_register.impact import of_file
 from registry.file_register.kinds import PublicRegister
@@ -33,6 +32,7 @@ from registry.file_register.step_forms import (
     RenameSectionForm,
 )
 from registry.file_register.views import VERSION_ROWS
+from registry.filing.procedure import views as steps
 
 
 class VersionStepView(ServiceFormView):

@@ -12,13 +12,13 @@ from nerima_core.organization.models import Role
 from nerima_core.web.tasks import Drafts, Priority, Task, TaskSource, register
 from nerima_core.web.tasks.sources import RETURNED_FIRST
 from registry.activities.copies.queries import taken_care_of
-from registry.activities.models import ActivityStatus
 from registry.file_register import duties
 from registry.file_register.copies import SectionNames, TransferredNames
 from registry.file_register.duties import Duty, DutyKind
 from registry.file_register.duty_days import arose_on, with_duty_days
 from registry.file_register.models import FileActivity, PersonalFileVersion
 from registry.file_register.publication import Outcome
+from registry.filing.states import ActivityStatus
 
 Owed = tuple[PersonalFileVersion, Duty]
 

@@ -3,9 +3,9 @@
 from django.urls import path
 
 from nerima_core.web.menu import in_menu
-from registry.activities.procedure.views import step_urls
 from registry.file_register import correction_views, publication_views, reading, scan_views, step_views, views
 from registry.file_register.services.corrections import FILES
+from registry.filing.procedure.views import step_urls
 
 urlpatterns = in_menu(
     "personal_file_list",

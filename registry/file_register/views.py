@@ -27,15 +27,16 @@ from nerima_core.web.routes import link_to
 from nerima_core.web.sheets import sheet_pdf
 from nerima_core.web.versions import found_by_old, state_chips, state_text
 from nerima_core.web.word import sheet_word
-from registry.activities.coming_lists import COMING, RegisterListView
 from registry.activities.custom_fields.lists import with_custom_columns
 from registry.activities.misfits.queries import marks
-from registry.activities.models import UNDECIDED, Activity, ActivityStatus
-from registry.activities.procedure.lists import STATES, USUAL_STATE, state_conditions
+from registry.activities.models import Activity
 from registry.file_register import duties, listing, presenting, sheets
 from registry.file_register.kinds import PublicRegister
 from registry.file_register.models import PersonalFile, PersonalFileVersion
 from registry.file_register.search import VERSIONS
+from registry.filing.procedure.list_states import STATES, USUAL_STATE, state_conditions
+from registry.filing.scheduled_lists import COMING, RegisterListView
+from registry.filing.states import UNDECIDED, ActivityStatus
 
 # With what every page of a version names.
 VERSION_ROWS = PersonalFileVersion.objects.select_related("file", "department__parent", "replaces")

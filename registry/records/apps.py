@@ -14,11 +14,11 @@ class RecordsConfig(AppConfig):
         from nerima_core.history import actions
         from nerima_core.organization.signals import cancellation_shown, work_moved
         from nerima_core.printing import sheets
-        from registry.activities.coming import TIMELINES
         from registry.activities.offers import OFFERS
         from registry.activities.signals import activity_moved, activity_numbered, activity_registered, activity_split
         from registry.activities.transfers.splits import follow_registered
-        from registry.file_register.interview.subjects import RECORD_CHOICES
+        from registry.activity_filing.change_choices import RECORD_CHOICES
+        from registry.filing.timeline import TIMELINES
         from registry.records.contracts.services.supervision_files import SUPERVISION_FILES
         from registry.records.filings.subjects import record_choices
         from registry.records.importing.registration import register_resources

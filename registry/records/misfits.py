@@ -15,8 +15,8 @@ from nerima_core.history.facts import REFRESH, summary
 from registry.activities.misfits.leftovers import Leftovers
 from registry.activities.misfits.rules import CHANGE, Misfit, Remedy, Rule, lasts, register, remedy
 from registry.activities.models import ActivityVersion
-from registry.activities.procedure.effects import named
 from registry.file_register.models import FileActivity, PersonalFile
+from registry.filing.procedure.undo_effects import named
 from registry.records.contracts import yearly_contracts
 from registry.records.models import OutsourcingVersion, Proposal, RecordVersion
 from registry.records.models.outsourcings import Renewal

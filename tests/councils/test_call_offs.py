@@ -14,7 +14,7 @@ from councils.meetings.services.outcomes import record_outcome
 from councils.models import Result
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
-from registry.activities.plans.services import accept_plan_change, submit_plan_change
+from registry.filing.plan_changes.services import accept_plan_change, submit_plan_change
 from registry.records.proposals.services.steps import withdraw_proposal
 from registry.records.proposals.services.undoing import undo_withdrawal
 from tests.councils.factories import meeting_of

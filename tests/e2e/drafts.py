@@ -6,7 +6,7 @@ from nerima_core.organization.models import Department, User
 from nerima_core.printing.models import SheetLayout
 from registry.activities import services as registry
 from registry.activities.models import ActivityVersion
-from registry.activities.procedure import filings
+from registry.filing.procedure import transitions
 from registry.records.models import OutsourcingVersion, Paper
 from registry.records.papers.services import papers
 from registry.records.proposals.services import drafting, settling, steps
@@ -133,7 +133,7 @@ def activity_draft(name, state="draft"):
         },
         actor=clerk,
     )
-    return filings.submit(version, actor=clerk) if state == "submitted" else version
+    return transitions.submit(version, actor=clerk) if state == "submitted" else version
 
 
 def sheet_draft(kind, **values):

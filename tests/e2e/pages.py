@@ -27,17 +27,17 @@ from nerima_core.organization.moves.plans import Line
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from nerima_core.organization.saved_lists import save_list
 from nerima_core.organization.services import add_department
-from registry.activities.coming import Plan
 from registry.activities.copies import queries
 from registry.activities.copies.services import update_entries
 from registry.activities.models import ActivityVersion
-from registry.activities.plans import services as plans
-from registry.activities.procedure import filings
 from registry.activities.scans import SCANS as ACTIVITY_SCANS
 from registry.activities.transfers.services import transfer_activity
-from registry.file_register.interview.cells import AnswerSheet
+from registry.activity_filing.cells import AnswerSheet
 from registry.file_register.scans import SCANS as FILE_SCANS
 from registry.file_register.services.publishing import remove_file_entry
+from registry.filing.plan_changes import services as plans
+from registry.filing.procedure import transitions
+from registry.filing.timeline import Plan
 from registry.records.contracts.services.supervision import add_supervision
 from registry.records.importing.businesses import Business
 from registry.records.importing.services.completing import complete_record
@@ -400,7 +400,7 @@ def activities():
         actor=SYSTEM,
     )
     (left,) = migrated(LINKAGE, department=ended.department, business=Business(ended.activity_id, ended.name)).records()
-    withdrawn = filings.withdraw(activity_draft("還付に関する業務", "submitted"), reason="見本", actor=SYSTEM)
+    withdrawn = transitions.withdraw(activity_draft("還付に関する業務", "submitted"), reason="見本", actor=SYSTEM)
     corrections = ["correct_activity", "correct_collecting_forms", "correct_activity_day", "undo_activity_registration"]
     return [
         *[Page(name, "kokai-tanto", [registered.pk]) for name in [*corrections, "transfer_activity"]],
@@ -442,7 +442,7 @@ def files():
     held = counted(registered_file(collection), "1,200人")
     out = counted(registered_file(collection), "1,500人")
     published(out)
-    withdrawn = filings.withdraw(submitted_file(collection), reason="見本", actor=SYSTEM)
+    withdrawn = transitions.withdraw(submitted_file(collection), reason="見本", actor=SYSTEM)
     corrections = [
         "correct_personal_file", "correct_file_day", "undo_file_registration", "correct_file_abolition",
         "undo_file_abolition",

@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Department, Ward
-from registry.activities.procedure import filings
+from registry.filing.procedure import transitions
 from tests.e2e.access import axe_findings
 from tests.e2e.filing import downloaded, field, fill
 from tests.e2e.leading import Walk, follow
@@ -99,7 +99,7 @@ def test_the_comments_of_a_return_are_answered_on_their_cells(ward, has_scripts)
             assert axe_findings(page) == []
 
     department = Department.objects.get(name="収納課", valid_to=None)
-    filings.submit(activity_draft(department, name=ACTIVITY), actor=SYSTEM)
+    transitions.submit(activity_draft(department, name=ACTIVITY), actor=SYSTEM)
     page = take_task(ward.window("kokai-tanto", java_script_enabled=has_scripts)).page
     for label in ("業務の目的", "収集の方法"):
         follow(page.get_by_role("button", name=re.compile(f"^コメント ?：{label}")))

@@ -25,10 +25,10 @@ from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from registry.activities import services as activity_services
 from registry.activities.forms import EditActivityForm
-from registry.activities.procedure import filings
 from registry.file_register.forms import EditPersonalFileForm
 from registry.file_register.services.drafting import edit_personal_file
 from registry.file_register.services.steps import register_personal_file
+from registry.filing.procedure import transitions
 from registry.records.proposals.services import drafting
 from registry.records.sheets.forms.by_kind import FORMS
 from registry.records.sheets.kinds import KINDS, OUTSOURCING
@@ -95,13 +95,13 @@ def save_record(draft, form):
 def save_activity(draft, form):
     clerk = person(Role.CLERK, draft.department)
     draft = activity_services.edit_activity(draft, values=form.cleaned_data, lock=draft.lock, actor=clerk)
-    return activity_services.register_activity(filings.submit(draft, actor=SYSTEM), on=TODAY, actor=SYSTEM)
+    return activity_services.register_activity(transitions.submit(draft, actor=SYSTEM), on=TODAY, actor=SYSTEM)
 
 
 def save_file(draft, form):
     given = {"values": form.cleaned_data, "activities": form.cleaned_data["activities"], "lock": draft.lock}
     draft = edit_personal_file(draft, actor=SYSTEM, **given)
-    return register_personal_file(filings.submit(draft, actor=SYSTEM), on=TODAY, actor=SYSTEM)
+    return register_personal_file(transitions.submit(draft, actor=SYSTEM), on=TODAY, actor=SYSTEM)
 
 
 TABLES = {register.list_url: register for register in registers.every()}

@@ -7,14 +7,14 @@ from typing import Any
 
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Department, Role
-from registry.activities.models import ActivityStatus
-from registry.activities.procedure import filings
 from registry.file_register.kinds import PublicRegister
 from registry.file_register.models import FilePolicy, PersonalFileVersion, PublicEntry, PublishedState
 from registry.file_register.services.counting import count_personal_file
 from registry.file_register.services.drafting import create_personal_file, edit_personal_file
 from registry.file_register.services.publishing import publish_file_entry
 from registry.file_register.services.steps import register_personal_file, revise_personal_file
+from registry.filing.procedure import transitions
+from registry.filing.states import ActivityStatus
 from tests.organization.factories import DepartmentFactory, person
 
 STARTS = date(2023, 4, 1)
@@ -66,7 +66,7 @@ def file_draft(department: Department | None = None, activities: Any = (), **val
 
 def submitted_file(department: Department | None = None, **values: Any) -> PersonalFileVersion:
     """提出済."""
-    return filings.submit(file_draft(department, **values), actor=SYSTEM)
+    return transitions.submit(file_draft(department, **values), actor=SYSTEM)
 
 
 def registered_file(department: Department | None = None, on: date = STARTS, **values: Any) -> PersonalFileVersion:
@@ -76,12 +76,12 @@ def registered_file(department: Department | None = None, on: date = STARTS, **v
 
 def withdrawn_file(department: Department | None = None, **values: Any) -> PersonalFileVersion:
     """取下げ: a first draft that never became a file."""
-    return filings.withdraw(file_draft(department, **values), reason="中止のため", actor=SYSTEM)
+    return transitions.withdraw(file_draft(department, **values), reason="中止のため", actor=SYSTEM)
 
 
 def awaiting_file(department: Department | None = None, **values: Any) -> PersonalFileVersion:
     """課長承認待ち."""
-    return filings.submit(file_draft(department, **values), actor=SYSTEM, to=ActivityStatus.AWAITING_HEAD)
+    return transitions.submit(file_draft(department, **values), actor=SYSTEM, to=ActivityStatus.AWAITING_HEAD)
 
 
 MAKERS = {
@@ -106,7 +106,7 @@ def change_of(version: PersonalFileVersion, **values: Any) -> PersonalFileVersio
 
 def changed_file(version: PersonalFileVersion, on: date, **values: Any) -> PersonalFileVersion:
     """A change that is registered: in force from `on`, in place of `version`."""
-    draft = filings.submit(change_of(version, **values), actor=SYSTEM)
+    draft = transitions.submit(change_of(version, **values), actor=SYSTEM)
     return register_personal_file(draft, on=on, actor=SYSTEM)
 
 

@@ -5,9 +5,9 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from registry.activities.procedure import filings
 from registry.file_register.models import PersonalFileVersion
 from registry.file_register.services.steps import abolish_personal_file, register_personal_file, revise_personal_file
+from registry.filing.procedure import transitions
 
 REASON = "記入もれのため"
 
@@ -30,12 +30,12 @@ class Step:
 
 ON = date(2026, 4, 1)
 STEPS = {
-    "submit_personal_file": Step(filings.submit, {}, ("draft",), ("担当", "課長", "情報公開課"), {}, writes=1),
+    "submit_personal_file": Step(transitions.submit, {}, ("draft",), ("担当", "課長", "情報公開課"), {}, writes=1),
     "return_personal_file": Step(
-        filings.send_back, {"reason": REASON}, ("submitted",), ("情報公開課",), {"reason": REASON}, writes=1
+        transitions.send_back, {"reason": REASON}, ("submitted",), ("情報公開課",), {"reason": REASON}, writes=1
     ),
     "withdraw_personal_file": Step(
-        filings.withdraw,
+        transitions.withdraw,
         {"reason": REASON},
         ("submitted",),
         ("担当", "課長", "情報公開課"),

@@ -8,14 +8,14 @@ from django.utils import timezone
 
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
-from registry.activities.coming import Plan
-from registry.activities.plans.services import accept_plan_change
-from registry.activities.procedure import filings
-from registry.activities.procedure.corrections import undo_registration
+from registry.activity_filing.services import answer_cell, change_cell
 from registry.file_register import duties
 from registry.file_register.duties import DutyKind
-from registry.file_register.interview.services import answer_cell, change_cell
 from registry.file_register.services.counting import count_personal_file
+from registry.filing.plan_changes.services import accept_plan_change
+from registry.filing.procedure import transitions
+from registry.filing.procedure.corrections import undo_registration
+from registry.filing.timeline import Plan
 from tests.file_register.factories import registered_file
 from tests.file_register.test_interview import change, send
 from tests.organization.factories import person
@@ -55,8 +55,8 @@ def drafted(version, day, **values):
 
 
 def registered(draft):
-    filings.submit(draft, actor=SYSTEM)
-    return filings.register(draft, on=draft.starts_on, actor=person(Role.OFFICE), publish=True)
+    transitions.submit(draft, actor=SYSTEM)
+    return transitions.register(draft, on=draft.starts_on, actor=person(Role.OFFICE), publish=True)
 
 
 @pytest.mark.both_engines
@@ -72,8 +72,8 @@ def test_a_count_for_a_later_day_is_neither_owed_nor_published_before(file, depa
         page = change(clerk, file, "persons")
         draft = send(clerk, page, persons="2,400人", starts_on=str(day), reason="拡大", **alone).context["parts"][-1]
     assert standing(file, day) == ("600人", None)
-    filings.submit(draft, actor=SYSTEM)
-    filings.send_back(draft, reason="確認してください。", actor=person(Role.OFFICE))
+    transitions.submit(draft, actor=SYSTEM)
+    transitions.send_back(draft, reason="確認してください。", actor=person(Role.OFFICE))
     registered(draft)
     assert not file.file.public_entries.exists()
     assert standing(file, today) == standing(file, day - DAY) == ("600人", None)

@@ -9,15 +9,15 @@ from django.utils import timezone
 
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
-from registry.activities.procedure import filings
-from registry.activities.procedure.corrections import correct_abolition, correct_day, undo_abolition, undo_registration
-from registry.activities.procedure.effects import BuiltUpon
 from registry.file_register import duties
 from registry.file_register.duties import DutyKind
 from registry.file_register.services.corrections import correct_personal_file
 from registry.file_register.services.drafting import edit_personal_file
 from registry.file_register.services.publishing import correct_file_entry, remove_file_entry
 from registry.file_register.services.steps import abolish_personal_file
+from registry.filing.procedure import transitions
+from registry.filing.procedure.corrections import correct_abolition, correct_day, undo_abolition, undo_registration
+from registry.filing.procedure.undo_effects import BuiltUpon
 from tests.audits.sheet_history.pages import history_of
 from tests.file_register.factories import STARTS, changed_file, counted, published, registered_file
 from tests.home.dashboards import tasks
@@ -73,7 +73,7 @@ def test_a_published_change_that_is_undone_and_edited_stays_as_published_until_c
     change = changed_file(version, LATER, name="変更後")
     correct_file_entry(version.file, on=LATER, actor=SYSTEM)
     undo_registration(change, **WHY)
-    draft = filings.send_back(change, reason="再検討", actor=person(Role.OFFICE))
+    draft = transitions.send_back(change, reason="再検討", actor=person(Role.OFFICE))
     edit_personal_file(draft, values={"name": "下書きの名称"}, lock=draft.lock, actor=SYSTEM)
     assert (said(version), duty(version)) == (["誤字のファイル", "変更後"], DutyKind.CORRECT)
 

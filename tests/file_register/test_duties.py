@@ -6,12 +6,12 @@ from datetime import date
 import pytest
 
 from nerima_core.history.writing import SYSTEM
-from registry.activities.models import ActivityStatus
 from registry.file_register import duties
 from registry.file_register.duties import DutyKind
 from registry.file_register.models import PersonalFileVersion, PublishedState
 from registry.file_register.services.publishing import correct_file_entry, remove_file_entry
 from registry.file_register.services.steps import abolish_personal_file
+from registry.filing.states import ActivityStatus
 from tests.file_register.factories import changed_file, counted, entry_of_old, policy, published, registered_file
 from tests.organization.factories import DepartmentFactory, DivisionFactory, OrganFactory
 from tests.wards import shared

@@ -18,12 +18,12 @@ from nerima_core.organization.services import choose_modules
 from registry.activities import links
 from registry.activities import services as activities
 from registry.activities.numbering import next_number
-from registry.activities.procedure import filings
-from registry.activities.procedure.corrections import correct_day, undo_registration
-from registry.activities.procedure.withdrawals import undo_withdrawal
 from registry.file_register.models import PersonalFileVersion
 from registry.file_register.services.drafting import create_personal_file
 from registry.file_register.services.steps import register_personal_file, request_file_abolition, revise_personal_file
+from registry.filing.procedure import transitions
+from registry.filing.procedure.corrections import correct_day, undo_registration
+from registry.filing.procedure.withdrawals import undo_withdrawal
 from tests.dispatches.desk import browser
 from tests.file_register.factories import VALUES, counted, published, registered_file, submitted_file
 from tests.home.dashboards import groups, tasks
@@ -68,7 +68,7 @@ def has_files(activity, day):
 
 
 def to_the_office(w):
-    filings.approve(filings.hand_on(w.file, actor=w.clerk), actor=w.head)
+    transitions.approve(transitions.hand_on(w.file, actor=w.clerk), actor=w.head)
 
 
 def test_goes_from_the_clerk_through_the_head_to_the_public_register_as_one_task_each(w):
@@ -77,7 +77,7 @@ def test_goes_from_the_clerk_through_the_head_to_the_public_register_as_one_task
     browser(w.clerk).post(reverse("submit_activity", args=[w.activity.pk]))
     assert (states(w.activity, w.file), waiting(w.office)) == (["awaiting_head"] * 2, [])
     with refused(NotPermitted):
-        filings.approve(w.file, actor=w.clerk)
+        transitions.approve(w.file, actor=w.clerk)
     assert waiting(w.head) == ["activities_to_approve"]
     head, url = browser(w.head), tasks(w.head, "activities_to_approve")[0].step_url
     assert w.file.name in head.get(url).text
@@ -93,28 +93,28 @@ def test_goes_from_the_clerk_through_the_head_to_the_public_register_as_one_task
 
 
 def test_a_heads_own_filing_and_one_without_the_choice_go_straight_to_the_office(w):
-    assert states(filings.hand_on(w.activity, actor=w.head), w.file) == ["submitted"] * 2
+    assert states(transitions.hand_on(w.activity, actor=w.head), w.file) == ["submitted"] * 2
     choose_one_officer(has_one_officer=False, head_approves_filings=False)
-    assert filings.hand_on(activity_draft(w.activity.department), actor=w.clerk).status == "submitted"
+    assert transitions.hand_on(activity_draft(w.activity.department), actor=w.clerk).status == "submitted"
 
 
 def test_an_incomplete_file_holds_all_back_and_is_named(w):
     file_with(w.activity, name="未完成", scope="")
     with refused(DomainError, match="個人情報ファイル「未完成」の記録範囲"):
-        filings.hand_on(w.activity, actor=w.clerk)
+        transitions.hand_on(w.activity, actor=w.clerk)
 
 
 def test_is_returned_withdrawn_and_revived_as_one_but_a_draft_file_is_dropped_alone(w):
-    dropped = filings.withdraw(file_with(w.activity), actor=w.clerk, **REASON)
-    filings.hand_on(w.activity, actor=w.clerk)
-    filings.send_back(w.file, actor=w.head, **REASON)
+    dropped = transitions.withdraw(file_with(w.activity), actor=w.clerk, **REASON)
+    transitions.hand_on(w.activity, actor=w.clerk)
+    transitions.send_back(w.file, actor=w.head, **REASON)
     assert states(w.activity, w.file) == ["draft"] * 2
     assert Notice.objects.filter(user=w.clerk, text__contains="差し戻されました").exists()
     to_the_office(w)
-    filings.send_back(w.activity, actor=w.office, **REASON)
+    transitions.send_back(w.activity, actor=w.office, **REASON)
     assert states(w.activity, w.file) == ["draft"] * 2
     to_the_office(w)
-    filings.withdraw(w.file, actor=w.clerk, **REASON)
+    transitions.withdraw(w.file, actor=w.clerk, **REASON)
     assert states(w.activity, w.file) == ["withdrawn"] * 2
     undo_withdrawal(w.file, actor=w.clerk, **REASON)
     assert states(w.activity, w.file, dropped) == ["submitted", "submitted", "withdrawn"]
@@ -127,9 +127,9 @@ def test_no_file_takes_effect_before_its_activity(w):
         register_personal_file(w.file, on=on, actor=w.office)
     activities.register_activity(w.activity, on=on, actor=w.office)
     assert states(w.activity, w.file, late) == ["registered", "registered", "draft"]
-    filings.submit(late, actor=SYSTEM)
+    transitions.submit(late, actor=SYSTEM)
     for too_early in (
-        lambda: filings.register(late, on=on - timedelta(1), actor=w.office),
+        lambda: transitions.register(late, on=on - timedelta(1), actor=w.office),
         lambda: correct_day(w.file, on=on - timedelta(1), actor=w.office, **REASON),
         lambda: correct_day(w.activity, on=on + timedelta(1), actor=w.office, **REASON),
     ):
@@ -142,7 +142,7 @@ def test_no_file_takes_effect_before_its_activity(w):
 def test_a_later_first_day_leaves_the_publication_to_that_day(w):
     to_the_office(w)
     on = timezone.localdate() + timedelta(7)
-    filings.register(w.file, on=on, actor=w.office, publish=True)
+    transitions.register(w.file, on=on, actor=w.office, publish=True)
     assert (w.file.file.public_entries.exists(), len(tasks(w.office, "file_duties", on))) == (False, 1)
 
 
@@ -150,9 +150,9 @@ def test_the_only_officer_completes_it_in_one_call_with_a_decision_on_paper(w):
     choose_one_officer()
     officer, today = User.objects.get(pk=w.office.pk), timezone.localdate()
     with refused(PaperApprovalMissing):
-        filings.complete(w.file, on=today, actor=officer, on_paper=None)
+        transitions.complete(w.file, on=today, actor=officer, on_paper=None)
     approval = PaperApproval(today, "総務課長")
-    filings.complete(w.file, on=today, actor=officer, on_paper=approval, number="0001-01", publish=True)
+    transitions.complete(w.file, on=today, actor=officer, on_paper=approval, number="0001-01", publish=True)
     assert all(SKIPPED in one.history.latest().history_change_reason for one in (w.activity, w.file))
     assert w.file.file.public_entries.count() == 1
 
@@ -174,7 +174,9 @@ def test_a_change_of_both_corrects_the_public_entry(w):
     entry = published(file)
     change = activities.revise_activity(activity, actor=w.clerk, **REASON)
     file_change = revise_personal_file(file, filed_with=change, actor=w.clerk, **REASON)
-    filings.register(filings.hand_on(change, actor=w.head), on=timezone.localdate(), actor=w.office, publish=True)
+    transitions.register(
+        transitions.hand_on(change, actor=w.head), on=timezone.localdate(), actor=w.office, publish=True
+    )
     entry.refresh_from_db()
     assert entry.version == file_change
 
@@ -186,15 +188,15 @@ def test_a_department_asks_for_the_end_of_an_activity_with_what_hangs_on_it(w):
     shared = registered_file(department, activities=[ending.activity, lasting.activity])
     entry, clerk = published(own), browser(w.clerk)
     url = reverse("request_activity_abolition", args=[ending.pk])
-    assert url in clerk.get(filings.page_of(ending)).text
+    assert url in clerk.get(transitions.page_of(ending)).text
     assert own.name in clerk.post(url, {"on": "R4.4.1", **REASON}).context["form"].errors["on"][0]
     clerk.post(url, {"on": today, **REASON})
     request = ending.replaced_by.get()
-    assert "手続中の廃止" in clerk.get(filings.page_of(own)).text
-    filings.send_back(request, actor=w.head, **REASON)
+    assert "手続中の廃止" in clerk.get(transitions.page_of(own)).text
+    transitions.send_back(request, actor=w.head, **REASON)
     with refused(DomainError, match="編集できません"):
         activities.edit_activity(request, values={}, lock=request.lock, actor=w.clerk)
-    filings.hand_on(request, actor=w.head)
+    transitions.hand_on(request, actor=w.head)
     office, url = browser(w.office), reverse("register_activity", args=[request.pk])
     assert office.post(url, typed_into(office, url)).status_code == 303
     for row in (ending, own.file, entry):
@@ -211,7 +213,7 @@ def test_a_department_asks_for_the_end_of_a_file_alone(w):
         request_file_abolition(file, on=on, actor=stranger, **REASON)
     request = request_file_abolition(file, on=on, actor=w.clerk, **REASON)
     assert tasks(w.head, "files_to_approve")[0].detail.startswith("廃止")
-    filings.register(filings.approve(request, actor=w.head), on=on, actor=w.office)
+    transitions.register(transitions.approve(request, actor=w.head), on=on, actor=w.office)
     assert PersonalFileVersion.objects.get(pk=file.pk).file.abolished_on == on
 
 

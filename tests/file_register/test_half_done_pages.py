@@ -10,9 +10,9 @@ from nerima_core.history.errors import DomainError
 from nerima_core.organization.models import Role
 from nerima_core.signin import visits
 from registry.activities.models import ActivityVersion
-from registry.activities.procedure import filings
-from registry.file_register.interview.steps import url_for
+from registry.activity_filing.questions import url_for
 from registry.file_register.models import PersonalFileVersion
+from registry.filing.procedure import transitions
 from registry.records.models import Proposal
 from tests.file_register.test_interview import ENTRY, WHOLE
 from tests.interviews import served
@@ -60,7 +60,7 @@ def test_a_page_without_a_name_is_paused_with_its_bad_values_and_cannot_be_submi
     assert (values, draft.purpose, model.objects.count()) == (typed, "助成のため", 2)
     assert {"name", "persons", day} <= {*send(client, url).context["form"].errors}
     with pytest.raises(DomainError, match="名称"):
-        filings.submit(draft, actor=clerk)
+        transitions.submit(draft, actor=clerk)
 
     mended = {"name": "見本", "persons": "900人", day: ""}
     pause(client, url, **mended)

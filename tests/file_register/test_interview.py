@@ -13,15 +13,15 @@ from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.services import choose_modules, name_ward
 from registry.activities import sheets
-from registry.activities.coming import Plan
 from registry.activities.forms import FilingRegistrationForm
 from registry.activities.models import ActivityVersion
-from registry.activities.plans.services import accept_plan_change
-from registry.activities.procedure import filings
 from registry.activities.services import request_activity_abolition
-from registry.file_register.interview.steps import GROUPS, kind_of, url_for
+from registry.activity_filing.questions import GROUPS, kind_of, url_for
 from registry.file_register.models import PersonalFileVersion
 from registry.file_register.services.counting import count_personal_file
+from registry.filing.plan_changes.services import accept_plan_change
+from registry.filing.procedure import transitions
+from registry.filing.timeline import Plan
 from tests.file_register.factories import file_draft, policy, registered_file
 from tests.interviews import drawn_questions
 from tests.organization.factories import person
@@ -157,7 +157,7 @@ def test_a_paused_draft_goes_on_at_the_question_of_the_file_and_is_warned_of_wit
 
 def test_an_activity_whose_drafted_file_was_withdrawn_is_warned_of(clerk):
     answer(clerk)
-    filings.withdraw(PersonalFileVersion.objects.get(), reason="作り直すため", actor=SYSTEM)
+    transitions.withdraw(PersonalFileVersion.objects.get(), reason="作り直すため", actor=SYSTEM)
     assert "「個人情報ファイル 無」" in open_page(clerk, "submit_activity", ActivityVersion.objects.get()).text
 
 
@@ -249,7 +249,7 @@ def test_a_change_is_carried_between_an_activity_and_its_files_but_to_no_sibling
     assert [[line.text for line in sheet.changed_lines] for sheet in drawn] == [["氏名、電話番号"]] * count
     assert "電話番号" not in open_page(clerk, "count_personal_file", registered[1].file).text
     send(clerk, page)
-    filings.register(parts[0], on=timezone.localdate(), actor=SYSTEM)
+    transitions.register(parts[0], on=timezone.localdate(), actor=SYSTEM)
     in_force = PersonalFileVersion.objects.as_of(timezone.localdate()).order_by("file")
     assert [one.items for one in in_force] == ["氏名、電話番号"] * (count - 1) + [
         file.items for file in registered[count:]
@@ -292,7 +292,7 @@ def test_a_count_that_changes_with_the_activity_waits_for_its_registration(clerk
     send(clerk, open_page(clerk, "answer_personal_file", part))
     landed = send(clerk, open_page(clerk, "submit_activity", lead))
     assert (landed.context["page"].companions, file.file.counts.as_of(today).get().text) == ([part], "12,000人")
-    filings.register(lead, on=today, actor=SYSTEM)
+    transitions.register(lead, on=today, actor=SYSTEM)
     assert file.file.counts.as_of(today)[0].text == "800人"
 
 
@@ -310,11 +310,11 @@ def test_a_change_keeps_the_answer_on_files_and_leads_to_an_end(clerk, registere
 def test_an_end_names_its_files_and_is_not_called_withdrawn_once_granted(clerk, department, registered):
     today, asker = timezone.localdate(), person(Role.CLERK, department)
     request = request_activity_abolition(registered[0], on=today, reason="終了", actor=asker)
-    filings.send_back(request, reason="再確認", actor=person(Role.OFFICE))
+    transitions.send_back(request, reason="再確認", actor=person(Role.OFFICE))
     page = open_page(clerk, "submit_activity", request)
     assert "個人情報ファイル「丙」の廃止" in page.text
     send(clerk, page)
-    filings.register(request, on=today, actor=SYSTEM)
+    transitions.register(request, on=today, actor=SYSTEM)
     assert "取下げ" not in clerk.get(reverse("activity_history", args=[request.activity_id])).text
 
 
@@ -405,9 +405,9 @@ def test_a_new_file_is_asked_about_the_ordinance_unless_that_defines_nothing(cle
 def test_a_file_that_is_held_later_than_its_activity_starts_later_and_is_called_off_with_it(clerk):
     first, later = (timezone.localdate() + timedelta(days=days) for days in (30, 60))
     answer(clerk, started_on=first, **{"file-held_from": later})
-    activity = filings.submit(ActivityVersion.objects.get(), actor=SYSTEM)
+    activity = transitions.submit(ActivityVersion.objects.get(), actor=SYSTEM)
     hint = FilingRegistrationForm(version=activity).fields["on"].help_text
-    activity = filings.register(activity, on=first, actor=SYSTEM, publish=True)
+    activity = transitions.register(activity, on=first, actor=SYSTEM, publish=True)
     file = PersonalFileVersion.objects.get()
     assert (activity.valid_from, file.valid_from) == (first, later)
     assert file.name in hint

@@ -8,9 +8,9 @@ from django.urls import reverse
 
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
-from registry.activities.procedure import filings
 from registry.file_register.models import PersonalFileVersion
 from registry.file_register.services.steps import register_personal_file
+from registry.filing.procedure import transitions
 from tests.file_register.factories import STARTS, change_of, registered_file, submitted_file
 from tests.organization.factories import person
 from tests.writes import refused, rolled_back, trail_breaks
@@ -20,7 +20,7 @@ ON = date(2026, 4, 1)
 
 
 def submitted_change(department):
-    return filings.submit(change_of(registered_file(department), scope="教職員"), actor=SYSTEM)
+    return transitions.submit(change_of(registered_file(department), scope="教職員"), actor=SYSTEM)
 
 
 def test_puts_it_into_force_on_that_day_with_one_history_row_more(department):
@@ -54,7 +54,7 @@ def test_of_a_change_writes_both_versions_or_none(department):
 
 def test_page_says_so_when_what_would_be_replaced_has_not_started_yet(department, sign_in):
     version = registered_file(department, on=date(2999, 4, 1))
-    change = filings.submit(change_of(version), actor=SYSTEM)
+    change = transitions.submit(change_of(version), actor=SYSTEM)
     answer = sign_in(person(Role.OFFICE)).post(reverse("register_personal_file", args=[change.pk]), {"on": "R8.4.1"})
     message = "つぎの内容の効力が令和981年4月1日に始まることになっています。それより後の日にしてください。"
     assert (answer.status_code, answer.context["form"].errors["on"]) == (422, [message])

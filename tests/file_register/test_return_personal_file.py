@@ -5,7 +5,7 @@ from django.urls import reverse
 
 from nerima_core.history.errors import ReasonRequired
 from nerima_core.organization.models import Role
-from registry.activities.procedure import filings
+from registry.filing.procedure import transitions
 from tests.file_register.factories import submitted_file
 from tests.organization.factories import person
 from tests.writes import refused
@@ -14,7 +14,7 @@ pytestmark = pytest.mark.django_db
 
 
 def test_makes_it_a_draft_again_and_keeps_the_reason_on_it_and_in_the_trail(department):
-    version = filings.send_back(submitted_file(department), reason="記録範囲が不明", actor=person(Role.OFFICE))
+    version = transitions.send_back(submitted_file(department), reason="記録範囲が不明", actor=person(Role.OFFICE))
     assert (version.status, version.return_reason) == ("draft", "記録範囲が不明")
     assert version.history.latest().history_change_reason == "記録範囲が不明"
 
@@ -22,11 +22,11 @@ def test_makes_it_a_draft_again_and_keeps_the_reason_on_it_and_in_the_trail(depa
 def test_without_a_reason_is_refused(department):
     version, office = submitted_file(department), person(Role.OFFICE)
     with refused(ReasonRequired):
-        filings.send_back(version, reason=" ", actor=office)
+        transitions.send_back(version, reason=" ", actor=office)
 
 
 def test_is_shown_to_the_department_on_the_page_of_the_file(department, sign_in, layouts):
-    version = filings.send_back(submitted_file(department), reason="記録範囲が不明", actor=person(Role.OFFICE))
+    version = transitions.send_back(submitted_file(department), reason="記録範囲が不明", actor=person(Role.OFFICE))
     url = reverse("view_personalfile", args=[version.file_id])
     page = sign_in(person(Role.CLERK, department)).get(url).content.decode()
     assert "記録範囲が不明" in page

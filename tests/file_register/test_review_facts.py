@@ -12,9 +12,9 @@ from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role, Ward
 from nerima_core.organization.services import name_ward
 from registry.activities import services as activities
-from registry.activities.procedure import filings
 from registry.file_register.services.drafting import edit_personal_file
 from registry.file_register.services.steps import abolish_personal_file, revise_personal_file
+from registry.filing.procedure import transitions
 from registry.records.proposals.services import steps
 from registry.records.register.services.record_ends import end_record
 from registry.records.sheets.kinds import OUTSOURCING
@@ -62,14 +62,14 @@ def test_the_page_of_registration_has_the_reason_the_approval_and_the_words(offi
     clerk, head = person(Role.CLERK, department), person(Role.HEAD, department)
     draft = revise(register(department, items=OLD), reason="連絡先を追加するため", actor=clerk)
     draft = edit(draft, values={"items": NEW}, lock=draft.lock, actor=clerk)
-    filings.approve(filings.submit(draft, actor=clerk, to="awaiting_head"), actor=head)
-    url = reverse(filings.action(draft, "register"), args=[draft.pk])
+    transitions.approve(transitions.submit(draft, actor=clerk, to="awaiting_head"), actor=head)
+    url = reverse(transitions.action(draft, "register"), args=[draft.pk])
     page = read(office, url)
     said = facts(page)
     assert (said["変更の理由"], str(clerk) in said["提出者"]) == ("連絡先を追加するため", True)
     assert str(head) in said["課長の承認"]
     assert (page.xpath("//td//del/text()"), page.xpath("//td//b[@class='chg']/text()")) == (["本籍"], ["電話番号"])
-    filings.submit(filings.send_back(draft, reason="確認のため", actor=person(Role.OFFICE)), actor=clerk)
+    transitions.submit(transitions.send_back(draft, reason="確認のため", actor=person(Role.OFFICE)), actor=clerk)
     assert facts(read(office, url))["課長の承認"].startswith("なし")
 
 
@@ -91,11 +91,11 @@ def test_a_later_start_is_proposed_as_the_first_day(office, department):
 def test_an_activity_and_a_file_say_what_changes_or_ends_on_a_later_day(office, department):
     later = timezone.localdate() + timedelta(days=40)
     activity, file = registered_activity(department, items=OLD), registered_file(department, items=OLD)
-    assert [scheduled(office, filings.page_of(one)) for one in (activity, file)] == [("", [])] * 2
+    assert [scheduled(office, transitions.page_of(one)) for one in (activity, file)] == [("", [])] * 2
     activity = activities.register_activity(submitted_change_of(activity, items=NEW), on=later, actor=SYSTEM)
     file = changed_file(file, later, items=NEW)
     for version, abolish in ((activity, activities.abolish_activity), (file, abolish_personal_file)):
-        url = filings.page_of(version)
+        url = transitions.page_of(version)
         words, (link,) = scheduled(office, url)
         assert f"{format_date(later)}から、記録項目が変わります" in words
         assert NEW in office.get(url + link).text

@@ -11,11 +11,11 @@ from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from registry.activities import links
 from registry.activities.models import ActivityVersion
-from registry.activities.procedure import filings
-from registry.file_register.interview.cells import AnswerSheet, placed_comments
-from registry.file_register.interview.steps import QUESTIONS, kind_of, tab_of, url_for
+from registry.activity_filing.cells import AnswerSheet, placed_comments
+from registry.activity_filing.questions import QUESTIONS, kind_of, tab_of, url_for
 from registry.file_register.kinds import EXCLUSIONS
 from registry.file_register.models import PersonalFileVersion
+from registry.filing.procedure import transitions
 from tests.ending import end_transaction
 from tests.file_register.factories import file_draft, registered_file
 from tests.file_register.test_interview import (
@@ -100,7 +100,7 @@ def send_back(office, version, **comments):
 
 
 def returned(office, version, **comments):
-    send_back(office, filings.submit(version, actor=SYSTEM), **comments)
+    send_back(office, transitions.submit(version, actor=SYSTEM), **comments)
 
 
 @DRAFTS
@@ -112,7 +112,7 @@ def test_every_field_and_every_cell_is_declared(department, make):
     printed = {line.key for line in AnswerSheet(draft).lines} - set(links.BOXES)
     assert printed == {field.cell for field in kind.fields if field.cell}
     for field in kind.fields:
-        if field.name in filings.register_of(draft).editable and field.question != "keeping":
+        if field.name in transitions.register_of(draft).editable and field.question != "keeping":
             assert field.name in QUESTIONS[field.question].fields
 
 
@@ -145,7 +145,7 @@ def test_each_cell_leads_to_its_question_and_back(clerk, department, own_fields,
 
 @DRAFTS
 def test_each_comment_is_answered_from_its_cell(clerk, office, department, own_fields, make):
-    version = filings.submit(make(department, has_sensitive=False), actor=SYSTEM)
+    version = transitions.submit(make(department, has_sensitive=False), actor=SYSTEM)
     keys = html.fromstring(office.get(url_for("register", version)).text).xpath("//td[last()]/button/@value")
     assert len(keys) > 14
     send_back(office, version, **dict.fromkeys(keys, "見直してください。"))
@@ -169,7 +169,7 @@ def test_each_comment_is_answered_from_its_cell(clerk, office, department, own_f
             assert cell.xpath(".//a/@href")[0] == lines[key].url
         assert clerk.post(reply.action, {"reply": "規則のとおりです。"})["Location"].endswith(f"#cell-{key}")
     assert main_button(clerk.get(url_for("submit", version))) == "提出"
-    filings.submit(version, actor=SYSTEM)
+    transitions.submit(version, actor=SYSTEM)
     assert "修正しない理由：規則のとおりです。" in office.get(url_for("register", version)).text
 
 
@@ -197,7 +197,7 @@ def test_a_mend_of_a_returned_file_reaches_its_activity_or_is_pointed_out_there(
     send(clerk, clerk.get(url_for("edit_cell_of", file, "persons")), persons="2,400人")
     send(clerk, clerk.get(url_for("edit_cell_of", file, "collection_method")), collection_method="学校から収集")
     send(clerk, clerk.get(url_for("edit_cell_of", file, "twin")), keeping="computer")
-    filings.submit(activity, actor=SYSTEM)
+    transitions.submit(activity, actor=SYSTEM)
     filing = office.get(url_for("register", file)).context["filing"]
     assert ActivityVersion.objects.get().persons == "2,400人"
     spots = [(spot.tab, spot.field) for finding in filing.findings for spot in finding.spots]

@@ -6,7 +6,7 @@ import pytest
 from django.urls import reverse
 
 from nerima_core.organization.rules import NotPermitted
-from registry.activities.models import ActivityStatus
+from registry.filing.states import ActivityStatus
 from tests.file_register.factories import file_in
 from tests.file_register.steps import STEPS
 from tests.records.cast import all_but

@@ -10,7 +10,7 @@ from django.utils import timezone
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
-from registry.activities.procedure import filings
+from registry.filing.procedure import transitions
 from tests.file_register.factories import file_draft, submitted_file
 from tests.organization.factories import DepartmentFactory, person
 from tests.reverses.running import clock
@@ -24,12 +24,12 @@ _rows, department = shared(DepartmentFactory)
 
 def submit_on(day, version):
     with patch.object(timezone, "now", clock(day)):
-        return filings.submit(version, actor=SYSTEM)
+        return transitions.submit(version, actor=SYSTEM)
 
 
 def test_hands_the_draft_to_the_office_and_clears_the_reason_of_an_earlier_return(department):
-    returned = filings.send_back(submitted_file(department), reason="記入もれ", actor=person(Role.OFFICE))
-    version = filings.submit(returned, actor=person(Role.CLERK, department))
+    returned = transitions.send_back(submitted_file(department), reason="記入もれ", actor=person(Role.OFFICE))
+    version = transitions.submit(returned, actor=person(Role.CLERK, department))
     assert (version.status, version.return_reason) == ("submitted", "")
 
 

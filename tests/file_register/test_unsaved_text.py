@@ -9,7 +9,7 @@ from django.utils import timezone
 from nerima_core.organization.models import Role
 from nerima_core.signin import buffering
 from nerima_core.signin.models import FormBuffer
-from registry.file_register.interview.steps import url_for
+from registry.activity_filing.questions import url_for
 from tests.file_register.factories import file_draft
 from tests.organization.factories import person
 from tests.registry.factories import activity_draft

@@ -9,9 +9,9 @@ from nerima_core.history.errors import ReasonRequired
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.reorganizing import reorganize
 from nerima_core.organization.rules import NotPermitted
-from registry.activities.procedure import filings
 from registry.file_register.models import PersonalFileVersion
 from registry.file_register.services.steps import abolish_personal_file, register_personal_file, revise_personal_file
+from registry.filing.procedure import transitions
 from tests.file_register.factories import STARTS, change_of, file_draft, registered_file, withdrawn_file
 from tests.registry.small_ward import SmallWard
 from tests.wards import shared
@@ -23,7 +23,7 @@ _rows, ward = shared(lambda: SmallWard(with_layouts=True))
 
 
 def call(version, actor=SYSTEM, reason=REASON):
-    return filings.withdraw(version, reason=reason, actor=actor)
+    return transitions.withdraw(version, reason=reason, actor=actor)
 
 
 @pytest.mark.parametrize("who", ["担当", "課長"])
@@ -49,7 +49,7 @@ def test_of_a_change_leaves_what_is_in_force_and_frees_it_for_a_new_change(ward)
     version = registered_file(ward.department)
     call(change_of(version, name="新しい名称"))
     again = revise_personal_file(version, reason="あらためて", actor=ward.people["担当"])
-    changed = register_personal_file(filings.submit(again, actor=SYSTEM), on=date(2024, 4, 1), actor=SYSTEM)
+    changed = register_personal_file(transitions.submit(again, actor=SYSTEM), on=date(2024, 4, 1), actor=SYSTEM)
     assert list(PersonalFileVersion.objects.as_of(STARTS)) == [version]
     assert list(PersonalFileVersion.objects.as_of(date(2024, 4, 1))) == [changed]
 

@@ -7,7 +7,7 @@ from django.urls import reverse
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.permissions import RULES
-from registry.activities.procedure import filings
+from registry.filing.procedure import transitions
 from registry.records.models import RenewalBatch
 from tests.forms.served import form_at
 from tests.incidents.desk_user import officer_with_policy
@@ -62,7 +62,7 @@ def test_the_approval_page_of_an_approved_activity_leads_to_it_but_stays_closed_
 def test_what_was_typed_for_a_late_step_is_given_back_under_its_label():
     version = submitted_activity()
     served = form_at(Visitor(person(Role.OFFICE)), reverse("register_activity", args=[version.pk]), "差戻し")
-    filings.withdraw(version, reason="見本", actor=SYSTEM)
+    transitions.withdraw(version, reason="見本", actor=SYSTEM)
     page = Page("", served.send({"return_reason": "目的を直してください。"}))
     typed = {words_of(term): words_of(term.getnext()) for term in page.root.xpath("//main//dt")}
     assert (page.status, typed["差戻しの理由"]) == (409, "目的を直してください。")

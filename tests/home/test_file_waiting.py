@@ -10,9 +10,9 @@ from django.urls import reverse
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
-from registry.activities.procedure import filings
 from registry.file_register.services.publishing import remove_file_entry
 from registry.file_register.services.steps import abolish_personal_file
+from registry.filing.procedure import transitions
 from tests.client import Client
 from tests.file_register.factories import counted, file_draft, published, registered_file, submitted_file
 from tests.home.dashboards import groups
@@ -52,7 +52,7 @@ def test_of_the_office_shows_submitted_files_but_not_the_drafts_of_departments(d
 @pytest.mark.parametrize("role", [Role.CLERK, Role.HEAD])
 def test_of_a_department_shows_its_drafts_with_returned_ones_first(role, department):
     file_draft(department, name="下書き")
-    filings.send_back(submitted_file(department, name="差戻し"), reason="記録範囲が不明", actor=person(Role.OFFICE))
+    transitions.send_back(submitted_file(department, name="差戻し"), reason="記録範囲が不明", actor=person(Role.OFFICE))
     file_draft(section("ほかの課"), name="ほかの下書き")
     assert waiting(person(role, department)) == {
         "file_drafts": (2, ["差戻し", "下書き"], "/personal-files/?state=draft"),

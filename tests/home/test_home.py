@@ -13,7 +13,7 @@ from nerima_core.common.wareki import format_date
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from oversight.audits.models import TrailCheck
-from registry.activities.procedure import filings
+from registry.filing.procedure import transitions
 from registry.records.models import ReminderDay
 from registry.records.proposals.services import steps
 from registry.records.proposals.services.drafting import edit_proposal
@@ -105,7 +105,7 @@ def test_of_the_office_shows_submitted_businesses_but_not_the_drafts_of_departme
 
 def test_of_a_department_shows_its_businesses_that_came_back(department):
     version = submitted_activity(department, name="差し戻された業務")
-    filings.send_back(version, reason="対象者が広すぎます。", actor=person(Role.OFFICE))
+    transitions.send_back(version, reason="対象者が広すぎます。", actor=person(Role.OFFICE))
     (task,) = listed(opened(person(Role.CLERK, department)))["activity_drafts"]
     assert (task.title, task.verb) == ("差し戻された業務", "差戻しに対応する")
     assert task.step_url == reverse("resume_activity", args=[version.pk])

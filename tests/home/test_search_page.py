@@ -12,8 +12,9 @@ from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role, Succession
 from nerima_core.search import queries
 from nerima_privacy.home import searching
-from registry.activities.models import ActivityStatus, ActivityVersion
+from registry.activities.models import ActivityVersion
 from registry.activities.services import register_activity
+from registry.filing.states import ActivityStatus
 from tests.file_register.factories import changed_file, registered_file
 from tests.organization.factories import DepartmentFactory, person
 from tests.registry.factories import activity_draft, registered_activity, submitted_change_of

@@ -18,7 +18,7 @@ from nerima_core.web.tasks.registry import sources_for
 from nerima_privacy.home import shortcuts
 from nerima_privacy.home.inbox import _arranged, _read
 from nerima_privacy.home.worklist.week import folds, sections
-from registry.activities.procedure import filings
+from registry.filing.procedure import transitions
 from tests.client import Client
 from tests.incidents.factories import reported
 from tests.organization.factories import AssignmentFactory, person
@@ -56,7 +56,9 @@ def signed_in(user):
 
 
 def returned(department, name):
-    return filings.send_back(submitted_activity(department, name=name), reason="見本の理由", actor=person(Role.OFFICE))
+    return transitions.send_back(
+        submitted_activity(department, name=name), reason="見本の理由", actor=person(Role.OFFICE)
+    )
 
 
 def headed(own, today=TODAY):

@@ -20,9 +20,9 @@ from nerima_core.organization.permissions import RULES
 from nerima_core.organization.permissions.outcomes import OUTCOMES
 from oversight.audits.services.planning import drop_audit, plan_audit
 from oversight.safeguards.services.plans import send_self_checks
-from registry.activities.procedure import filings
 from registry.activities.services import register_activity, request_activity_abolition
 from registry.file_register.services.drafting import create_personal_file
+from registry.filing.procedure import transitions
 from registry.records.proposals.services.steps import withdraw_proposal
 from registry.records.sheets.kinds import OUT_OF_PURPOSE
 from tests.disclosures.factories import RECEIVED_ON, received
@@ -73,9 +73,9 @@ def section(db):
 def test_a_return_and_a_registration_reach_the_department_and_whoever_submitted_for_it(section):
     clerk, stranger = person(Role.CLERK, section), person(Role.CLERK)
     asker, officer = person(Role.OFFICE), person(Role.OFFICE)
-    version = filings.submit(activity_draft(section, name="収納"), actor=asker)
-    filings.send_back(version, reason="不備", actor=officer)
-    filings.submit(version, actor=asker)
+    version = transitions.submit(activity_draft(section, name="収納"), actor=asker)
+    transitions.send_back(version, reason="不備", actor=officer)
+    transitions.submit(version, actor=asker)
     register_activity(version, on=date(2025, 4, 1), number="0301-12", actor=officer)
     assert heard(clerk) == heard(asker)
     assert heard(clerk) == [
@@ -91,15 +91,15 @@ def test_a_file_that_takes_a_step_with_its_activity_is_no_second_notice(section)
     lead = activity_draft(section, name="収納")
     given = {"department": section, "values": VALUES, "activities": [lead.activity]}
     file = create_personal_file(**given, actor=clerk)
-    for step in (partial(filings.send_back, reason="不備"), partial(filings.register, on=date(2025, 4, 1))):
-        filings.submit(lead, actor=clerk)
+    for step in (partial(transitions.send_back, reason="不備"), partial(transitions.register, on=date(2025, 4, 1))):
+        transitions.submit(lead, actor=clerk)
         with request_id(uuid4().hex):
             step(lead, actor=officer)
     file.refresh_from_db()
     assert (file.status, [text[:6] for text in heard(clerk)]) == ("registered", ["業務「収納」"] * 2)
     lead.refresh_from_db()
     request = request_activity_abolition(lead, on=date(2025, 10, 1), reason="終了", actor=clerk)
-    filings.register(request, on=request.ends_on, actor=officer)
+    transitions.register(request, on=request.ends_on, actor=officer)
     file.refresh_from_db()
     assert (file.valid_to, [text[:9] for text in heard(clerk)[2:]]) == (request.ends_on, ["業務「収納」の廃止"])
 
@@ -160,6 +160,6 @@ def test_whoever_had_a_task_on_it_hears_of_a_withdrawal(section):
     for one in (proposal, proposals.draft(department=section)):
         withdraw_proposal(one, reason="中止", actor=person(Role.CLERK, one.department))
     assert heard(officer) == heard(provider) == [f"案件「{proposal.title}」が取り下げられました。"]
-    version = filings.submit(activity_draft(section, name="収納"), actor=officer)
-    filings.withdraw(version, reason="中止", actor=person(Role.CLERK, section))
+    version = transitions.submit(activity_draft(section, name="収納"), actor=officer)
+    transitions.withdraw(version, reason="中止", actor=person(Role.CLERK, section))
     assert [text[:6] for text in heard(officer)[1:] if "取り下げ" in text] == ["業務「収納」"]

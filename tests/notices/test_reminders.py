@@ -18,7 +18,7 @@ from nerima_core.organization.models import Role, User
 from nerima_core.web.tasks import reminders
 from nerima_core.web.tasks.queries import dues
 from nerima_privacy.home.inbox import inbox_of
-from registry.activities.procedure import filings
+from registry.filing.procedure import transitions
 from tests.audits.factories import found, reported
 from tests.complaints.factories import complaint
 from tests.disclosures.factories import received
@@ -104,7 +104,7 @@ def test_many_alike_are_one_notice_before_the_day_and_one_after_it(night):
 def test_a_new_task_tells_its_owners_once_but_not_who_made_it_and_a_second_waits_a_day(night):
     night(MONDAY)
     section, author, colleague = DepartmentFactory(), person(Role.OFFICE), person(Role.OFFICE)
-    first = filings.submit(activity_draft(section, name="一つ目"), actor=author)
+    first = transitions.submit(activity_draft(section, name="一つ目"), actor=author)
     hourly.run(timezone.now())
     assert len(notices(colleague, "一つ目")) == 1
     submitted_activity(section, name="二つ目")
@@ -112,9 +112,9 @@ def test_a_new_task_tells_its_owners_once_but_not_who_made_it_and_a_second_waits
         night(after(days))
     assert [[days for days, _ in notices(colleague, name)] for name in ("一つ目", "二つ目")] == [[0], [1]]
     assert notices(author, "一つ目") == []
-    filings.send_back(first, reason="不備", actor=colleague)
+    transitions.send_back(first, reason="不備", actor=colleague)
     night(after(3))
-    filings.submit(first, actor=author)
+    transitions.submit(first, actor=author)
     night(after(4))
     assert [days for days, _ in notices(colleague, "一つ目")] == [0, 4]
 
@@ -123,10 +123,10 @@ def test_what_is_returned_and_comes_back_on_the_same_day_arrives_again(night):
     night(MONDAY)
     section = DepartmentFactory()
     clerk, officer = person(Role.CLERK, section), person(Role.OFFICE)
-    version = filings.submit(activity_draft(section), actor=clerk)
+    version = transitions.submit(activity_draft(section), actor=clerk)
     night(MONDAY)
-    filings.send_back(version, reason="不備", actor=officer)
-    night(MONDAY, lambda day: filings.submit(version, actor=clerk), hour=14)
+    transitions.send_back(version, reason="不備", actor=officer)
+    night(MONDAY, lambda day: transitions.submit(version, actor=clerk), hour=14)
     for days in (1, 2):
         night(after(days))
     assert [days for days, _ in notices(officer, "業務登録を審査する")] == [0, 1]

@@ -17,7 +17,7 @@ from nerima_core.organization.permissions.outcomes import OUTCOMES
 from nerima_core.web.tasks import reminders
 from nerima_core.web.tasks.notices import read_done
 from nerima_core.web.tasks.registry import sources_for
-from registry.activities.procedure import filings
+from registry.filing.procedure import transitions
 from registry.records.proposals.services.steps import request_approval
 from tests.layers import own_apps
 from tests.organization.factories import DepartmentFactory, person
@@ -54,13 +54,13 @@ def test_a_request_for_approval_is_read_for_every_head_once_anybody_has_settled_
 def test_a_return_is_read_once_it_is_handed_in_again_and_so_is_a_reminder_of_several():
     today, section = timezone.localdate(), DepartmentFactory()
     clerk, officer = person(Role.CLERK, section), person(Role.OFFICE)
-    first, second = (filings.submit(activity_draft(section), actor=clerk) for _ in range(2))
+    first, second = (transitions.submit(activity_draft(section), actor=clerk) for _ in range(2))
     reminders.send_all(today)
-    filings.send_back(first, reason="不備", actor=officer)
+    transitions.send_back(first, reason="不備", actor=officer)
     assert (read_done(today), len(unread(clerk)), len(unread(officer))) == (0, 1, 1)
-    filings.send_back(second, reason="不備", actor=officer)
+    transitions.send_back(second, reason="不備", actor=officer)
     assert (read_done(today), len(unread(clerk)), unread(officer)) == (1, 2, [])
-    filings.submit(first, actor=clerk)
+    transitions.submit(first, actor=clerk)
     reminders.send_hourly(today)
     assert [text for text in unread(clerk) if "差し戻" in text] == [f"業務「{second.name}」が差し戻されました。"]
 

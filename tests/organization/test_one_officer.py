@@ -15,9 +15,9 @@ from nerima_core.organization import rules
 from nerima_core.organization.models import Role, User
 from nerima_core.organization.paper_approvals import SKIPPED, PaperApproval, PaperApprovalMissing
 from oversight.safeguards.services import self_checks
-from registry.activities.procedure import filings
 from registry.activities.services import register_activity
 from registry.file_register.services.steps import register_personal_file
+from registry.filing.procedure import transitions
 from registry.records.proposals.services.conditions import fulfil_conditions
 from registry.records.proposals.services.settling import accept_proposal, decide_proposal
 from registry.records.proposals.services.steps import request_approval, submit_proposal
@@ -34,7 +34,7 @@ from tests.seeds import seed_layouts
 from tests.writes import refused, rolled_back
 
 pytestmark = pytest.mark.django_db
-SUBMIT = {"activity": filings.submit, "personal_file": filings.submit}
+SUBMIT = {"activity": transitions.submit, "personal_file": transitions.submit}
 
 
 @pytest.fixture

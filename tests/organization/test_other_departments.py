@@ -11,7 +11,7 @@ from django.urls import reverse
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from registry.activities import services as activities
-from registry.activities.procedure import filings
+from registry.filing.procedure import transitions
 from registry.records.proposals.services import steps
 from registry.records.review.services.comments import Place, comment_on_proposal
 from registry.records.sheets.kinds import LINKAGE
@@ -116,7 +116,7 @@ def comments(department, reviewer):
     line = SimpleNamespace(version=version, key="purpose", label="業務の目的", text=version.purpose)
     version = return_filing(version, reason="", comments=[(line, COMMENT)], actor=reviewer)
     version = activities.edit_activity(version, values={"purpose": "改めた目的"}, lock=version.lock, actor=reviewer)
-    activities.register_activity(filings.submit(version, actor=SYSTEM), on=date(2025, 4, 1), actor=SYSTEM)
+    activities.register_activity(transitions.submit(version, actor=SYSTEM), on=date(2025, 4, 1), actor=SYSTEM)
     return {
         "comment_on_returned_record": reverse("proposal_history", args=[returned.proposal_id]),
         "comment_on_record_in_force": reverse("record_history", args=[LINKAGE, mended.pk]) + "?cell=purpose",

@@ -13,9 +13,10 @@ from nerima_core.organization.models import Ward
 from nerima_privacy.public import setting
 from nerima_privacy.public.models import PublicPolicy, SiteExport
 from nerima_privacy.public.site import catalog, services
-from registry.activities.models import Activity, ActivityStatus, ActivityVersion, CollectingForm
+from registry.activities.models import Activity, ActivityVersion, CollectingForm
 from registry.file_register.kinds import PublicRegister
 from registry.file_register.models import FileCount, PersonalFile, PersonalFileVersion, PublicEntry, PublishedState
+from registry.filing.states import ActivityStatus
 from tests.file_register.factories import token
 
 STARTS = date(2023, 4, 1)

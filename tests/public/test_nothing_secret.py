@@ -43,9 +43,10 @@ from nerima_privacy.reports import sheets
 from nerima_privacy.reports.models import AnnualReport, Erratum
 from oversight.assessments.services.public_entries import show_assessment
 from oversight.assessments.services.sheets import attach_assessment_sheet
-from registry.activities.models import ActivityStatus, ActivityVersion, CollectingForm
+from registry.activities.models import ActivityVersion, CollectingForm
 from registry.file_register.kinds import PublicRegister
 from registry.file_register.models import FileCount, FilePolicy, PersonalFileVersion
+from registry.filing.states import ActivityStatus
 from tests.assessments import factories as works
 from tests.client import Client
 from tests.councils import letters as council_letters

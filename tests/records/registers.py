@@ -11,9 +11,9 @@ from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from registry.activities import services as activities
 from registry.activities.corrections import correct_activity
-from registry.activities.procedure import filings
-from registry.file_register.interview.steps import url_for
+from registry.activity_filing.questions import url_for
 from registry.file_register.services.corrections import correct_personal_file
+from registry.filing.procedure import transitions
 from registry.records.filings.links import question_url
 from registry.records.proposals.services import steps
 from registry.records.register.services.amending import correct_record
@@ -84,7 +84,7 @@ class Activity(Record):
         self.version = self.register(self.department, items="氏名")
         self.clerk = Visitor(person(Role.CLERK, self.department))
         self.items_url = url_for("revise", self.version) + "?cell=items"
-        self.page_url = filings.page_of(self.version)
+        self.page_url = transitions.page_of(self.version)
         self.draft = None
 
     def change_from_soon(self, **values):
@@ -92,7 +92,7 @@ class Activity(Record):
 
     def hand_in(self, to_head=False):
         self.draft = self.draft or self.change_of(self.version, purpose="別の目的")
-        filings.submit(self.draft, actor=SYSTEM, to="awaiting_head" if to_head else "submitted")
+        transitions.submit(self.draft, actor=SYSTEM, to="awaiting_head" if to_head else "submitted")
 
     def url(self, step):
         return url_for({"check": "submit", "accept": "register"}.get(step, step), self.draft)

@@ -8,8 +8,8 @@ from nerima_core.common.wareki import format_date
 from nerima_core.history.writing import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
-from registry.activities.coming import timeline_of
 from registry.activities.misfits import queries
+from registry.filing.timeline import timeline_of
 from registry.records.contracts.services.supervision import add_supervision
 from registry.records.proposals.services import settling
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING, PROVISION

@@ -13,7 +13,7 @@ from nerima_core.web.steps import current
 from registry.activities import services
 from registry.activities.misfits.queries import of_departments
 from registry.activities.models import ActivityVersion
-from registry.activities.procedure import filings
+from registry.filing.procedure import transitions
 from registry.records.filings.links import question_url
 from registry.records.proposals.forms.proposals import AddRecordsForm
 from registry.records.proposals.services import drafting
@@ -59,7 +59,7 @@ def start(client, url, proposal, name):
 
 
 def register(version, number=NUMBER):
-    filings.submit(version, actor=SYSTEM)
+    transitions.submit(version, actor=SYSTEM)
     return services.register_activity(version, on=STARTS, number=number, actor=person(Role.OFFICE))
 
 
@@ -75,11 +75,11 @@ def test_a_registration_started_from_the_proposal_is_its_step_and_reaches_the_sh
     assert (at_home(user), button(office, proposal)) == (["unregistered"], None)
     url = button(clerk, proposal).url
     assert clerk.get(url).context["form"]["name"].value() == name
-    filings.withdraw(start(clerk, url, proposal, name), reason="誤り", actor=SYSTEM)
+    transitions.withdraw(start(clerk, url, proposal, name), reason="誤り", actor=SYSTEM)
     assert at_home(user) == ["unregistered"]
     version = start(clerk, button(clerk, proposal).url, proposal, name)
     assert (at_home(user), button(clerk, proposal).label) == (["activity_drafts"], "業務登録を提出")
-    filings.submit(version, actor=SYSTEM)
+    transitions.submit(version, actor=SYSTEM)
     assert (button(clerk, proposal), button(office, proposal).label) == (None, "業務登録を審査")
     office.post(button(office, proposal).url, {"number": NUMBER, "on": "R3.4.1"})
     record = the_record(proposal)

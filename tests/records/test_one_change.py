@@ -11,12 +11,12 @@ from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.printing.models import SheetLayout
-from registry.activities.coming import Plan
 from registry.activities.misfits import queries
 from registry.activities.models import PlanChange
-from registry.activities.plans import services as plans
-from registry.activities.plans.menu import plan_url
 from registry.activities.services import register_activity
+from registry.filing.plan_changes import services as plans
+from registry.filing.plan_changes.change_menu import plan_url
+from registry.filing.timeline import Plan
 from registry.records.filings.links import question_url
 from registry.records.filings.services import change_title
 from registry.records.models import OutsourcingVersion

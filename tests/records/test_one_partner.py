@@ -13,11 +13,11 @@ from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.history.writing import SYSTEM, Write, writing
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
-from registry.activities.coming import Plan, timeline_of
 from registry.activities.copies import jobs, queries
 from registry.activities.copies.services import undo_entry_update, update_entries
 from registry.activities.misfits import queries as misfits
 from registry.activities.models import EntryUpdate
+from registry.filing.timeline import Plan, timeline_of
 from registry.records.filings.links import question_url
 from registry.records.models import OutsourcingVersion, Partner
 from registry.records.partners.periods import PARTNER_KINDS, company_periods

@@ -23,9 +23,9 @@ from nerima_core.organization import rules
 from nerima_core.organization.models import Role
 from nerima_core.web.sheet_margins import read_sheet
 from nerima_privacy.reports.holdings import REGISTERS, holdings
-from registry.activities.coming import Plan
-from registry.activities.plans.services import accept_plan_change
 from registry.activities.transfers.services import complete_due_transfers, transfer_activity
+from registry.filing.plan_changes.services import accept_plan_change
+from registry.filing.timeline import Plan
 from registry.records.contracts.services import renewals
 from registry.records.partners.changes import PartnerChange
 from registry.records.partners.names import partner_named

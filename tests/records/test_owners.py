@@ -20,11 +20,11 @@ from nerima_core.organization import rules
 from nerima_core.organization.models import Department, Role
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from registry.activities.models import ActivityVersion
-from registry.activities.procedure.corrections import correct_abolition, undo_abolition
 from registry.activities.services import abolish_activity, register_activity, revise_activity
 from registry.activities.signals import activity_moved
 from registry.activities.transfers.services import complete_due_transfers, transfer_activity, undo_activity_transfer
 from registry.file_register.services.steps import abolish_personal_file, revise_personal_file
+from registry.filing.procedure.corrections import correct_abolition, undo_abolition
 from registry.records import upgrading
 from registry.records.contracts.services import renewals
 from registry.records.importing.businesses import Business

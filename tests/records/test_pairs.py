@@ -12,13 +12,13 @@ from nerima_core.notices.models import Notice
 from nerima_core.organization import reassignment
 from nerima_core.organization.models import Assignment, Role
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
-from registry.activities.coming import Plan
 from registry.activities.models import ActivityVersion, PlanChange
-from registry.activities.plans import services as plans
-from registry.activities.plans.menu import plan_url
-from registry.activities.procedure import filings
 from registry.activities.services import request_activity_abolition
 from registry.activities.transfers.services import transfer_activity
+from registry.filing.plan_changes import services as plans
+from registry.filing.plan_changes.change_menu import plan_url
+from registry.filing.procedure import transitions
+from registry.filing.timeline import Plan
 from registry.records.contracts.services import contracts, renewals
 from registry.records.filings.links import question_url
 from registry.records.models import Linkage, LinkageVersion, OutsourcingVersion, RenewalBatch, RenewalLine
@@ -207,8 +207,8 @@ def test_a_contract_that_runs_out_takes_its_link(until):
 def test_the_ends_that_come_with_an_abolition_show_no_approval_of_their_own():
     ward = filed(until=None)
     request = request_activity_abolition(ward.activity, on=TODAY, reason="事業の終了", actor=ward.clerk)
-    filings.approve(request, actor=ward.head)
-    filings.register(request, on=TODAY, actor=ward.office)
+    transitions.approve(request, actor=ward.head)
+    transitions.register(request, on=TODAY, actor=ward.office)
     page = ward.visitor.open(following(ward.contract).proposal.get_absolute_url()).response
     done = [step.title for step in page.context["steps"] if step.done]
     assert (done[:2], "課長の承認" in done, "紙から登録" in page.text) == (["記録票の入力", "提出"], False, False)

@@ -10,8 +10,8 @@ from nerima_core.history.errors import DomainError, StaleEdit
 from nerima_core.history.writing import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
-from registry.activities.procedure.corrections import undo_registration
 from registry.activities.services import register_activity
+from registry.filing.procedure.corrections import undo_registration
 from registry.records.contracts.services import partners, successions
 from registry.records.models import Partner
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING

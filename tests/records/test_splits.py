@@ -17,8 +17,6 @@ from nerima_core.organization.moves.cancellations import cancel_change
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from nerima_privacy.reports.holdings import holdings
 from registry.activities.models import ActivityVersion, CollectingForm
-from registry.activities.procedure import filings
-from registry.activities.procedure.corrections import undo_abolition
 from registry.activities.purpose_notices.services import edit_purpose_notice
 from registry.activities.services import register_activity, request_activity_abolition
 from registry.activities.transfers.holders import split_heirs_of_each
@@ -28,6 +26,8 @@ from registry.file_register import duties
 from registry.file_register.services.corrections import correct_personal_file
 from registry.file_register.services.drafting import link_file_activity
 from registry.file_register.services.steps import abolish_personal_file
+from registry.filing.procedure import transitions
+from registry.filing.procedure.corrections import undo_abolition
 from registry.records import upgrading
 from registry.records.contracts.yearly_contracts import marked_lines, open_batch
 from registry.records.importing.businesses import Business
@@ -251,7 +251,7 @@ def test_the_half_that_ends_its_activity_leaves_a_common_file_to_the_other(ward)
     _, second = split(ward)
     version = ward.business.activity.versions.as_of(TODAY).get()
     request = request_activity_abolition(version, on=TODAY, reason="終了", actor=fresh(ward.taker))
-    filings.register(filings.approve(request, actor=SYSTEM), on=TODAY, actor=SYSTEM, publish=True)
+    transitions.register(transitions.approve(request, actor=SYSTEM), on=TODAY, actor=SYSTEM, publish=True)
     left = now(ward.common)
     assert (left.department, left.section_name, left.activities) == (second, second.full_name, [ward.other.activity])
 

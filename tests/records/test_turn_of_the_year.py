@@ -9,9 +9,9 @@ from nerima_core.common.wareki import PartialDate
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
-from registry.activities.coming import Plan
-from registry.activities.plans import services as plans
 from registry.activities.transfers.services import transfer_activity
+from registry.filing.plan_changes import services as plans
+from registry.filing.timeline import Plan
 from registry.records.contracts import yearly_contracts
 from registry.records.contracts.services import renewals
 from registry.records.importing.services.completing import missing_fields

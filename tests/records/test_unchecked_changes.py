@@ -13,8 +13,8 @@ from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import AccessChange, Role
 from nerima_core.organization.paper_approvals import SKIPPED, PaperApproval
 from oversight.audits.trail import backlog, indexing, unchecked
-from registry.activities.procedure import filings
 from registry.activities.services import abolish_activity, register_activity, request_activity_abolition
+from registry.filing.procedure import transitions
 from registry.records.importing.services.completing import complete_record
 from registry.records.proposals.services import settling, steps
 from tests.councils.factories import TermFactory, meeting_of
@@ -71,7 +71,7 @@ def test_the_only_officer_s_paper_approval_is_listed_once_for_each_subject(clien
     proposal = steps.submit_proposal(
         written_by(officer, department), actor=officer, on_paper=approval, on=timezone.localdate()
     )
-    version = filings.submit(activity_draft(department), actor=officer)
+    version = transitions.submit(activity_draft(department), actor=officer)
     register_activity(version, on=timezone.localdate(), actor=officer, on_paper=approval)
     assert listed() == [("紙の決裁", "activityversion", version.pk), ("紙の決裁", "proposal", proposal.pk)]
     client.force_login(officer)
@@ -81,8 +81,8 @@ def test_the_only_officer_s_paper_approval_is_listed_once_for_each_subject(clien
 def test_a_registration_is_listed_only_where_its_submitter_registers_it():
     officer, department = person(Role.OFFICE), made.section("住民課")
     AssignmentFactory(user=officer, department=department, role=Role.CLERK)
-    own = filings.submit(activity_draft(department), actor=officer)
-    other = filings.submit(activity_draft(department), actor=person(Role.CLERK, department))
+    own = transitions.submit(activity_draft(department), actor=officer)
+    other = transitions.submit(activity_draft(department), actor=person(Role.CLERK, department))
     for version in (own, other):
         register_activity(version, on=timezone.localdate(), actor=officer)
     assert listed() == [("自己承認", "activityversion", own.pk)]
@@ -106,9 +106,9 @@ def test_a_filing_is_listed_where_its_head_approves_their_own_and_a_requested_ab
     today, version = timezone.localdate(), registered_activity()
     clerk, head = (person(role, version.department) for role in (Role.CLERK, Role.HEAD))
     request = request_activity_abolition(version, on=today, reason="事業の終了", actor=clerk)
-    filings.approve(request, actor=head)
-    filings.register(request, on=today, actor=person(Role.OFFICE))
-    own = filings.hand_on(activity_draft(version.department), actor=head)
+    transitions.approve(request, actor=head)
+    transitions.register(request, on=today, actor=person(Role.OFFICE))
+    own = transitions.hand_on(activity_draft(version.department), actor=head)
     assert listed() == [("自己承認", "activityversion", own.pk)]
 
 
@@ -121,7 +121,7 @@ def test_a_head_s_own_business_is_listed_where_filings_need_no_approval():
         return request_activity_abolition(registered_activity(department), on=today, reason="終了", actor=actor)
 
     abolition(clerk)
-    filings.hand_on(activity_draft(department), actor=head)  # somebody else's draft
+    transitions.hand_on(activity_draft(department), actor=head)  # somebody else's draft
     own = abolition(head)
     assert listed() == [("自ら起案して提出", "activityversion", own.pk)]
 

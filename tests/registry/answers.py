@@ -2,13 +2,13 @@
 
 from django.utils import timezone
 
-from registry.activities.cells.states import SEE_COMMENTS
 from registry.activities.misfits import queries
 from registry.activities.misfits.rules import all_rules
 from registry.activities.misfits.services import dismiss_misfit
-from registry.activities.plans import services as plans
-from registry.activities.procedure import filings
-from registry.file_register.interview.comment_services import comment_on_cell
+from registry.activity_filing.comment_services import comment_on_cell
+from registry.filing.plan_changes import services as plans
+from registry.filing.procedure import transitions
+from registry.filing.sheets.comment_base import SEE_COMMENTS
 
 
 def request_plan_change(plan, *, on, chosen=None, **options):
@@ -28,4 +28,4 @@ def return_filing(version, *, comments, actor, reason=""):
     """`comments` are pairs of a sheet's line and the reviewer's words."""
     for line, text in comments:
         comment_on_cell(line, text=text, actor=actor)
-    return filings.send_back(version, reason=reason or SEE_COMMENTS, actor=actor)
+    return transitions.send_back(version, reason=reason or SEE_COMMENTS, actor=actor)

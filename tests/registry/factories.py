@@ -8,8 +8,9 @@ from typing import Any
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Department, Role
 from registry.activities import services
-from registry.activities.models import Activity, ActivityStatus, ActivityVersion
-from registry.activities.procedure import filings
+from registry.activities.models import Activity, ActivityVersion
+from registry.filing.procedure import transitions
+from registry.filing.states import ActivityStatus
 from tests.organization.factories import DepartmentFactory, person
 
 STARTS = date(2021, 4, 1)
@@ -43,7 +44,7 @@ def activity_draft(department: Department | None = None, **values: Any) -> Activ
 
 def submitted_activity(department: Department | None = None, **values: Any) -> ActivityVersion:
     """提出済."""
-    return filings.submit(activity_draft(department, **values), actor=SYSTEM)
+    return transitions.submit(activity_draft(department, **values), actor=SYSTEM)
 
 
 def registered_activity(department: Department | None = None, on: date = STARTS, **values: Any) -> ActivityVersion:
@@ -53,12 +54,12 @@ def registered_activity(department: Department | None = None, on: date = STARTS,
 
 def withdrawn_activity(department: Department | None = None, **values: Any) -> ActivityVersion:
     """取下げ: a first draft that never became a business."""
-    return filings.withdraw(activity_draft(department, **values), reason="中止のため", actor=SYSTEM)
+    return transitions.withdraw(activity_draft(department, **values), reason="中止のため", actor=SYSTEM)
 
 
 def awaiting_activity(department: Department | None = None, **values: Any) -> ActivityVersion:
     """課長承認待ち."""
-    return filings.submit(activity_draft(department, **values), actor=SYSTEM, to=ActivityStatus.AWAITING_HEAD)
+    return transitions.submit(activity_draft(department, **values), actor=SYSTEM, to=ActivityStatus.AWAITING_HEAD)
 
 
 MAKERS = {
@@ -89,7 +90,7 @@ def change_of(version: ActivityVersion, **values: Any) -> ActivityVersion:
 
 def submitted_change_of(version: ActivityVersion, **values: Any) -> ActivityVersion:
     """A change that waits for the office."""
-    return filings.submit(change_of(version, **values), actor=SYSTEM)
+    return transitions.submit(change_of(version, **values), actor=SYSTEM)
 
 
 def form_data(**changed: Any) -> dict[str, Any]:

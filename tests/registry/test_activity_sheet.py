@@ -15,10 +15,10 @@ from nerima_core.printing.models import SheetLayout
 from registry.activities.collecting import FormEntry, edit_collecting_forms
 from registry.activities.kinds import ItemKind
 from registry.activities.links import BOXES
-from registry.activities.models import ActivityStatus
-from registry.activities.procedure import filings
 from registry.activities.services import abolish_activity, register_activity, revise_activity
 from registry.activities.transfers.services import transfer_activity
+from registry.filing.procedure import transitions
+from registry.filing.states import ActivityStatus
 from registry.records.sheets.kinds import LINKAGE
 from tests.file_register.factories import registered_file
 from tests.organization.factories import DepartmentFactory
@@ -61,7 +61,7 @@ def full(ward):
     draft = activity_draft(ward.department, **FULL)
     forms = [FormEntry("教育相談申込書", "令和4年4月版", "氏名、住所")]
     draft = edit_collecting_forms(draft, entries=forms, lock=draft.lock, actor=SYSTEM)
-    first = register_activity(filings.submit(draft, actor=SYSTEM), on=date(2021, 4, 1), actor=SYSTEM)
+    first = register_activity(transitions.submit(draft, actor=SYSTEM), on=date(2021, 4, 1), actor=SYSTEM)
     changed = register_activity(submitted_change_of(first, persons="約1,300人"), on=date(2022, 4, 1), actor=SYSTEM)
     return abolish_activity(changed, on=date(2023, 4, 1), reason="事業の終了のため", actor=SYSTEM)
 

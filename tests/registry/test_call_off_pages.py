@@ -6,8 +6,8 @@ from django.utils import timezone
 
 from nerima_core.common.wareki import format_date
 from nerima_core.history.stories import Story
-from registry.activities.coming import timeline_of
-from registry.activities.procedure import filings
+from registry.filing.procedure import transitions
+from registry.filing.timeline import timeline_of
 from tests.public.factories import public_policy
 from tests.registry.test_late_paperwork import ask, page_of
 from tests.registry.test_plans import (
@@ -58,7 +58,7 @@ def test_a_start_that_was_called_off_and_a_duplicate_are_called_what_they_are(wa
 
 
 def test_a_registration_that_was_undone_and_withdrawn_is_not_denied(ward):
-    filings.withdraw(undo(ward, ward.other), reason=WHY, actor=ward.office)
+    transitions.withdraw(undo(ward, ward.other), reason=WHY, actor=ward.office)
     assert "登録が取り消されています" in text(page_of(Visitor(ward.clerk), ward.other))
 
 

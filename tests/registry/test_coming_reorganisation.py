@@ -14,8 +14,8 @@ from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from registry.activities.models import ActivityVersion, CollectingForm
-from registry.activities.procedure import filings
 from registry.activities.services import abolish_activity, register_activity
+from registry.filing.procedure import transitions
 from tests.organization.factories import DepartmentFactory, person
 from tests.registry.factories import change_of, registered_activity, submitted_change_of
 
@@ -136,7 +136,7 @@ def test_a_change_that_was_under_way_when_the_reorganisation_came_takes_effect_b
     draft = change_of(version, name="新")
     rename(old)
     draft.refresh_from_db()
-    change = register_activity(filings.submit(draft, actor=SYSTEM), on=SOON, actor=SYSTEM)
+    change = register_activity(transitions.submit(draft, actor=SYSTEM), on=SOON, actor=SYSTEM)
     assert (change.replaces, change.department) == (version, old)
     assert [row[:2] for row in states(version)] == [("旧", "収納課"), ("新", "収納課"), ("新", "納税課")]
 
@@ -149,7 +149,7 @@ def test_the_forms_of_a_change_go_over_and_the_earlier_ones_are_taken_out(old):
     form = draft.collecting_forms.get()
     form.name = "新申告書"
     form.save_as(SYSTEM, action="edit_collecting_forms")
-    register_activity(filings.submit(draft, actor=SYSTEM), on=SOON, actor=SYSTEM)
+    register_activity(transitions.submit(draft, actor=SYSTEM), on=SOON, actor=SYSTEM)
     moved = version.activity.versions.as_of(MOVE).get()
     assert [form.name for form in moved.collecting_forms.in_use()] == ["新申告書"]
     assert moved.collecting_forms.get(is_removed=True).name == "旧申告書"
@@ -202,7 +202,7 @@ def test_on_every_day_one_version_at_most_is_in_force_and_says_what_was_changed_
     for number, day in enumerate(days, 1):
         change = draft if number == 1 and draft else change_of(newest, name=f"内容{number}")
         change.refresh_from_db()
-        newest = register_activity(filings.submit(change, actor=SYSTEM), on=day, actor=SYSTEM)
+        newest = register_activity(transitions.submit(change, actor=SYSTEM), on=day, actor=SYSTEM)
     if abolition and abolition > max(days, default=TODAY):
         abolish_activity(newest, on=abolition, reason="事業の終了", actor=SYSTEM)
     else:

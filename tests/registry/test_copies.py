@@ -29,12 +29,12 @@ from registry.activities.copies import queries, views
 from registry.activities.copies.jobs import finish_without_job
 from registry.activities.copies.services import carry_out, start_job, undo_entry_update, update_entries
 from registry.activities.models import ActivityVersion, EntryUpdate
-from registry.activities.procedure.corrections import undo_registration
-from registry.activities.procedure.effects import BuiltUpon
 from registry.activities.transfers.services import complete_due_transfers, transfer_activity
 from registry.file_register.defaults import starting_values
 from registry.file_register.models import PersonalFileVersion, PublicEntry, PublishedState
 from registry.file_register.services.publishing import correct_file_entry
+from registry.filing.procedure.corrections import undo_registration
+from registry.filing.procedure.undo_effects import BuiltUpon
 from registry.records.contracts.services.partners import create_partner, edit_partner
 from registry.records.contracts.services.successions import succeed_partner
 from tests.ending import end_transaction

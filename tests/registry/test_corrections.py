@@ -14,13 +14,13 @@ from nerima_core.organization.rules import NotPermitted
 from nerima_privacy.reports.holdings import holdings
 from registry.activities import corrections, services
 from registry.activities.corrections import ACTIVITIES
-from registry.activities.procedure import corrections as procedure
-from registry.activities.procedure import filings
-from registry.activities.procedure.effects import BuiltUpon
-from registry.activities.procedure.withdrawals import undo_withdrawal
 from registry.file_register.services import corrections as file_corrections
 from registry.file_register.services import steps as file_steps
 from registry.file_register.services.corrections import FILES
+from registry.filing.procedure import corrections as procedure
+from registry.filing.procedure import transitions
+from registry.filing.procedure.undo_effects import BuiltUpon
+from registry.filing.procedure.withdrawals import undo_withdrawal
 from tests.file_register import factories as file_factories
 from tests.registry import factories
 from tests.registry.small_ward import SmallWard
@@ -31,8 +31,8 @@ pytestmark = pytest.mark.django_db
 FIRST, CHANGED, ENDED = date(2023, 4, 1), date(2024, 4, 1), date(2025, 4, 1)
 WHY = {"reason": "入力の誤りのため", "actor": SYSTEM}
 SHARED = {
-    "submit": filings.submit,
-    "withdraw": filings.withdraw,
+    "submit": transitions.submit,
+    "withdraw": transitions.withdraw,
     "correct_day": procedure.correct_day,
     "correct_abolition": procedure.correct_abolition,
     "undo_abolition": procedure.undo_abolition,
@@ -244,7 +244,7 @@ def test_a_withdrawal_stands_against_the_other_side_and_once_the_register_has_go
     sent = kind.step("submit", kind.factories.change_of(first))
     with refused(BuiltUpon, "別の変更"):
         kind("undo_withdrawal", draft)
-    filings.withdraw(sent, reason="誤り", actor=office)
+    transitions.withdraw(sent, reason="誤り", actor=office)
     for version, actor, words in [(draft, office, "所管課が取り消します"), (sent, clerk, "情報公開課が取り消します")]:
         with refused(BuiltUpon, words):
             kind("undo_withdrawal", version, actor=actor)

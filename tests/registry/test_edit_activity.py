@@ -7,8 +7,8 @@ from django.urls import reverse
 from nerima_core.history.errors import StaleEdit
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.rules import NotPermitted
-from registry.activities.procedure import filings
 from registry.activities.services import edit_activity
+from registry.filing.procedure import transitions
 from tests.records.cast import all_but
 from tests.registry.custom_fields.factories import send
 from tests.registry.factories import activity_in, change_of, form_data, registered_activity
@@ -145,7 +145,7 @@ def test_page_says_at_the_field_that_it_is_not_the_number_of_the_business_and_ta
 def test_a_change_with_another_number_is_not_submitted(sign_in, ward):
     change, clerk = with_other_number(ward.department), ward.people["担当"]
     with refused(ValidationError):
-        filings.submit(change, actor=clerk)
+        transitions.submit(change, actor=clerk)
     answer = sign_in(clerk).post(reverse("submit_activity", args=[change.pk]))
     assert answer.status_code == 422
     assert "登録した番号は変更できません。" in answer.content.decode()

@@ -11,8 +11,8 @@ from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.rules import NotPermitted
 from registry.activities.collecting import FormEntry, edit_collecting_forms
 from registry.activities.models import CollectingForm
-from registry.activities.procedure import filings
 from registry.activities.services import register_activity
+from registry.filing.procedure import transitions
 from tests.records.cast import all_but
 from tests.registry.factories import activity_draft, activity_in, change_of
 from tests.registry.small_ward import SmallWard
@@ -64,7 +64,7 @@ def test_writes_no_history_for_a_line_that_stays_the_same(ward):
 
 def test_go_with_a_change_while_the_registered_version_keeps_its_own(ward):
     draft = call(ward.versions["draft"])
-    version = register_activity(filings.submit(draft, actor=SYSTEM), on=date(2021, 4, 1), actor=SYSTEM)
+    version = register_activity(transitions.submit(draft, actor=SYSTEM), on=date(2021, 4, 1), actor=SYSTEM)
     change = change_of(version)
     (copy,) = change.forms_in_use
     call(change, SYSTEM, FormEntry("新しい申込書", pk=copy.pk))

@@ -8,10 +8,10 @@ from django.utils import timezone
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from registry.activities import services
-from registry.activities.coming import timeline_of
-from registry.activities.procedure import filings
 from registry.activities.transfers.services import transfer_activity
 from registry.file_register.services.steps import request_file_abolition
+from registry.filing.procedure import transitions
+from registry.filing.timeline import timeline_of
 from registry.records.proposals.services import steps
 from registry.records.register.services.record_ends import end_record
 from registry.records.sheets.kinds import KINDS
@@ -61,7 +61,7 @@ def new_draft(ward, code):
 def coming(ward, code):
     if code in KINDS:
         return in_force(ward, KINDS[code], starts=MARCH)
-    return filings.register(filings.submit(new_draft(ward, code), actor=SYSTEM), on=MARCH, actor=SYSTEM)
+    return transitions.register(transitions.submit(new_draft(ward, code), actor=SYSTEM), on=MARCH, actor=SYSTEM)
 
 
 def changing(ward, row):
@@ -82,28 +82,28 @@ def ask_head(ward, row):
     if hasattr(row, "proposal"):
         steps.request_approval(row.proposal, actor=SYSTEM)
     elif row.status == "draft":
-        filings.submit(row, actor=SYSTEM, to="awaiting_head")
+        transitions.submit(row, actor=SYSTEM, to="awaiting_head")
 
 
 def approve(ward, row):
     if hasattr(row, "proposal"):
         steps.approve_proposal(row.proposal, actor=SYSTEM, on=timezone.localdate())
     elif row.status == "awaiting_head":
-        filings.approve(row, actor=ward.head)
+        transitions.approve(row, actor=ward.head)
 
 
 def send_back(ward, row):
     if hasattr(row, "proposal"):
         steps.return_proposal(row.proposal, reason=WHY, actor=ward.office)
     else:
-        filings.send_back(row, reason=WHY, actor=ward.office)
+        transitions.send_back(row, reason=WHY, actor=ward.office)
 
 
 def withdraw(ward, row):
     if hasattr(row, "proposal"):
         steps.withdraw_proposal(row.proposal, reason=WHY, actor=ward.clerk)
     else:
-        filings.withdraw(row, reason=WHY, actor=ward.clerk)
+        transitions.withdraw(row, reason=WHY, actor=ward.clerk)
 
 
 def ask_to_move(ward, row):
@@ -186,7 +186,7 @@ class Reader:
 @pytest.mark.parametrize("code", ["activity", "file"])
 def test_the_page_shows_a_submitted_change_as_it_will_be(ward, code):
     row = entry(ward, code)
-    filings.submit(changing(ward, row), actor=SYSTEM)
+    transitions.submit(changing(ward, row), actor=SYSTEM)
     for user in (ward.clerk, ward.office):
         visitor = Visitor(user)
         page = press(visitor, visitor.open(timeline_of(row).url(row)), "変更後の内容を表示")

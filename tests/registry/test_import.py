@@ -16,8 +16,8 @@ from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from nerima_core.organization.services import succeed
 from registry.activities.migrating import migrate_activities
 from registry.activities.models import Activity, ActivityVersion, CollectingForm
-from registry.activities.procedure.corrections import undo_registration
 from registry.activities.statistics import registration_status
+from registry.filing.procedure.corrections import undo_registration
 from tests.organization.factories import DepartmentFactory
 from tests.registry.factories import abolished_activity, activity_draft, registered_activity, submitted_change_of
 from tests.wards import shared

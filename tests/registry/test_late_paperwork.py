@@ -16,12 +16,12 @@ from nerima_core.organization.models import Role
 from nerima_privacy.reports.holdings import holdings
 from oversight.audits.trail import indexing
 from registry.activities import services
-from registry.activities.coming import timeline_of
 from registry.activities.models import PlanChange
-from registry.activities.plans import services as plans
-from registry.activities.plans.members import PlanGone
 from registry.activities.transfers.services import transfer_activity
 from registry.file_register.services.publishing import publish_file_entry
+from registry.filing.plan_changes import services as plans
+from registry.filing.plan_changes.plan_references import PlanGone
+from registry.filing.timeline import timeline_of
 from registry.records.misfits import MissingCertificates
 from registry.records.models import SurveyRow
 from registry.records.proposals.services import settling, steps

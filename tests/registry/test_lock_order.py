@@ -11,9 +11,9 @@ from django.db import connection, connections, transaction
 from nerima_core.history.writing import SYSTEM
 from registry.activities import services
 from registry.activities.models import Activity, ActivityVersion, PlanChange
-from registry.activities.plans import services as plans
-from registry.activities.procedure import filings
 from registry.activities.transfers.services import transfer_activity
+from registry.filing.plan_changes import services as plans
+from registry.filing.procedure import transitions
 from registry.records.contracts.services.contracts import record_contract
 from registry.records.models import OutsourcingVersion, Proposal
 from registry.records.proposals.services.undoing import undo_acceptance
@@ -52,7 +52,7 @@ def test_a_step_holds_no_lock_while_it_waits_for_the_activity():
         partial(plans.accept_plan_change, asked, actor=ward.office),
         partial(services.revise_activity, march, reason=WHY, actor=ward.clerk),
         partial(services.abolish_activity, march, on=APRIL, **office),
-        partial(filings.register, submitted_change_of(ward.other, purpose="別の目的"), on=APRIL, actor=SYSTEM),
+        partial(transitions.register, submitted_change_of(ward.other, purpose="別の目的"), on=APRIL, actor=SYSTEM),
         partial(transfer_activity, ward.version, department=section("国保課"), on=TODAY, **office),
         partial(undo_acceptance, contract.proposal, **office),
         partial(record_contract, contract, values={"contract_number": "第1号"}, lock=contract.lock, actor=ward.clerk),

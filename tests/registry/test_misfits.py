@@ -21,11 +21,11 @@ from oversight.audits.precheck import precheck
 from registry.activities.corrections import correct_activity
 from registry.activities.misfits.services import undo_dismissal
 from registry.activities.models import Dismissal
-from registry.activities.procedure import filings
-from registry.activities.procedure.corrections import correct_abolition, correct_day, undo_abolition
 from registry.activities.services import abolish_activity, register_activity
 from registry.activities.transfers.services import transfer_activity
 from registry.file_register.services.steps import abolish_personal_file
+from registry.filing.procedure import transitions
+from registry.filing.procedure.corrections import correct_abolition, correct_day, undo_abolition
 from registry.records.contracts.services import contracts
 from registry.records.importing.businesses import Business
 from registry.records.models import Partner
@@ -188,7 +188,7 @@ def test_a_withdrawn_change_is_not_offered_for_a_scan_as_under_way(ward):
     client, url = browser(ward.office), reverse("view_activity", args=[ward.version.activity_id])
     change = submitted_change_of(ward.version, purpose="徴収のため")
     assert "写しを添付（手続中の変更）" in client.get(url).text
-    filings.withdraw(change, reason=REASON, actor=ward.office)
+    transitions.withdraw(change, reason=REASON, actor=ward.office)
     assert "手続中の変更" not in client.get(url).text
 
 

@@ -13,8 +13,8 @@ from councils.models import Term
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from registry.activities.models import Activity
-from registry.activities.procedure import filings
 from registry.activities.services import number_activity
+from registry.filing.procedure import transitions
 from tests.councils.factories import TermFactory
 from tests.ending import end_transaction
 from tests.organization.factories import DepartmentFactory, person
@@ -33,7 +33,7 @@ def open_form(action, make):
     version = make(department)
     officer = Visitor(person(Role.OFFICE))
     end_transaction()
-    page = officer.open(filings.register_of(version).url(version, action))
+    page = officer.open(transitions.register_of(version).url(version, action))
     assert page.root.xpath("//input[@name='number']/@value") == [OFFERED]
     return officer, page, registered_activity(department, name="先に付番する業務")
 

@@ -16,17 +16,17 @@ from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from nerima_core.organization.reorganizing import reorganize
 from registry.activities import services
-from registry.activities.coming import timeline_of
 from registry.activities.copies import queries as copies
 from registry.activities.copies.jobs import finish_without_job
 from registry.activities.copies.services import update_entries
 from registry.activities.misfits import queries
 from registry.activities.models import ActivityVersion, PlanChange
-from registry.activities.plans import services as plans
-from registry.activities.procedure import filings
-from registry.activities.procedure.corrections import undo_abolition, undo_registration
 from registry.file_register.services.drafting import create_personal_file, edit_personal_file
 from registry.file_register.services.steps import abolish_personal_file, revise_personal_file
+from registry.filing.plan_changes import services as plans
+from registry.filing.procedure import transitions
+from registry.filing.procedure.corrections import undo_abolition, undo_registration
+from registry.filing.timeline import timeline_of
 from registry.records.misfits import MissingCertificates
 from registry.records.proposals.services import settling, steps, undoing
 from registry.records.register.services.amending import revise_record
@@ -104,7 +104,7 @@ def change(ward, row, day, **values):
         edit_personal_file(draft, values=values, lock=draft.lock, actor=ward.clerk)
     else:
         return made.the_record(notified(draft_change(ward, row, day, **values).proposal))
-    return filings.register(filings.submit(draft, actor=SYSTEM), on=day, actor=ward.office)
+    return transitions.register(transitions.submit(draft, actor=SYSTEM), on=day, actor=ward.office)
 
 
 def end(ward, row, day, route=Route.NOTIFICATION):
@@ -321,7 +321,7 @@ def coming_activity(ward):
         actor=SYSTEM,
         activities=[lead.activity],
     )
-    filings.submit(file, actor=SYSTEM)
+    transitions.submit(file, actor=SYSTEM)
     lead = services.register_activity(lead, on=FEBRUARY, actor=SYSTEM)
     return [lead, file, in_force(ward, OUTSOURCING, of=lead, starts=FEBRUARY)]
 
@@ -528,7 +528,7 @@ def test_another_departments_sheet_does_not_end_with_the_activity(ward):
     own, foreign = in_force(ward, LINKAGE), in_force(ward, OUTSOURCING)
     foreign.store_as(SYSTEM, action="correct_record", reason=WHY, transferred_to=made.section("国保課"))
     asked = services.request_activity_abolition(ward.version, on=APRIL, reason=WHY, actor=ward.clerk)
-    assert filings.ending_with(asked) == [own]
+    assert transitions.ending_with(asked) == [own]
 
 
 def test_an_earlier_change_gives_the_later_version_each_answer_that_it_left_alone(ward):

@@ -7,7 +7,7 @@ from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from registry.activities import corrections, services
 from registry.activities.collecting import FormEntry, edit_collecting_forms
-from registry.activities.procedure import filings
+from registry.filing.procedure import transitions
 from tests.organization.factories import person
 from tests.registry.factories import STARTS, activity_draft, change_of
 
@@ -34,7 +34,7 @@ def test_the_department_enters_what_is_missing_and_later_versions_keep_it(client
     url = reverse("edit_collecting_forms", args=[draft.pk])
     assert client.post(url, lines | {"form-0-notice_exception": "obvious"}).status_code == 422
     assert client.post(url, lines).status_code == 303
-    version = services.register_activity(filings.submit(draft, actor=SYSTEM), on=STARTS, actor=SYSTEM)
+    version = services.register_activity(transitions.submit(draft, actor=SYSTEM), on=STARTS, actor=SYSTEM)
     change = change_of(version)
 
     def missing():

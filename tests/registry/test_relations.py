@@ -19,10 +19,10 @@ from registry.activities.misfits.relations import Relation, foreseen
 from registry.activities.misfits.rules import all_rules
 from registry.activities.misfits.services import dismiss_misfit
 from registry.activities.models import ActivityVersion
-from registry.activities.procedure import filings
-from registry.activities.procedure.corrections import correct_day, undo_registration
 from registry.activities.services import register_activity
 from registry.file_register.services.steps import register_personal_file, revise_personal_file
+from registry.filing.procedure import transitions
+from registry.filing.procedure.corrections import correct_day, undo_registration
 from registry.records.proposals.services import steps
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from registry.records.sheets.services.data_categories import confirm_data_categories
@@ -88,7 +88,7 @@ def accept(pending, on=CHANGED):
     if isinstance(pending, ActivityVersion):
         return register_activity(pending, on=on, actor=SYSTEM)
     if hasattr(pending, "file"):
-        return register_personal_file(filings.submit(pending, actor=SYSTEM), on=on, actor=SYSTEM)
+        return register_personal_file(transitions.submit(pending, actor=SYSTEM), on=on, actor=SYSTEM)
     return made.the_record(notified(pending.proposal))
 
 
@@ -254,7 +254,7 @@ def test_clerk_and_office_are_warned_of_sensitive_items_that_the_answers_deny(wa
     file.filed_with = draft
     file.save_as(SYSTEM, action="edit_personal_file")
     assert warning(ward.clerk, "submit_activity", draft).count("「病歴」「障害」") == 2
-    filings.submit(draft, actor=SYSTEM)
+    transitions.submit(draft, actor=SYSTEM)
     for route, row in (("register_activity", draft), ("register_personal_file", file)):
         assert warning(ward.office, route, row).count("「病歴」「障害」") == 2
     version, page = accept(draft), reverse("view_activity", args=[draft.activity_id])

@@ -10,12 +10,12 @@ from lxml import html
 from nerima_core.common.wareki import PartialDate
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
-from registry.activities.procedure.corrections import undo_abolition
-from registry.activities.procedure.remainders import Scope, remainders
 from registry.activities.services import abolish_activity
 from registry.activities.transfers.services import transfer_activity
 from registry.file_register.services.publishing import remove_file_entry
 from registry.file_register.services.steps import abolish_personal_file
+from registry.filing.procedure.corrections import undo_abolition
+from registry.filing.procedure.later_writes import Scope, remainders
 from registry.records.contracts.services.contracts import record_contract
 from registry.records.proposals.services import steps, undoing
 from registry.records.register.services import record_ends, reversals

@@ -5,7 +5,7 @@ from django.urls import reverse
 
 from nerima_core.history.errors import ReasonRequired
 from nerima_core.organization.rules import NotPermitted
-from registry.activities.procedure import filings
+from registry.filing.procedure import transitions
 from tests.records.cast import REASON, all_but
 from tests.registry.factories import activity_in
 from tests.registry.small_ward import SmallWard
@@ -18,7 +18,7 @@ _rows, ward = shared(lambda: SmallWard(activity_in, "draft", "submitted", "regis
 
 
 def call(version, actor, reason=REASON):
-    return filings.send_back(version, reason=reason, actor=actor)
+    return transitions.send_back(version, reason=reason, actor=actor)
 
 
 def test_makes_it_a_draft_again_and_keeps_the_reason(ward):

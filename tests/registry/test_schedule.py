@@ -3,7 +3,7 @@
 from datetime import date
 
 from registry.activities.models import ActivityVersion
-from registry.activities.schedule import scheduled_changes
+from registry.filing.scheduled_notes import scheduled_changes
 
 
 def test_a_coming_change_is_announced_on_the_version_in_force_and_not_on_one_that_has_ended():

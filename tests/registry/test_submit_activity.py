@@ -5,7 +5,7 @@ from django.urls import reverse
 
 from nerima_core.history.errors import DomainError
 from nerima_core.organization.rules import NotPermitted
-from registry.activities.procedure import filings
+from registry.filing.procedure import transitions
 from tests.records.cast import all_but
 from tests.registry.factories import activity_draft, activity_in
 from tests.registry.small_ward import SmallWard
@@ -17,7 +17,7 @@ _rows, ward = shared(lambda: SmallWard(activity_in, "draft", "submitted", "regis
 
 
 def test_makes_it_submitted_and_forgets_the_reason_of_the_last_return(ward):
-    version = filings.submit(ward.versions["draft"], actor=ward.people["担当"])
+    version = transitions.submit(ward.versions["draft"], actor=ward.people["担当"])
     assert (version.status, version.return_reason) == ("submitted", "")
     assert version.history.latest().action == "submit_activity"
 
@@ -25,26 +25,26 @@ def test_makes_it_submitted_and_forgets_the_reason_of_the_last_return(ward):
 def test_is_refused_from_every_other_state(ward):
     for status in ["submitted", "registered"]:
         with rolled_back(status), refused(NotPermitted):
-            filings.submit(ward.versions[status], actor=ward.people["担当"])
+            transitions.submit(ward.versions[status], actor=ward.people["担当"])
 
 
 def test_is_denied_to_everybody_else(ward):
     for who in all_but("担当", "課長", "情報公開課"):
         with rolled_back(who), refused(NotPermitted):
-            filings.submit(ward.versions["draft"], actor=ward.people[who])
+            transitions.submit(ward.versions["draft"], actor=ward.people[who])
 
 
 def test_changes_nothing_when_the_history_cannot_be_written(ward):
     version, clerk = ward.versions["draft"], ward.people["担当"]
     with trail_breaks():
-        filings.submit(version, actor=clerk)
+        transitions.submit(version, actor=clerk)
 
 
 def test_needs_purpose_person_in_charge_and_subjects(ward):
     version = activity_draft(ward.department, purpose="", responsible=" ", subjects="")
     clerk = ward.people["担当"]
     with refused(DomainError, "提出するには") as refusal:
-        filings.submit(version, actor=clerk)
+        transitions.submit(version, actor=clerk)
     assert "業務の目的、個人情報保護管理責任者、対象者（個人の範囲）の入力が必要です。" in str(refusal.value)
 
 

@@ -21,11 +21,11 @@ from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from nerima_privacy.reports.holdings import holdings
 from registry.activities import services, statistics
 from registry.activities.models import ActivityTransfer
-from registry.activities.procedure.corrections import correct_abolition, undo_abolition, undo_registration
-from registry.activities.procedure.effects import BuiltUpon
 from registry.activities.services import abolish_activity, register_activity
 from registry.activities.transfers.services import NotTransferable, transfer_activity, undo_activity_transfer
 from registry.file_register.services.steps import abolish_personal_file
+from registry.filing.procedure.corrections import correct_abolition, undo_abolition, undo_registration
+from registry.filing.procedure.undo_effects import BuiltUpon
 from registry.records.papers.packet import record_parts
 from registry.records.register.services.amending import revise_record
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING

@@ -12,9 +12,9 @@ from nerima_core.organization.models import Role
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from registry.activities import corrections, services
 from registry.activities.collecting import FormEntry
-from registry.activities.procedure import filings
-from registry.activities.procedure.corrections import correct_day, undo_abolition, undo_registration
-from registry.activities.procedure.effects import BuiltUpon
+from registry.filing.procedure import transitions
+from registry.filing.procedure.corrections import correct_day, undo_abolition, undo_registration
+from registry.filing.procedure.undo_effects import BuiltUpon
 from registry.records.planning.services import linking
 from registry.records.register.services.record_ends import end_activity_records
 from registry.records.sheets.kinds import LINKAGE
@@ -121,7 +121,7 @@ def test_sheets_that_waited_for_the_registration_wait_again(department):
         actor=person(Role.CLERK, department),
     )  # fmt: skip
     records.carry_on(proposal, Status.ACCEPTED)
-    version, office = filings.submit(draft, actor=SYSTEM), person(Role.OFFICE)
+    version, office = transitions.submit(draft, actor=SYSTEM), person(Role.OFFICE)
     for _ in range(2):
         services.register_activity(version, on=STARTS, actor=office)
         assert records.the_record(proposal).activity_number == NUMBER

@@ -11,10 +11,11 @@ from django.urls import reverse
 from nerima_core.exchange.lives import Entry, Life
 from nerima_core.history.writing import SYSTEM
 from registry.activities.migrating import ActivityWriter, migrate_activities
-from registry.activities.models import ActivityStatus, ActivityVersion
+from registry.activities.models import ActivityVersion
 from registry.activities.moving import move_activity
-from registry.activities.procedure import filings
 from registry.activities.services import register_activity
+from registry.filing.procedure import transitions
+from registry.filing.states import ActivityStatus
 from tests.audits.sheet_history.pages import HistoryPage
 from tests.organization.factories import DepartmentFactory
 from tests.registry.factories import (
@@ -196,7 +197,7 @@ def test_offers_no_second_change_and_no_change_of_what_was_replaced(changed, war
 
 def test_shows_the_state_as_returned_with_the_reason(ward):
     version = ward.versions["submitted"]
-    filings.send_back(version, reason="対象者が広すぎます。", actor=ward.people["情報公開課"])
+    transitions.send_back(version, reason="対象者が広すぎます。", actor=ward.people["情報公開課"])
     page = ward.client("担当").get(url(version))
     assert page.context["page"].state == ("returned", "差戻し")
     assert "対象者が広すぎます。" in page.content.decode()

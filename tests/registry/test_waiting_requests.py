@@ -18,14 +18,14 @@ from nerima_core.history.writing import SYSTEM, Write
 from nerima_core.organization.reorganizing import reorganize
 from nerima_privacy.reports.holdings import holdings
 from registry.activities import services
-from registry.activities.coming import TIMELINES, timeline_of
 from registry.activities.forms import FilingRegistrationForm
-from registry.activities.plans import services as plans
-from registry.activities.procedure import corrections, filings
 from registry.activities.scans import SCANS as ACTIVITY_SCANS
 from registry.activities.transfers.services import transfer_activity
 from registry.file_register.services.drafting import edit_personal_file
 from registry.file_register.services.steps import request_file_abolition, revise_personal_file
+from registry.filing.plan_changes import services as plans
+from registry.filing.procedure import corrections, transitions
+from registry.filing.timeline import TIMELINES, timeline_of
 from registry.records.models import Proposal
 from registry.records.proposals.services import settling, steps
 from registry.records.register.services.amending import correct_record
@@ -125,7 +125,7 @@ class Entry:
         edit = edit_personal_file if is_file else services.edit_activity
         draft = revise(self.row, reason=WHY, actor=clerk, starts_on=MARCH)
         edit(draft, values={"purpose": FILED}, lock=draft.lock, actor=clerk)
-        return partial(self.register, filings.hand_on(draft, actor=clerk))
+        return partial(self.register, transitions.hand_on(draft, actor=clerk))
 
     def file_end(self):
         options = {"reason": WHY, "actor": self.ward.clerk if self.awaits_head else self.ward.head}
@@ -150,9 +150,9 @@ class Entry:
     def register(self, filing):
         """The office leaves the day as its form proposes it."""
         if self.awaits_head:
-            filings.approve(filing, actor=self.ward.head)
+            transitions.approve(filing, actor=self.ward.head)
         filing.refresh_from_db()
-        filings.register(filing, on=FilingRegistrationForm(version=filing).initial["on"], actor=self.ward.office)
+        transitions.register(filing, on=FilingRegistrationForm(version=filing).initial["on"], actor=self.ward.office)
 
     def correct(self):
         last = self.last

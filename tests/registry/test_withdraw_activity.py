@@ -11,9 +11,9 @@ from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from nerima_core.organization.rules import NotPermitted
 from registry.activities.models import ActivityVersion
-from registry.activities.procedure import filings
 from registry.activities.services import abolish_activity, register_activity, revise_activity
 from registry.activities.statistics import registration_status
+from registry.filing.procedure import transitions
 from tests.organization.factories import DivisionFactory
 from tests.records.cast import REASON, all_but
 from tests.registry.factories import (
@@ -31,7 +31,7 @@ _rows, ward = shared(lambda: SmallWard(activity_in, "draft", "submitted", "regis
 
 
 def call(version, actor, reason=REASON):
-    return filings.withdraw(version, reason=reason, actor=actor)
+    return transitions.withdraw(version, reason=reason, actor=actor)
 
 
 def test_ends_the_version_and_keeps_the_reason_in_the_trail(ward):
@@ -83,7 +83,7 @@ def test_of_a_change_leaves_what_is_in_force_and_frees_it_for_a_new_change(ward)
     withdrawn = call(submitted_change_of(version, name="新しい名称"), ward.people["情報公開課"])
     again = revise_activity(version, reason="あらためて", actor=ward.people["担当"])
     assert again.pk != withdrawn.pk
-    changed = register_activity(filings.submit(again, actor=SYSTEM), on=date(2023, 4, 1), actor=SYSTEM)
+    changed = register_activity(transitions.submit(again, actor=SYSTEM), on=date(2023, 4, 1), actor=SYSTEM)
     assert list(ActivityVersion.objects.as_of(date(2023, 3, 31))) == [version]
     assert list(ActivityVersion.objects.as_of(date(2023, 4, 1))) == [changed]
 

@@ -25,9 +25,9 @@ from nerima_privacy.reports.annual import annual_report
 from nerima_privacy.reports.corrections import NOTHING, corrections
 from nerima_privacy.reports.models import AnnualReport
 from nerima_privacy.reports.services.annual import DoesNotAddUp, edit_annual_report
-from registry.activities.coming import Plan
-from registry.activities.plans.services import accept_plan_change, submit_plan_change
 from registry.activities.services import abolish_activity
+from registry.filing.plan_changes.services import accept_plan_change, submit_plan_change
+from registry.filing.timeline import Plan
 from tests.disclosures.factories import received
 from tests.incidents.factories import confirmed, edited, reported
 from tests.incidents.pages import boxes, signed_in

@@ -13,8 +13,9 @@ from nerima_core.organization.models import Department, Succession
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from nerima_core.search import queries, writing
 from nerima_core.search.models import SearchDocument
-from registry.activities.models import Activity, ActivityStatus, ActivityVersion, CollectingForm
+from registry.activities.models import Activity, ActivityVersion, CollectingForm
 from registry.activities.services import register_activity
+from registry.filing.states import ActivityStatus
 from tests.ending import end_transaction, written_documents
 from tests.file_register.factories import changed_file, file_draft, registered_file
 from tests.organization.factories import DepartmentFactory, DivisionFactory

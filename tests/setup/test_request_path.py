@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
-from registry.activities.models import ActivityStatus
+from registry.filing.states import ActivityStatus
 from tests.organization.factories import person
 from tests.registry.factories import submitted_activity
 from tests.seeds import seed_layouts

@@ -94,7 +94,7 @@ def companies(rows):
 
 def merged_copy(rows):
     """Reads whether another version is in force on the later day, and the field that each change has set."""
-    from registry.activities.coming import timeline_of
+    from registry.filing.timeline import timeline_of
 
     superseded = rows.get()
     day = timezone.localdate() + timedelta(days=DAYS_AHEAD)
@@ -519,7 +519,7 @@ def look_at(name, key, version):
 
 def move_and_change(row, user):
     """Its day is put off by a week, and a change is put before it. Raises Stranded."""
-    from registry.activities.coming import timeline_of
+    from registry.filing.timeline import timeline_of
     from tests.registry.test_plans import change, replan
 
     its, today = timeline_of(row), timezone.localdate()

@@ -51,8 +51,6 @@ from oversight.audits.services.trail_checks import ask_for_check
 from registry.activities.copies import queries as copies
 from registry.activities.copies.services import update_entries
 from registry.activities.models import ActivityVersion
-from registry.activities.plans.services import submit_plan_change
-from registry.activities.procedure.filings import submit
 from registry.activities.services import (
     create_activity,
     edit_activity,
@@ -60,8 +58,10 @@ from registry.activities.services import (
     request_activity_abolition,
     revise_activity,
 )
-from registry.file_register.interview.cells import AnswerSheet
-from registry.file_register.interview.comment_services import reply_to_comment
+from registry.activity_filing.cells import AnswerSheet
+from registry.activity_filing.comment_services import reply_to_comment
+from registry.filing.plan_changes.services import submit_plan_change
+from registry.filing.procedure.transitions import submit
 from registry.records.contracts.services.partners import create_partner
 from registry.records.contracts.services.successions import succeed_partner
 from registry.records.contracts.services.supervision import add_supervision

@@ -20,8 +20,8 @@ from nerima_core.organization.permissions import RULES
 from nerima_core.organization.permissions.shown import SHOWN
 from nerima_core.web.editing import ServiceView
 from registry.activities import services as activities
-from registry.activities.procedure import filings
 from registry.file_register.services.drafting import edit_personal_file
+from registry.filing.procedure import transitions
 from registry.records.proposals.services import drafting, steps
 from registry.records.proposals.views.step_base import StepView
 from tests.audits import factories as audits
@@ -136,9 +136,9 @@ def activity():
 
     def change():
         clerk = person(Role.CLERK, version.department)
-        draft = filings.send_back(version, actor=person(Role.OFFICE), **REASON)
+        draft = transitions.send_back(version, actor=person(Role.OFFICE), **REASON)
         draft = activities.edit_activity(draft, values={"purpose": "別の目的"}, lock=draft.lock, actor=clerk)
-        filings.submit(draft, actor=SYSTEM)
+        transitions.submit(draft, actor=SYSTEM)
 
     return SimpleNamespace(action="register_activity", row=version, change=change, typed={"on": "R8.4.1"})
 
@@ -147,9 +147,9 @@ def personal_file():
     version = submitted_file(purpose="最初の目的")
 
     def change():
-        draft = filings.send_back(version, actor=person(Role.OFFICE), **REASON)
+        draft = transitions.send_back(version, actor=person(Role.OFFICE), **REASON)
         draft = edit_personal_file(draft, values={"purpose": "別の目的"}, lock=draft.lock, actor=SYSTEM)
-        filings.submit(draft, actor=SYSTEM)
+        transitions.submit(draft, actor=SYSTEM)
 
     return SimpleNamespace(action="register_personal_file", row=version, change=change, typed={"on": "R8.4.1"})
 

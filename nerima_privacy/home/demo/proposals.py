@@ -12,9 +12,9 @@ from nerima_privacy.home.demo.registers import GROUND_REASON, categories
 from nerima_privacy.home.demo.scenario import ACTION, Scenario
 from nerima_privacy.home.demo.timeline import Story, Turn
 from registry.activities import services as registry
-from registry.activities.cells.states import SEE_COMMENTS
 from registry.activities.demo import ALL_FIELDS_NOTE, MARK
-from registry.activities.procedure import filings
+from registry.filing.procedure import transitions
+from registry.filing.sheets.comment_base import SEE_COMMENTS
 from registry.records.contracts.inspections import INSPECTION, overdue_inspections
 from registry.records.contracts.services import supervision
 from registry.records.interview.script import questions
@@ -139,4 +139,4 @@ def load_activity(scenario: Scenario) -> None:
     values: dict[str, Any] = {name: f"{MARK}{item[name]}" for name in ("name", "purpose", "subjects")}
     values |= {"items": item["items"], "responsible": department.head_title, "item_kinds": ["social_status"]}
     version = registry.create_activity(department=department, values=values, actor=SYSTEM, source_note=ALL_FIELDS_NOTE)
-    filings.submit(version, actor=SYSTEM)
+    transitions.submit(version, actor=SYSTEM)

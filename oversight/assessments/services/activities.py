@@ -8,7 +8,7 @@ from django.db.models import QuerySet
 from nerima_core.organization.reassignment import Transferring
 from oversight.assessments.models import AssessedWork, WorkDepartment
 from registry.activities.models import ActivityVersion
-from registry.activities.procedure.effects import Effect, named
+from registry.filing.procedure.undo_effects import Effect, named
 
 
 def shares_of(activity: int, departments: Collection[int], on: date) -> QuerySet:

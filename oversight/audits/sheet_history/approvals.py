@@ -8,8 +8,8 @@ from nerima_core.history.call_offs import CALL_OFF_START
 from nerima_core.organization import paper_approvals
 from oversight.audits.sheet_history.action_kinds import ActionKind
 from oversight.audits.sheet_history.writes import Write
-from registry.activities.coming import LATE_ACTIONS
-from registry.activities.plans.services import CALL_OFF, MOVE
+from registry.filing.plan_changes.services import CALL_OFF, MOVE
+from registry.filing.timeline import LATE_ACTIONS
 
 RENEWALS = ("approve_renewal", "submit_renewal")
 PLAN_ACCEPTANCES = (MOVE, CALL_OFF, CALL_OFF_START, *LATE_ACTIONS)

@@ -4,8 +4,8 @@ from collections.abc import Sequence
 
 from nerima_core.history.versions import VersionModel
 from oversight.audits.sheet_history.writes import Write, read_writes
-from registry.activities.coming import timeline_of
 from registry.activities.models import ActivityTransfer, EntryUpdate
+from registry.filing.timeline import timeline_of
 
 _UPDATE = "update_entries"
 _TRANSFER = "complete_activity_transfer"

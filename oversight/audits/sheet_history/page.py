@@ -31,7 +31,7 @@ from oversight.audits.sheet_history.registers.base import Entry, PageLink
 from oversight.audits.sheet_history.replay import Replay, version_key
 from oversight.audits.sheet_history.steps import Edit, Step, short_label
 from oversight.audits.sheet_history.writes import Write, read_names, read_writes
-from registry.activities.coming import timeline_of
+from registry.filing.timeline import timeline_of
 
 _DERIVED = "関連する記録から自動表示"
 _STAMPED_CELLS = ("registered_on", "changed_on", "starts_on")  # every filing sets its day

@@ -26,10 +26,10 @@ from nerima_core.printing.errors import NoLayout
 from oversight.audits.sheet_history.links import history_url
 from oversight.audits.trail import display, registers
 from registry.activities import presenting as activities
-from registry.activities.cells.states import CommentState
 from registry.activities.models import Activity, ActivityVersion, CollectingForm
 from registry.file_register import presenting as files
 from registry.file_register.models import CellComment, FileActivity, PersonalFile, PersonalFileVersion
+from registry.filing.sheets.comment_base import CommentState
 from registry.records.contracts.services.supervision import entries_of
 from registry.records.models import RecordVersion, ReviewComment
 from registry.records.register import stories

@@ -21,8 +21,8 @@ from oversight.audits.models.changes import BY_PERSON
 from oversight.audits.trail.searching import found
 from oversight.audits.trail.unusual import CORRECTIONS, SHOWN
 from registry.activities.models import ActivityVersion
-from registry.activities.procedure.steps import Status
 from registry.file_register.models import PersonalFileVersion
+from registry.filing.procedure.version_writes import Status
 from registry.records.proposals.self_approvals import OWN_FILINGS
 from registry.records.sheets.kinds import KINDS
 

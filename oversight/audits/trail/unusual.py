@@ -12,7 +12,7 @@ from nerima_core.common.working_days import is_closed
 from nerima_core.organization.permissions import RULES
 from oversight.audits.models import IndexedChange, WatchPolicy
 from oversight.audits.trail.searching import found
-from registry.activities.coming import LATE_ACTIONS
+from registry.filing.timeline import LATE_ACTIONS
 from registry.records.models import Proposal
 from registry.records.proposals.late_filings import was_filed_late
 

@@ -12,9 +12,10 @@ from nerima_core.organization.models.walking import reached
 from nerima_core.organization.renaming import with_name
 from registry.activities.copies.sources import Cause, Outdated, Source, register
 from registry.activities.corrections import ACTIVITIES
-from registry.activities.models import ActivityStatus, ActivityVersion
+from registry.activities.models import ActivityVersion
 from registry.activities.moving import move_activity, with_division
 from registry.activities.transfers.undo_log import UndoLog
+from registry.filing.states import ActivityStatus
 
 
 def cause_of(since: date | None) -> Cause:

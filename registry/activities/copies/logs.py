@@ -6,7 +6,7 @@ from hashlib import sha256
 from typing import Any
 
 from registry.activities.copies.sources import SOURCES, Source, copied_fields
-from registry.activities.models import ActivityStatus
+from registry.filing.states import ActivityStatus
 
 Logged = Mapping[str, Any]  # what `EntryUpdate.undo_log` has of one entry
 

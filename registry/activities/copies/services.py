@@ -26,8 +26,8 @@ from registry.activities.copies import logs, queries, steps
 from registry.activities.copies.logs import Logged
 from registry.activities.copies.sources import Cause, Entry
 from registry.activities.models import EntryUpdate
-from registry.activities.procedure.effects import BuiltUpon, named
-from registry.activities.procedure.steps import store
+from registry.filing.procedure.undo_effects import BuiltUpon, named
+from registry.filing.procedure.version_writes import store
 
 UPDATE, UNDO = "update_entries", "undo_entry_update"
 JOB = "entry-update"

@@ -13,10 +13,10 @@ from django.urls import reverse
 
 from nerima_core.history.models import TrackedModel
 from nerima_core.history.writing import Write
-from registry.activities.coming import Timeline
-from registry.activities.models import ActivityStatus
-from registry.activities.procedure.registers import Register
 from registry.activities.transfers.undo_log import UndoLog
+from registry.filing.procedure.registers import Register
+from registry.filing.states import ActivityStatus
+from registry.filing.timeline import Timeline
 
 SOURCES: list[type[Source]] = []
 

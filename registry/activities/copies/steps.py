@@ -19,10 +19,10 @@ from nerima_core.organization.models import Department
 from registry.activities.copies import logs, queries
 from registry.activities.copies.sources import Entry, Source, UpdateLog
 from registry.activities.models import EntryUpdate, EntryUpdateStep
-from registry.activities.procedure.effects import BuiltUpon, named
-from registry.activities.procedure.registers import notify_departments
-from registry.activities.procedure.steps import store
 from registry.activities.transfers import undo_log
+from registry.filing.procedure.registers import notify_departments
+from registry.filing.procedure.undo_effects import BuiltUpon, named
+from registry.filing.procedure.version_writes import store
 
 NAME = "変更の一括反映"
 CHANGED_SINCE = "反映の後に変更されているため、元に戻していません。"

@@ -23,8 +23,8 @@ from nerima_core.web.menu import in_menu
 from registry.activities.copies import jobs, queries, services
 from registry.activities.copies.sources import Cause, Entry
 from registry.activities.models import EntryUpdate
-from registry.activities.procedure.effects import BuiltUpon, named
-from registry.activities.procedure.forms import UndoForm
+from registry.filing.procedure.forms import UndoForm
+from registry.filing.procedure.undo_effects import BuiltUpon, named
 
 AT_ONCE = 10  # more entries are written by a job
 MOST = 4000  # entries on one page, within DATA_UPLOAD_MAX_NUMBER_FIELDS; the rest stays a task

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from nerima_core.history.writing import Write
 from registry.activities.custom_fields import values as custom_values
 from registry.activities.models import FiledVersion
-from registry.activities.procedure.registers import Register
+from registry.filing.procedure.registers import Register
 
 
 class CustomFieldRegister(Register):

@@ -10,10 +10,10 @@ from nerima_core.exchange import registers
 from nerima_core.exchange.importing.headings import heading_key
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
-from registry.activities.coming import TIMELINES
 from registry.activities.custom_fields.values import is_custom
 from registry.activities.models import CustomField
 from registry.activities.models.custom_fields import LONGEST_LABEL, Option
+from registry.filing.timeline import TIMELINES
 
 ACTION = "edit_reference"
 MOST_FIELDS = 150  # of a register: with its own columns, an export must stay within an import's MAX_COLUMNS

@@ -8,8 +8,9 @@ from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
 
 from nerima_core.printing.cells import Filler, Row
 from registry.activities.custom_fields.values import INTERNAL_MARK
-from registry.activities.models import ActivityStatus, CustomField, FiledVersion
+from registry.activities.models import CustomField, FiledVersion
 from registry.activities.models.custom_fields import Values, defined_fields
+from registry.filing.states import ActivityStatus
 
 KEY = "custom"  # among a sheet's values
 

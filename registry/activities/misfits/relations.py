@@ -12,14 +12,14 @@ from django.utils import timezone
 
 from nerima_core.common.municipality import localize
 from nerima_core.organization import modules
-from registry.activities.coming import Plan
 from registry.activities.misfits.rules import CHANGE, Misfit, Remedy, Rule, all_rules, lasts, remedy
 from registry.activities.misfits.shapes import Breach, Shape
 from registry.activities.misfits.sources import Reading, Version
-from registry.activities.models import UNDECIDED
-from registry.activities.plans.menu import plan_url
-from registry.activities.plans.services import SUBMIT
-from registry.activities.procedure.filings import REGISTERS
+from registry.filing.plan_changes.change_menu import plan_url
+from registry.filing.plan_changes.services import SUBMIT
+from registry.filing.procedure.transitions import REGISTERS
+from registry.filing.states import UNDECIDED
+from registry.filing.timeline import Plan
 
 
 class Relation(Rule):

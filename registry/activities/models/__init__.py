@@ -18,17 +18,12 @@ from registry.activities.models.dismissals import Dismissal
 from registry.activities.models.entry_updates import EntryUpdate, EntryUpdateStep
 from registry.activities.models.plan_changes import PlanChange
 from registry.activities.models.transfers import ActivityTransfer
-from registry.activities.procedure.states import HANDED_ON, UNDECIDED, UNNAMED, ActivityStatus
 
 __all__ = [
-    "HANDED_ON",
     "ONE_NOTICE",
     "OTHER_NUMBER",
-    "UNDECIDED",
-    "UNNAMED",
     "Activity",
     "ActivityScan",
-    "ActivityStatus",
     "ActivityTransfer",
     "ActivityVersion",
     "CollectingForm",

@@ -22,8 +22,8 @@ from nerima_core.organization.models import Department
 from nerima_core.organization.scoping import DepartmentScoped
 from registry.activities.kinds import ItemKind
 from registry.activities.models.custom_fields import CustomField, CustomValuesField
-from registry.activities.procedure.states import UNDECIDED, ActivityStatus
-from registry.activities.procedure.versions import RegisterVersion
+from registry.filing.procedure.base_model import RegisterVersion
+from registry.filing.states import UNDECIDED, ActivityStatus
 
 OTHER_NUMBER = "この業務の業務登録番号は %s です。登録した番号は変更できません。"
 
@@ -40,7 +40,7 @@ class FiledVersion(RegisterVersion):
     starts_on = models.DateField("変更の希望日", null=True, blank=True, editable=False)
     # Asked for the reviewers when this version changes the items. No sheet prints it, and no later version copies it.
     has_my_number = models.BooleanField("特定個人情報", null=True, blank=True, editable=False)
-    # That one had not begun, and is kept as it was registered, without a period (registry.coming).
+    # That one had not begun, and is kept as it was registered, without a period (registry.filing.timeline).
     supersedes = models.ForeignKey(
         "self", models.PROTECT, null=True, blank=True, editable=False, related_name="+", verbose_name="置き換えた版"
     )

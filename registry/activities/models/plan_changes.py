@@ -1,6 +1,6 @@
 """The table of the requests to change a plan (予定の変更), for all registers."""
 
-from registry.activities.plans.base_model import AbstractPlanChange
+from registry.filing.plan_changes.base_model import AbstractPlanChange
 
 
 class PlanChange(AbstractPlanChange):

@@ -8,8 +8,9 @@ from nerima_core.history import side_effects
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
-from registry.activities.models import UNDECIDED, CollectingForm
-from registry.activities.schedule import version_name
+from registry.activities.models import CollectingForm
+from registry.filing.scheduled_notes import version_name
+from registry.filing.states import UNDECIDED
 
 ACTION = "edit_purpose_notice"
 

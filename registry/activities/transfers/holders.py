@@ -8,7 +8,8 @@ from django.utils import timezone
 from nerima_core.organization.models import Department
 from nerima_core.organization.models.departments import split_by, successors_on, with_predecessors
 from nerima_core.organization.models.walking import reached
-from registry.activities.models import ActivityStatus, ActivityTransfer, ActivityVersion
+from registry.activities.models import ActivityTransfer, ActivityVersion
+from registry.filing.states import ActivityStatus
 
 
 def heirs(transfers: Sequence[ActivityTransfer]) -> dict[int, int]:

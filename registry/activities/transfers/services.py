@@ -30,14 +30,15 @@ from nerima_core.organization.reassignment import Share, WithActivity
 from nerima_core.organization.signals import work_moved
 from registry.activities.corrections import ACTIVITIES
 from registry.activities.departments import lasting, outlasts_department, realign
-from registry.activities.models import UNDECIDED, Activity, ActivityTransfer, ActivityVersion
-from registry.activities.plans.services import lapse_outdated
-from registry.activities.procedure.corrections import drop_move
-from registry.activities.procedure.effects import BuiltUpon, named
-from registry.activities.procedure.steps import store
+from registry.activities.models import Activity, ActivityTransfer, ActivityVersion
 from registry.activities.signals import activity_moved
 from registry.activities.transfers import undo_log
 from registry.activities.transfers.holders import heirs, heirs_of, line_of, with_successors
+from registry.filing.plan_changes.services import lapse_outdated
+from registry.filing.procedure.corrections import drop_move
+from registry.filing.procedure.undo_effects import BuiltUpon, named
+from registry.filing.procedure.version_writes import store
+from registry.filing.states import UNDECIDED
 
 
 class NotTransferable(DomainError):

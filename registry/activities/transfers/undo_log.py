@@ -9,8 +9,8 @@ from django.apps import apps
 
 from nerima_core.history.writing import Write
 from nerima_core.organization.models import Department
-from registry.activities.procedure.effects import BuiltUpon
-from registry.activities.procedure.steps import Status, rewrite
+from registry.filing.procedure.undo_effects import BuiltUpon
+from registry.filing.procedure.version_writes import Status, rewrite
 
 AGAIN = "元の課に戻すときは、改めて移管を登録してください。"
 

@@ -18,12 +18,12 @@ from nerima_core.web.forms import StepForm, area
 from registry.activities import presenting, reading
 from registry.activities.departments import lasting
 from registry.activities.models import Activity, ActivityTransfer
-from registry.activities.procedure.effects import Effect, named
-from registry.activities.procedure.forms import UndoForm, day_field
-from registry.activities.procedure.remainders import Scope
-from registry.activities.procedure.views import RemaindersMixin
 from registry.activities.transfers import services
 from registry.activities.views import ActivityStepView
+from registry.filing.procedure.forms import UndoForm, day_field
+from registry.filing.procedure.later_writes import Scope
+from registry.filing.procedure.undo_effects import Effect, named
+from registry.filing.procedure.views import RemaindersMixin
 
 SHOWN = 10  # titles of each kind
 

@@ -5,9 +5,9 @@ from django.db.models import Q
 
 from nerima_core.common.validators import reason_text
 from nerima_core.history.models import TrackedModel
-from registry.activities.cells.states import CommentState
 from registry.activities.models import ActivityVersion
 from registry.file_register.models.files import PersonalFileVersion
+from registry.filing.sheets.comment_base import CommentState
 
 
 class CellComment(TrackedModel):

@@ -13,16 +13,9 @@ from nerima_core.history.models import TrackedModel
 from nerima_core.history.versions import VersionModel, VersionQuerySet
 from nerima_core.organization.models import Department
 from nerima_core.organization.scoping import DepartmentScoped
-from registry.activities.models import (
-    UNDECIDED,
-    Activity,
-    ActivityStatus,
-    ActivityVersion,
-    CustomField,
-    FiledVersion,
-    OfVersion,
-)
+from registry.activities.models import Activity, ActivityVersion, CustomField, FiledVersion, OfVersion
 from registry.file_register.kinds import EXCLUSION_CHOICES, FileKind, WithheldPart
+from registry.filing.states import UNDECIDED, ActivityStatus
 
 
 class PersonalFile(DepartmentScoped, TrackedModel):
@@ -84,7 +77,7 @@ class PersonalFileVersion(DepartmentScoped, FiledVersion):
     file = models.ForeignKey(PersonalFile, models.PROTECT, related_name="versions", verbose_name="個人情報ファイル")
     department = models.ForeignKey(Department, models.PROTECT, related_name="file_versions", verbose_name="所管課")
     status = models.CharField("状態", max_length=16, choices=ActivityStatus, default=ActivityStatus.DRAFT)
-    # While that one is undecided, the two take each step together (registry.procedure.filings).
+    # While that one is undecided, the two take each step together (registry.filing.procedure.transitions).
     filed_with = models.ForeignKey(
         ActivityVersion,
         models.PROTECT,

@@ -14,12 +14,12 @@ from nerima_core.history.bulk import create_all_as
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
-from registry.activities.models import ActivityStatus
 from registry.file_register import duties
 from registry.file_register.kinds import PublicRegister
 from registry.file_register.models import PersonalFile, PersonalFileVersion, PublicEntry, PublishedState
 from registry.file_register.publication import Outcome
 from registry.file_register.services.publishing import refuse_ahead
+from registry.filing.states import ActivityStatus
 
 ACTION = "publish_migrated_files"
 _NAMED = 3  # files in a message

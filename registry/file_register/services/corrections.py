@@ -1,4 +1,4 @@
-"""個人情報ファイルの訂正と取消し: the services. `registry.procedure.corrections` says what each does and refuses."""
+"""個人情報ファイルの訂正と取消し: the services. `registry.filing.procedure.corrections` describes each."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
@@ -14,13 +14,9 @@ from django.utils import timezone
 from nerima_core.common.wareki import format_date
 from nerima_core.history.writing import Actor, Write
 from nerima_core.organization.models import Department
-from registry.activities.coming import TIMELINES, Plan
 from registry.activities.corrections import ACTIVITIES
 from registry.activities.custom_fields.registers import CustomFieldRegister
-from registry.activities.models import UNDECIDED, Activity, ActivityStatus, ActivityVersion
-from registry.activities.procedure import corrections, effects, filings
-from registry.activities.procedure.effects import Effect, named
-from registry.activities.procedure.steps import row_rewriting, store
+from registry.activities.models import Activity, ActivityVersion
 from registry.activities.transfers.services import forget_move, move_revived
 from registry.file_register import duties
 from registry.file_register.models import FileActivity, PersonalFile, PersonalFileVersion
@@ -29,6 +25,11 @@ from registry.file_register.services.counting import inherit_counts
 from registry.file_register.services.drafting import COPIED, EDITABLE, follow_split, link_activities
 from registry.file_register.services.published_copies import keep_published_words
 from registry.file_register.services.publishing import record_due
+from registry.filing.procedure import corrections, transitions, undo_effects
+from registry.filing.procedure.undo_effects import Effect, named
+from registry.filing.procedure.version_writes import row_rewriting, store
+from registry.filing.states import UNDECIDED, ActivityStatus
+from registry.filing.timeline import TIMELINES, Plan
 
 
 class Files(CustomFieldRegister):
@@ -165,10 +166,10 @@ def correct_personal_file(
 
 def register_effects() -> None:
     """Called once, while the application starts."""
-    filings.REGISTERS[FILES.model] = TIMELINES[FILES.identity] = FILES
-    effects.register(FILES.undo_registration, _of_registration)
-    effects.register(FILES.undo_abolition, _of_abolition)
-    effects.register(ACTIVITIES.undo_registration, _of_activity)
+    transitions.REGISTERS[FILES.model] = TIMELINES[FILES.identity] = FILES
+    undo_effects.register(FILES.undo_registration, _of_registration)
+    undo_effects.register(FILES.undo_abolition, _of_abolition)
+    undo_effects.register(ACTIVITIES.undo_registration, _of_activity)
     row_rewriting.connect(_before_rewrite, sender=PersonalFileVersion)
 
 

@@ -15,13 +15,14 @@ from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
 from nerima_core.organization.models import Department
 from registry.activities.custom_fields import values as custom_values
-from registry.activities.models import UNDECIDED, Activity, ActivityVersion
-from registry.activities.procedure import filings
-from registry.activities.procedure.steps import ASKS_FOR_END
+from registry.activities.models import Activity, ActivityVersion
 from registry.activities.transfers.splits import follow_moved_work
 from registry.file_register.defaults import starting_values
 from registry.file_register.models import FileActivity, PersonalFile, PersonalFileVersion
 from registry.file_register.services.published_copies import keep_published_words
+from registry.filing.procedure import transitions
+from registry.filing.procedure.version_writes import ASKS_FOR_END
+from registry.filing.states import UNDECIDED
 
 # What a person fills in, in the order of the 単票 (domain §3.2); state and dates are set by the steps of the procedure.
 EDITABLE = [
@@ -78,7 +79,7 @@ def edit_personal_file(
     version.check_lock(lock)
     if version.ends_on:
         raise DomainError(ASKS_FOR_END)
-    filings.register_of(version).ask_for_day(version, values.get("starts_on", version.starts_on))
+    transitions.register_of(version).ask_for_day(version, values.get("starts_on", version.starts_on))
     version.has_my_number = values.get("has_my_number", version.has_my_number)
     if activities is not None:
         activities, lead = list(activities), version.filed_with

@@ -8,10 +8,10 @@ from typing import Any
 
 from nerima_core.history.writing import Write
 from registry.activities.custom_fields.values import public_values, with_internal_values
-from registry.activities.models import ActivityStatus
-from registry.activities.procedure.steps import store
 from registry.file_register import sheets
 from registry.file_register.models import PersonalFileVersion, PublicEntry, PublishedState
+from registry.filing.procedure.version_writes import store
+from registry.filing.states import ActivityStatus
 
 
 def keep_published_words(row: PersonalFileVersion, write: Write, fields: Sequence[str]) -> None:

@@ -20,11 +20,11 @@ from nerima_core.history.writing import Actor, Write
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
 from registry.activities.custom_fields.values import public_values
-from registry.activities.models import ActivityStatus
 from registry.file_register import duties, sheets
 from registry.file_register.kinds import PublicRegister
 from registry.file_register.models import FilePolicy, PersonalFile, PersonalFileVersion, PublicEntry, PublishedState
 from registry.file_register.publication import Decision, Outcome
+from registry.filing.states import ActivityStatus
 
 AHEAD = "本日より後の日付です。実施した日を入力してください。"
 UNCHANGED = "公表した内容は、その日に効力のある登録と同じです。"

@@ -11,10 +11,10 @@ from nerima_core.organization.locks import locked
 from nerima_core.organization.models import Department
 from nerima_core.organization.models.departments import successors_on
 from nerima_core.organization.municipality import organ_name
-from registry.activities.models import ActivityStatus
 from registry.file_register.models import PersonalFileVersion
 from registry.file_register.services.drafting import COPIED, link_activities
 from registry.file_register.services.steps import refuse_unless_newest
+from registry.filing.states import ActivityStatus
 
 ACTION = "rename_file_section"
 

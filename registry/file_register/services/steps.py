@@ -18,13 +18,14 @@ from nerima_core.organization.locks import lock_parents, locked
 from nerima_core.organization.models.departments import heir_for
 from nerima_core.organization.municipality import organ_name
 from nerima_core.organization.paper_approvals import PaperApproval
-from registry.activities.coming import lasting
-from registry.activities.models import UNDECIDED, Activity, ActivityStatus, ActivityVersion
-from registry.activities.procedure import filings, steps
-from registry.activities.procedure.registers import notify_departments
+from registry.activities.models import Activity, ActivityVersion
 from registry.file_register.models import PersonalFileVersion
 from registry.file_register.services.counting import hold_count, inherit_counts
 from registry.file_register.services.drafting import COPIED, EDITABLE, follow_split, link_activities
+from registry.filing.procedure import transitions, version_writes
+from registry.filing.procedure.registers import notify_departments
+from registry.filing.states import UNDECIDED, ActivityStatus
+from registry.filing.timeline import lasting
 
 # What a draft may leave empty but a submitted one may not: the four items of the ordinance (domain §1.9), …
 REQUIRED_TO_SUBMIT = ["name", "purpose", "items", "scope"]
@@ -57,14 +58,14 @@ def register_personal_file(
     undecided, ValidationError when it would start before that or before what it replaces.
     """
     version = locked(version, actor, "register_personal_file", ["file", "replaces"])
-    its, write = filings.register_of(version), Write(actor, "register_personal_file", reason)
-    if (lead := filings.lead_of(version)) != version:
+    its, write = transitions.register_of(version), Write(actor, "register_personal_file", reason)
+    if (lead := transitions.lead_of(version)) != version:
         raise DomainError(f"業務「{lead.name}」が{lead.get_status_display()}です。業務と合わせて登録してください。")
     if version.replaces and (fault := its.day_fault(version, on, is_end=bool(version.ends_on))):
         raise ValidationError({"on": f"「{version.name}」：{fault}"})
     if version.ends_on:
         last = its.last_before_end(version, on, write)
-        steps.close_request(version, write, on_paper)
+        version_writes.close_request(version, write, on_paper)
         business = version.filed_with.replaces if version.filed_with else None  # whose notice stands for both
         is_joint = business is not None and (business.abolished_on, business.department) == (on, version.department)
         abolish_personal_file(last, on=on, reason=version.end_reason, actor=actor, notify=not is_joint)
@@ -103,9 +104,9 @@ def revise_personal_file(
     """
     version = locked(version, actor, "revise_personal_file", ["file", "replaces"])
     _require_lasting(version)
-    version = filings.register_of(version).base(version, starts_on)
+    version = transitions.register_of(version).base(version, starts_on)
     under_way = version.file.versions.filter(status__in=UNDECIDED).first()
-    if under_way and steps.is_second_click(
+    if under_way and version_writes.is_second_click(
         under_way, version, actor=actor, action="revise_personal_file", reason=reason
     ):
         return under_way
@@ -121,7 +122,7 @@ def request_file_abolition(version: PersonalFileVersion, *, on: date, reason: st
     version = locked(version, actor, "request_file_abolition", ["file", "replaces"])
     refuse_unless_newest(version)
     request = _draft_after(version, Write(actor, "request_file_abolition", reason), version.activities, ends_on=on)
-    return filings.hand_on(request, actor=actor)
+    return transitions.hand_on(request, actor=actor)
 
 
 def files_to_follow(activity: int, actor: Actor) -> QuerySet[PersonalFileVersion]:
@@ -141,7 +142,7 @@ def follow_abolition(request: ActivityVersion, actor: Actor) -> None:
     )
     for version in files:
         lock_parents(version)
-    if obstacle := filings.REGISTERS[PersonalFileVersion].abolition_obstacle(request.activity_id, actor):
+    if obstacle := transitions.REGISTERS[PersonalFileVersion].abolition_obstacle(request.activity_id, actor):
         raise DomainError(obstacle)
     for version in files:
         others = [one for one in version.activities if one != request.activity]
@@ -165,13 +166,13 @@ def _draft_after(
     taker = write.actor if activities == version.activities else SYSTEM
     department = heir_for(taker, version.department, timezone.localdate())
     draft = PersonalFileVersion(file=version.file, replaces=version, department=department, filed_with=filed_with)
-    filings.register_of(draft).ask_for_day(draft, starts_on)
-    steps.ask_for_end(draft, ends_on, write, since=version.valid_from)
+    transitions.register_of(draft).ask_for_day(draft, starts_on)
+    version_writes.ask_for_end(draft, ends_on, write, since=version.valid_from)
     for name in COPIED:
         setattr(draft, name, getattr(version, name))
     if department != version.department:
         draft.organ_name, draft.section_name = organ_name(department), department.full_name
-    steps.store(draft, write)
+    version_writes.store(draft, write)
     link_activities(draft, activities, actor=write.actor, action=write.action, reason=write.reason)
     return draft
 
@@ -200,7 +201,7 @@ def abolish_personal_file(
 def _require_lasting(version: PersonalFileVersion) -> None:
     if (version.file.abolished_on or date.max) <= timezone.localdate():
         raise DomainError(_ABOLISHED)
-    if version not in lasting(filings.register_of(version).line(version)):
+    if version not in lasting(transitions.register_of(version).line(version)):
         raise DomainError(_CHANGED)
 
 

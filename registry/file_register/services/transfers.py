@@ -7,11 +7,12 @@ from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from nerima_core.organization.reassignment import Transferring
-from registry.activities.models import ActivityStatus, ActivityVersion
-from registry.activities.procedure.steps import store
+from registry.activities.models import ActivityVersion
 from registry.file_register.models import FileActivity, PersonalFileVersion
 from registry.file_register.services.drafting import COPIED, link_activities
 from registry.file_register.services.renaming import names_of
+from registry.filing.procedure.version_writes import store
+from registry.filing.states import ActivityStatus
 
 
 def files_of(activity: int, departments: Collection[int], on: date) -> QuerySet:

@@ -19,8 +19,8 @@ from nerima_core.printing.layouts import seed_layouts
 from registry.activities import services as registry
 from registry.activities.demo import load_samples
 from registry.activities.models import Activity, ActivityVersion
-from registry.activities.procedure import filings
 from registry.file_register.demo import load_files, load_sample_files
+from registry.filing.procedure import transitions
 from registry.records.contracts.services import partners
 from registry.records.demo.demo_papers import PaperLoader
 from registry.records.demo.demo_records import load_records
@@ -107,7 +107,7 @@ def _load_activity(
         actor=SYSTEM,
         source_note=source_note(item, data["sources"], field_labels(ActivityVersion)),
     )
-    version = filings.submit(version, actor=SYSTEM)
+    version = transitions.submit(version, actor=SYSTEM)
     return registry.register_activity(version, on=date.fromisoformat(item["valid_from"]), actor=SYSTEM)
 
 

@@ -5,8 +5,8 @@ from functools import cache
 
 from django.urls import reverse
 
-from registry.activities.cells.lines import PlacedComment
-from registry.activities.cells.states import SEE_COMMENTS, CommentState
+from registry.filing.sheets.comment_base import SEE_COMMENTS, CommentState
+from registry.filing.sheets.lines import PlacedComment
 from registry.records.filings.links import part_url, question_url
 from registry.records.filings.topics import CHANGE_DAY, CHOICE, column_of, day_field, query_for
 from registry.records.interview.cells import all_questions

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from registry.activities.cells.lines import Finding, FindingSpot, Level
+from registry.filing.sheets.lines import Finding, FindingSpot, Level
 from registry.records.filings.topics import column_of
 from registry.records.models import Paper, RecordVersion
 from registry.records.review.checks.places import CLAUSES_FIELD, notes, places

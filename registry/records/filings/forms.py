@@ -11,8 +11,8 @@ from django.utils.html import format_html
 
 from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.web.forms import day_box, text_box
-from registry.activities.coming import Plan
-from registry.activities.plans.menu import plan_url
+from registry.filing.plan_changes.change_menu import plan_url
+from registry.filing.timeline import Plan
 from registry.records.filings.topics import ITEM_FIELDS, Topic, day_field
 from registry.records.interview.cells import question_of
 from registry.records.interview.forms import PROVIDER, PageArguments, PageForm

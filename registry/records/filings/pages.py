@@ -4,9 +4,9 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 
 from nerima_core.history.approvals import Line, as_returned
-from registry.activities.cells.filing import Filing
-from registry.activities.cells.lines import SheetLine
-from registry.activities.cells.sheets import FilingSheet
+from registry.filing.sheets.filing_page import Filing
+from registry.filing.sheets.lines import SheetLine
+from registry.filing.sheets.tabs import FilingSheet
 from registry.records.filings.comments import OWN, place_comments
 from registry.records.filings.findings import findings_of
 from registry.records.filings.links import part_url

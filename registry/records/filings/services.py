@@ -8,9 +8,9 @@ from django.db import transaction
 
 from nerima_core.history.writing import Actor
 from nerima_core.organization.locks import locked
-from registry.activities.cells.guards import version_to_change
-from registry.activities.cells.services import store_reply
-from registry.activities.cells.states import CommentState
+from registry.filing.sheets.comment_base import CommentState
+from registry.filing.sheets.comment_services import store_reply
+from registry.filing.sheets.overwrite_check import version_to_change
 from registry.records.filings.comments import without_other_mends
 from registry.records.filings.topics import CHOICE, SENTENCE_FIELDS, column_of
 from registry.records.interview.cells import all_questions, cell_of

@@ -7,9 +7,9 @@ from django.urls import reverse
 from django.utils.safestring import SafeString
 
 from nerima_core.web.sheet_margins import Cell, SheetCells, former_texts, read_sheet
-from registry.activities.cells.entries import BEFORE, note_earlier
-from registry.activities.cells.lines import InlineField, PlacedComment, Sentence, SheetLine
-from registry.activities.cells.sheets import FilingSheet
+from registry.filing.sheets.entry_sheet import BEFORE, note_earlier
+from registry.filing.sheets.lines import InlineField, PlacedComment, Sentence, SheetLine
+from registry.filing.sheets.tabs import FilingSheet
 from registry.records.filings.forms import CellForm
 from registry.records.filings.links import part_url, question_url
 from registry.records.filings.topics import SENTENCE_FIELDS, cell_topic, find_topic, query_for

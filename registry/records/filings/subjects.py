@@ -4,8 +4,8 @@ from django.urls import reverse
 
 from nerima_core.organization import modules, rules
 from nerima_core.organization.models import User
-from registry.file_register.interview.facts import current
-from registry.file_register.interview.subjects import ChoiceGroup
+from registry.activity_filing.change_choices import ChoiceGroup
+from registry.activity_filing.facts import current
 from registry.records.models import RecordVersion
 from registry.records.models.record_versions import under_way
 from registry.records.sheets.kinds import KINDS, RecordKind

@@ -5,7 +5,7 @@ from datetime import date
 from typing import cast
 
 from nerima_core.common.wareki import format_date
-from registry.activities.cells.lines import SheetLine
+from registry.filing.sheets.lines import SheetLine
 from registry.records.filings.links import question_url
 from registry.records.filings.topics import CHANGE_DAY, CHOICE, day_field
 from registry.records.interview.cells import all_questions, cell_of, printing_cells, question_of

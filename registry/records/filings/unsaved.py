@@ -6,14 +6,14 @@ from django.urls import reverse
 
 from nerima_core.common.boxes import typed_in
 from nerima_core.organization.models import User
-from registry.activities.cells import unsaved
+from registry.filing.sheets import legacy_buffers
 from registry.records.models import RecordVersion
 from registry.records.sheets import buffering
 from registry.records.sheets.forms.by_kind import FORMS
 from registry.records.sheets.kinds import kind_of
 
 
-def unsaved_text(user: User, record: RecordVersion) -> unsaved.UnsavedText | None:
+def unsaved_text(user: User, record: RecordVersion) -> legacy_buffers.UnsavedText | None:
     """Return what `user` typed, without the fields in which the sheet says the same.
 
     In 1.0.0 the editor opened only on the sheet's buffer, and a script kept what was typed on top of that.
@@ -28,15 +28,17 @@ def unsaved_text(user: User, record: RecordVersion) -> unsaved.UnsavedText | Non
     buffered = form_class(buffering.as_form_data(buffer), instance=copy(record))
     typed = [line for line in typed_in(buffered) if line not in stored_lines]
     saved_at = buffer.saved_at
-    for _, retyped in unsaved.buffers_of(user, [_editor(record)]):
-        typed += unsaved.typed_lines(retyped, stored)
+    for _, retyped in legacy_buffers.buffers_of(user, [_editor(record)]):
+        typed += legacy_buffers.typed_lines(retyped, stored)
         saved_at = max(saved_at, retyped.saved_at)
-    return unsaved.UnsavedText(list(dict.fromkeys(typed)), saved_at, reverse("discard_buffer", args=[kind, record.pk]))
+    return legacy_buffers.UnsavedText(
+        list(dict.fromkeys(typed)), saved_at, reverse("discard_buffer", args=[kind, record.pk])
+    )
 
 
 def discard_text(user: User, record: RecordVersion) -> None:
     buffering.forget(user, record)
-    unsaved.discard(user, [_editor(record)])
+    legacy_buffers.discard(user, [_editor(record)])
 
 
 def _editor(record: RecordVersion) -> str:

@@ -8,7 +8,7 @@ from django.db.models import Q
 from nerima_core.common.validators import reason_text
 from nerima_core.history.models import TrackedModel, TrackedQuerySet
 from nerima_core.organization.models import User
-from registry.activities.cells.states import CommentState
+from registry.filing.sheets.comment_base import CommentState
 from registry.records.models.about import COLUMNS, AboutPart, at_most_one
 from registry.records.models.proposals import Proposal
 

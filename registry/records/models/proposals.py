@@ -218,7 +218,7 @@ class Proposal(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
         for code, kind in _KINDS.items():
             if kinds[code]:
                 found += narrowed(kind.model.objects.filter(proposal=self.pk).select_related(*kind.related).order_by())
-        # A merged copy (registry.coming) belongs to the proposal of its original, but takes no step with it.
+        # A merged copy (registry.filing.timeline) belongs to the proposal of its original, but takes no step with it.
         found = [one for one in found if not (one.replaces and one.replaces.proposal_id == self.pk)]
         for record in found:
             record.proposal = self

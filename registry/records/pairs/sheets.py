@@ -10,7 +10,7 @@ from django.utils import timezone
 from nerima_core.history.errors import DomainError
 from nerima_core.organization import modules
 from nerima_core.organization.models.departments import successors_on
-from registry.activities.coming import version_on
+from registry.filing.timeline import version_on
 from registry.records.models import Linkage, LinkageVersion, OutsourcingVersion, RecordVersion
 from registry.records.partners.names import partner_key
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, RecordKind, kind_of

@@ -11,7 +11,7 @@ from django.db.models import Max
 from django.utils import timezone
 
 from nerima_core.history import side_effects
-from registry.activities.coming import Merge, timeline_of
+from registry.filing.timeline import Merge, timeline_of
 from registry.records.interview import stored
 from registry.records.interview.script import questions_of
 from registry.records.models import OutsourcingVersion, RecordVersion

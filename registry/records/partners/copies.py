@@ -16,7 +16,7 @@ from nerima_core.common.text import name_key
 from nerima_core.common.wareki import BLANK, format_date
 from nerima_core.organization.models.departments import successors_on
 from registry.activities.copies.sources import Cause, Outdated, Source, UpdateLog, register
-from registry.activities.procedure.steps import store
+from registry.filing.procedure.version_writes import store
 from registry.records.models import Partner, Proposal
 from registry.records.models.parts import ChangeKind, WithPeriod
 from registry.records.models.record_versions import OWNER

@@ -3,7 +3,7 @@
 from django.core.exceptions import ValidationError
 
 from nerima_core.history.writing import Write
-from registry.activities.coming import timeline_of
+from registry.filing.timeline import timeline_of
 from registry.records.models import RecordVersion
 from registry.records.models.parts import WithPartner
 from registry.records.pairs.sheets import paired_sheet

@@ -10,8 +10,9 @@ from nerima_core.common import regime
 from nerima_core.organization import modules
 from nerima_core.web.tasks.arrivals import first_of, first_written, local_day
 from registry.activities.misfits.rules import OFFICE, Misfit, Remedy, Rule, lasts, register, remedy
-from registry.activities.models import ActivityStatus, ActivityVersion
+from registry.activities.models import ActivityVersion
 from registry.file_register.models import FileActivity, PersonalFile
+from registry.filing.states import ActivityStatus
 from registry.records.misfits import AUDITED_IN, RecordRule
 from registry.records.models import OutOfPurposeUseVersion, Proposal, RecordVersion
 from registry.records.planning.procedures import persons_of

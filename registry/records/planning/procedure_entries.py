@@ -8,8 +8,9 @@ from django.urls import reverse
 
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
-from registry.activities.models import Activity, ActivityStatus, ActivityVersion
+from registry.activities.models import Activity, ActivityVersion
 from registry.file_register.models import PersonalFile, PersonalFileVersion
+from registry.filing.states import ActivityStatus
 from registry.records.models import Proposal
 
 

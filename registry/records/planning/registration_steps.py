@@ -8,8 +8,9 @@ from nerima_core.common.municipality import localize
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from nerima_core.web.steps import Button, Link, Step
-from registry.activities.models import UNDECIDED, ActivityStatus, ActivityVersion
+from registry.activities.models import ActivityVersion
 from registry.activities.services import REQUIRED_TO_SUBMIT
+from registry.filing.states import UNDECIDED, ActivityStatus
 from registry.records.models import Proposal, RecordVersion
 from registry.records.planning.registrations import Unlinked, start_url
 from registry.records.planning.services.linking import sheet_key

@@ -15,7 +15,8 @@ from django.utils import timezone
 from nerima_core.common.text import name_key
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
-from registry.activities.models import UNDECIDED, Activity, ActivityStatus, ActivityVersion
+from registry.activities.models import Activity, ActivityVersion
+from registry.filing.states import UNDECIDED, ActivityStatus
 from registry.records.models import Proposal, RecordVersion
 from registry.records.register.hits import read_number
 from registry.records.sheets.kinds import KINDS

@@ -13,7 +13,7 @@ from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from nerima_core.printing import output, pdf, sheets
-from registry.activities.cells.entries import RowTable
+from registry.filing.sheets.entry_sheet import RowTable
 from registry.records.importing.services import completing
 from registry.records.models import LinkageVersion, OutOfPurposeUseVersion, Proposal, RecordVersion
 from registry.records.papers.layouts import headings_of

@@ -13,7 +13,7 @@ from nerima_core.organization import modules, rules
 from nerima_core.organization.models import User
 from nerima_core.organization.paper_approvals import SKIPPED
 from nerima_core.web.steps import Button, Link, Step
-from registry.activities.cells.lines import PlacedComment
+from registry.filing.sheets.lines import PlacedComment
 from registry.records.contracts import yearly_contracts
 from registry.records.contracts.services import contracts
 from registry.records.filings.links import part_url

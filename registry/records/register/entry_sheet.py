@@ -4,8 +4,8 @@ from collections.abc import Collection, Iterator, Sequence
 
 from nerima_core.common.rows import RowsField
 from nerima_core.history.stories import Chapter
-from registry.activities.cells.entries import EntrySheet
-from registry.activities.cells.lines import SheetLine
+from registry.filing.sheets.entry_sheet import EntrySheet
+from registry.filing.sheets.lines import SheetLine
 from registry.records.interview import stored
 from registry.records.interview.cells import all_questions, question_of
 from registry.records.models import RecordVersion

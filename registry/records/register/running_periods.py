@@ -8,7 +8,7 @@ from django.utils import timezone
 from nerima_core.common.wareki import BLANK, PartialDate
 from nerima_core.history.writing import Write
 from nerima_core.printing import sheets
-from registry.activities.procedure.steps import store
+from registry.filing.procedure.version_writes import store
 from registry.records.models import RecordVersion
 from registry.records.models.parts import ChangeKind, WithPeriod
 from registry.records.partners.changes import changes_partner

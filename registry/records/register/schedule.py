@@ -5,7 +5,7 @@ from datetime import date
 
 from nerima_core.common.wareki import format_date
 from nerima_core.history.conflicts import Difference
-from registry.activities.schedule import Scheduled, scheduled_changes
+from registry.filing.scheduled_notes import Scheduled, scheduled_changes
 from registry.records.models import RecordVersion
 from registry.records.register.services.revisions import START_FIELDS
 from registry.records.review.comparing import between

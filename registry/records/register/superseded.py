@@ -2,7 +2,7 @@
 
 from typing import cast
 
-from registry.activities.coming import timeline_of
+from registry.filing.timeline import timeline_of
 from registry.records.models import RecordVersion
 
 

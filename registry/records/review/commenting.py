@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from django.forms import BaseForm
 
 from nerima_core.common.boxes import text_in
-from registry.activities.cells.states import CommentState
+from registry.filing.sheets.comment_base import CommentState
 from registry.records.models import Paper, Proposal, ReviewComment
 from registry.records.papers.forms.papers import PaperForm
 from registry.records.papers.sheets import layout_of

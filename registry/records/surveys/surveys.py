@@ -11,7 +11,7 @@ from django.utils.text import Truncator
 from nerima_core.common import fiscal_year
 from nerima_core.organization.models import Department
 from nerima_core.organization.models.departments import successors_on
-from registry.activities.coming import timeline_of
+from registry.filing.timeline import timeline_of
 from registry.records.models import (
     ActGround,
     Ground,

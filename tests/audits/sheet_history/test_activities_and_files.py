@@ -11,18 +11,18 @@ from nerima_core.history.writing import SYSTEM
 from registry.activities import corrections
 from registry.activities import services as activities
 from registry.activities.collecting import FormEntry, edit_collecting_forms
-from registry.activities.coming import timeline_of
 from registry.activities.copies import queries
 from registry.activities.copies.jobs import finish_without_job
 from registry.activities.copies.services import undo_entry_update, update_entries
 from registry.activities.migrating import ActivityWriter
-from registry.activities.procedure import filings
 from registry.activities.transfers.services import complete_due_transfers, transfer_activity
-from registry.file_register.interview.comment_services import reply_to_comment
+from registry.activity_filing.comment_services import reply_to_comment
 from registry.file_register.migrating import FileWriter
 from registry.file_register.services.corrections import correct_personal_file
 from registry.file_register.services.drafting import edit_personal_file
 from registry.file_register.services.steps import register_personal_file, revise_personal_file
+from registry.filing.procedure import transitions
+from registry.filing.timeline import timeline_of
 from tests.audits.sheet_history.pages import history_of
 from tests.file_register.factories import changed_file, policy, registered_file
 from tests.registry.answers import return_filing
@@ -40,7 +40,7 @@ def in_april(travel):
 
 
 def approved(ward, draft):
-    return filings.approve(filings.submit(draft, actor=ward.clerk, to="awaiting_head"), actor=ward.head)
+    return transitions.approve(transitions.submit(draft, actor=ward.clerk, to="awaiting_head"), actor=ward.head)
 
 
 def present(version):
@@ -209,10 +209,10 @@ def test_a_change_without_a_head_names_who_registered_it_and_keeps_its_replies(w
     draft = activities.edit_activity(draft, values={"media": "別の記載"}, lock=draft.lock, actor=ward.clerk)
     line = SimpleNamespace(version=draft, key="purpose", label="業務の目的", text=draft.purpose)
     for comment, reply in [("対象も記載", "別欄に記載"), ("効果も記載", "効果は未定")]:
-        draft = filings.submit(draft, actor=ward.clerk, to="submitted")
+        draft = transitions.submit(draft, actor=ward.clerk, to="submitted")
         draft = return_filing(draft, reason="", comments=[(line, comment)], actor=ward.office)
         reply_to_comment(draft, comment=draft.comments.latest("pk").pk, reply=reply, actor=ward.clerk)
-    draft = filings.submit(draft, actor=ward.clerk, to="submitted")
+    draft = transitions.submit(draft, actor=ward.clerk, to="submitted")
     version = activities.register_activity(draft, on=APRIL, actor=ward.office)
     page = history_of(version, ward.auditor)
     assert "別の記載" in page.panel[0]

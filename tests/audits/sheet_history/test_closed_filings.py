@@ -10,7 +10,7 @@ from nerima_core.organization.models import Role
 from registry.activities import corrections
 from registry.activities import services as activities
 from registry.activities.collecting import FormEntry, edit_collecting_forms
-from registry.file_register.interview.comment_services import reply_to_comment
+from registry.activity_filing.comment_services import reply_to_comment
 from registry.file_register.services.drafting import edit_personal_file
 from registry.file_register.services.steps import register_personal_file, revise_personal_file
 from registry.records.proposals.services import steps

@@ -16,9 +16,9 @@ from nerima_core.organization.paper_approvals import PaperApproval
 from oversight.audits.services.trail_checks import check_trail
 from oversight.audits.sheet_history.links import history_url
 from oversight.audits.trail import indexing
-from registry.activities.coming import Plan
-from registry.activities.plans import services as plans
 from registry.activities.transfers.services import transfer_activity
+from registry.filing.plan_changes import services as plans
+from registry.filing.timeline import Plan
 from registry.records.contracts.services import renewals
 from registry.records.contracts.services.contracts import record_contract
 from registry.records.filings.services import reply_to_comment

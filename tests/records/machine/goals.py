@@ -5,7 +5,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 
 from councils.models import BlockKind, MeetingStatus, MinutesStatus, Result
-from registry.activities.models import ActivityStatus
+from registry.filing.states import ActivityStatus
 from registry.records.states import UNDECIDED, Route, Status
 from tests.records.machine import (  # noqa: F401
     company_steps,

@@ -7,9 +7,9 @@ from councils.agenda.services import agenda
 from councils.meetings.services import meetings, outcomes
 from councils.models import Result
 from registry.activities import services as activities
-from registry.activities.plans import services as plans
-from registry.activities.procedure import filings
 from registry.file_register.services.steps import register_personal_file
+from registry.filing.plan_changes import services as plans
+from registry.filing.procedure import transitions
 from registry.records.proposals.services import settling, steps, undoing
 from registry.records.states import UNDECIDED, Route, Status
 from tests.records.machine.meeting_steps import close, settle
@@ -27,12 +27,12 @@ def open_cases(ward):
             days = [(one.valid_from, one.valid_to) for one in rows.course(version)]
             on = max([ward.today, *(first for first, _ in days)]) + timedelta(days=1)
             onward = (
-                partial(filings.submit, version)
+                partial(transitions.submit, version)
                 if version.status == Status.DRAFT
                 else partial(register, version, on=on)
             )
-            onward = partial(filings.approve, version) if version.status == Status.AWAITING_HEAD else onward
-            yield (version, version.status, *days), [onward, partial(filings.withdraw, version, reason=REASON)]
+            onward = partial(transitions.approve, version) if version.status == Status.AWAITING_HEAD else onward
+            yield (version, version.status, *days), [onward, partial(transitions.withdraw, version, reason=REASON)]
     for proposal in (one for one in rows.proposals if one.status in UNDECIDED):
         sheets = rows.sheets(proposal)
         state = [(one.status, one.route, *((it.valid_from, it.valid_to) for it in rows.course(one))) for one in sheets]

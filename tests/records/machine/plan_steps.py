@@ -6,11 +6,11 @@ from functools import partial
 from django.db import transaction
 
 from registry.activities import services as activities
-from registry.activities.models import HANDED_ON
-from registry.activities.plans import services
-from registry.activities.procedure import filings
 from registry.file_register.services.drafting import edit_personal_file
 from registry.file_register.services.steps import revise_personal_file
+from registry.filing.plan_changes import services
+from registry.filing.procedure import transitions
+from registry.filing.states import HANDED_ON
 from registry.records.proposals.services import drafting
 from registry.records.register.services import amending
 from registry.records.states import Route
@@ -101,11 +101,11 @@ def change_before(table, revise, edit, abolish):
     @transaction.atomic
     def file_change(version, *, values, on, actor):
         draft = revise(version, reason=REASON, starts_on=on, actor=actor)
-        return filings.submit(edit(draft, values=values, lock=draft.lock, actor=actor), actor=actor)
+        return transitions.submit(edit(draft, values=values, lock=draft.lock, actor=actor), actor=actor)
 
     options = {"action": revise.__name__, "when": is_followed, "after": [abolish], "wishes": [LATER]}
 
-    @step(table, name=f"change_{table}_before", weight=3, undo=by(filings.withdraw, result), **options)
+    @step(table, name=f"change_{table}_before", weight=3, undo=by(transitions.withdraw, result), **options)
     def call(ward, version):
         values = ward.mirrored(version.REGISTER, {ward.one_of("name", "purpose"): ward.word(OWN_WORDS)})
         return partial(file_change, version, values=values, on=ward.day(1, 3, 7))

@@ -7,15 +7,16 @@ from django.utils import timezone
 from registry.activities import corrections
 from registry.activities import services as activities
 from registry.activities.misfits import services as misfits
-from registry.activities.models import UNDECIDED, ActivityStatus, ActivityTransfer
-from registry.activities.procedure import filings
-from registry.activities.procedure.corrections import correct_abolition, correct_day, undo_abolition, undo_registration
+from registry.activities.models import ActivityTransfer
 from registry.file_register.kinds import PublicRegister
 from registry.file_register.services import drafting as file_drafting
 from registry.file_register.services import publishing
 from registry.file_register.services import steps as file_steps
 from registry.file_register.services.corrections import FILES, correct_personal_file
 from registry.file_register.services.steps import abolish_personal_file, register_personal_file, revise_personal_file
+from registry.filing.procedure import transitions
+from registry.filing.procedure.corrections import correct_abolition, correct_day, undo_abolition, undo_registration
+from registry.filing.states import UNDECIDED, ActivityStatus
 from tests.file_register.factories import VALUES as FILE
 from tests.records.machine.steps import REASON, by, plain, result, step
 from tests.records.machine.ward import TODAY
@@ -53,7 +54,7 @@ def new_file(ward):
 
 
 def hand_on_again(row, result):
-    return partial(filings.submit, row, to=row.status)
+    return partial(transitions.submit, row, to=row.status)
 
 
 def why_abolished(row):
@@ -106,14 +107,14 @@ def shared_steps(table, create, register, revise, abolish, correct, its):
 
     def give_back(row, result):
         """A return also takes back the parts of its filing that were submitted before."""
-        earlier = {one.history.latest().request_id for one in filings.parts_of(result)}
-        return partial(filings.send_back, row, reason=REASON) if len(earlier) == 1 else None
+        earlier = {one.history.latest().request_id for one in transitions.parts_of(result)}
+        return partial(transitions.send_back, row, reason=REASON) if len(earlier) == 1 else None
 
-    plain(filings.submit, table, name=its.submit, reason=False, weight=6, undo=give_back, after=[create])
-    plain(filings.send_back, table, name=its.send_back, weight=0.5, undo=hand_on_again, after=submitted)
-    plain(filings.withdraw, table, name=its.withdraw, weight=0.5, after=[create])
+    plain(transitions.submit, table, name=its.submit, reason=False, weight=6, undo=give_back, after=[create])
+    plain(transitions.send_back, table, name=its.send_back, weight=0.5, undo=hand_on_again, after=submitted)
+    plain(transitions.withdraw, table, name=its.withdraw, weight=0.5, after=[create])
     declare(register, day, weight=6, undo=unregister, after=submitted)
-    plain(revise, table, when=can_change, undo=by(filings.withdraw, result))
+    plain(revise, table, when=can_change, undo=by(transitions.withdraw, result))
     declare(abolish, day, when=can_change, weight=0.7, undo=by(undo_abolition, result, alone=True))
     declare(correct, words, weight=0.4)
     declare(correct_day, day, its.correct_day, when=lambda rows, row: not row.moved, weight=0.7, undo=old_day)
@@ -139,7 +140,7 @@ shared_steps(
 )  # fmt: skip
 
 
-@step("activities", asked=department, weight=0.3, undo=by(filings.withdraw, result))
+@step("activities", asked=department, weight=0.3, undo=by(transitions.withdraw, result))
 def create_activity(ward, beside):
     values = {"name": ward.word("業務"), "number_as_printed": f"1304-{ward.random.randrange(1, 100):02}"}
     values["responsible"] = beside.department.head_title
@@ -160,7 +161,7 @@ def edit_activity(ward, version):
     )
 
 
-@step("activities", asked=department, weight=0.3, undo=by(filings.withdraw, result))
+@step("activities", asked=department, weight=0.3, undo=by(transitions.withdraw, result))
 def create_personal_file(ward, beside):
     values = {"values": new_file(ward), "activities": [beside.activity]}
     return partial(file_drafting.create_personal_file, department=beside.department, **values)
@@ -202,25 +203,25 @@ def revise_together(ward, file):
 
 @step("activities", action="submit_activity", after=["create_activity", "file_together"])
 def ask_head(ward, draft):
-    return partial(filings.submit, draft, to=ActivityStatus.AWAITING_HEAD)
+    return partial(transitions.submit, draft, to=ActivityStatus.AWAITING_HEAD)
 
 
 @step("activities", weight=4, after=["ask_head"])
 def approve_activity(ward, version):
-    return partial(filings.approve, version)
+    return partial(transitions.approve, version)
 
 
 @step("activities", action="register_activity", weight=3, after=["approve_activity"])
 def register_and_publish(ward, version):
-    return partial(filings.register, version, on=ward.day(), publish=True)
+    return partial(transitions.register, version, on=ward.day(), publish=True)
 
 
-@step("activities", when=can_change, weight=0.5, undo=by(filings.withdraw, result))
+@step("activities", when=can_change, weight=0.5, undo=by(transitions.withdraw, result))
 def request_activity_abolition(ward, version):
     return partial(activities.request_activity_abolition, version, on=ward.day(), reason=REASON)
 
 
-@step("files", when=can_change, weight=0.5, undo=by(filings.withdraw, result))
+@step("files", when=can_change, weight=0.5, undo=by(transitions.withdraw, result))
 def request_file_abolition(ward, version):
     return partial(file_steps.request_file_abolition, version, on=ward.day(), reason=REASON)
 

@@ -8,11 +8,11 @@ from django.utils import timezone
 
 from councils.models import AgendaItem, Attendance, Meeting, Minutes, Outcome
 from nerima_core.history.writing import SYSTEM
-from registry.activities.coming import timeline_of
 from registry.activities.copies.queries import waiting
 from registry.activities.misfits import queries
 from registry.activities.models import ActivityTransfer, ActivityVersion, EntryUpdate, PlanChange
 from registry.file_register.models import FileActivity, FilePolicy, PersonalFile, PersonalFileVersion, PublicEntry
+from registry.filing.timeline import timeline_of
 from registry.records.models import Paper, Partner, Proposal, RenewalBatch
 from registry.records.sheets.kinds import KINDS, OUT_OF_PURPOSE, OUTSOURCING
 from registry.records.states import SETTLED, WAITING, Route, Status

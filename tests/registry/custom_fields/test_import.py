@@ -10,7 +10,7 @@ from django.utils import timezone
 from nerima_core.exchange.models import ImportRun
 from nerima_core.history.writing import SYSTEM
 from registry.activities.models import ActivityVersion, CustomField
-from registry.activities.procedure import filings
+from registry.filing.procedure import transitions
 from tests.exchange.conftest import table
 from tests.file_register import factories as files
 from tests.organization.factories import DepartmentFactory
@@ -95,7 +95,7 @@ def test_a_towns_register_comes_back_without_a_difference(office):
         reason="改正",
         **{period.name: "c2"},
     )
-    change = filings.register(filings.submit(first.replaced_by.get(), actor=SYSTEM), on=later, actor=SYSTEM)
+    change = transitions.register(transitions.submit(first.replaced_by.get(), actor=SYSTEM), on=later, actor=SYSTEM)
     printed = fold(text_of(office.get(reverse("print_activity", args=[change.pk])).getvalue()))
     assert "保存期間10年廃棄方法裁断、溶解" in printed.replace(fold("（庁内用）"), "")
     assert printed.count("庁内用") == 3

@@ -18,11 +18,11 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from registry.activities import corrections, services
-from registry.activities.coming import merge_notes
-from registry.activities.procedure import filings
 from registry.file_register.services.corrections import correct_personal_file
 from registry.file_register.services.drafting import edit_personal_file
 from registry.file_register.services.steps import revise_personal_file
+from registry.filing.procedure import transitions
+from registry.filing.timeline import merge_notes
 from tests.audits.sheet_history.pages import HistoryPage
 from tests.ending import end_transaction
 from tests.file_register import factories as files
@@ -86,7 +86,7 @@ def test_the_interview_asks_a_new_filing_for_a_required_field(kind, office):
     page = url("answer", kind, draft)
 
     with pytest.raises(DomainError, match="区長の決定"):
-        filings.submit(draft, actor=SYSTEM)
+        transitions.submit(draft, actor=SYSTEM)
     assert url("edit_cell_of", kind, draft, field.name) in office.get(url("submit", kind, draft)).text
     refused = send(office, page)
     assert "区長の決定を選択してください" in refused.text
@@ -94,9 +94,9 @@ def test_the_interview_asks_a_new_filing_for_a_required_field(kind, office):
     rest = {"keeping": "none" if kind.register == "activity" else "computer", "persons": "9人"}
     rest |= {"has_ordinance_sensitive": "False", "recipients": "なし"}
     assert send(office, page, **rest, **{field.name: "c1"})["Location"] == url("submit", kind, draft)
-    assert stored(filings.submit(draft, actor=SYSTEM)) == {field.name: "c1"}
+    assert stored(transitions.submit(draft, actor=SYSTEM)) == {field.name: "c1"}
     change = kind.revise(older, reason="変更", actor=person(Role.OFFICE))
-    assert filings.submit(change, actor=SYSTEM).status == "submitted"
+    assert transitions.submit(change, actor=SYSTEM).status == "submitted"
 
 
 def test_only_a_page_that_showed_a_field_empties_it(kind, office):
@@ -127,22 +127,22 @@ def test_changes_and_corrections_merge_field_by_field(kind, office):
 
     def submit(day, values):
         draft = kind.revise(first, reason="変更", starts_on=day, actor=officer)
-        return filings.submit(kind.edit(draft, values=values, lock=draft.lock, actor=officer), actor=SYSTEM)
+        return transitions.submit(kind.edit(draft, values=values, lock=draft.lock, actor=officer), actor=SYSTEM)
 
-    filings.register(submit(later, {single.name: "c2"}), on=later, actor=SYSTEM)
+    transitions.register(submit(later, {single.name: "c2"}), on=later, actor=SYSTEM)
     change = submit(soon, {multiple.name: []})
-    (difference,) = office.get(filings.page_of(change)).context["page"].differences
+    (difference,) = office.get(transitions.page_of(change)).context["page"].differences
     assert (difference.label, difference.before, difference.after) == ("廃棄方法", "裁断", "")
     assert "「廃棄方法」は、その日以後も" in next(merge_notes([change]))[1]
-    filings.register(change, on=soon, actor=SYSTEM)
+    transitions.register(change, on=soon, actor=SYSTEM)
     assert send(office, url("correct", kind, first), reason="誤記", **{text.name: "見本条例"}).status_code == 303
 
-    assert [version.custom_values for version in filings.register_of(first).line(first)] == [
+    assert [version.custom_values for version in transitions.register_of(first).line(first)] == [
         {text.name: "見本条例", single.name: "c1", multiple.name: ["c1"]},
         {text.name: "見本条例", single.name: "c1"},
         {text.name: "見本条例", single.name: "c2"},
     ]
-    then = html.fromstring(office.get(filings.page_of(first), {"as_of": later}).text)
+    then = html.fromstring(office.get(transitions.page_of(first), {"as_of": later}).text)
     assert then.xpath(f"normalize-space(//*[@id='cell-{single.name}']/td)") == "10年"
     history = HistoryPage(office, reverse(f"{kind.route}_history", args=[getattr(first, kind.register).pk])).on(later)
     assert (history.cell(single.name).added, history.cell(text.name).added) == (["10年"], ["見本"])
@@ -150,7 +150,7 @@ def test_changes_and_corrections_merge_field_by_field(kind, office):
 
 def test_a_value_that_changed_under_the_reviewer_is_named(kind, office):
     field = custom_field(kind.register)
-    version = filings.submit(kind.draft(**{field.name: "見た条例"}), actor=SYSTEM)
+    version = transitions.submit(kind.draft(**{field.name: "見た条例"}), actor=SYSTEM)
     end_transaction()
     seen = served(office.get(url("register", kind, version)))
     version.store_as(SYSTEM, action="load_demo", custom_values={field.name: "別の条例"})
@@ -302,7 +302,8 @@ def test_labels_hints_choices_and_values_stay_text(kind, office):
     draft = kind.draft(**values)
     listed = reverse(f"{kind.route}_list")
     pages = [
-        publish(kind, version), filings.page_of(version), url("revise", kind, version), url("correct", kind, version),
+        publish(kind, version), transitions.page_of(version), url("revise", kind, version),
+        url("correct", kind, version),
         url("answer", kind, draft), url("submit", kind, draft), f"{listed}?pick=1",
         f"{reverse('search')}?q=100", reverse("master_rows", args=["custom-fields"]),
         reverse("edit_master", args=["custom-fields", multiple.pk]),
@@ -321,12 +322,12 @@ def test_labels_hints_choices_and_values_stay_text(kind, office):
 def test_the_page_and_the_sheet_mark_an_internal_field(kind, office):
     field = custom_field(kind.register)
     version = kind.registered(**{field.name: "見本条例"})
-    row = html.fromstring(office.get(filings.page_of(version)).text).get_element_by_id(f"cell-{field.name}")
+    row = html.fromstring(office.get(transitions.page_of(version)).text).get_element_by_id(f"cell-{field.name}")
     assert "根拠法令（庁内用）" in "".join(row.text_content().split())
     assert "庁内用" in sheet_html(kind.sheet, version)
 
     field.store_as(SYSTEM, action="load_demo", is_public=True)
-    assert "庁内用" not in office.get(filings.page_of(version)).text + sheet_html(kind.sheet, version)
+    assert "庁内用" not in office.get(transitions.page_of(version)).text + sheet_html(kind.sheet, version)
 
 
 def test_a_value_corrected_while_internal_goes_out_corrected(kind, office, client):

@@ -3,8 +3,8 @@
 from datetime import timedelta
 
 from nerima_core.common.wareki import PartialDate
-from registry.activities.coming import Plan
-from registry.activities.plans import services
+from registry.filing.plan_changes import services
+from registry.filing.timeline import Plan
 from tests.records.factories import draft, the_record
 from tests.registry.test_misfits import notified
 from tests.reverses.pairs import REASON, Pair, start

@@ -5,7 +5,7 @@ from datetime import date, timedelta
 from django.utils import timezone
 
 from registry.activities.misfits import services as misfits
-from registry.activities.procedure import filings
+from registry.filing.procedure import transitions
 from registry.records.papers.services import papers, supplements
 from registry.records.planning.procedures import Plan
 from registry.records.planning.services import linking, planning
@@ -202,7 +202,7 @@ PAIRS = [
         lambda w: linking.start_registration(
             w.proposal, department=w.department, values=ACTIVITY | {"name": "見本"}, actor=w.clerk
         ),
-        lambda w: filings.withdraw(w.result, reason=REASON, actor=w.clerk),
+        lambda w: transitions.withdraw(w.result, reason=REASON, actor=w.clerk),
         stays=withdrawn_first_version("Activity")
         | {"Proposal.new_activity_id: None -> *": "the link holds again if the withdrawal is undone"},
     ),

@@ -13,10 +13,6 @@ from registry.activities import services as activities
 from registry.activities.copies import queries as copies
 from registry.activities.copies.services import undo_entry_update, update_entries
 from registry.activities.corrections import ACTIVITIES
-from registry.activities.models import ActivityStatus
-from registry.activities.procedure import filings
-from registry.activities.procedure.corrections import undo_abolition, undo_registration
-from registry.activities.procedure.withdrawals import undo_withdrawal
 from registry.activities.scans import SCANS as ACTIVITY_SCANS
 from registry.activities.transfers import services as transfers
 from registry.file_register.scans import SCANS as FILE_SCANS
@@ -31,6 +27,10 @@ from registry.file_register.services.steps import (
     request_file_abolition,
     revise_personal_file,
 )
+from registry.filing.procedure import transitions
+from registry.filing.procedure.corrections import undo_abolition, undo_registration
+from registry.filing.procedure.withdrawals import undo_withdrawal
+from registry.filing.states import ActivityStatus
 from registry.records.sheets.kinds import OUTSOURCING
 from tests.file_register.factories import VALUES as FILE
 from tests.file_register.factories import counted, policy, published, registered_file
@@ -69,7 +69,7 @@ def shared_pairs(model, create, its, scans, services, furnish, first_registratio
 
     @start(draft)
     def submitted(w):
-        filings.submit(w.version, actor=w.clerk)
+        transitions.submit(w.version, actor=w.clerk)
 
     @start(submitted)
     def registered(w):
@@ -78,10 +78,10 @@ def shared_pairs(model, create, its, scans, services, furnish, first_registratio
 
     @start(registered)
     def change_submitted(w):
-        w.change = filings.submit(revise(w.version, reason=REASON, actor=w.clerk), actor=w.clerk)
+        w.change = transitions.submit(revise(w.version, reason=REASON, actor=w.clerk), actor=w.clerk)
 
     def withdraw_result(w):
-        filings.withdraw(w.result, reason=REASON, actor=w.clerk)
+        transitions.withdraw(w.result, reason=REASON, actor=w.clerk)
 
     return registered, [
         Pair(create.__name__, nothing, create, withdraw_result, stays=withdrawn_first_version(model)),
@@ -96,14 +96,14 @@ def shared_pairs(model, create, its, scans, services, furnish, first_registratio
         Pair(
             its.submit,
             draft,
-            lambda w: filings.submit(w.version, actor=w.clerk),
-            lambda w: filings.send_back(w.version, reason=REASON, actor=w.office),
+            lambda w: transitions.submit(w.version, actor=w.clerk),
+            lambda w: transitions.send_back(w.version, reason=REASON, actor=w.office),
             stays=returned(f"{model}Version.return_reason: '' -> *", "task *_drafts of *差戻し*"),
         ),
         Pair(
             its.withdraw,
             submitted,
-            lambda w: filings.withdraw(w.version, reason=REASON, actor=w.clerk),
+            lambda w: transitions.withdraw(w.version, reason=REASON, actor=w.clerk),
             lambda w: undo_withdrawal(w.version, reason=REASON, actor=w.clerk),
         ),
         Pair(
@@ -193,7 +193,7 @@ def rename_section(w):
 def undo_renaming(w):
     """As every undone registration, the change waits for the office again, which withdraws it."""
     change = undo_registration(w.result, reason=REASON, actor=w.office)
-    filings.withdraw(change, reason=REASON, actor=w.office)
+    transitions.withdraw(change, reason=REASON, actor=w.office)
 
 
 @start(on=DAY)
@@ -213,20 +213,20 @@ def head_pairs(model, create, approve, request, registered):
 
     @start(on=DAY)
     def awaiting_head(w):
-        w.version = filings.submit(create(w), actor=w.clerk, to=ActivityStatus.AWAITING_HEAD)
+        w.version = transitions.submit(create(w), actor=w.clerk, to=ActivityStatus.AWAITING_HEAD)
 
     def send_back(w):
         """The office's return leads to the draft, from which the clerk asks again."""
-        filings.send_back(w.version, reason=REASON, actor=w.office)
-        filings.submit(w.version, actor=w.clerk, to=ActivityStatus.AWAITING_HEAD)
+        transitions.send_back(w.version, reason=REASON, actor=w.office)
+        transitions.submit(w.version, actor=w.clerk, to=ActivityStatus.AWAITING_HEAD)
 
     return [
-        Pair(approve, awaiting_head, lambda w: filings.approve(w.version, actor=w.head), send_back),
+        Pair(approve, awaiting_head, lambda w: transitions.approve(w.version, actor=w.head), send_back),
         Pair(
             request.__name__,
             registered,
             lambda w: request(w.version, on=DAY, reason=REASON, actor=w.clerk),
-            lambda w: filings.withdraw(w.result, reason=REASON, actor=w.clerk),
+            lambda w: transitions.withdraw(w.result, reason=REASON, actor=w.clerk),
             stays=withdrawn_version(model),
         ),
     ]

@@ -12,8 +12,8 @@ from oversight.audits.sheet_history.fields import Snapshot, TracedField, plain
 from oversight.audits.sheet_history.registers.filed_entries import FiledEntry, custom_fields, declared_columns
 from registry.activities import sheets
 from registry.activities.models import Activity, ActivityScan, ActivityTransfer, ActivityVersion, CollectingForm
-from registry.activities.procedure.pages import in_sight
 from registry.activities.sheet_fields import ACTIVITY_FIELDS
+from registry.filing.procedure.entry_page import in_sight
 
 
 class ActivityEntry(FiledEntry[ActivityVersion]):

@@ -12,8 +12,8 @@ from nerima_core.web.sheet_margins import SheetCells
 from oversight.audits.sheet_history.approvals import PLAN_ACCEPTANCES, Request, plan_requests
 from oversight.audits.sheet_history.fields import TracedField
 from oversight.audits.sheet_history.writes import Write, read_writes
-from registry.activities.coming import timeline_of
 from registry.activities.models import PlanChange
+from registry.filing.timeline import timeline_of
 
 
 @dataclass(frozen=True)

@@ -13,11 +13,12 @@ from oversight.audits.sheet_history.action_kinds import ActionKind
 from oversight.audits.sheet_history.fields import Snapshot, TracedField, column, plain
 from oversight.audits.sheet_history.registers.base import Comment, Entry
 from oversight.audits.sheet_history.writes import Write, read_writes
-from registry.activities.cells.states import CommentState
-from registry.activities.models import UNDECIDED, CustomField, FiledVersion
+from registry.activities.models import CustomField, FiledVersion
 from registry.activities.models.custom_fields import defined_fields
 from registry.activities.sheet_fields import EntryField
 from registry.file_register.models import CellComment
+from registry.filing.sheets.comment_base import CommentState
+from registry.filing.states import UNDECIDED
 
 _OF_EACH_VERSION = ("starts_on", "abolished_on", "has_my_number")
 

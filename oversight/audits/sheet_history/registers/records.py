@@ -16,7 +16,7 @@ from oversight.audits.sheet_history.approvals import RENEWALS, Request, renewal_
 from oversight.audits.sheet_history.fields import Snapshot, TracedField, column, day_text
 from oversight.audits.sheet_history.registers.base import Comment, Entry, PageLink
 from oversight.audits.sheet_history.writes import Write, read_writes
-from registry.activities.cells.states import CommentState
+from registry.filing.sheets.comment_base import CommentState
 from registry.records.filings.topics import column_of, day_field
 from registry.records.interview import script, stored
 from registry.records.models import PeriodEnd, Proposal, RecordVersion, RenewalBatch, RenewalLine, ReviewComment

@@ -14,7 +14,7 @@ from nerima_core.files.forms import Upload
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from nerima_core.organization.locks import locked
-from registry.activities.coming import timeline_of
+from registry.filing.timeline import timeline_of
 from registry.records.contracts.services.supervision_files import attach_supervision_file
 from registry.records.models import RecordVersion, SupervisionEntry
 from registry.records.models.supervision import SELECTION

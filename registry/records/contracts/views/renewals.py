@@ -19,8 +19,8 @@ from nerima_core.organization.models.departments import heir_for, successors_on
 from nerima_core.web.editing import ActionView, ServiceFormView
 from nerima_core.web.forms import ReasonForm
 from nerima_core.web.paper_approvals import PaperApprovalMixin, sent_approval
-from registry.activities.procedure.remainders import Scope
-from registry.activities.procedure.views import RemaindersMixin
+from registry.filing.procedure.later_writes import Scope
+from registry.filing.procedure.views import RemaindersMixin
 from registry.records.contracts import yearly_contracts
 from registry.records.contracts.forms.renewals import RenewalForm
 from registry.records.contracts.services import renewals

@@ -4,7 +4,7 @@ from django.db.models import QuerySet
 
 from nerima_core.organization import rules
 from nerima_core.web.editing import ServiceFormView
-from registry.activities.procedure.remainders import Remainder
+from registry.filing.procedure.later_writes import Remainder
 from registry.records.contracts.services import successions
 from registry.records.models import Partner
 from registry.records.register.forms.reversals import SuccessionForm, UndoForm, UndoRenameForm

@@ -14,10 +14,10 @@ from nerima_core.organization.http import SignedInRequest
 from nerima_core.web.new_sections import NewSections, adds_sections
 from nerima_core.web.refusals import refusals_in
 from nerima_core.web.side_effects import side_effects_as_message
-from registry.activities.cells import views as cells
-from registry.activities.cells.forms import ReplyForm
-from registry.activities.cells.lines import PlacedComment
-from registry.activities.cells.states import CommentState
+from registry.filing.sheets.comment_base import CommentState
+from registry.filing.sheets.forms import ReplyForm
+from registry.filing.sheets.lines import PlacedComment
+from registry.filing.views import review as cells
 from registry.records.filings import services
 from registry.records.filings.comments import place_comments
 from registry.records.filings.forms import CellForm

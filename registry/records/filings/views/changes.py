@@ -18,9 +18,9 @@ from nerima_core.organization import rules
 from nerima_core.web.refusals import refusals_in
 from nerima_core.web.second_presses import create_once
 from nerima_core.web.side_effects import side_effects_as_message
-from registry.activities.cells.forms import take_lock_of
-from registry.activities.cells.guards import OtherVersion
-from registry.activities.coming import timeline_of
+from registry.filing.sheets.forms import take_lock_of
+from registry.filing.sheets.overwrite_check import OtherVersion
+from registry.filing.timeline import timeline_of
 from registry.records.filings import services
 from registry.records.filings.forms import ChangeForm
 from registry.records.filings.links import question_url

@@ -15,7 +15,7 @@ from nerima_core.history import side_effects
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
-from registry.activities.coming import timeline_of
+from registry.filing.timeline import timeline_of
 from registry.records.importing.services.migrating import faults_of
 from registry.records.models import OutsourcingVersion, Proposal, RecordVersion, RenewalLine
 from registry.records.models.renewals import RenewalChoice

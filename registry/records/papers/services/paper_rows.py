@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping
 from difflib import SequenceMatcher
 
 from nerima_core.history.writing import Write
-from registry.activities.procedure.steps import store
+from registry.filing.procedure.version_writes import store
 from registry.records.models import Attachment, Paper, PaperAttachment
 from registry.records.papers.extracting import (
     FoundAttachment,

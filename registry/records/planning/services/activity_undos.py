@@ -1,4 +1,4 @@
-"""What undoing a business's registration or 廃止 does to proposals and records (`registry.procedure.effects`)."""
+"""What undoing a business's registration or 廃止 does to proposals and records (`undo_effects`)."""
 
 from collections.abc import Iterator
 from datetime import date, timedelta
@@ -12,9 +12,9 @@ from django.utils import timezone
 from nerima_core.history.writing import Write
 from registry.activities.corrections import ACTIVITIES
 from registry.activities.models import ActivityVersion
-from registry.activities.procedure import effects, remainders
-from registry.activities.procedure.effects import Effect, named
-from registry.activities.procedure.steps import store
+from registry.filing.procedure import later_writes, undo_effects
+from registry.filing.procedure.undo_effects import Effect, named
+from registry.filing.procedure.version_writes import store
 from registry.records.models import OutOfPurposeUseVersion, Proposal, RecordVersion
 from registry.records.proposals.services.locks import lock_proposal, lock_record
 from registry.records.proposals.services.notifications import is_renaming, notify_of_business
@@ -30,9 +30,9 @@ _BEFORE_THE_COUNCIL = (Status.SCHEDULED, Status.DECIDED, Status.REPORTED, Status
 
 def register_effects() -> None:
     """Called once, while the application starts."""
-    effects.register(ACTIVITIES.undo_registration, _of_registration)
-    effects.register(ACTIVITIES.undo_abolition, _of_abolition)
-    remainders.ROUTE_PREFIXES.update({kind.model: kind for kind in KINDS.values()})
+    undo_effects.register(ACTIVITIES.undo_registration, _of_registration)
+    undo_effects.register(ACTIVITIES.undo_abolition, _of_abolition)
+    later_writes.ROUTE_PREFIXES.update({kind.model: kind for kind in KINDS.values()})
 
 
 def _of_registration(version: ActivityVersion) -> Iterator[Effect]:

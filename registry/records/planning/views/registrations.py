@@ -3,7 +3,7 @@
 from typing import Any
 
 from nerima_core.web.editing import ActionView
-from registry.file_register.interview.views import CreateActivityView
+from registry.activity_filing.question_views import CreateActivityView
 from registry.records.planning.services import linking
 from registry.records.planning.sheet_values import values_from_sheets
 from registry.records.proposals.views.base import PROPOSALS

@@ -11,7 +11,7 @@ from nerima_core.history.writing import Actor
 from nerima_core.notices.models import Notice
 from nerima_core.organization.locks import locked
 from nerima_core.organization.models import Role
-from registry.activities.coming import timeline_of
+from registry.filing.timeline import timeline_of
 from registry.records.models import Proposal, RecordVersion
 from registry.records.proposals.services.steps import handed_in_on
 from registry.records.proposals.services.telling import tell_department, tell_roles

@@ -15,9 +15,9 @@ from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
 from nerima_core.organization.models import Department, User
 from nerima_core.organization.services import one_at_a_time
-from registry.activities.coming import timeline_of
-from registry.activities.explanations import drop_unticked
 from registry.activities.models import ActivityVersion
+from registry.filing.checkbox_explanations import drop_unticked
+from registry.filing.timeline import timeline_of
 from registry.records.models import Proposal, RecordVersion
 from registry.records.partners.changes import follow_partner
 from registry.records.planning.services.activity_transfers import follow_link

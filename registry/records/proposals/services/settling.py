@@ -13,8 +13,9 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor, SystemActor, Write
 from nerima_core.notices.models import Notice
 from nerima_core.organization.locks import locked
-from registry.activities.models import ActivityStatus, ActivityVersion
-from registry.activities.procedure.approvals import require_same_owner
+from registry.activities.models import ActivityVersion
+from registry.filing.procedure.owner_check import require_same_owner
+from registry.filing.states import ActivityStatus
 from registry.records.models import Confirmation, OutOfPurposeUseVersion, Partner, Proposal, RecordVersion
 from registry.records.pairs.services import pair_sheets
 from registry.records.partners.links import link_partner, suggested_partner, with_partners

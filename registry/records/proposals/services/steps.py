@@ -11,7 +11,7 @@ from nerima_core.organization import paper_approvals
 from nerima_core.organization.locks import locked
 from nerima_core.organization.models import Role
 from nerima_core.organization.paper_approvals import PaperApproval
-from registry.activities.cells.services import notify_of_comments
+from registry.filing.sheets.comment_services import notify_of_comments
 from registry.records.models import Confirmation, OutOfPurposeUseVersion, Party, Proposal, RecordVersion
 from registry.records.proposals.services.authorship import is_own_work
 from registry.records.proposals.services.errors import WRITTEN_BY_ANOTHER

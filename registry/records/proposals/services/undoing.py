@@ -14,7 +14,7 @@ from nerima_core.notices.models import Notice
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
 from nerima_core.organization.models import User
-from registry.activities.cells.states import CommentState
+from registry.filing.sheets.comment_base import CommentState
 from registry.records.models import Precedent, Proposal, RecordVersion
 from registry.records.proposals import undo_signals
 from registry.records.proposals.services.conditions import restore_fulfilment, set_conditions

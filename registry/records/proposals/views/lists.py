@@ -18,7 +18,7 @@ from nerima_core.web.columns import Column, Kind, extra_column, state_column, wo
 from nerima_core.web.filters import OWN, ChipFilter, SearchFilter, SelectFilter
 from nerima_core.web.lists import ListView
 from nerima_core.web.routes import link_to
-from registry.activities.coming_lists import COMING, RegisterListView
+from registry.filing.scheduled_lists import COMING, RegisterListView
 from registry.records.contracts.views.supervision_columns import supervision_columns
 from registry.records.models import Proposal, RecordVersion
 from registry.records.models.proposals import PROPOSAL_OWNER

@@ -15,8 +15,8 @@ from nerima_core.history import changes
 from nerima_core.organization import rules
 from nerima_core.organization.row_history import COUNCIL_STEPS
 from nerima_core.web.editing import ServiceFormView
-from registry.activities.cells.states import CommentState
 from registry.activities.misfits.queries import marks
+from registry.filing.sheets.comment_base import CommentState
 from registry.records.contracts.supervising import earlier_parts
 from registry.records.filings.comments import place_comments
 from registry.records.filings.links import sheet_url

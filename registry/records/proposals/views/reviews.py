@@ -15,12 +15,12 @@ from nerima_core.web.forms import StepForm
 from nerima_core.web.obstacles import Obstacle
 from nerima_core.web.paper_approvals import PaperApprovalMixin
 from nerima_core.web.steps import Link
-from registry.activities.cells.filing import Filing
-from registry.activities.cells.lines import PlacedComment, SheetLine
-from registry.activities.cells.views import ReviewView
-from registry.activities.duplicates import near_duplicates
 from registry.activities.misfits.relations import foreseen
-from registry.activities.procedure.approvals import require_same_owner
+from registry.filing.duplicates import near_duplicates
+from registry.filing.procedure.owner_check import require_same_owner
+from registry.filing.sheets.filing_page import Filing
+from registry.filing.sheets.lines import PlacedComment, SheetLine
+from registry.filing.views.review import ReviewView
 from registry.records.contracts.yearly_contracts import approval_in_batch, holding_batch
 from registry.records.filings.comments import OWN, own_reason, wordings_of
 from registry.records.filings.links import question_url, sheet_url

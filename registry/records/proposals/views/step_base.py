@@ -8,7 +8,7 @@ from django.utils.functional import cached_property
 from nerima_core.common.municipality import localize
 from nerima_core.web.editing import ServiceFormView
 from nerima_core.web.forms import StepForm
-from registry.activities.coming import merge_notes
+from registry.filing.timeline import merge_notes
 from registry.records.filings.sheets import RecordSheet
 from registry.records.models import Proposal, RecordVersion
 from registry.records.proposals.forms.steps import ReasonForm

@@ -6,8 +6,8 @@ from django.urls import reverse
 from django.utils.functional import cached_property
 
 from nerima_core.web.forms import StepForm
-from registry.activities.procedure.remainders import Scope
-from registry.activities.procedure.views import RemaindersMixin
+from registry.filing.procedure.later_writes import Scope
+from registry.filing.procedure.views import RemaindersMixin
 from registry.records.models import OutOfPurposeUseVersion, Proposal, RecordVersion
 from registry.records.proposals.forms.steps import ConfirmForm, DecideForm, FulfilForm, RejectForm, ReportForm
 from registry.records.proposals.services import conditions, settling, steps, undoing

@@ -11,7 +11,7 @@ from nerima_core.common.wareki import BLANK, PartialDate
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor, Write
 from nerima_core.organization.models.departments import heir_for
-from registry.activities.coming import timeline_of
+from registry.filing.timeline import timeline_of
 from registry.records.importing.services.migrating import require_essentials
 from registry.records.interview.stored import lasting
 from registry.records.models import Proposal, RecordVersion

@@ -15,7 +15,7 @@ from nerima_core.history.writing import Write
 from nerima_core.organization import rules
 from nerima_core.organization.models import OrganizationChange, Succession, User
 from nerima_core.organization.moves.undo_log import entries
-from registry.activities.procedure.effects import named
+from registry.filing.procedure.undo_effects import named
 from registry.records.models import RecordVersion
 from registry.records.proposals.services.locks import lock_record
 from registry.records.proposals.services.notifications import notify

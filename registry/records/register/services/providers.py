@@ -8,7 +8,7 @@ from typing import Protocol
 from nerima_core.common.wareki import format_date
 from nerima_core.history.writing import Actor
 from nerima_core.organization.models import Department
-from registry.activities.coming import timeline_of
+from registry.filing.timeline import timeline_of
 from registry.records.models import OutOfPurposeUseVersion, RecordVersion
 from registry.records.proposals.services.notifications import notify
 

@@ -20,8 +20,8 @@ from nerima_core.organization.charge_holders import holders
 from nerima_core.organization.locks import locked
 from nerima_core.organization.models import Department, Role
 from nerima_core.organization.models.departments import heir_for
-from registry.activities.coming import timeline_of
 from registry.activities.models import ActivityVersion
+from registry.filing.timeline import timeline_of
 from registry.records.models import Proposal, RecordVersion
 from registry.records.pairs.sheets import lasting_beyond, paired_among, refusal_of_pair
 from registry.records.proposals.services.drafting import begin_file, create_proposal

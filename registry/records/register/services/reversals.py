@@ -11,7 +11,7 @@ from nerima_core.common.municipality import localize
 from nerima_core.history import side_effects
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
-from registry.activities.coming import timeline_of
+from registry.filing.timeline import timeline_of
 from registry.records.contracts.services.supervision import entries_of
 from registry.records.importing.services.completing import COUNCIL_FIELDS, carry_into_renewals
 from registry.records.importing.services.migrating import require_essentials

@@ -1,4 +1,4 @@
-"""The versions of a record through time (`registry.coming`): merged copies, moved days and called-off plans."""
+"""A record's versions through time (`registry.filing.timeline`): merged copies, moved days and called-off plans."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date, timedelta
@@ -15,10 +15,10 @@ from nerima_core.history.writing import Actor, Write
 from nerima_core.organization.locks import lock_rows
 from nerima_core.organization.models import Department
 from nerima_core.organization.models.departments import successors_on
-from registry.activities.coming import Content, Merge, Plan, Timeline, Version, lasting, timeline_of
-from registry.activities.duplicates import is_nearly_same
-from registry.activities.explanations import drop_unticked
-from registry.activities.procedure.steps import store
+from registry.filing.checkbox_explanations import drop_unticked
+from registry.filing.duplicates import is_nearly_same
+from registry.filing.procedure.version_writes import store
+from registry.filing.timeline import Content, Merge, Plan, Timeline, Version, lasting, timeline_of
 from registry.records.interview import stored
 from registry.records.models import Proposal, RecordVersion
 from registry.records.models.record_versions import end_in_effect, under_way

@@ -16,10 +16,10 @@ from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor, Write
 from nerima_core.notices.models import Notice
-from registry.activities.coming import CARRY, timeline_of
 from registry.activities.models import Activity
-from registry.activities.procedure.steps import store
 from registry.activities.transfers.holders import heirs_of
+from registry.filing.procedure.version_writes import store
+from registry.filing.timeline import CARRY, timeline_of
 from registry.records.models import RecordVersion
 from registry.records.models.record_versions import end_in_effect
 from registry.records.partners.events import follow_event, record_event

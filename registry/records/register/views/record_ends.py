@@ -8,8 +8,9 @@ from django.utils.functional import cached_property
 from nerima_core.organization import rules
 from nerima_core.web.editing import ServiceFormView
 from nerima_core.web.filters import DayParameter
-from registry.activities.coming import timeline_of
-from registry.activities.models import UNDECIDED, ActivityVersion
+from registry.activities.models import ActivityVersion
+from registry.filing.states import UNDECIDED
+from registry.filing.timeline import timeline_of
 from registry.records.pairs.sheets import lasting_beyond
 from registry.records.proposals.views.base import CommentedFormView, RecordFormView, records_of
 from registry.records.register.forms.record_ends import EditEndForm, EndActivityRecordsForm, EndRecordForm

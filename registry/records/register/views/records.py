@@ -20,9 +20,9 @@ from nerima_core.organization import rules
 from nerima_core.printing import output, sheets
 from nerima_core.printing.answering import answer_pdf
 from nerima_core.web.editing import ActionView
-from registry.activities.coming import timeline_of
 from registry.activities.misfits import queries as misfits
-from registry.activities.plans.menu import Menu, Option, actions_of, change_menu
+from registry.filing.plan_changes.change_menu import Menu, Option, actions_of, change_menu
+from registry.filing.timeline import timeline_of
 from registry.records.contracts.services import contracts
 from registry.records.contracts.services.supervision import is_supervised
 from registry.records.importing.services.completing import missing_labels

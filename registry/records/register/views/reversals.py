@@ -8,7 +8,7 @@ from django.utils.text import Truncator
 
 from nerima_core.common.municipality import localize_lazy
 from nerima_core.history.changes import Entry
-from registry.activities.procedure.views import RemaindersMixin
+from registry.filing.procedure.views import RemaindersMixin
 from registry.records.models import Confirmation
 from registry.records.proposals.views.base import RecordFormView
 from registry.records.register.forms.reversals import EmptyFieldsForm, UndoForm, WithdrawConsentForm

@@ -10,7 +10,8 @@ from dataclasses import dataclass
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 from registry.activities.misfits.shapes import quoted
-from registry.activities.models import UNDECIDED, ActivityVersion
+from registry.activities.models import ActivityVersion
+from registry.filing.states import UNDECIDED
 from registry.records.interview.linked_contracts import outlasting_linkages
 from registry.records.models import ActGround, Ground, OutOfPurposeUseVersion, RecordVersion
 from registry.records.models.parts import WithPeriod

@@ -8,8 +8,8 @@ from django.db import transaction
 from nerima_core.history.writing import Actor, Write
 from nerima_core.organization.locks import locked
 from nerima_core.organization.models import User
-from registry.activities.cells import services as cells
-from registry.activities.cells.states import Comment, CommentState
+from registry.filing.sheets import comment_services as cells
+from registry.filing.sheets.comment_base import Comment, CommentState
 from registry.records.models import Paper, Proposal, RecordVersion, ReviewComment
 from registry.records.models.about import column_of
 from registry.records.states import UNDER_REVIEW, Status

@@ -8,8 +8,8 @@ from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from nerima_core.common.wareki import format_date
-from registry.activities.coming import timeline_of
 from registry.activities.models import ActivityVersion
+from registry.filing.timeline import timeline_of
 from registry.records.models import CriterionScope, Ground, OutOfPurposeUseVersion, RecordVersion
 from registry.records.models.grounds import CURRENT_GROUNDS, NumberData
 from registry.records.proposals.services.errors import ChangeTooEarly, SamePairInForce

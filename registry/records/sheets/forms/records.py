@@ -8,8 +8,8 @@ from django import forms
 from nerima_core.common.forms import WardModelForm
 from nerima_core.common.validators import reason_text
 from nerima_core.web.forms import ECHO, area
-from registry.activities.explanations import clean_explanations
 from registry.activities.forms import checked_number
+from registry.filing.checkbox_explanations import clean_explanations
 from registry.records.partners.questions import ask_in_correction
 from registry.records.proposals.wording import reworded
 from registry.records.sheets.forms.data_categories import ask_for_categories

@@ -12,8 +12,8 @@ from django.db.models import Q
 from nerima_core.common import business_number
 from nerima_core.common.text import name_key
 from nerima_core.common.wareki import PartialDate
-from registry.activities.explanations import Explanation
 from registry.activities.models import Activity
+from registry.filing.checkbox_explanations import Explanation
 from registry.records.models import ActGround, Ground, Partner, RecordVersion
 from registry.records.models.grounds import NEED_LAW, NEED_REASON, ForeignBasis
 from registry.records.models.parts import WithPeriod

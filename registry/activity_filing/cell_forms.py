@@ -1,0 +1,79 @@
+"""The form of one cell."""
+
+from collections.abc import Sequence
+
+from django import forms
+
+from nerima_core.common.forms import WardModelForm
+from nerima_core.organization.models import User
+from nerima_core.web.interview import Block, Question
+from registry.activity_filing.facts import Version, answers_of, is_same
+from registry.activity_filing.forms import ask, inclusion_field, narrow
+from registry.activity_filing.questions import QUESTIONS, tab_of
+from registry.activity_filing.shared_answers import followers_of, sharing_note
+from registry.file_register.kinds import WithheldPart
+
+# Asked afresh whenever the items change: by field, its question.
+CATEGORIES = {"has_sensitive": QUESTIONS["sensitive"], "has_my_number": QUESTIONS["my_number"]}
+
+
+def _followers_field(labels: dict[Version, str], ticked: Sequence[Version]) -> forms.MultipleChoiceField:
+    return forms.MultipleChoiceField(
+        label="併せて変更するもの",
+        choices=[(tab_of(version), label) for version, label in labels.items()],
+        initial=[tab_of(version) for version in ticked],
+        required=False,
+        widget=forms.CheckboxSelectMultiple({"class": "boxes-v"}),
+        help_text="この様式のみ変更する場合は、選択を外します。",
+    )
+
+
+def _changed_values(form: forms.BaseForm, version: Version, blocks: Sequence[Block]) -> dict[str, object]:
+    names = [field.name for block in blocks for field in block.all_fields]
+    before = answers_of(version, names)
+    return {name: form.cleaned_data[name] for name in names if not is_same(form.cleaned_data[name], before[name])}
+
+
+class CellEditor:
+    """Cuts an editor's `form` down to the question of one cell."""
+
+    def __init__(self, form: WardModelForm, version: Version, question: Question, user: User) -> None:
+        self.form = form
+        self.version = version
+        self.asks_items = "items" in question.fields
+        asked = [question]
+        if self.asks_items and "item_kinds" in form.fields:
+            asked.append(QUESTIONS["item_kinds"])
+        if self.asks_items and WithheldPart.ITEMS in getattr(version, "withheld_parts", []):
+            asked.append(QUESTIONS["published_items"])
+            form.fields["published_items"].required = True
+        self.blocks = ask(form, version, asked, is_strict=True)
+        narrow(form, self.blocks, "lock")
+        self.categories = self._ask_categories() if self.asks_items else []
+
+        followers = followers_of(version, question, user)
+        self.note = sharing_note(version, question, followers)
+        self.offered = {follower.version: follower.label for follower in followers if follower.is_open}
+        if self.offered:
+            ticked = [follower.version for follower in followers if not follower.is_sibling]
+            form.fields["followers"] = _followers_field(self.offered, ticked)
+
+    def _ask_categories(self) -> list[Block]:
+        blocks = []
+        for name, question in CATEGORIES.items():
+            self.form.fields[name] = inclusion_field(question.label)
+            self.form.initial[name] = None
+            blocks.append(Block(question, question.word(self.form[name]), [self.form[name]], []))
+        return blocks
+
+    @property
+    def followers(self) -> list[Version]:
+        ticked = self.form.cleaned_data.get("followers", [])
+        return [version for version in self.offered if tab_of(version) in ticked]
+
+    def changes(self) -> dict[str, object]:
+        """Return the answers that differ from the stored ones. Other items always bring their categories."""
+        values = _changed_values(self.form, self.version, self.blocks)
+        if "items" in values:
+            return values | {name: self.form.cleaned_data[name] for name in CATEGORIES}
+        return values | _changed_values(self.form, self.version, self.categories)

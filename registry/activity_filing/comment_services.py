@@ -1,0 +1,39 @@
+"""Comments on the cells of an activity or a file, and the department's replies."""
+
+from typing import cast
+
+from django.db import transaction
+
+from nerima_core.organization.locks import locked
+from nerima_core.organization.models import User
+from registry.activities.models import ActivityVersion
+from registry.activity_filing.cells import AnswerLine
+from registry.activity_filing.facts import Version
+from registry.activity_filing.questions import kind_of
+from registry.file_register.models import CellComment
+from registry.filing.sheets.comment_base import CommentState
+from registry.filing.sheets.comment_services import store_reply, write_comment
+
+
+@transaction.atomic
+def comment_on_cell(cell: AnswerLine, *, text: str, actor: User) -> None:
+    """Replace what the reviewer has said of the cell in this review. Raises NotPermitted."""
+    action = f"review_{kind_of(cell.version).code}"
+    version = locked(cell.version, actor, action)
+    own = {"cell": cell.key, "written_by": actor, "state": CommentState.UNDER_REVIEW}
+    column = "activity_version" if isinstance(version, ActivityVersion) else "file_version"
+    comment = version.comments.filter(**own).first() or CellComment(**own, **{column: version})
+    write_comment(comment, text=text, actor=actor, action=action, label=cell.label, wording=cell.text)
+
+
+@transaction.atomic
+def reply_to_comment(version: Version, *, comment: int, reply: str, actor: User) -> CellComment:
+    """修正せずに回答. Raises NotPermitted, and DomainError as `store_reply`."""
+    action = f"reply_on_{kind_of(version).code}"
+    told = find_comment(locked(version, actor, action), comment)
+    store_reply(told, reply=reply, actor=actor, action=action)
+    return cast(CellComment, told)
+
+
+def find_comment(version: Version, pk: int) -> CellComment | None:
+    return version.comments.filter(pk=pk, state__in=[CommentState.OPEN, CommentState.DONE]).first()

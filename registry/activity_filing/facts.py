@@ -1,0 +1,95 @@
+"""What a 業務 and its files both say, and which of them follow when one of them changes."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any
+
+from django.db.models import F, Q, QuerySet
+from django.utils import timezone
+
+from registry.activities.custom_fields import values as custom_values
+from registry.activities.models import ActivityVersion
+from registry.file_register.kinds import FileKind
+from registry.file_register.models import PersonalFileVersion
+from registry.filing.states import ActivityStatus
+
+type Version = ActivityVersion | PersonalFileVersion
+
+# By the answer to 保有の方法: the file's 種別, and whether it has a twin on paper.
+KEEPING = {"computer": (FileKind.COMPUTER, False), "both": (FileKind.COMPUTER, True), "manual": (FileKind.MANUAL, None)}
+# The fields of a 業務, by the file's field that says the same.
+SHARED_FIELDS = {"scope": "subjects"} | {name: name for name in ("purpose", "items", "has_sensitive", "persons")}
+
+
+def keeping_of(file: PersonalFileVersion) -> str:
+    return "both" if file.kind == FileKind.COMPUTER and file.has_manual_twin else file.kind
+
+
+def facts_of(version: Version) -> dict[str, Any]:
+    """Under the names of the file's fields; `persons` is the count that is filed with it, else its newest."""
+    if isinstance(version, ActivityVersion):
+        sources = "、".join(version.collected_from_labels)
+        note = f"（{version.collection_note}）" if version.collection_note else ""
+        facts = {name: getattr(version, own) for name, own in SHARED_FIELDS.items()}
+        return facts | {"collection_method": f"{sources}収集{note}" if sources else version.collection_note}
+    today = timezone.localdate()
+    count = version.file.counts.as_of(max(today, version.valid_from or version.starts_on or today)).first()
+    facts = {name: getattr(version, name) for name in [*SHARED_FIELDS, "collection_method"] if name != "persons"}
+    return facts | {"persons": version.coming_count or (count.text if count else "")}
+
+
+def answers_of(version: Version, names: Sequence[str]) -> dict[str, Any]:
+    """What the fields of these names hold, those that are no column too."""
+    if isinstance(version, ActivityVersion):
+        files = files_of([version.activity_id]) if version.pk and "keeping" in names else []
+        unsaid = "none" if version.is_searchable is False else ""
+        own = {"keeping": keeping_of(files[0]) if files else unsaid}
+    elif version.pk:
+        own = {"keeping": keeping_of(version), "persons": facts_of(version)["persons"] if "persons" in names else ""}
+    else:
+        own = {"keeping": "", "persons": ""}
+    return {name: getattr(version, name) for name in names if hasattr(version, name)} | {
+        name: value for name, value in (own | custom_values.by_name(version)).items() if name in names
+    }
+
+
+def is_same(one: object, other: object) -> bool:
+    """But for the order of ticks, blanks and the kind of line break, which a browser changes."""
+    if isinstance(one, list) and isinstance(other, list):
+        return {*one} == {*other}
+    return str(one).split() == str(other).split()
+
+
+def carried(version: Version, before: Mapping[str, Any], after: Mapping[str, Any]) -> dict[str, Any]:
+    """The changed facts that `version` held as they were before, under the names of its own fields."""
+    held = facts_of(version)
+    changed = [name for name in held if is_same(held[name], before[name]) and not is_same(before[name], after[name])]
+    if isinstance(version, ActivityVersion):
+        return {SHARED_FIELDS[name]: after[name] for name in changed if name in SHARED_FIELDS}
+    return {name: after[name] for name in changed}
+
+
+def current(rows: QuerySet[Any], identity: str) -> list[Any]:
+    """Of each 業務 or file that has not ended: its version under way, else the one in force or the first to begin."""
+    today = timezone.localdate()
+    rows = rows.exclude(status=ActivityStatus.WITHDRAWN).filter(Q(valid_to=None) | Q(valid_to__gt=today))
+    return list({getattr(one, identity): one for one in rows.order_by(F("valid_from").desc(nulls_last=True))}.values())
+
+
+def files_of(activities: Iterable[int]) -> list[PersonalFileVersion]:
+    """The current versions of the files that these 業務 use, oldest file first."""
+    rows = PersonalFileVersion.objects.filter(is_published_copy=False)
+    linked = rows.filter(activity_links__activity__in=list(activities), activity_links__is_linked=True)
+    serving = set(linked.values_list("pk", flat=True))
+    if not serving:
+        return []
+    found = current(rows.filter(file__in=linked.values("file")), "file_id")
+    return sorted((one for one in found if one.pk in serving), key=lambda one: one.file_id)
+
+
+def related_to(version: Version) -> list[Version]:
+    """The files of a 業務; the 業務 of a file, and then their other files."""
+    if isinstance(version, ActivityVersion):
+        return [*files_of([version.activity_id])]
+    activities = current(ActivityVersion.objects.filter(activity__in=version.activities), "activity_id")
+    files = files_of(one.activity_id for one in activities)
+    return [*activities, *(one for one in files if one.file_id != version.file_id)]

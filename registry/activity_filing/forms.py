@@ -1,0 +1,235 @@
+"""The editors' forms, cut down to the questions of a page."""
+
+from collections.abc import Collection, Mapping, Sequence
+
+from django import forms
+from django.http import QueryDict
+from django.utils import timezone
+
+from nerima_core.common import persons
+from nerima_core.common.forms import WardForm, WardModelForm
+from nerima_core.common.wareki import format_date
+from nerima_core.organization import modules, rules
+from nerima_core.organization.models import Department, User
+from nerima_core.web.forms import area
+from nerima_core.web.interview import CHIPS, Block, Question
+from nerima_core.web.routes import link_to
+from registry.activities import reading
+from registry.activities.custom_fields import values as custom_values
+from registry.activities.kind_proposals import proposal_note
+from registry.activities.models import ActivityVersion
+from registry.activity_filing.change_choices import RECORD_CHOICES
+from registry.activity_filing.facts import KEEPING, Version, answers_of, current
+from registry.activity_filing.questions import ACTIVITY, FILE, QUESTIONS, is_new, kind_of, needed_of
+from registry.file_register import ordinance_categories
+from registry.file_register.activity_lines import names_of
+from registry.file_register.defaults import invites_proposals
+from registry.file_register.models import PersonalFileVersion
+from registry.file_register.reading import shown
+from registry.filing.states import UNDECIDED, UNNAMED
+
+_INCLUSION: dict[bool | None, str] = {True: "含む", False: "含まない"}
+_NOBODY = ("なし", "無し", "ない", "無")
+
+
+class PersonsField(forms.CharField):
+    """Cleans to the spelling in which a file's count is stored."""
+
+    def to_python(self, value: object) -> str:
+        text = super().to_python(value)
+        try:
+            return persons.parse(text).text if text else ""
+        except persons.PersonsTextError as error:
+            raise forms.ValidationError(str(error)) from error
+
+
+class RecipientsField(forms.CharField):
+    """The 単票 prints an empty value as none, so the clerk has to say なし."""
+
+    def clean(self, value: object) -> str:
+        text: str = super().clean(value)
+        return "" if text in _NOBODY else text
+
+
+def inclusion_field(label: str) -> forms.TypedChoiceField:
+    return forms.TypedChoiceField(
+        label=label,
+        choices=list(_INCLUSION.items()),
+        coerce=lambda answer: answer == "True",
+        widget=forms.RadioSelect(CHIPS),
+    )
+
+
+def text_of(version: Version, question: Question) -> str:
+    """The answer as a person reads it."""
+    if question.key == "business":
+        return "、".join(names_of(version.activities).values()) if isinstance(version, PersonalFileVersion) else ""
+    if custom_values.is_custom(question.key):
+        return custom_values.field_named(question.key).text_in(version.custom_values)
+    if question.key == "forms" and isinstance(version, ActivityVersion):
+        return "\n".join(f"{form.line}\n{form.notice_line}" for form in version.forms_in_use)
+    if question.key == "change_day":
+        return format_date(version.starts_on) if version.starts_on else "登録の日"
+    if question.key == "my_number":
+        return _INCLUSION.get(version.has_my_number, "")
+    values = answers_of(version, question.fields)
+    if question.choices:
+        return question.choices[values["keeping"]].label if values["keeping"] else ""
+    texts = [(shown if kind_of(version) is FILE else reading.shown)(name, value) for name, value in values.items()]
+    return "／".join(filter(None, texts)) or (
+        "なし" if question.key in ("recipients", "exclusions", "withholding") else ""
+    )
+
+
+def applies(question: Question, version: Version) -> bool:
+    if question.key == "business":
+        return modules.is_on("activities")
+    if question.key == "invitation":
+        return is_new(version) and invites_proposals(timezone.localdate())
+    if question.key == "number" and isinstance(version, ActivityVersion):
+        return not version.activity.number or version.has_other_number
+    if question.key == "change_day":
+        return bool(version.replaces_id) and not version.valid_from
+    if question.key == "my_number":
+        return version.has_my_number is not None and not version.valid_from
+    if question.key in ("start", "file_start") and version.valid_from:  # one that is to come is moved, not changed
+        return version.valid_from <= timezone.localdate()
+    return question.when != "new" or kind_of(version) is FILE or (modules.is_on("files") and is_new(version))
+
+
+def ask(
+    form: WardModelForm,
+    version: Version,
+    asked: Sequence[Question],
+    *,
+    is_strict: bool = False,
+    in_rows: bool = False,
+    known: Collection[str] = (),
+) -> list[Block]:
+    """Word the fields of `form` as the questions of a cell, or `in_rows` as those of a page.
+
+    `is_strict`: what is needed may not be left for later, unless it is `known` from the 業務.
+    """
+    asked = [one for one in asked if applies(one, version)]
+    asked = [question for question in asked if question.key in form.fields or not custom_values.is_custom(question.key)]
+    keys = {question.key for question in asked}
+    if "my_number" in keys:
+        form.fields["has_my_number"] = inclusion_field("特定個人情報")
+        form.initial["has_my_number"] = version.has_my_number
+    if "ordinance_sensitive" in keys:
+        _ask_yes_or_no(form, version, "has_ordinance_sensitive", ("含む", "含まない"), is_strict)
+        if form.initial["has_ordinance_sensitive"] is None and ordinance_categories.defines_none(timezone.localdate()):
+            form.initial["has_ordinance_sensitive"] = False
+    if "invitation" in keys:
+        _ask_yes_or_no(form, version, "invites_proposals", ("該当", "非該当"), is_strict)
+    if form.initial.get("name") == UNNAMED:
+        form.initial["name"] = ""
+    added = [name for one in asked for name in one.fields if name in ("keeping", "persons")]
+    if "keeping" in added:
+        offered = QUESTIONS["keeping"].choices
+        choices = [(code, offered[code].label) for code in offered if code in KEEPING or kind_of(version) is ACTIVITY]
+        widget = forms.RadioSelect(CHIPS)
+        form.fields["keeping"] = forms.ChoiceField(label="保有の方法", choices=choices, widget=widget, required=False)
+    if "persons" in added:
+        field = PersonsField if kind_of(version) is FILE else forms.CharField
+        form.fields["persons"] = field(label="人数", max_length=60, required=False)
+    if "recipients" in keys and in_rows and is_new(version):
+        form.fields["recipients"] = RecipientsField(label="経常的提供先", widget=area(2), required=is_strict)
+        added.append("recipients")
+    form.initial.update(answers_of(version, added) if version.pk else {})
+    form.needed = frozenset([*needed_of(version), *(added if is_new(version) else [])]).difference(known)
+    for name in form.needed & form.fields.keys():
+        form.fields[name].required |= is_strict
+    return [_block(form, version, one, in_rows) for one in asked]
+
+
+def _ask_yes_or_no(form: WardModelForm, version: Version, name: str, words: Sequence[str], is_strict: bool) -> None:
+    """The column has no blank, so the False of a draft that was never saved is not served as an answer."""
+    form.fields[name] = forms.TypedChoiceField(
+        label=form.fields[name].label,
+        choices=list(zip([True, False], words, strict=True)),
+        coerce=lambda answer: answer == "True",
+        empty_value=False,  # type: ignore[arg-type]  # Django takes any value here
+        required=is_strict or not form.is_bound,
+        widget=forms.RadioSelect(CHIPS),
+    )
+    is_unanswered = is_new(version) and not (version.lock or getattr(version, name))
+    form.initial[name] = None if is_unanswered else getattr(version, name)
+
+
+def _block(form: forms.BaseForm, version: Version, question: Question, in_rows: bool) -> Block:
+    fields = [form[name] for name in question.fields if name in form.fields]
+    more = [form[name] for name in question.more if name in form.fields]
+    if custom_values.is_custom(question.key):  # its label and hint are a user's words, and stay as they are
+        return Block(question, "", fields, [])
+    heading = "" if in_rows else question.word(*fields)
+    if in_rows:
+        question.word_rows(*fields)
+    if question.key == "item_kinds" and isinstance(version, ActivityVersion):
+        fields[0].help_text += proposal_note(version.items, version.item_kinds)
+        fields[0].field.widget.attrs |= CHIPS
+    return Block(question, heading, fields or more, more if fields else [])
+
+
+def narrow(form: WardModelForm, blocks: Sequence[Block], *kept: str) -> None:
+    """Drop the fields that the page does not ask, so that their values stay as they are."""
+    names = {*kept, *(field.name for one in blocks for field in one.all_fields)}
+    if getattr(form.instance, "has_other_number", False) and "number_as_printed" not in names:
+        names.add("number_as_printed")  # the model's refusal names it
+        form.fields["number_as_printed"].disabled = True
+    form.fields = {name: field for name, field in form.fields.items() if name in names}
+
+
+def set_errors_aside(form: forms.BaseForm) -> list[forms.BoundField]:
+    """Let a half-done form be saved, and return the fields whose text it cannot save. A blank is saved as one."""
+    faulty = []
+    for name in form.errors.keys() & form.fields.keys() - {"lock", "department"}:
+        del form.errors[name]
+        if str(form[name].data or "").strip():
+            faulty.append(name)
+        elif isinstance(form.fields[name], forms.CharField):
+            form.cleaned_data[name] = ""
+    return [field for field in form if field.name in faulty]
+
+
+def unstorable(form: forms.BaseForm) -> list[forms.BoundField]:
+    """Return the fields that would not open as they stand: their columns cannot tell なし or no from no answer."""
+    choices = [form[name] for name in ("has_ordinance_sensitive", "invites_proposals") if name in form.fields]
+    nobody = [form["recipients"]] if "recipients" in form.fields and form["recipients"].data in _NOBODY else []
+    return [*(field for field in choices if field.data != "True"), *nobody]
+
+
+def restore(form: forms.BaseForm, unread: Mapping[str, object]) -> None:
+    """Show what a paused page held. Its なし, no or open choice gives way to what the sheet has got since."""
+    for name in form.fields:
+        key = form.add_prefix(name)
+        if key in unread and not (unread[key] in (None, "", "False", *_NOBODY) and form.initial.get(name)):
+            form.initial[name] = unread[key]
+
+
+def activity_field(user: User) -> forms.ModelChoiceField:
+    """The 業務 for which `user` may file a file, also those that are not registered yet."""
+    own = rules.permitted(ActivityVersion.objects.all(), user, "view_activityversion")
+    own = own.filter(department__in=rules.permitted(Department.objects.all(), user, "create_personal_file"))
+    own = own.only("name", "activity", "valid_to").order_by("name")
+    rows = own.filter(pk__in=[one.pk for one in current(own, "activity_id")])
+    return forms.ModelChoiceField(rows, label="業務", required=False, empty_label="選択してください")
+
+
+class SubjectForm(WardForm):
+    """変更する: which 業務, file or 記録票. Its choices are the URLs of their pages."""
+
+    subject = forms.ChoiceField(label="変更する業務・個人情報ファイル")
+
+    def __init__(self, data: QueryDict | None, user: User) -> None:
+        super().__init__(data)
+        groups = []
+        for kind, identity in ((ACTIVITY, "activity"), (FILE, "file")):
+            if rules.may(user, action := f"revise_{kind.code}"):
+                rows = rules.permitted(kind.model.objects.only("name", identity, "valid_to"), user, action)
+                rows = rows.exclude(**{f"{identity}__versions__status__in": UNDECIDED})
+                found = sorted(current(rows, f"{identity}_id"), key=str)
+                groups.append((kind.short, [(link_to(action)(one), one.name) for one in found]))
+        if records := [group for choices_for in RECORD_CHOICES for group in choices_for(user)]:
+            self.fields["subject"].label = "変更する業務・個人情報ファイル・記録票"
+        self.fields["subject"].choices = [("", "選択してください"), *groups, *records]  # type: ignore[attr-defined]

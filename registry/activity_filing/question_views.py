@@ -1,0 +1,297 @@
+"""The page of questions by which a new activity, with its file, or a new file is filed."""
+
+from collections.abc import Collection, Mapping, Sequence
+from copy import copy
+from dataclasses import replace
+from typing import Any
+
+from django.db.models import QuerySet
+from django.forms import BaseForm, BoundField, HiddenInput
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect
+from django.views import View
+from django.views.decorators.http import require_safe
+
+from nerima_core.common.forms import WardModelForm
+from nerima_core.common.views import answer_form, go_to
+from nerima_core.organization import modules, rules
+from nerima_core.organization.http import SignedInRequest
+from nerima_core.organization.models import Department, Role
+from nerima_core.web import menu_counts
+from nerima_core.web.base import PageMixin
+from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.interview import (
+    Block,
+    Group,
+    Question,
+    choose_source,
+    columns,
+    copy_source,
+    goes_on,
+    keep_unread,
+    note_draft,
+    paused,
+    unread_on,
+)
+from registry.activities.forms import CreateActivityForm
+from registry.activities.services import create_activity
+from registry.activity_filing import cells, forms, services
+from registry.activity_filing.facts import KEEPING, Version, answers_of, current, is_same
+from registry.activity_filing.questions import (
+    ACTIVITY,
+    FILE,
+    QUESTIONS,
+    awaited_url,
+    check_url,
+    companion_of,
+    drafts_of,
+    groups_of,
+    label_of,
+    lacks_answers,
+    resume_url,
+    url_for,
+)
+from registry.file_register.defaults import request_office
+from registry.file_register.forms import CreatePersonalFileForm, PersonalFileForm
+from registry.file_register.models import PersonalFileVersion
+from registry.filing.procedure import transitions
+from registry.filing.states import UNNAMED
+
+_OF_THE_ACTIVITY = ("purpose", "scope", "items", "has_sensitive", "collection_method")
+_ASKED_ANEW = {
+    *("department", "responsible", "request_office", "number_as_printed", "activities"),
+    *("started_on", "held_from", "persons", "has_sensitive", "has_ordinance_sensitive", "exclusions"),
+    "invites_proposals",
+}
+
+
+class QuestionsView(ServiceFormView):
+    """A form that is drawn as questions."""
+
+    kind = ACTIVITY
+    success_message = ""
+    blocks: list[Block]
+
+
+class PageView(QuestionsView):
+    """All questions of a sheet. Those of a 業務's file are a second form on its page."""
+
+    template_name = "file_register/interview_page.html"
+    groups: list[Group[Question]]
+    copy_note = ""
+    file_form: WardModelForm | None = None
+    file_blocks: Sequence[Block] = ()
+    restored: Mapping[str, object] = {}  # what the last 保存して中断 could not write into the sheets
+    faulty: Sequence[BoundField] = ()
+    unread: Sequence[BoundField] = ()
+
+    def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        if "earlier" not in request.GET:
+            return super().get(request, *args, **kwargs)
+        sheets = current(self.sources().select_related("department"), "file_id" if self.kind is FILE else "activity_id")
+        return choose_source(request, [(sheet.pk, sheet.name, sheet.department.name) for sheet in sheets])
+
+    def departments(self) -> QuerySet[Department]:
+        return rules.permitted(Department.objects.sections().as_of(self.today), self.user, f"create_{self.kind.code}")
+
+    def sources(self) -> QuerySet[Version]:
+        sheets = self.kind.model.objects.filter(department__in=self.departments())
+        return rules.permitted(sheets, self.user, f"view_{self.kind.model._meta.model_name}")
+
+    def ask(self, form: WardModelForm, version: Version, known: Collection[str] = ()) -> None:
+        self.groups = groups_of(version)
+        asked = [question for group in self.groups for question in group.questions]
+        if "department" not in form.fields or form["department"].is_hidden:
+            asked.remove(QUESTIONS["department"])
+        self.blocks = forms.ask(form, version, asked, is_strict=goes_on(self.request), in_rows=True, known=known)
+        forms.narrow(form, self.blocks, "department", "lock")
+        if source := copy_source(self.request, self.sources()):
+            self.copy_note = f"{label_of(source)}から写しました。"
+            self.blocks = [self._copied(form, block, source) for block in self.blocks]
+        if self.kind is ACTIVITY and "keeping" in form.fields:
+            self._ask_about_file(companion_of(version))
+
+    def _copied(self, form: WardModelForm, block: Block, source: Version) -> Block:
+        said = answers_of(source, [field.name for field in block.all_fields if field.name not in _ASKED_ANEW])
+        values = {name: value for name, value in said.items() if value not in (None, "", [])}
+        form.initial.update(values)
+        return replace(block, origins=dict.fromkeys(values, self.copy_note))
+
+    def _ask_about_file(self, file: PersonalFileVersion | None) -> None:
+        file = copy(file) if file else PersonalFileVersion(request_office=request_office(self.today))
+        self.file_form = form = PersonalFileForm(self.request.POST or None, instance=file, prefix="file")
+        groups = groups_of(file, "companion")
+        asked = [question for group in groups for question in group.questions]
+        is_strict = goes_on(self.request) and self.has_file
+        known = [*_OF_THE_ACTIVITY, "name"]
+        self.file_blocks = forms.ask(form, file, asked, is_strict=is_strict, in_rows=True, known=known)
+        forms.narrow(form, self.file_blocks)
+        form.fields["name"].required = False
+        for field in form.fields.values():
+            field.show_hidden_initial = True  # only what was typed on this page replaces an answer of the file
+        self.groups += groups
+
+    @property
+    def has_file(self) -> bool:
+        return self.request.POST.get("keeping") in KEEPING
+
+    def validate(self, form: BaseForm) -> bool:
+        saved = [form, self.file_form] if self.file_form and self.has_file else [form]
+        if not goes_on(self.request):
+            self.faulty = [field for one in saved for field in forms.set_errors_aside(one)]
+            self.unread = [*self.faulty, *(field for one in saved for field in forms.unstorable(one))]
+            if self.file_form and not self.has_file:
+                self.unread += self._typed_about_file(self.file_form)
+            if not form.cleaned_data.get("name", not self.creates):
+                form.cleaned_data["name"] = UNNAMED
+                self.draft_name = ""  # two such drafts are not of the same name
+        return all(one.is_valid() for one in saved)
+
+    def _typed_about_file(self, form: BaseForm) -> list[BoundField]:
+        changed = [form[name] for name in form.changed_data]
+        typed = [field for field in changed if not is_same(field.data, form.data.get(field.html_initial_name))]
+        return [field for field in form if field in typed or field.html_name in self.restored]
+
+    def file_values(self) -> dict[str, Any] | None:
+        if not (self.file_form and self.has_file):
+            return None
+        given = self.file_form.cleaned_data
+        names = [field.name for field in self._typed_about_file(self.file_form)]
+        typed = {name: given[name] for name in names if name in given}
+        return typed if typed or goes_on(self.request) else None
+
+    def following_url(self, version: Version) -> str:
+        """The 業務 may not know all that a file has left to it. A further file has its own page."""
+        unread = {field.html_name: field.data for field in self.unread}
+        if unread or self.restored:
+            keep_unread(self.request, url_for("answer", version), unread, [str(field.label) for field in self.faulty])
+        if home := paused(self.request):
+            return home
+        if lacks_answers(version):
+            return url_for("answer", version)
+        answered = [version, companion_of(version)]
+        drafts = drafts_of(version) if self.kind is ACTIVITY else []
+        return awaited_url(draft for draft in drafts if draft not in answered) or check_url(version)
+
+    def page_context(self, form: BaseForm) -> dict[str, Any]:
+        return {
+            "columns": columns(self.groups, [*self.blocks, *self.file_blocks]),
+            "second_form": self.file_form,
+            "creates": self.creates,
+            "copy_note": self.copy_note,
+        }
+
+
+class CreateActivityView(PageView):
+    """The page before there is a draft."""
+
+    form_class: Any = CreateActivityForm
+    form_takes = {"actor": "user"}
+    service: Any = create_activity
+    creates = True
+    draft_name = "name"
+
+    def get_initial(self) -> dict[str, Any]:
+        given = ("name", "department", "activities", "activity")
+        initial = {name: self.request.GET[name] for name in given if name in self.request.GET}
+        if self.kind is FILE:
+            initial["request_office"] = request_office(self.today)
+        self.own = list(self.departments()[:2])
+        return initial | {"department": self.own[0].pk} if len(self.own) == 1 else initial
+
+    def get_form(self, form_class: type[WardModelForm] | None = None) -> WardModelForm:
+        form: WardModelForm = super().get_form(form_class)
+        if len(self.own) == 1 and Role.OFFICE not in self.user.roles_today:  # which may add a 課 here
+            form.fields["department"].widget = HiddenInput()
+            form.initial["responsible"] = form.initial.get("responsible") or self.own[0].head_title
+        has_activity = False
+        if self.kind is FILE and modules.is_on("activities"):
+            form.fields["activity"] = forms.activity_field(self.user)
+            has_activity = not form.is_bound or any(form.data.get(name) for name in ("activity", "activities"))
+        self.ask(form, self.kind.model(), _OF_THE_ACTIVITY if has_activity else ())
+        return form
+
+    def perform(self, form: BaseForm) -> Version:
+        given = form.cleaned_data
+        version: Version = self.call_service(department=given["department"], values=given)
+        if given.get("keeping"):
+            values = {"keeping": given["keeping"]}
+            file_values = self.file_values()
+            services.answer_page(version, values=values, file_values=file_values, lock=version.lock, actor=self.user)
+        return version
+
+    def get_next_url(self, result: Version) -> str:
+        note_draft(self.request, url_for("answer", result))
+        return self.following_url(result)
+
+
+class CreatePersonalFileView(CreateActivityView):
+    kind = FILE
+    form_class = CreatePersonalFileForm
+    service = services.start_file
+
+    def perform(self, form: BaseForm) -> Version:
+        given = form.cleaned_data
+        used_by = [*([given["activity"].activity] if given.get("activity") else []), *given.get("activities", [])]
+        return self.call_service(department=given["department"], values=given, used_by=used_by)
+
+
+class VersionView(QuestionsView):
+    """The questions about a stored version. Its form edits a copy, so that a refused page shows what is stored."""
+
+    object: Version
+
+    def get_form_class(self) -> type[BaseForm]:
+        return self.kind.form
+
+    def form_options(self) -> dict[str, Any]:
+        return {"instance": copy(self.object)}
+
+
+class AnswerView(PageView, VersionView):
+    """The page of a draft."""
+
+    service = services.answer_page
+
+    def get_object(self) -> Version:
+        version: Version = self.find(self.kind.model.objects.filter(ends_on=None))
+        return version
+
+    def get_form(self, form_class: type[WardModelForm] | None = None) -> WardModelForm:
+        form: WardModelForm = super().get_form(form_class)
+        self.ask(form, self.object)
+        url = url_for("answer", self.object)
+        self.restored = unread_on(self.request, url).get(url, {})
+        for one in filter(None, [form, self.file_form]):
+            forms.restore(one, self.restored)
+        return form
+
+    def perform(self, form: BaseForm) -> None:
+        given = form.cleaned_data
+        self.call_service(values=given, file_values=self.file_values(), lock=given["lock"])
+        menu_counts.keep(self.request)
+
+    def get_next_url(self, result: None) -> str:
+        return self.following_url(self.object)
+
+
+class ResumeView(PageMixin, View):
+    """To where the draft goes on; to its page for those who cannot edit it now."""
+
+    kind = ACTIVITY
+
+    def get(self, request: SignedInRequest, pk: int) -> HttpResponse:
+        version = self.find(self.kind.model.objects.all())
+        if not rules.may_on(request.user, f"submit_{self.kind.code}", version):
+            return go_to(request, transitions.page_of(version))
+        paused_pages = unread_on(request, *(url_for("answer", draft) for draft in drafts_of(version)))
+        return go_to(request, next(iter(paused_pages), "") or cells.first_comment_url(version) or resume_url(version))
+
+
+@require_safe
+def choose_change(request: SignedInRequest) -> HttpResponse:
+    """変更する, from the home."""
+    form = forms.SubjectForm(request.GET or None, request.user)
+    if form.is_valid():
+        return redirect(form.cleaned_data["subject"])
+    return answer_form(request, "file_register/choose_change.html", {"form": form}, invalid=form.is_bound)

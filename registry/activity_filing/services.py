@@ -1,0 +1,269 @@
+"""Saves the answers through the services of both registers, and carries them to what said the same."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from datetime import date
+from typing import Any, cast
+
+from django.db import transaction
+from django.utils import timezone
+
+from nerima_core.common import regime
+from nerima_core.common.wareki import BLANK, PartialDate
+from nerima_core.history.writing import Actor, Write
+from nerima_core.organization import rules
+from nerima_core.organization.locks import locked
+from nerima_core.organization.models import Department
+from registry.activities import services as activities
+from registry.activities.models import Activity, ActivityVersion
+from registry.activity_filing.facts import (
+    KEEPING,
+    Version,
+    answers_of,
+    carried,
+    current,
+    facts_of,
+    files_of,
+    is_same,
+    keeping_of,
+)
+from registry.activity_filing.questions import QUESTIONS, companion_of, is_new, kind_of, label_of
+from registry.file_register.models import PersonalFileVersion
+from registry.file_register.services.counting import count_on, hold_count
+from registry.file_register.services.drafting import create_personal_file, edit_personal_file
+from registry.file_register.services.steps import revise_personal_file
+from registry.filing.procedure import transitions
+from registry.filing.sheets.overwrite_check import version_to_change
+from registry.filing.states import UNNAMED, ActivityStatus
+from registry.filing.timeline import timeline_of
+
+Facts = Mapping[str, Any]
+
+
+def may_change(actor: Actor, version: Version) -> bool:
+    """Whether `actor` can edit this draft, or begin a change of this registration."""
+    verb = "revise" if version.status == ActivityStatus.REGISTERED else "edit"
+    return not version.ends_on and rules.may_on(actor, f"{verb}_{kind_of(version).code}", version)
+
+
+@transaction.atomic
+def start_file(
+    *, department: Department, values: Mapping[str, Any], used_by: Sequence[Activity], actor: Actor
+) -> PersonalFileVersion:
+    """A file's draft, with what its first 業務 says where `values` are silent."""
+    given = _with_kind(values)
+    for activity in current(ActivityVersion.objects.filter(activity__in=used_by[:1]), "activity_id"):
+        facts = facts_of(activity)
+        if activity.sensitive_label != regime.on(timezone.localdate()).sensitive_data:
+            del facts["has_sensitive"]  # it answers another question
+        given = facts | {name: value for name, value in given.items() if value not in ("", None)}
+    file = create_personal_file(department=department, values=given, activities=used_by, actor=actor)
+    _count(file, given.get("persons", ""), actor)
+    return file
+
+
+@transaction.atomic
+def answer_questions(
+    version: Version,
+    *,
+    values: Mapping[str, Any],
+    lock: int,
+    actor: Actor,
+    followers: Sequence[Version] | None = None,
+) -> list[Version]:
+    """Save answers of a draft, and return what followed it. Raises what the editors' services do.
+
+    Unless `followers` are named, a 業務 is followed by its files, and a file by nothing.
+    """
+    before = facts_of(version)
+    if "starts_on" in values:
+        _move_change(version, values["starts_on"], actor)
+    if isinstance(version, PersonalFileVersion):
+        file = _save(version, values, lock, actor)
+        return _carry(file, before, facts_of(file), followers or [], f"{label_of(file)}の変更に伴う変更", actor)
+    if followers is None:
+        followers = [file for file in files_of([version.activity_id]) if may_change(actor, file)]
+    former_start = version.started_on
+    keeping = values.get("keeping", "")
+    sentences = {code: one.sentence for code, one in QUESTIONS["keeping"].choices.items()}
+    if sentences.get(keeping) and values.get("media", version.media) in sentences.values():
+        values = {**values, "media": sentences[keeping]}
+    saved = activities.edit_activity(version, values=dict(values), lock=lock, actor=actor)
+    followed = _carry(saved, before, facts_of(saved), followers, f"業務「{saved.name}」の変更に伴う変更", actor)
+    if former_start and former_start != saved.started_on:
+        _move_starts(saved, former_start, actor)
+    if keeping:
+        _keep(saved, keeping, actor)
+    return followed
+
+
+@transaction.atomic
+def answer_page(
+    version: Version,
+    *,
+    values: Mapping[str, Any],
+    file_values: Facts | None,
+    lock: int,
+    actor: Actor,
+) -> None:
+    """`answer_questions`, and then `file_values` on the file of a 業務. An emptied answer is that of the 業務."""
+    answer_questions(version, values=values, lock=lock, actor=actor)
+    version.refresh_from_db()
+    if file_values is not None and (file := companion_of(version)):
+        known = facts_of(version) | {"name": file.name}
+        if file.name == UNNAMED:
+            known["name"] = _file_name(version)
+            file_values = {"name": "", **file_values}
+        filled = {name: known.get(name, value) if value in ("", None) else value for name, value in file_values.items()}
+        _save(file, filled, file.lock, actor)
+
+
+@transaction.atomic
+def answer_cell(
+    version: Version, *, values: Mapping[str, Any], followers: Sequence[Version], actor: Actor
+) -> list[Version]:
+    """`answer_questions` on the draft as it is now, whoever has saved another cell. The caller guards this one.
+
+    A file's activities are lines, which no column shows. Any save since the `lock` in `values` refuses them.
+    """
+    version = locked(version, actor, f"edit_{kind_of(version).code}")
+    lock = values["lock"] if "activities" in values else version.lock
+    for follower in followers:
+        follower.refresh_from_db()
+    return answer_questions(version, values=values, lock=lock, followers=followers, actor=actor)
+
+
+@transaction.atomic
+def change_cell(
+    version: Version,
+    *,
+    values: Mapping[str, Any],
+    lock: int,
+    followers: Sequence[Version],
+    reason: str,
+    actor: Actor,
+    starts_on: date | None = None,
+) -> tuple[Version, list[Version]]:
+    """Return the draft of a change with `values`, and the drafts of the `followers` that held a value which changes.
+
+    `values` were typed over the text of `version`. Raises as `version_to_change`.
+    """
+    version = locked(version, actor, f"revise_{kind_of(version).code}")
+    retyped = [name for name in values if name not in ("has_sensitive", "has_my_number")]  # these are asked afresh
+    version_to_change(version, lock=lock, starts_on=starts_on, read_cell=lambda read: answers_of(read, retyped))
+    day = starts_on or version.valid_from
+    followers = [timeline_of(one).base(one, max(day or date.min, timezone.localdate())) for one in followers]
+    before = facts_of(timeline_of(version).base(version, starts_on))
+    if isinstance(version, PersonalFileVersion) and _is_plain_count(values, followers, starts_on):
+        for file in cast(list[PersonalFileVersion], [version, *followers]):
+            count_on(file.file, starts_on or timezone.localdate(), values["persons"], actor)
+        return version, []
+    draft = _change(version, values, reason, None, actor, starts_on)
+    return draft, _carry(draft, before, facts_of(draft), followers, reason, actor)
+
+
+def _is_plain_count(values: Facts, followers: Sequence[Version], day: date | None) -> bool:
+    """A count that holds already is no 変更 of a file, unless its activity changes with it."""
+    if values.keys() != {"persons"} or any(isinstance(follower, ActivityVersion) for follower in followers):
+        return False
+    return day is None or day <= timezone.localdate()
+
+
+def _carry(
+    source: Version, before: Facts, after: Facts, followers: Iterable[Version], reason: str, actor: Actor
+) -> list[Version]:
+    """`followers`: a 業務 before the files, which then travel with it."""
+    drafts = []
+    lead = source if isinstance(source, ActivityVersion) else None
+    for follower in followers:
+        if values := carried(follower, before, after):
+            if "items" in values and source.has_my_number is not None:  # the same items have the same categories
+                values |= {"has_sensitive": source.has_sensitive, "has_my_number": source.has_my_number}
+            if values.keys() == {"persons"} and not values["persons"]:
+                continue  # a count is never emptied
+            drafts.append(draft := _change(follower, values, reason, lead, actor, source.starts_on))
+            if lead is None and isinstance(draft, ActivityVersion):
+                lead = draft
+    for file in (one for one in [source, *drafts] if isinstance(one, PersonalFileVersion)):
+        if lead and file.status == ActivityStatus.DRAFT and file.replaces_id and not file.filed_with_id:
+            file.store_as(actor, action="edit_personal_file", filed_with=lead)
+    return drafts
+
+
+def _change(
+    version: Version, values: Facts, reason: str, lead: ActivityVersion | None, actor: Actor, day: date | None
+) -> Version:
+    """Return its draft with `values`."""
+    if version.status == ActivityStatus.REGISTERED and isinstance(version, ActivityVersion):
+        version = activities.revise_activity(version, reason=reason, actor=actor, starts_on=day)
+    elif version.status == ActivityStatus.REGISTERED and isinstance(version, PersonalFileVersion):
+        version = revise_personal_file(version, reason=reason, filed_with=lead, actor=actor, starts_on=day)
+    return _save(version, values, version.lock, actor) if values else version
+
+
+def _save(draft: Version, values: Mapping[str, Any], lock: int, actor: Actor) -> Version:
+    if isinstance(draft, ActivityVersion):
+        return activities.edit_activity(draft, values=dict(values), lock=lock, actor=actor)
+    used_by = values.get("activities")
+    saved = edit_personal_file(draft, values=_with_kind(values), activities=used_by, lock=lock, actor=actor)
+    _count(saved, values.get("persons", ""), actor)
+    return saved
+
+
+def _with_kind(values: Mapping[str, Any]) -> dict[str, Any]:
+    if values.get("keeping") not in KEEPING:
+        return dict(values)
+    kind, has_twin = KEEPING[values["keeping"]]
+    return {**values, "kind": kind, "has_manual_twin": has_twin}
+
+
+def _count(file: PersonalFileVersion, text: str, actor: Actor) -> None:
+    if not text or is_same(facts_of(file)["persons"], text):
+        return
+    if is_new(file):
+        count_on(file.file, timezone.localdate(), text, actor)
+    else:
+        hold_count(file, text, Write(actor, "edit_personal_file", ""))
+
+
+def _file_name(activity: Version) -> str:
+    stem = activity.name.removesuffix("業務").removesuffix("事務").removesuffix("に関する")[:190]
+    return UNNAMED if activity.name == UNNAMED else f"{stem}ファイル"
+
+
+def _coming_start(activity: ActivityVersion) -> PartialDate:
+    """The start of an activity that is running already does not tell since when a file is held."""
+    start: PartialDate = activity.started_on
+    if start.end and start.end >= timezone.localdate():
+        return start
+    return BLANK
+
+
+def _move_change(version: Version, day: date | None, actor: Actor) -> None:
+    """The changes of one filing are registered from one day."""
+    for part in transitions.parts_of(version):
+        if part != version and part.replaces_id and may_change(actor, part):
+            _save(part, {"starts_on": day}, part.lock, actor)
+
+
+def _move_starts(activity: ActivityVersion, former_start: PartialDate, actor: Actor) -> None:
+    for file in files_of([activity.activity_id]):
+        is_drafted_with_it = is_new(file) and file.filed_with_id == activity.pk
+        if is_drafted_with_it and file.held_from == former_start and may_change(actor, file):
+            _save(file, {"held_from": activity.started_on}, file.lock, actor)
+
+
+def _keep(activity: ActivityVersion, keeping: str, actor: Actor) -> None:
+    """Draft the file of a 業務 in which a person can be looked up, and withdraw the drafts of one in which not."""
+    is_searchable = None if keeping == "unconfirmed" else keeping in KEEPING
+    if is_searchable != activity.is_searchable:
+        activity.store_as(actor, action="edit_activity", is_searchable=is_searchable)
+    used = files_of([activity.activity_id])
+    own = [one for one in used if one.filed_with_id == activity.pk and not one.replaces_id]
+    if is_searchable is False:
+        for file in own:
+            transitions.withdraw(file, reason="検索できる形では保有しないため", actor=actor)
+    elif is_searchable and not used:
+        values = {"name": _file_name(activity), "keeping": keeping, "held_from": _coming_start(activity)}
+        start_file(department=activity.department, values=values, used_by=[activity.activity], actor=actor)
+    elif is_searchable and own and keeping_of(own[0]) != keeping:
+        _save(own[0], {"keeping": keeping}, own[0].lock, actor)

@@ -1,0 +1,137 @@
+"""変更する: what can have happened to an entry now, each in plain words beside the step that it leads to."""
+
+from collections.abc import Collection, Iterator, Sequence
+from datetime import date, timedelta
+from typing import NamedTuple
+
+from django.db.models import Q
+from django.urls import reverse
+
+from nerima_core.common.wareki import format_date
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
+from registry.filing.plan_changes import services
+from registry.filing.plan_changes.base_model import AbstractPlanChange
+from registry.filing.plan_changes.plan_references import why_outdated
+from registry.filing.states import HANDED_ON
+from registry.filing.timeline import (
+    LATE_ACTIONS,
+    LATE_CALL_OFF,
+    LATE_MOVE,
+    STRIKE_DUPLICATE,
+    Plan,
+    Timeline,
+    Version,
+    lasting,
+    timeline_of,
+)
+
+# A department's page looks for a waiting request only so long after a plan's day, which saves the others a query.
+_RECENT = timedelta(days=60)
+
+
+class Option(NamedTuple):
+    """An answer to 何がありましたか."""
+
+    words: str
+    step: str
+    url: str
+
+
+class Menu(NamedTuple):
+    """For registry/_change_menu.html. `waiting`: the request under way that names the entry."""
+
+    options: list[Option]
+    waiting: AbstractPlanChange | None = None
+    corrections: Sequence[Option] = ()
+
+
+def actions_of(its: Timeline) -> list[str]:
+    """Those that `change_menu` needs the permission table's answer to."""
+    return [its.revise, *its.endings, services.SUBMIT]
+
+
+def plan_url(plan: Plan, *, calls_off: bool = False) -> str:
+    """Of the form that moves it, or calls it off."""
+    of_end, of_start = ("continue", "cancel") if calls_off else ("end", "start")
+    what = of_end if plan.is_end else of_start
+    return reverse(services.SUBMIT, args=[plan.timeline.identity, plan.version.pk, what])
+
+
+def change_menu(
+    user: User,
+    versions: Sequence[Version],
+    today: date,
+    *,
+    is_busy: bool,
+    allowed: Collection[str] | None = None,
+    was_changed: bool = True,
+) -> Menu:
+    """Of an entry's `versions`; `is_busy`: one is under way.
+
+    Where the page has asked already: `allowed`, and `was_changed`, whether any 予定の変更 names the entry.
+    """
+    if not versions:
+        return Menu([])
+    its = timeline_of(versions[0])
+    is_office = rules.may(user, "accept_plan_change")
+    known = sorted(its.plans(versions, date.min if is_office else today - _RECENT), key=lambda plan: plan.day)
+    plans = [plan for plan in known if plan.day > today]
+    by_day = {one.valid_from: one for one in sorted(versions, key=lambda one: one.pk) if one.valid_from}
+    line = lasting([by_day[day] for day in sorted(by_day) if by_day[day].valid_to != day])
+    allowed = rules.allowed(user, actions_of(its), line[0]) if allowed is None else allowed
+    goes_on = bool(line) and (line[-1].valid_to or date.max) > today and not is_busy
+    options = list(_changes(its, line)) if goes_on and its.revise in allowed else []
+    changes = (
+        list(services.of_entry(versions[0]).filter(Q(day__gt=today) | Q(status__in=HANDED_ON)))
+        if was_changed and (known or is_office)
+        else []
+    )
+    waiting = next((one for one in changes if one.status in HANDED_ON), None)
+    is_outdated = bool(waiting and why_outdated(waiting))
+    may_ask = services.SUBMIT in allowed and (not waiting or is_outdated)
+    open_plans = plans if may_ask else []
+    for plan in open_plans:
+        day = format_date(plan.day - plan.offset)
+        options.append(Option(f"{plan.event}の日（{day}）が変わる", "日付の変更", plan_url(plan)))
+        if plan.is_end:
+            options.append(Option(f"{its.end}せずに続ける", f"{its.end}の取りやめ", plan_url(plan, calls_off=True)))
+        elif plan.is_start:
+            words = f"{plan.event}しないことになった（{day}の予定）"
+            options.append(Option(words, f"{plan.event}の取りやめ", plan_url(plan, calls_off=True)))
+    ending = next((one for one in its.endings if one in allowed), None)
+    if goes_on and ending and not any(one.is_end for one in plans):
+        last = [line[0], *(one for one in line if not getattr(one, "moved", False))][-1]
+        after = "" if last == line[0] or its.names_last_day else f"（{format_date(last.valid_from)}より後）"
+        options.append(Option(f"終了する{after}", its.steps[ending], its.url(last, ending)))
+    if is_office and changes and not waiting and changes[0].is_undoable:
+        options.append(
+            Option("予定の変更が誤りだった", changes[0].title, reverse("undo_plan_change", args=[changes[0].pk]))
+        )
+    shown = waiting if waiting and rules.may_on(user, "view_planchange", waiting) else None
+    return Menu(options, shown, list(_corrections(known, today)) if is_office and may_ask else [])
+
+
+def _corrections(plans: Sequence[Plan], today: date) -> Iterator[Option]:
+    """Offer the last start or change and the end that have passed, and to strike the entry out."""
+    passed = {plan.is_end: plan for plan in plans if plan.day <= today and not plan.follows_end}
+    for plan in passed.values():
+        day = format_date(plan.day - plan.offset)
+        yield Option(f"{plan.event}の日（{day}）が変わっていた", LATE_ACTIONS[LATE_MOVE], plan_url(plan))
+        yield Option(
+            f"実際には{plan.event}しなかった（{day}）", LATE_ACTIONS[LATE_CALL_OFF], plan_url(plan, calls_off=True)
+        )
+    if plans:
+        url = reverse(services.SUBMIT, args=[plans[0].timeline.identity, plans[0].version.pk, "duplicate"])
+        yield Option("同じものを重複して登録していた", LATE_ACTIONS[STRIKE_DUPLICATE], url)
+
+
+def _changes(its: Timeline, line: Sequence[Version]) -> Iterator[Option]:
+    """One for each version that people have filed, since a change is drafted from that of its day."""
+    first, *later = [line[0], *(one for one in line[1:] if not getattr(one, "moved", False))]
+    before = f"（{format_date(later[0].valid_from)}より前から）" if later else ""
+    yield Option(f"内容が変わる{before}", its.steps[its.revise], its.url(first, its.revise))
+    for one in later:
+        yield Option(
+            f"内容が変わる（{format_date(one.valid_from)}以後）", its.steps[its.revise], its.url(one, its.revise)
+        )

@@ -1,0 +1,126 @@
+"""What a request remembers of the plans that it names, and whether that still holds."""
+
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+from datetime import date, datetime
+from typing import Any
+
+from nerima_core.common.wareki import PartialDate
+from nerima_core.history.errors import DomainError
+from nerima_core.organization.models import Department
+from nerima_core.organization.models.departments import successors_on
+from registry.filing.plan_changes.base_model import AbstractPlanChange
+from registry.filing.states import ActivityStatus
+from registry.filing.timeline import TIMELINES, Plan, Timeline, Version
+
+type Member = dict[str, Any]  # an item of `PlanChange.members`
+
+
+class PlanGone(DomainError):
+    """The entry is no longer the one that the request was made for."""
+
+    def __init__(self, title: str, changed: str = "登録の内容または予定") -> None:
+        super().__init__(
+            f"{title}は、申請の後に{changed}が変わっています。必要な場合は、現在の内容で改めて申請してください。"
+        )
+
+
+def member_for(plan: Plan) -> Member:
+    """Return what a request stores of the plan."""
+    timeline = plan.timeline
+    days = {"written": plan.written, "former_written": timeline.written_start(plan)}
+    return {
+        **{name: day.serialise() for name, day in days.items() if day and day.basis != "day"},
+        "key": plan.key,
+        "version": plan.version.pk,
+        "title": plan.title,
+        "url": timeline.url(plan.version),
+        "day": plan.day.isoformat(),
+        "entry": _entry_state(timeline, timeline.versions(plan.version)),
+        "last_days": {name: day.isoformat() for name, day in plan.last_days.items()},
+        "former_last_days": {name: timeline.last_days(plan)[name].isoformat() for name in plan.last_days},
+    }
+
+
+def timeline_for(member: Member) -> Timeline:
+    return TIMELINES[member["key"].partition("-")[0]]
+
+
+def version_for(member: Member) -> Version:
+    return timeline_for(member).model.objects.get(pk=member["version"])
+
+
+def plans_of(change: AbstractPlanChange, day: date) -> list[Plan]:
+    """Return its members as they are planned for `day`, which is `change.on` for an undo. Raises PlanGone."""
+    found = []
+    for member in change.members:
+        has_own_day = change.on is None and "day" in member
+        plan = _plan_on(member, date.fromisoformat(member["day"]) if has_own_day else day)
+        stored = member.get("last_days" if day == change.day else "former_last_days", {})
+        last_days = {name: date.fromisoformat(text) for name, text in stored.items()}
+        written = member.get("written" if day == change.day else "former_written")
+        found.append(replace(plan, last_days=last_days, written=PartialDate.deserialise(written) if written else None))
+    return found
+
+
+def require_unchanged(change: AbstractPlanChange) -> None:
+    """Raise PlanGone if an entry has other versions, days or another owner than when the request was made."""
+    asked_at = _asked_at(change)
+    for member in change.members:
+        timeline = timeline_for(member)
+        version = version_for(member)
+        now = _entry_state(timeline, timeline.versions(version))
+        # Release 0.6.0 stored no state, so its requests are compared with the trail.
+        then = member.get("entry") or _entry_state(timeline, timeline.versions_at(version, asked_at))
+        if then["owner"] != now["owner"] and _final_successors(then["owner"]) != _final_successors(now["owner"]):
+            raise PlanGone(member["title"], "所管課")
+        filed_again = version.history.filter(history_date__gt=asked_at, status=ActivityStatus.SUBMITTED)
+        if then["plans"] != now["plans"] or filed_again.exists():
+            raise PlanGone(member["title"])
+    plans_of(change, change.day)
+
+
+def why_outdated(change: AbstractPlanChange) -> str:
+    """Return the refusal of `require_unchanged`, or an empty text."""
+    try:
+        require_unchanged(change)
+    except PlanGone as gone:
+        return str(gone)
+    return ""
+
+
+def later_writes(change: AbstractPlanChange) -> Iterator[str]:
+    """Name what was written on the same versions since the request, such as a correction or a contract's number."""
+    asked_at = _asked_at(change)
+    for member in change.members:
+        writes = version_for(member).history.filter(history_date__gt=asked_at).order_by("history_id")
+        if labels := dict.fromkeys(writes.values_list("action_label", flat=True)):
+            yield f"{member['title']}：申請の後に、「{'」「'.join(labels)}」が行われています。"
+
+
+def _plan_on(member: Member, day: date) -> Plan:
+    timeline = timeline_for(member)
+    version = version_for(member)
+    for plan in timeline.plans(timeline.versions(version), date.min):
+        is_named = plan.key == member["key"] and plan.day == day
+        if is_named and (plan.version == version or plan.is_end or plan.version.pk in timeline.copies(version)):
+            return plan
+    raise PlanGone(member["title"])
+
+
+def _entry_state(timeline: Timeline, versions: Iterable[Version]) -> dict[str, Any]:
+    ordered = sorted(versions, key=lambda version: (version.valid_from or date.min, version.pk))
+    # An abolition stands on whichever version is last, and a reorganization may add one.
+    plans = [f"{plan.day} {'end' if plan.is_end else plan.version.pk}" for plan in timeline.plans(ordered, date.min)]
+    return {"plans": sorted(plans), "owner": timeline.department(ordered[-1]).pk if ordered else 0}
+
+
+def _final_successors(department_id: int) -> list[Department]:
+    """A renamed or merged department goes on with its requests."""
+    department = Department.objects.filter(pk=department_id).first()
+    return successors_on(department, date.max) if department else []
+
+
+def _asked_at(change: AbstractPlanChange) -> datetime:
+    asked_at: datetime = change.history.earliest("history_id").history_date
+    return asked_at

@@ -1,0 +1,309 @@
+"""A department asks, its head approves, the office accepts. Each register's `Timeline` does the writing."""
+
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from datetime import date, timedelta
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.db.models import Q, QuerySet
+from django.utils import timezone
+
+from nerima_core.common.municipality import localize
+from nerima_core.common.wareki import PartialDate, format_date
+from nerima_core.history.call_offs import CALL_OFF_START
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor, Write
+from nerima_core.notices.services import tell
+from nerima_core.organization import rules
+from nerima_core.organization.charge_holders import holders
+from nerima_core.organization.locks import locked
+from nerima_core.organization.models import Role
+from nerima_core.organization.models.departments import heir_for
+from nerima_core.organization.paper_approvals import PaperApproval, note_of
+from registry.filing.plan_changes.base_model import AbstractPlanChange, plan_changes
+from registry.filing.plan_changes.plan_references import (
+    member_for,
+    plans_of,
+    require_unchanged,
+    version_for,
+    why_outdated,
+)
+from registry.filing.procedure import corrections
+from registry.filing.procedure.registers import Register
+from registry.filing.procedure.transitions import goes_to_head
+from registry.filing.procedure.version_writes import Status, store, with_paper_approval
+from registry.filing.states import HANDED_ON
+from registry.filing.timeline import (
+    LATE_ACTIONS,
+    LATE_CALL_OFF,
+    LATE_MOVE,
+    STRIKE_DUPLICATE,
+    TIMELINES,
+    Plan,
+    Version,
+    timeline_of,
+)
+
+SUBMIT = "submit_plan_change"
+MOVE, CALL_OFF = "move_day", "call_off_end"  # in the trail of the entries
+LAPSE = "lapse_plan_change"
+
+
+def of_entry(version: Version) -> QuerySet[AbstractPlanChange]:
+    """The requests that name its entry and were not given up, newest first."""
+    named = Q(members__icontains=f'"{timeline_of(version).key(version)}')
+    return plan_changes().filter(named).exclude(status=Status.WITHDRAWN).order_by("-pk")
+
+
+def together(plan: Plan, *, calls_off: bool, is_duplicate: bool = False) -> list[Plan]:
+    """`plan`, and what else of its activities starts or ends on its day; for a call-off, what does as it does.
+
+    An activity that was filed twice comes with the start of each of its entries, on whatever day.
+    """
+    activities = plan.timeline.activities(plan.version)
+    others: list[Plan] = []
+    for timeline in sorted(TIMELINES.values(), key=lambda timeline: timeline.rank):
+        others += timeline.plans(timeline.of_activities(activities), date.min)
+    if is_duplicate:
+        starts = [other for other in others if other.is_start and plan.timeline.rank == 0]
+        others = sorted(starts, key=lambda other: other.day, reverse=True)
+    else:
+        others = [other for other in others if other.day == plan.day or (calls_off and _is_filed_with(other, plan))]
+        others = [other for other in others if other.is_start == plan.is_start or not calls_off]
+        companions = plan.timeline.companions(plan)
+        others += [other for other in companions if other.day == plan.day or calls_off]
+    return [plan, *{other.key: other for other in others if other.key != plan.key}.values()]
+
+
+def _is_filed_with(file: Plan, activity: Plan) -> bool:
+    """A file that was registered with an activity may start on a later day."""
+    return file.is_start and getattr(file.version, "filed_with", None) == activity.version
+
+
+def last_day_field(plan: Plan) -> str:
+    """Return the name under which the form asks for the plan's new last day."""
+    return f"last_day-{plan.key}"
+
+
+def remarks(plans: Sequence[Plan], on: date | None) -> Iterator[str]:
+    """What no longer fits once they are moved to `on`, or called off."""
+    return (f"{one.title}：{words}" for one in plans for words in one.timeline.remarks(one, on))
+
+
+@transaction.atomic
+def submit_plan_change(
+    plan: Plan,
+    *,
+    on: date | None,
+    chosen: Collection[str],
+    reason: str,
+    actor: Actor,
+    last_days: Mapping[str, date | None] | None = None,
+    is_duplicate: bool = False,
+    written: PartialDate | None = None,
+) -> AbstractPlanChange:
+    """予定の変更の申請: move `plan` to `on`, or with None call it off; `chosen` are the keys of what goes with it.
+
+    `last_days` gives, by key, the new ends of sheets whose start moves. `is_duplicate` calls off the whole entry.
+    `written` is the month that begins with `on`, where no day is known.
+    Raises DomainError, and whatever its acceptance would today.
+    """
+    timeline = plan.timeline
+    today = timezone.localdate()
+    _, *others = together(plan, calls_off=on is None, is_duplicate=is_duplicate)
+    plans = [plan, *(other for other in others if other.key in chosen)]
+    _lock_entries(member.version for member in plans)
+    locked(plan.version, actor, SUBMIT)
+    if on is None and plan.follows_end:
+        raise DomainError("業務の廃止に伴う変更です。業務の「変更する」から、廃止を取りやめてください。")
+    if on == plan.day:
+        raise ValidationError({"on": "現在の予定と同じ日です。変更後の日を入力してください。"})
+    change = AbstractPlanChange.table(
+        title=_title(replace(plan, written=written), on, is_duplicate), day=plan.day, on=on, reason=reason
+    )
+    if (change.is_late or is_duplicate) and not rules.may(actor, "accept_plan_change"):
+        words = localize("過ぎた日に遡る変更や取りやめは、情報公開課が行います。情報公開課に連絡してください。")
+        raise ValidationError({"on": words}) if on else DomainError(words)
+    plans = [member for member in plans if rules.may_on(actor, SUBMIT, member.version)]
+    if on:
+        plans = _with_last_days(plans, on, last_days or {})
+        plans = [replace(member, written=written) if member.is_start else member for member in plans]
+    change.members = [member_for(member) for member in plans]
+    if is_duplicate:
+        for stored, member in zip(change.members, plans, strict=True):
+            stored.update(is_duplicate=True, title=member.timeline.title(member.version))
+    for member in plans:
+        waiting = of_entry(member.version).filter(status__in=HANDED_ON).first()
+        if waiting and not _lapse_if_outdated(waiting, actor):
+            if (waiting.members, waiting.on, waiting.reason) == (change.members, on, reason):  # a second click
+                return waiting
+            raise DomainError(f"{waiting}の申請が手続中です。先に、その申請を取り下げてください。")
+    change.due_on = max(today, min(plan.day - timedelta(days=1), on or plan.day))
+    with transaction.atomic():  # on trial, so that nobody approves what cannot be accepted
+        _apply(change, plan.day, on, Write(actor, _action(change), reason))
+        transaction.set_rollback(True)
+    to_head = goes_to_head(actor, has_records=any(one.timeline.names_last_day for one in plans))
+    is_own = to_head and not rules.may(actor, "accept_plan_change")
+    owned = timeline.base(plan.version, today) if plan.day <= today else plan.version
+    change.department = heir_for(actor, timeline.department(owned), today)
+    store(change, Write(actor, SUBMIT, ""), status=Status.AWAITING_HEAD if is_own else Status.SUBMITTED)
+    return approve_plan_change(change, actor=actor) if rules.may_on(actor, "approve_plan_change", change) else change
+
+
+@transaction.atomic
+def approve_plan_change(
+    change: AbstractPlanChange, *, actor: Actor, on_paper: PaperApproval | None = None
+) -> AbstractPlanChange:
+    """課長承認: on to the office. Raises PlanGone, PaperApprovalMissing."""
+    change = locked(change, actor, action := "approve_plan_change")
+    require_unchanged(change)
+    return store(change, Write(actor, action, note_of(actor, action, change, on_paper)), status=Status.SUBMITTED)
+
+
+@transaction.atomic
+def accept_plan_change(
+    change: AbstractPlanChange, *, actor: Actor, on_paper: PaperApproval | None = None
+) -> AbstractPlanChange:
+    """受理: all its members or none. Raises PlanGone, DomainError, ValidationError, PaperApprovalMissing."""
+    _lock_entries(map(version_for, change.members))
+    change = locked(change, actor, action := "accept_plan_change")
+    require_unchanged(change)
+    # It is stored first, because a transfer that its writes complete would otherwise let it lapse.
+    store(change, with_paper_approval(change, Write(actor, action, ""), on_paper), status=Status.REGISTERED)
+    _apply(change, change.day, change.on, Write(actor, _action(change), change.reason))
+    return change
+
+
+@transaction.atomic
+def withdraw_plan_change(change: AbstractPlanChange, *, reason: str, actor: Actor) -> AbstractPlanChange:
+    """差戻し・取下げ: it ends without effect. It has nothing to edit, so it is asked for again."""
+    change = locked(change, actor, action := "withdraw_plan_change")
+    return store(change, Write(actor, action, reason), status=Status.WITHDRAWN, return_reason=reason)
+
+
+@transaction.atomic
+def undo_plan_change(change: AbstractPlanChange, *, reason: str, actor: Actor) -> AbstractPlanChange:
+    """受理の取消し: its members have their day again, while that is still to come. Raises DomainError."""
+    _lock_entries(map(version_for, change.members))
+    change = locked(change, actor, action := "undo_plan_change")
+    write = Write(actor, action, reason)
+    if min(change.day, change.on or change.day) <= timezone.localdate():
+        raise DomainError(
+            "予定の日を過ぎているため、取り消せません。誤りは、各登録の「変更する」から訂正してください。"
+        )
+    if change.on:
+        _apply(change, change.on, change.day, write)
+    elif change.is_final:
+        raise DomainError("開始または変更の取りやめは、取り消せません。行う場合は、改めて起案してください。")
+    for member in () if change.on else change.members:
+        version = version_for(member)
+        timeline_of(version).end_again(version, change.day, write)
+    return store(change, write, status=Status.WITHDRAWN, return_reason=reason)
+
+
+def lapse_outdated(write: Write, **kwargs: object) -> None:
+    """End the requests that a transfer or a reorganization has overtaken, which the new owner could not even see."""
+    for change in plan_changes().filter(status__in=HANDED_ON).order_by("pk"):
+        _lapse_if_outdated(change, write.actor)
+
+
+def _lapse_if_outdated(change: AbstractPlanChange, actor: Actor) -> bool:
+    reason = why_outdated(change)
+    if not (reason and plan_changes().select_for_update().filter(pk=change.pk, status__in=HANDED_ON).first()):
+        return False
+    today = timezone.localdate()
+    readers = set(holders([Role.OFFICE], today)) if change.status == Status.SUBMITTED else set()
+    store(change, Write(actor, LAPSE, reason), status=Status.WITHDRAWN, return_reason=reason)
+    version = version_for(change.members[0])
+    timeline = timeline_of(version)
+    last = (timeline.line(version) or [version])[-1]
+    for department in (change.department, timeline.department(last)):
+        readers.update(holders([Role.CLERK, Role.HEAD], today, department))
+    for user in readers:
+        tell(user, f"{timeline.title(last)}の予定の変更の申請は、失効しました。{reason}", timeline.url(last))
+    return True
+
+
+def _lock_entries(versions: Iterable[Version]) -> None:
+    """Every writer locks activities, then files, then proposals with their sheets, and a request last."""
+    entries = [(timeline_of(version), version) for version in versions]
+    activities = [pk for timeline, version in entries for pk in timeline.activities_to_lock(version)]
+    TIMELINES["activity"].lock_entries(activities)
+    for timeline, version in sorted(entries, key=lambda entry: (entry[0].rank, entry[0].key(entry[1]))):
+        timeline.lock(version)
+
+
+def _title(plan: Plan, on: date | None, is_duplicate: bool) -> str:
+    day = format_date(plan.day - plan.offset)
+    if is_duplicate:
+        return f"{plan.timeline.title(plan.version)}の{LATE_ACTIONS[STRIKE_DUPLICATE]}"
+    if on:
+        return f"{plan.title}の日付の変更（{day}から{plan.as_written(on - plan.offset).display()}へ）"
+    return f"{plan.title}の取りやめ（{day}）"
+
+
+def _with_last_days(plans: Sequence[Plan], on: date, typed: Mapping[str, date | None]) -> list[Plan]:
+    """Raise ValidationError for each sheet that would end before its new start."""
+    found = []
+    errors = {}
+    for plan in plans:
+        present = plan.timeline.last_days(plan)
+        earliest = min(present.values(), default=date.max)
+        last_day = typed.get(plan.key) or earliest
+        if last_day < on:
+            errors[last_day_field(plan)] = (
+                f"末日（{format_date(last_day)}）が、変更後の日より前になります。{format_date(on)}以後の末日を入力してください。"
+            )
+        moved = [name for name, day in present.items() if day != last_day and day <= max(earliest, last_day)]
+        found.append(replace(plan, last_days=dict.fromkeys(moved, last_day)))
+    if errors:
+        raise ValidationError(errors)
+    return found
+
+
+def _action(change: AbstractPlanChange) -> str:
+    """Return what the trail of its entries calls its acceptance today."""
+    if change.is_duplicate:
+        return STRIKE_DUPLICATE
+    if change.on:
+        return LATE_MOVE if change.is_late else MOVE
+    if change.is_late:
+        return LATE_CALL_OFF
+    return CALL_OFF_START if change.is_final else CALL_OFF
+
+
+def _apply(change: AbstractPlanChange, day: date, on: date | None, write: Write) -> None:
+    plans = plans_of(change, day)
+    loses_activity = any(plan.timeline.rank == 0 and plan.is_start and not plan.version.replaces_id for plan in plans)
+    # Each write leaves a register that holds: what is put off first is what depends on the others, or follows them.
+    order = sorted(plans, key=lambda plan: (plan.is_end, -plan.timeline.rank))
+    for plan in reversed(order) if on and on < day else order:
+        plan.version.refresh_from_db()
+        try:
+            if on:
+                plan.timeline.move(plan, on, write)
+            elif change.is_duplicate or (loses_activity and _is_only_plan(plan)):
+                _strike_out(plan, write)
+            elif plan.is_start and isinstance(plan.timeline, Register):
+                corrections.call_off_registration(plan.timeline, plan.version, write)
+            else:
+                plan.timeline.call_off(plan, write)
+        except (DomainError, ValidationError) as refusal:
+            words = "".join(refusal.messages) if isinstance(refusal, ValidationError) else refusal
+            raise DomainError(f"{plan.title}：{words}") from refusal
+    if write.action in LATE_ACTIONS:
+        for plan in order:
+            plan.timeline.follow_correction(plan, write)
+
+
+def _is_only_plan(plan: Plan) -> bool:
+    """A sheet that was changed from its first day has two versions, but one start."""
+    return list(plan.timeline.plans(plan.timeline.versions(plan.version), date.min)) == [plan]
+
+
+def _strike_out(plan: Plan, write: Write) -> None:
+    if isinstance(plan.timeline, Register):
+        corrections.strike_out(plan.timeline, plan.version, write)
+    else:
+        plan.timeline.strike_out(plan.version, write)

@@ -1,0 +1,219 @@
+"""訂正と取消し of what is registered. Each service takes a version of an activity or of a file."""
+
+from collections.abc import Iterator, Mapping
+from datetime import date
+from functools import partial
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+
+from nerima_core.common.wareki import format_date
+from nerima_core.history import side_effects
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor, Write
+from registry.filing.procedure import undo_effects
+from registry.filing.procedure.registers import PARTS, Register
+from registry.filing.procedure.transitions import register_of
+from registry.filing.procedure.undo_effects import Effect
+from registry.filing.procedure.version_writes import Status, empty_fields, give_way, store
+from registry.filing.scheduled_notes import version_name
+from registry.filing.states import UNDECIDED
+from registry.filing.timeline import Version, is_same
+
+_BY_MOVE = "この版は、組織改正、移管または一括反映によるものです。前の版を訂正するか、元の操作を取り消してください。"
+_NOT_ABOLISHED = "廃止されていません。廃止が既に取り消されていないか、確認してください。"
+_UNCHANGED = "登録されている内容と同じです。訂正する箇所を入力してください。"
+
+
+def correct(
+    register: Register, version: Any, write: Write, *, values: Mapping[str, Any], lock: int, parts: Any = None
+) -> Any:
+    """誤記の訂正: the version itself says other words, as of its own day. `parts` None leaves these as they are.
+
+    Versions that copied a wrong value and still hold it get the right one. Raises StaleEdit, DomainError,
+    ValidationError.
+    """
+    version = register.locked(version, write)
+    version.check_lock(lock)
+    before, was_empty = register.content(version), empty_fields(version, register.required())
+    typed = {name: values[name] for name in before if name in values and name != PARTS}
+    register.fill(version, {name: value for name, value in typed.items() if not is_same(value, before[name])}, write)
+    if emptied := [name for name in empty_fields(version, register.required()) if name not in was_empty]:
+        raise ValidationError(dict.fromkeys(emptied, "登録に必要な項目のため、空欄にはできません。"))
+    after = register.content(version) | ({} if parts is None else {PARTS: parts})
+    right = {name: value for name, value in after.items() if value != before[name]}
+    if not right:
+        raise DomainError(_UNCHANGED)
+    register.say(version, right, write)
+    for copies in (_origins(version), register.followers(version)):
+        wrong = list(right)
+        for copy in copies:
+            said = register.content(copy)
+            if wrong := [name for name in wrong if said[name] == before[name]]:
+                copy.lock += 1
+                register.say(copy, {name: right[name] for name in wrong}, write)
+                side_effects.report(version_name(copy))
+    if "name" in right:  # other departments know it by its name
+        words = f"の誤記が訂正されました。訂正前の名称は「{before['name']}」です。"
+        register.notify(version, words, write.actor, register.concerned(version, date.max))
+    else:
+        register.notify(version, "の誤記が訂正されました。", write.actor)
+    return version
+
+
+@transaction.atomic
+def correct_day(version: Version, *, on: date, reason: str, actor: Actor, registered_on: date | None = None) -> Version:
+    """効力発生日の訂正: the version starts on `on`, and what it replaces ends then.
+
+    Without `registered_on`, a 登録年月日 that equalled the wrong day follows. Raises DomainError, ValidationError.
+    """
+    register = register_of(version)
+    write = Write(actor, register.correct_day, reason)
+    version = register.locked(version, write)
+    register.check_corrected_day(version, on)
+    if version.moved:
+        raise undo_effects.BuiltUpon(_BY_MOVE)
+    old = version.valid_from
+    registered_on = registered_on or (on if version.registered_on == old else version.registered_on)
+    if (on, registered_on) == (old, version.registered_on):
+        raise DomainError(_UNCHANGED)
+    register.set_start(version, on, registered_on, write)
+    is_renaming = version.replaces is not None and version.replaces.name != version.name
+    told = register.concerned(version, date.max) if is_renaming else ()  # they were told of the wrong day
+    register.notify(version, f"の日付が訂正されました（効力発生日：{format_date(on)}）。", write.actor, told)
+    version.refresh_from_db()
+    return version
+
+
+def registration_effects(register: Register, version: Any) -> list[Effect]:
+    """What undoing the registration of `version` would do, or what stands in its way."""
+    if version.moved:
+        return [Effect(_BY_MOVE)]
+    copies, newer = register.since_accepted(version)
+    if any(one.valid_from for one in newer):
+        return [Effect("この後に変更が登録されています。新しい変更から順に取り消してください。")]
+    abolished_on = register.abolition(register.last(version))[0]
+    if abolished_on and not register.trail_before(version).filter(action__startswith="abolish_").exists():
+        return [Effect("この後に廃止が登録されています。先に廃止を取り消してください。")]
+    if register.versions(version).filter(status__in=UNDECIDED).exists():
+        return [Effect("手続中の変更があります。先にその変更を取り下げてください。")]
+    text = f"{format_date(version.valid_from)}からの登録がなくなり、提出済に戻ります。"
+    if not version.is_first:
+        text += "変更前の内容が、引き続き有効になります。" + ("後の変更への引継ぎも取り消します。" if copies else "")
+    moves = [one for one in register.followers(version) if one.moved]
+    own = Effect(text, partial(_unregister, register, version, moves, copies), [*moves, *copies])
+    return [own, *undo_effects.of(register.undo_registration, version)]
+
+
+@transaction.atomic
+def undo_registration(version: Version, *, reason: str, actor: Actor) -> Version:
+    """登録の取消し: the version is submitted again, to be registered, returned or withdrawn. Raises BuiltUpon."""
+    register = register_of(version)
+    write = Write(actor, register.undo_registration, reason)
+    version = register.locked(version, write)
+    undo_effects.apply(registration_effects(register, version), write)
+    version.refresh_from_db()
+    return version
+
+
+def call_off_registration(register: Register, version: Any, write: Write) -> None:
+    """Withdraw a start or a change that does not take place. Raises BuiltUpon."""
+    if version.replaces_id is None:
+        register.unpublish(version, write)
+        if version.supersedes_id:  # the wording that it replaced must not begin in its place
+            store(version, write, supersedes=None)
+    undo_effects.apply(registration_effects(register, version), write)
+    version.refresh_from_db()
+    store(version, write, status=Status.WITHDRAWN)
+
+
+def strike_out(register: Register, version: Any, write: Write) -> None:
+    """Withdraw a whole entry, with its changes and its abolition. Raises BuiltUpon."""
+    last = register.last(version)
+    if register.abolition(last)[0]:
+        register.set_abolition(last, None, "", write)
+    first, *later = register.line(version)
+    for change in reversed(later):
+        if not change.moved:
+            change.refresh_from_db()
+            give_way(change, change.replaces, write)
+    first.refresh_from_db()
+    call_off_registration(register, first, write)
+
+
+@transaction.atomic
+def correct_abolition(version: Version, *, on: date, abolition_reason: str, reason: str, actor: Actor) -> Version:
+    """廃止の訂正: its day and its reason. Raises BuiltUpon, DomainError, ValidationError."""
+    register = register_of(version)
+    write = Write(actor, register.correct_abolition, reason)
+    last = register.last(register.locked(version, write))
+    old, old_reason = register.abolition(last)
+    if old is None:
+        raise undo_effects.BuiltUpon(_NOT_ABOLISHED)
+    new_reason = abolition_reason.strip()
+    if (on, new_reason) == (old, old_reason):
+        raise DomainError(_UNCHANGED)
+    register.set_end(last, on, new_reason, write)
+    words = f"の廃止が訂正されました（廃止の日：{format_date(on)}）。"
+    register.notify(last, words, write.actor, register.concerned(last, min(on, old)))
+    return register.follow_corrected_end(register.last(last), old, write)
+
+
+def abolition_effects(register: Register, version: Any, *, alone: bool = False) -> list[Effect]:
+    """What undoing the 廃止 would do, or what stands in its way; `alone`: without what was done because of it."""
+    last = register.last(version)
+    on = register.abolition(last)[0]
+    if on is None:
+        return [Effect(_NOT_ABOLISHED)]
+    own = Effect(
+        f"{format_date(on)}の廃止がなくなり、その日以後も有効になります。", partial(register.set_end, last, None, "")
+    )
+    return [own] if alone else [own, *undo_effects.of(register.undo_abolition, last)]
+
+
+@transaction.atomic
+def undo_abolition(version: Version, *, reason: str, actor: Actor, alone: bool = False) -> Version:
+    """廃止の取消し: in force again without a gap. Answers the last version. Raises BuiltUpon."""
+    register = register_of(version)
+    write = Write(actor, register.undo_abolition, reason)
+    version = register.locked(version, write)
+    on = register.abolition(register.last(version))[0] or date.max
+    undo_effects.apply(abolition_effects(register, version, alone=alone), write)
+    last = register.last(version)
+    register.notify(last, "の廃止が取り消されました。", write.actor, register.concerned(last, on))
+    return register.follow_corrected_end(last, on, write)
+
+
+def drop_move(move: Any, write: Write) -> None:
+    """A version that changed only the 所管課 never was: the one before it lasts as long as it did."""
+    move.refresh_from_db()
+    give_way(move, move.replaces, write)
+
+
+def _unregister(register: Register, version: Any, moves: list[Any], copies: list[Any], write: Write) -> None:
+    since = version.valid_from
+    for move in moves:
+        drop_move(move, write)
+    for copy in copies:
+        copy.refresh_from_db()
+        give_way(copy, copy.supersedes, write)
+    version.refresh_from_db()
+    # A merged copy stands for the change that it superseded, which therefore does not return.
+    heir = version.replaces if version.pk in register.copies(version) else version.supersedes or version.replaces
+    version.registered_on, version.is_migrated, version.supersedes = None, False, None
+    if heir is None:
+        store(version, write, status=Status.SUBMITTED, valid_from=None, valid_to=None)
+        return
+    give_way(version, heir, write, Status.SUBMITTED)
+    if heir != version.replaces:
+        store(version, write, replaces=heir)
+    register.realign(version, since, write)
+    register.hand_back(version, write)
+
+
+def _origins(version: Any) -> Iterator[Any]:
+    """The versions whose words `version` took over when only the 所管課 changed, newest first."""
+    while version.moved:
+        version = version.replaces
+        yield version

@@ -1,0 +1,207 @@
+"""A business and the files that are filed with it take each step as one; a file may also go alone.
+
+Every function takes any part of a filing, and a step returns that part as it is stored.
+"""
+
+from datetime import date
+from functools import partial
+from typing import Any, cast
+
+from django.db import transaction
+from django.utils import timezone
+
+from nerima_core.common import municipality
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor, Write
+from nerima_core.organization import rules
+from nerima_core.organization.locks import lock_parents
+from nerima_core.organization.models import User
+from nerima_core.organization.paper_approvals import PaperApproval, note_of, works_alone
+from registry.filing.procedure.base_model import RegisterVersion
+from registry.filing.procedure.owner_check import require_same_owner
+from registry.filing.procedure.registers import Register
+from registry.filing.procedure.version_writes import Status, store
+from registry.filing.sheets.comment_services import end_review, notify_of_comments
+from registry.filing.states import UNDECIDED
+from registry.filing.timeline import TIMELINES
+
+REGISTERS: dict[type, Register] = {}  # by model; each app enters its own while it starts
+
+
+def register_of(version: RegisterVersion) -> Register:
+    """The register that holds it."""
+    return REGISTERS[type(version)]
+
+
+def action(version: RegisterVersion, step: str) -> str:
+    """The action and route of a step (submit, approve, send_back, withdraw, register) in the version's register."""
+    return str(getattr(register_of(version), step))
+
+
+def lead_of(version: RegisterVersion) -> RegisterVersion:
+    """The undecided version of the business that it is filed with, else itself."""
+    lead = getattr(version, "filed_with", None)
+    return lead if lead is not None and lead.status in UNDECIDED else version
+
+
+def parts_of(version: RegisterVersion) -> list[Any]:
+    """The lead, then its undecided files. One that was drafted later may be a step behind."""
+    lead = lead_of(version)
+    companions = getattr(lead, "companions", None)
+    if companions is None:
+        return [lead]
+    return [lead, *companions.filter(status__in=UNDECIDED).select_related("department__parent").order_by("pk")]
+
+
+def ending_with(request: RegisterVersion, on: date | None = None) -> list[Any]:
+    """The 記録票 that end with the activity of a request for 廃止, from `on` or from the day that it asks for."""
+    if not (hasattr(request, "activity") and (day := on or request.ends_on)):
+        return []
+    return [row for its in TIMELINES.values() for row in its.ending_with(request, day)]
+
+
+def page_of(version: RegisterVersion) -> str:
+    """The URL of its business or file."""
+    return register_of(version).url(version)
+
+
+def landing_url(version: RegisterVersion) -> str:
+    """After a registration: the page of the only file, which shows its publication; else the version's own."""
+    files = list(version.companions.filter(status=Status.REGISTERED)) if hasattr(version, "companions") else []
+    return page_of(files[0] if len(files) == 1 else version)
+
+
+@transaction.atomic
+def submit[Version: RegisterVersion](version: Version, *, actor: Actor, to: Status = Status.SUBMITTED) -> Version:
+    """提出 of the drafts, which must satisfy today's rules. Raises NotPermitted, DomainError."""
+    version, parts = _locked(version, actor, "submit")
+    for part in _open_to(actor, "submit", parts, version):
+        its = register_of(part)
+        if not part.ends_on and (labels := its.missing_labels(part)):
+            whose = f"{its.noun}「{part.name}」の" if len(parts) > 1 else ""
+            raise DomainError(f"提出するには、{whose}{'、'.join(labels)}の入力が必要です。")
+        store(part, Write(actor, its.submit, ""), status=to, return_reason="")
+    return version
+
+
+def goes_to_head(actor: Actor, *, has_records: bool = False) -> bool:
+    """Whether the head must approve, as of every 記録票. The only officer names a 決裁 on paper instead."""
+    is_needed = has_records or municipality.last_read().head_approves_filings
+    return is_needed and isinstance(actor, User) and not works_alone(actor)
+
+
+@transaction.atomic
+def hand_on[Version: RegisterVersion](version: Version, *, actor: Actor) -> Version:
+    """To the head where the municipality has chosen so, else to the office. What a head hands on is approved."""
+    to_head = goes_to_head(actor, has_records=bool(ending_with(lead_of(version))))
+    version = submit(version, actor=actor, to=Status.AWAITING_HEAD if to_head else Status.SUBMITTED)
+    return approve(version, actor=actor) if rules.may_on(actor, action(version, "approve"), version) else version
+
+
+@transaction.atomic
+def approve[Version: RegisterVersion](
+    version: Version, *, actor: Actor, on_paper: PaperApproval | None = None
+) -> Version:
+    """課長承認: on to the office. Raises NotPermitted, PaperApprovalMissing."""
+    version, parts = _locked(version, actor, "approve")
+    note = note_of(actor, action(version, "approve"), version, on_paper)
+    for part in _open_to(actor, "approve", parts, version):
+        write = Write(actor, action(part, "approve"), note)
+        store(part, write, status=Status.SUBMITTED)
+        _keep_comments(part, write)
+    return version
+
+
+def _keep_comments(version: RegisterVersion, write: Write) -> None:
+    part = cast(Any, version)  # each register's model declares these fields itself
+    kept = end_review(part.comments.all(), write, is_returned=False)
+    notify_of_comments(kept, part.department, f"{register_of(part).noun}「{part.name}」", page_of(part), write.actor)
+
+
+@transaction.atomic
+def send_back[Version: RegisterVersion](version: Version, *, reason: str, actor: Actor) -> Version:
+    """差戻し, by the head or the office: drafts again. Not validated: what is wrong may be the very reason."""
+    version, parts = _locked(version, actor, "send_back")
+    for part in (one for one in parts if one.status != Status.DRAFT):
+        part.status, part.return_reason = Status.DRAFT, reason
+        write = Write(actor, action(part, "send_back"), reason)
+        part.save_as(actor, action=write.action, reason=reason)
+        end_review(part.comments.all(), write, is_returned=True)
+    return version
+
+
+def withdrawn_with(version: RegisterVersion, parts: list[Any]) -> list[Any]:
+    """Those of `parts` that its 取下げ ends: all, but the draft of a file is dropped alone."""
+    return [file for file in parts[1:] if file == version and file.status == Status.DRAFT] or parts
+
+
+@transaction.atomic
+def withdraw[Version: RegisterVersion](version: Version, *, reason: str, actor: Actor) -> Version:
+    """取下げ: it ends without effect. Raises NotPermitted, ReasonRequired."""
+    version, parts = _locked(version, actor, "withdraw")
+    for part in withdrawn_with(version, parts):
+        store(part, Write(actor, action(part, "withdraw"), reason), status=Status.WITHDRAWN)
+    return version
+
+
+@transaction.atomic
+def register[Version: RegisterVersion](
+    version: Version, *, on: date, actor: Actor, publish: bool = False, **options: Any
+) -> Version:
+    """登録 of what is submitted; `options` are those of the lead's service. `publish`: and what is then due today."""
+    version, parts = _locked(version, actor, "register")
+    if parts[0].status != Status.SUBMITTED:
+        parts = [version]  # whose own service says what it waits for
+    require_same_owner(parts[0], parts[0].department)
+    register_of(parts[0]).enact(parts[0], on=on, actor=actor, **options)
+    for part in parts:
+        if part.status == Status.SUBMITTED:
+            _keep_comments(part, Write(actor, action(part, "register"), ""))
+        if publish and part.status == Status.SUBMITTED and on <= timezone.localdate():
+            register_of(part).publish(part, actor)
+    version.refresh_from_db()
+    return version
+
+
+def own_start(file: RegisterVersion, lead: RegisterVersion) -> date | None:
+    """Return the coming day from which a new file is held, if that is after the day which its business asks for."""
+    register = register_of(file)
+    day = register.wanted_day(file)
+    if file.replaces_id or day is None or day <= (register_of(lead).wanted_day(lead) or date.min):
+        return None
+    return day if day > register.filed_on(file) else None
+
+
+def register_companions(lead: RegisterVersion, *, on: date, **arguments: Any) -> None:
+    """The submitted files of a business that has just been registered. One that is not goes on alone."""
+    for part in parts_of(lead)[1:]:
+        if part.status == Status.SUBMITTED:
+            register_of(part).enact(part, on=max(on, own_start(part, lead) or on), **arguments)
+
+
+@transaction.atomic
+def complete[Version: RegisterVersion](
+    version: Version, *, on: date, actor: Actor, on_paper: PaperApproval | None, **options: Any
+) -> Version:
+    """The only officer's one step, from any state to the publication. Raises PaperApprovalMissing, and as each step."""
+    for status, step in ((Status.DRAFT, hand_on), (Status.AWAITING_HEAD, partial(approve, on_paper=on_paper))):
+        version.refresh_from_db()
+        if waiting := [part for part in parts_of(version) if part.status == status]:
+            step(waiting[0], actor=actor)
+    return register(version, on=on, actor=actor, on_paper=on_paper, **options)
+
+
+def _locked[Version: RegisterVersion](version: Version, actor: Actor, step: str) -> tuple[Version, list[Any]]:
+    """`version` and all parts as they are stored, the lead locked first. Raises NotPermitted."""
+    found = parts_of(type(version)._default_manager.get(pk=version.pk))
+    for part in found:
+        lock_parents(part)
+    parts = [type(part).objects.select_for_update().get(pk=part.pk) for part in found]
+    version = next((part for part in parts if part == version), None) or version
+    rules.require(actor, action(version, step), version)
+    return version, [part for part in parts if part.status in UNDECIDED]
+
+
+def _open_to(actor: Actor, step: str, parts: list[Any], version: RegisterVersion) -> list[Any]:
+    """Not those in another state, nor one that a transfer has left with another department."""
+    return [part for part in parts if part == version or rules.may_on(actor, action(part, step), part)]

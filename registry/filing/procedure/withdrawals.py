@@ -1,0 +1,87 @@
+"""取下げの取消し: a withdrawn version goes on where it stood."""
+
+from dataclasses import replace
+from typing import Any
+
+from django.db import transaction
+from django.utils import timezone
+
+from nerima_core.common.municipality import localize
+from nerima_core.history.writing import Actor, Write
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
+from registry.filing.procedure import transitions
+from registry.filing.procedure.registers import Register
+from registry.filing.procedure.undo_effects import BuiltUpon
+from registry.filing.procedure.version_writes import Status, store
+from registry.filing.states import UNDECIDED
+from registry.filing.timeline import Version, lasting
+
+_ANEW = "必要な場合は、改めて起案してください。"
+
+
+@transaction.atomic
+def undo_withdrawal(version: Version, *, reason: str, actor: Actor) -> Version:
+    """Where it stood, with all that was withdrawn with it, while the register is as they found it. Raises BuiltUpon."""
+    register = transitions.register_of(version)
+    write = Write(actor, register.undo_withdrawal, reason)
+    version = register.locked(version, write)
+    lead = getattr(version, "filed_with", None)
+    if lead is not None and lead.status == Status.WITHDRAWN:
+        parts = list(dict.fromkeys([*_withdrawn_with(lead), version]))
+    else:
+        parts = _withdrawn_with(version)
+    for part in parts:
+        its = transitions.register_of(part)
+        _revive(its, part, replace(write, action=its.undo_withdrawal))
+    version.refresh_from_db()
+    return version
+
+
+def _withdrawn_with(lead: Any) -> list[Any]:
+    """Itself, and those of its files that were not dropped before it."""
+    files = lead.companions.filter(status=Status.WITHDRAWN).order_by("pk") if hasattr(lead, "companions") else []
+    return [lead, *(one for one in files if one.history.latest().history_date >= lead.history.latest().history_date)]
+
+
+def _revive(register: Register, version: Any, write: Write) -> None:
+    version = register.locked(version, write)
+    last, *earlier = version.history.order_by("-history_id")
+    if last.action != register.withdraw:
+        raise BuiltUpon(f"この版は、組織改正、移管または訂正に伴うもので、取り下げられたものではありません。{_ANEW}")
+    status = earlier[0].status
+    other_side = _other_side(register, version, status, last.history_user_id, write.actor)
+    if obstacle := other_side or _overtaken(register, version):
+        raise BuiltUpon(obstacle)
+    store(version, write, status=status)
+    register.notify(version, "の取下げが取り消されました。", write.actor)
+
+
+def _other_side(register: Register, version: Any, status: str, withdrawer: int | None, actor: Actor) -> str:
+    """The office does not revive a department's draft, nor a department what the office withdrew."""
+    if not isinstance(actor, User):
+        return ""
+    if status != Status.SUBMITTED:
+        is_own = version.department_id in actor.department_ids_today
+        return "" if is_own else "提出前の取下げは、所管課が取り消します。"
+    who = User.objects.filter(pk=withdrawer or 0).first()
+    if who and rules.may(who, register.undo_registration) and not rules.may(actor, register.undo_registration):
+        return localize("情報公開課が行った取下げは、情報公開課が取り消します。")
+    return ""
+
+
+def _overtaken(register: Register, version: Any) -> str:
+    versions = register.versions(version)
+    if versions.filter(status__in=UNDECIDED).exists():
+        return "別の変更が手続中です。先にその変更を取り下げてください。"
+    line = lasting(register.line(version))
+    # One that was filed later may have taken the same place.
+    later = register.model.history.filter(id__in=[one.pk for one in line], history_type="+")
+    is_overtaken = later.filter(history_id__gt=version.history.latest("history_id").history_id).exists()
+    if is_overtaken or (version.replaces not in line if line else version.replaces):
+        return f"取下げの後に、登録の内容または所管課が変わっています。{_ANEW}"
+    if line and (end := line[-1].valid_to) and (version.ends_on or end <= timezone.localdate()):
+        return "廃止が登録されています。先に廃止を取り消してください。"
+    if (ended := version.department.valid_to) and ended <= timezone.localdate():
+        return f"所管課が、組織改正で廃止されています。{_ANEW}"
+    return ""

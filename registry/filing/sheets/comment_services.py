@@ -1,0 +1,47 @@
+"""A comment's way from the reviewer to the reply. The register's own service has locked the filing."""
+
+from collections.abc import Iterable, Sequence
+
+from django.utils import timezone
+
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor, Write
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Department
+from registry.filing.procedure.registers import notify_departments
+from registry.filing.sheets.comment_base import Comment, CommentState
+
+
+def write_comment(comment: Comment, *, text: str, actor: Actor, action: str, **about: str) -> None:
+    """Save the reviewer's words with what the cell says now. An empty text takes the comment back."""
+    if comment.text != text:
+        comment.store_as(actor, action=action, text=text, written_on=timezone.localdate(), **about)
+
+
+def end_review(comments: Iterable[Comment], write: Write, *, is_returned: bool) -> list[Comment]:
+    """Tell the comments of this review, and return them. Only those of a returned filing await an answer."""
+    state = CommentState.OPEN if is_returned else CommentState.KEPT
+    fresh = [comment for comment in comments if comment.state == CommentState.UNDER_REVIEW and comment.text]
+    for comment in fresh:
+        comment.store_as(write.actor, action=write.action, reason=write.reason, state=state)
+    return fresh
+
+
+def notify_of_comments(comments: Sequence[Comment], department: Department, name: str, url: str, actor: Actor) -> None:
+    """Quote the comments on a filing that has gone on, since no task leads the department to them."""
+    if comments:
+        typed = "\n".join(f"{comment.place}：{comment.text}" for comment in comments)
+        notify_departments([department], Notice.quoting(f"{name}に、コメントがあります。", typed), url, actor)
+
+
+def store_reply(comment: Comment | None, *, reply: str, actor: Actor, action: str) -> None:
+    """修正せずに回答. The same reply may be sent twice. Raises DomainError where none is awaited, or another stands."""
+    if comment is None or comment.state not in (CommentState.OPEN, CommentState.DONE):
+        raise DomainError("回答するコメントがありません。「回答の確認」で、コメントを確認してください。")
+    if comment.reply == reply:
+        return
+    if comment.reply:
+        raise DomainError(
+            f"このコメントには、既に「{comment.reply}」と回答しています。「回答の確認」に戻ってください。"
+        )
+    comment.store_as(actor, action=action, state=CommentState.DONE, reply=reply)

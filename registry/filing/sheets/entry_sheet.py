@@ -1,0 +1,55 @@
+"""One version of an entry on its own page."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+from nerima_core.history.stories import Chapter
+from nerima_core.history.versions import VersionModel
+from nerima_core.web.sheet_margins import SheetCells, former_texts, read_sheet
+from registry.filing.sheets.lines import SheetLine
+
+BEFORE = "変更前"
+
+
+class RowTable(NamedTuple):
+    """Numbered rows, such as 事務処理の流れ."""
+
+    label: str
+    columns: list[str]
+    rows: list[list[str]]
+
+
+@dataclass
+class EntrySheet:
+    """`sheet` is None for a version that is older than the form, or has no layout. `answers` are not printed."""
+
+    version: VersionModel
+    chapters: Sequence[Chapter]
+    sheet: SheetCells | None = None
+    lines: list[SheetLine] = field(default_factory=list)
+    answers: list[SheetLine] = field(default_factory=list)
+    tables: list[RowTable] = field(default_factory=list)
+
+    @property
+    def chapter(self) -> Chapter | None:
+        return next((chapter for chapter in self.chapters if chapter.version == self.version), None)
+
+    @property
+    def is_first(self) -> bool:
+        return bool(self.chapters) and self.chapters[-1].version == self.version
+
+    def read(self, code: str, baseline: VersionModel | None) -> None:
+        """Mark what differs from `baseline`. Raises NoLayout."""
+        self.sheet = read_sheet(code, self.version, baseline)
+        self.lines = [SheetLine(cell.key, cell.label, cell.text, cell) for cell in self.sheet.cells]
+        if baseline:
+            note_earlier(self.lines, BEFORE, former_texts(code, self.version, baseline))
+
+
+def note_earlier(lines: Sequence[SheetLine], label: str, texts: Mapping[str, str]) -> None:
+    """Give each changed cell its former text, since words that were taken out leave no mark."""
+    for line in lines:
+        is_own_day = line.key == "changed_on" and label == BEFORE  # which every change has anew
+        if line.key in texts and not is_own_day:
+            line.earlier.append((label, texts[line.key]))

@@ -1,0 +1,117 @@
+"""A filing's page: a tab for each sheet, and the chosen sheet with its comments and findings at their lines."""
+
+from collections import Counter
+from collections.abc import Sequence
+
+from nerima_core.history.approvals import SIGNATURES, Line
+from registry.filing.sheets.lines import Finding, Level, PlacedComment, SheetLine
+from registry.filing.sheets.tabs import FilingSheet
+
+_MOST_TABS = 4  # more sheets are chosen from a folded list
+
+
+class Filing:
+    """The clerk, the head and the office see the same, but for the links that each sheet's rights give.
+
+    tab         the one that was asked for, if any; `default` is opened unless another has more to read
+    own_lines   what the filing says of itself, which stands with every sheet
+    submission  its reasons, and who handed it on
+    """
+
+    def __init__(
+        self,
+        sheets: Sequence[FilingSheet],
+        *,
+        comments: Sequence[PlacedComment],
+        findings: Sequence[Finding],
+        submission: Sequence[Line],
+        tab: str,
+        default: str = "",
+        own_lines: Sequence[SheetLine] = (),
+    ) -> None:
+        self.sheets = sheets
+        self.findings = findings
+        self.signatures = [line for line in submission if line[0] in SIGNATURES]
+        self.reasons = [line for line in submission if line[0] not in SIGNATURES]
+        for sheet in sheets:
+            sheet.comments = [placed for placed in comments if placed.tab == sheet.tab]
+            sheet.findings = [found for found in findings if any(spot.tab == sheet.tab for spot in found.spots)]
+        chosen = [sheet for sheet in sheets if sheet.tab == tab]
+        self.shown = chosen[0] if chosen else self._first_to_read(default)
+        self.comments = sorted(comments, key=self._reading_order)
+        self.fresh = [placed for placed in self.comments if placed.is_fresh]
+        self.told = [placed for placed in self.comments if not placed.is_fresh]
+        self.declined = [placed for placed in self.told if placed.is_declined]
+        editable = {"", *(sheet.tab for sheet in sheets if sheet.may_edit)}
+        self.open = [placed for placed in self.comments if placed.is_open and placed.tab in editable]
+        self.focused = self.open[0] if self.open and not chosen else None
+        if self.shown:
+            self.shown.all_lines.extend(own_lines)
+            self._place_comments(self.shown)
+            self._place_findings(self.shown)
+
+    @property
+    def has_many(self) -> bool:
+        return len(self.sheets) > _MOST_TABS
+
+    @property
+    def shown_tabs(self) -> Sequence[FilingSheet]:
+        """Keep only the open tab and the next of many, so that a reader can go through them."""
+        if not (self.has_many and self.shown):
+            return self.sheets
+        position = self.sheets.index(self.shown)
+        return self.sheets[position : position + 2]
+
+    @property
+    def fresh_places(self) -> list[str]:
+        return [placed.comment.place for placed in self.fresh]
+
+    @property
+    def tally(self) -> str:
+        counts = Counter(finding.level for finding in self.findings)
+        return "、".join(f"{level} {counts[level]}件" for level in Level if counts[level])
+
+    @property
+    def has_hidden_stop(self) -> bool:
+        return any(finding.level == Level.STOP and not finding.spots for finding in self.findings)
+
+    def _first_to_read(self, default: str) -> FilingSheet | None:
+        def urgency(sheet: FilingSheet) -> tuple[bool, ...]:
+            return bool(sheet.open_comments), sheet.is_incomplete, sheet.is_mended, sheet.tab == default
+
+        return max(self.sheets, key=urgency, default=None)
+
+    def _reading_order(self, placed: PlacedComment) -> tuple[bool, bool, int, int]:
+        """Put first what needs an answer or a decision. Only the sheet that is shown knows its lines."""
+        tabs = [*(sheet.tab for sheet in self.sheets), ""]
+        lines = self.shown.all_lines if self.shown and self.shown.tab == placed.tab else []
+        position = next((number for number, line in enumerate(lines) if line.is_named(placed.field)), len(lines))
+        return not placed.is_open, not placed.is_declined, tabs.index(placed.tab), position
+
+    def _place_comments(self, sheet: FilingSheet) -> None:
+        for placed in [*sheet.comments, *(own for own in self.comments if not own.tab)]:
+            line = sheet.line_named(placed.field)
+            if line is None:  # its question is no longer asked
+                line = SheetLine(placed.field, placed.comment.place, "")
+                sheet.all_lines.append(line)
+            line.comments.append(placed)
+            if sheet.may_edit and placed == line.first_open and placed.tab and not line.sentences:
+                self._offer_field(sheet, line, placed)
+
+    def _offer_field(self, sheet: FilingSheet, line: SheetLine, placed: PlacedComment) -> None:
+        line.inline = sheet.inline_field(line, placed)
+        if line.inline:
+            box = line.inline.field
+            box.form.auto_id = f"fix-{placed.comment.pk}-%s"
+            box.field.widget.attrs |= {
+                "aria-label": line.label,
+                "aria-describedby": f"said-{placed.comment.pk}",
+                "autofocus": placed == self.focused,
+            }
+
+    def _place_findings(self, sheet: FilingSheet) -> None:
+        for finding in sheet.findings:
+            for spot in finding.spots:
+                line = sheet.line_named(spot.field) if spot.tab == sheet.tab else None
+                if line and not any(spot.words == other.words for _, other in line.findings):
+                    line.findings.append((finding, spot))

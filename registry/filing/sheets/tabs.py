@@ -1,0 +1,85 @@
+"""One tab of a filing: an official sheet or a paper, line by line."""
+
+from collections.abc import Sequence
+from functools import cached_property
+
+from nerima_core.web.sheet_margins import SheetCells
+from registry.filing.sheets.lines import Finding, InlineField, PlacedComment, SheetLine
+
+
+class FilingSheet:
+    """A register supplies `read` and the attributes. Only the sheet that is shown is read.
+
+    sheet    None for a paper, and where no layout is in force; `refusal` then says so
+    heading  of the answers that the sheet does not print
+    """
+
+    tab = ""
+    label = ""
+    pdf_url = ""
+    heading = "様式に記載されない回答"
+    refusal = ""
+    may_edit = False
+    may_comment = False
+    comments: Sequence[PlacedComment] = ()
+    findings: Sequence[Finding] = ()
+
+    @cached_property
+    def sheet(self) -> SheetCells | None:
+        return None
+
+    @cached_property
+    def is_incomplete(self) -> bool:
+        return False
+
+    @cached_property
+    def is_mended(self) -> bool:
+        """Return whether it was changed since its reviewer gave it back."""
+        return False
+
+    def read(self) -> list[SheetLine]:
+        """Return the printed cells in their order, then the other answers."""
+        raise NotImplementedError
+
+    def inline_field(self, line: SheetLine, placed: PlacedComment) -> InlineField | None:
+        """Return the field that answers the comment, if a single text does."""
+        return None
+
+    @cached_property
+    def all_lines(self) -> list[SheetLine]:
+        return self.read()
+
+    @property
+    def lines(self) -> list[SheetLine]:
+        return [line for line in self.all_lines if line.cell]
+
+    @property
+    def unprinted(self) -> list[SheetLine]:
+        return [line for line in self.all_lines if not line.cell]
+
+    @property
+    def given(self) -> list[SheetLine]:
+        return [line for line in self.unprinted if not line.is_folded]
+
+    @property
+    def beside(self) -> list[SheetLine]:
+        return [line for line in self.given if self.sheet and not line.is_long]
+
+    @property
+    def below(self) -> list[SheetLine]:
+        return [line for line in self.given if line.is_long or not self.sheet]
+
+    @property
+    def folded(self) -> list[SheetLine]:
+        return [line for line in self.unprinted if line.is_folded and line.url]
+
+    @property
+    def open_comments(self) -> list[PlacedComment]:
+        return [placed for placed in self.comments if placed.is_open]
+
+    @property
+    def fresh_comments(self) -> list[PlacedComment]:
+        return [placed for placed in self.comments if placed.is_fresh]
+
+    def line_named(self, name: str) -> SheetLine | None:
+        return next((line for line in self.all_lines if line.is_named(name)), None)

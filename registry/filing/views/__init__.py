@@ -1,0 +1,1 @@
+"""The pages on which a filing of any register is reviewed."""

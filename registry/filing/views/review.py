@@ -1,0 +1,228 @@
+"""審査 on the sheet, and the reply to a comment."""
+
+import builtins
+from functools import cached_property
+from typing import Any
+
+from django.contrib import messages
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.db.models import Model
+from django.forms import BaseForm
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.http import urlencode
+
+from nerima_core.common.views import go_to
+from nerima_core.signin import row_buffers
+from nerima_core.signin.row_buffers import Kind
+from nerima_core.web import menu_counts, page_versions
+from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.routes import Route
+from registry.filing.sheets.comment_base import SEE_COMMENTS, Comment
+from registry.filing.sheets.filing_page import Filing
+from registry.filing.sheets.forms import ReplyForm, ReviewForm
+from registry.filing.sheets.lines import PlacedComment, SheetLine
+
+
+class ReviewView(ServiceFormView):
+    """The page of 承認, 受理 or 登録, with a comment for each line and 差戻し.
+
+    `?sheet=` is the tab, `?cell=` the line whose comment is open, and `?finding=` the one that starts it.
+    The page is one form. The step's button posts it to `step_route`, and every other to `review_route`. That saves the
+    open comment, keeps the other fields, and returns the filing or leads to the tab or line that the button names.
+    """
+
+    step_route: str
+    review_route: str
+    returned_message = "所管課へ差し戻しました。"
+
+    def get_filing(self) -> Filing:
+        raise NotImplementedError
+
+    def save_comment(self, line: SheetLine, own: PlacedComment | None, text: str) -> None:
+        """`own` is what the user has already said of that line in this review."""
+        raise NotImplementedError
+
+    def send_back(self, reason: str) -> None:
+        raise NotImplementedError
+
+    @cached_property
+    def filing(self) -> Filing:
+        return self.get_filing()
+
+    @cached_property
+    def step_url(self) -> str:
+        return reverse(self.step_route, args=[self.object.pk])
+
+    @cached_property
+    def open_line(self) -> SheetLine | None:
+        shown = self.filing.shown
+        line = shown.line_named(self.request.GET.get("cell", "")) if shown and shown.may_comment else None
+        return line if line and (line.url or line.comments) else None
+
+    @property
+    def own_comment(self) -> PlacedComment | None:
+        comments = self.open_line.comments if self.open_line else []
+        own = [placed for placed in comments if placed.is_fresh and placed.comment.written_by_id == self.user.pk]
+        return own[0] if own else None
+
+    @property
+    def saved_text(self) -> str:
+        return self.own_comment.comment.text if self.own_comment else ""
+
+    @property
+    def typed_text(self) -> str:
+        """Return the comment as the user wants it. A page that "back" brought does not restore a deleted one."""
+        review = self.review_form
+        if "comment" not in review.data or not review.is_valid():
+            return self.saved_text
+        text: str = review.cleaned_data["comment"]
+        is_saving = self.url_name == self.review_route and not {"do", "sheet", "cell"} & set(review.data)
+        return text if is_saving or text != review.cleaned_data["saved_comment"] else self.saved_text
+
+    @cached_property
+    def kept(self) -> dict[str, Any]:
+        """Return what was typed in this review. A filing that has had another state since is in a new one."""
+        for buffer in row_buffers.find(Kind.REVIEW, [self.user.pk], [self.step_url]):
+            since = self.object.history.filter(history_date__gt=buffer.saved_at)
+            if not since.exclude(status=self.object.status).exists():
+                return buffer.fields
+        return {}
+
+    @cached_property
+    def review_form(self) -> ReviewForm:
+        data = self.request.POST if self.request.method == "POST" else None
+        form = ReviewForm(data, initial=self.kept | {"comment": self._first_words(), "saved_comment": self.saved_text})
+        form.fields["comment"].widget.attrs |= {"form": "review", "autofocus": data is None}
+        return form
+
+    def _first_words(self) -> str:
+        findings = dict(enumerate(self.open_line.findings if self.open_line else [], start=1))
+        asked = self.request.GET.get("finding")
+        copied = [spot.words for number, (_, spot) in findings.items() if str(number) == asked]
+        return "\n".join(filter(None, [self.saved_text, *(words for words in copied if words not in self.saved_text)]))
+
+    def get_form_kwargs(self) -> dict[str, Any]:
+        """Only the step's own button has the step's fields checked."""
+        kwargs = super().get_form_kwargs()
+        if self.url_name == self.review_route:
+            kwargs.pop("data", None)
+        return kwargs
+
+    def get_form(self, form_class: type[BaseForm] | None = None) -> BaseForm:
+        form: BaseForm = super().get_form(form_class)
+        if not form.is_bound:
+            form.initial.update(self.kept)
+        return form
+
+    def validate(self, form: BaseForm) -> bool:
+        """The step would drop a comment that is not saved, and the reason for a return."""
+        review = self.review_form
+        if self.typed_text != self.saved_text:
+            review.add_error("comment", "入力中のコメントを、先に保存するか、キャンセルしてください。")
+        if review.data.get("return_reason", "").strip():
+            review.add_error("return_reason", "差し戻さない場合は、差戻しの理由を空欄にしてください。")
+        return super().validate(form) and not review.errors
+
+    def finish(self, result: builtins.object) -> builtins.object:
+        self._forget_typed()
+        return super().finish(result)
+
+    def post(self, request: HttpRequest, *args: builtins.object, **kwargs: builtins.object) -> HttpResponse:
+        if self.url_name != self.review_route:
+            return super().post(request, *args, **kwargs)
+        button = request.POST.get("do", "")
+        review = self.review_form
+        if button in ("cancel", "delete"):
+            review.fields["comment"].disabled = True  # what is dropped is not checked
+        self._keep_typed()
+        with self.refusals_in(review):
+            # Whatever follows carries the present version, also another tab and a page with errors.
+            page_versions.check(request, self.get_shown_rows(), Route.of(self.step_url), self._is_own_comment)
+            if review.is_valid():
+                return self._go_on(button)
+        context = self.get_context_data(stale_page=self.stale)
+        return render(request, self.get_template_names()[0], context, status=409 if self.stale else 422)
+
+    def _is_own_comment(self, entry: Model) -> bool:
+        """The page that "back" brings is older than the comment that the user has just saved."""
+        return bool(getattr(entry, "written_by_id", None) == vars(entry)["history_user_id"] == self.user.pk)
+
+    def _keep_typed(self) -> None:
+        sent = self.get_form_class()(**super().get_form_kwargs())
+        typed = {name: sent[name].data for name in sent.changed_data if not sent[name].is_hidden}
+        if reason := self.review_form["return_reason"].data:
+            typed["return_reason"] = reason
+        self.kept = typed
+        if typed:
+            row_buffers.keep(Kind.REVIEW, self.user.pk, self.step_url, typed, at=timezone.now())
+        else:
+            self._forget_typed()
+
+    def _forget_typed(self) -> None:
+        row_buffers.forget(Kind.REVIEW, [self.user.pk], self.step_url)
+
+    def _go_on(self, button: str) -> HttpResponse:
+        review = self.review_form
+        text = {"delete": "", "cancel": self.saved_text}.get(button, self.typed_text)
+        others = [placed for placed in self.filing.fresh if placed != self.own_comment]
+        reason = review.cleaned_data["return_reason"]
+        if button == "return" and not (reason or others or (text and self.open_line)):
+            raise ValidationError({"return_reason": "差戻しの理由を入力するか、欄にコメントしてください。"})
+        line = self.open_line if text != self.saved_text else None
+        if line or button == "return":
+            with transaction.atomic(), page_versions.guard(self.request, self.get_shown_rows, Route.of(self.step_url)):
+                if line:
+                    self.save_comment(line, self.own_comment, text)
+                if button == "return":
+                    self.send_back(reason or SEE_COMMENTS)
+        if button != "return":
+            return go_to(self.request, self._next_place())
+        self._forget_typed()
+        menu_counts.settle(self.request)
+        messages.success(self.request, self.returned_message)
+        return go_to(self.request, self.get_back_url())
+
+    def _next_place(self) -> str:
+        sent = self.request.POST
+        if "sheet" in sent:
+            return f"{self.step_url}?{urlencode({'sheet': sent['sheet']})}"
+        query = {"sheet": self.filing.shown.tab if self.filing.shown else ""}
+        key, _, finding = sent.get("cell", "").partition(" ")
+        if key:
+            query["cell"] = key
+        if finding:
+            query["finding"] = finding
+        anchor = f"#cell-{self.open_line.key}" if self.open_line and not key else ""  # an open field takes the focus
+        return f"{self.step_url}?{urlencode(query)}{anchor}"
+
+    def get_context_data(self, **kwargs: builtins.object) -> dict[str, Any]:
+        state = {"sheet": self.filing.shown.tab if self.filing.shown else ""}
+        if self.open_line:
+            state["cell"] = self.open_line.key
+        return super().get_context_data(**kwargs) | {
+            "filing": self.filing,
+            "review": self.review_form,
+            "open_line": self.open_line,
+            "step_url": f"{self.step_url}?{urlencode(state)}",
+            "review_url": reverse(self.review_route, args=[self.object.pk], query=state),
+        }
+
+
+class ReplyView(ServiceFormView):
+    """修正せずに回答. Its form stands on the sheet, and this page shows a refusal."""
+
+    form_class = ReplyForm
+    heading = "修正せずに回答"
+    submit_label = "回答を保存"
+    success_message = "コメントに回答しました。"
+
+    def get_comment(self) -> Comment | None:
+        raise NotImplementedError
+
+    def get_explanation(self) -> str:
+        comment = self.get_comment()
+        return f"{comment.place}へのコメント：{comment.text}" if comment else ""

@@ -49,6 +49,10 @@ ENDS = {
     "approved_final_report": ("incidents.Statement", OFFICE[:1], {"issued"}),  # no head, so no second approval
     "drafted_release": ("incidents.Statement", OFFICE, {"issued"}),
     "approved_letter": ("incidents.Statement", OFFICE[:1], {"issued"}),
+    "report_with_former_count": ("incidents.Statement", OFFICE, {"issued"}),
+    "submitted_rename": ("records.Proposal", OFFICE, {"notified"}),
+    "approved_on_paper": ("records.Proposal", OFFICE, {"notified"}),
+    "marked_postcode": ("disclosures.Letter", OFFICE[:1], {"issued"}),
 }
 DAYS_AHEAD = 90
 OUTSIDE = Path(__file__).parents[1] / "files" / "outside"
@@ -269,7 +273,7 @@ def printed_sheets(proposal):
 
 def answers(proposal):
     """Reads what the interview has written so far."""
-    (record,) = proposal.records()
+    record = proposal.records()[0]
     typed = [record.purpose, record.partner_name, record.provided_items, record.received_items, record.linked_on.text]
     return {"typed": typed, "chosen": dict(record.answers)}
 
@@ -278,7 +282,7 @@ def resumed(rows):
     """Reads the status, and whether the clerk goes on at the page of questions, which holds what was answered."""
     proposal = rows.get()
     page = opened(signed_in(DEPARTMENT[0])[0], reverse("resume_proposal", args=[proposal.pk]))
-    (record,) = proposal.records()
+    record = proposal.records()[0]
     shown = served(page)
     said = {"partner_name": [record.partner_name], "provided_items": [record.provided_items], "line": ["lgwan"]}
     return [proposal.status, page.status_code, {name: shown.get(name) for name in said} == said]
@@ -294,6 +298,68 @@ def posting(rows):
     return list(apps.get_model("incidents.ReleasePosting").objects.filter(statement__in=rows).values_list("is_removed"))
 
 
+def changed_facts(rows):
+    """Return the labels of the facts for which the incident's account is 要見直し."""
+    from incidents.account.standing import standing_of
+
+    return sorted(change.label for change in standing_of(rows.get()).changes)
+
+
+def printed_partner(rows):
+    """Return the partner's name in the register, and on the version of the sheet that is in force today."""
+    from registry.activities.coming import timeline_of
+
+    sheet = timeline_of(rows.get()).versions(rows.get()).as_of(timezone.localdate()).get()
+    return [sheet.partner.name, sheet.partner_name]
+
+
+def readers(meeting):
+    """Return, by each item's title, the clerks who may read its speech."""
+    from councils.minutes.confidentiality import readable_items
+
+    found = {item.title: [] for item in meeting.items.all()}
+    for clerk in apps.get_model("organization.User").objects.filter(username__in=CLERKS).order_by("username"):
+        for item in readable_items(clerk).filter(meeting=meeting):
+            found[item.title].append(clerk.username)
+    return found
+
+
+def past_meeting(meeting):
+    from nerima_core.printing import sheets
+
+    return {"readers": readers(meeting), "agenda": text_of(sheets.get("agenda"), meeting, timezone.localdate())}
+
+
+def shown_presenters(rows):
+    """Return the typed 説明担当課 that the office sees on the page of the agenda."""
+    page = opened(signed_in(OFFICE[0])[0], reverse("view_agenda", args=[rows.get().pk]))
+    return [presenter for presenter in PRESENTERS if presenter in page.text]
+
+
+def carried_titles(rows):
+    """Return the titles on the agenda, and those of the sample items that the meeting is offered."""
+    from councils.agenda.services.carry_overs import carried_over
+
+    offered = carried_over(rows.get()).filter(title__in=[CARRIED, PUT_OFF, DROPPED, REMOVED])
+    return [[item.title for item in rows.get().items.all()], {item.title for item in offered}]
+
+
+def unread_day(rows):
+    """Return the status, and whether the resumed page still shows the day that its sheet could not hold."""
+    page = opened(signed_in(DEPARTMENT[0])[0], reverse("resume_proposal", args=[rows.get().pk]))
+    return [rows.get().status, UNREADABLE_DAY in page.text]
+
+
+def day_of_approval(proposal):
+    from registry.records.proposals.services.steps import handed_in_on
+
+    return str(handed_in_on(proposal))
+
+
+def status(rows):
+    return rows.get().status
+
+
 # What the release itself read of a case is recorded, and must be read again before and after the case's end.
 WORDS = {
     "accepted_change_within_period": printed_sheet,
@@ -305,6 +371,12 @@ WORDS = {
     "approved_letter": approved_paper,
     "contract_with_linkage": printed_sheets,
     "paused_interview": answers,
+    "account_to_review": public_page,
+    "renamed_partner": printed_sheet,
+    "held_with_presenters": past_meeting,
+    "coming_with_presenters": readers,
+    "paused_page": answers,
+    "approved_on_paper": day_of_approval,
 }
 # By version and case: what that release inferred. Nobody has approved these, so they are made anew from an account.
 INFERRED = {("0.8.0", "drafted_release"): ("回収しました", "電話で連絡しました", "速報を提出しました", "検討中")}
@@ -316,6 +388,23 @@ SAVED_LINKAGE = "預金調査をオンラインで照会する。"
 UNSAVED = "入力の途中の目的（見本）"
 RETYPED = "書き直している途中の目的（見本）"
 MAIL_ADDRESS = "mihon@example.com"
+FORMER_NAME = "見本情報処理株式会社"
+NEW_NAME = "見本デジタル株式会社"
+UNREADABLE_DAY = "令和9年13月45日"
+PRESENTERS = [
+    "見本清掃一部事務組合",  # an outside body
+    "健康推進課",
+    "税務課・保健予防課",
+    # Release 1.1.0 recognised none of the rest. Several departments of the recorded ward are called 収納課.
+    "区民部 戸籍住民課",
+    "保健予防課，健康推進課",
+    "収納課",
+]
+CLERKS = ["koseki-tanto", "shuno-tanto", "suishin-tanto", "yobo-tanto", "zeimu-tanto"]
+CARRIED = "持ち越して次第に載せた報告（見本）"
+PUT_OFF = "持ち越したままの報告（見本）"
+DROPPED = "会議の中止で残った報告（見本）"
+REMOVED = "中止の前に取りやめた報告（見本）"
 TALK = ["draft", (COMMENT, ""), (ANSWERED_COMMENT, REPLY), True]
 BOTH_CHANGES = [True, "先に変わる目的（見本）", "収納管理課長（見本）"]
 # What waits for a day or for somebody outside. By the case's name: its model, what is read of it, and the answer.
@@ -370,6 +459,13 @@ WAITING = {
     "announced_incident": ("incidents.Incident", publication, ["open", "at_once", False]),
     "posted_release": ("incidents.Statement", posting, [(False,)]),
     "incident_with_apology": ("incidents.Incident", contacts, [("phone", False)]),
+    "account_to_review": ("incidents.Incident", changed_facts, ["件数・人数", "回収の状況"]),
+    "renamed_partner": ("records.LinkageVersion", printed_partner, [NEW_NAME, FORMER_NAME]),
+    "held_with_presenters": ("councils.Meeting", shown_presenters, PRESENTERS),
+    "coming_with_presenters": ("councils.Meeting", shown_presenters, PRESENTERS),
+    "carried_items": ("councils.Meeting", carried_titles, [[CARRIED], {PUT_OFF, DROPPED}]),
+    "paused_page": ("records.Proposal", unread_day, ["draft", True]),
+    "issued_audit_paper": ("audits.AuditPaper", status, "issued"),
 }
 # By version and case, where a release stored something else. 0.6.0 passed a subcontractor on to the next company.
 STORED_OTHERWISE = {
@@ -427,7 +523,8 @@ def values_of(form, button):
     A text that the chosen answer has no use for is taken out again.
     """
     values = {}
-    for name, value in form.form_values():
+    ticked_outside = form.xpath("//input[@form=$id][@checked][not(ancestor::form[@id=$id])]", id=form.get("id", ""))
+    for name, value in [*form.form_values(), *((box.name, box.get("value", "on")) for box in ticked_outside)]:
         values.setdefault(name, []).append(value.replace(TO_FILL, "見本"))
     for field in reversed(form.xpath(".//*[self::input or self::select or self::textarea][@name][not(@disabled)]")):
         is_empty = not "".join(values.get(field.name, [])).strip()
@@ -441,6 +538,8 @@ def values_of(form, button):
         refusal = field.xpath("string(//*[@id=$id])", id=f"{field.get('id')}_error")
         if "使わない欄です" in refusal:
             values[field.name] = [""]
+        elif is_refused and field.name == "checked":  # each doubt has a box of its own
+            values[field.name] = form.xpath(".//input[@name='checked']/@value")
         elif is_refused or (is_empty and is_required):
             values[field.name] = [answer(field)]
     return values | ({button.get("name"): button.get("value", "")} if button.get("name") else {})
@@ -549,6 +648,51 @@ def finish(name, key):
     raise Stranded("\n".join(log))
 
 
+def take_step(url, has_ended):
+    """Press the primary buttons from `url` as the office. Raises Stranded unless that ends the case."""
+    log = []
+    visit(signed_in(OFFICE[0])[0], url, has_ended, log)
+    if not has_ended():
+        raise Stranded("\n".join(log))
+
+
+def review_account(key):
+    rows = apps.get_model("incidents.Incident").objects.filter(pk=key)
+    take_step(reverse("confirm_account", args=[key]), lambda: not changed_facts(rows))
+
+
+def update_partner(key):
+    from registry.activities.copies.queries import waiting
+
+    rows = apps.get_model("records.LinkageVersion").objects.filter(pk=key)
+    (cause,) = [cause for cause in waiting(timezone.localdate()) if FORMER_NAME in cause.title]
+    url = reverse("update_entries", query={"cause": cause.key})
+    take_step(url, lambda: printed_partner(rows) == [NEW_NAME, NEW_NAME])
+
+
+def carry_over(key):
+    from councils.agenda.services.carry_overs import add_carried_items
+
+    rows = apps.get_model("councils.Meeting").objects.filter(pk=key)
+    add_carried_items(rows.get(), actor=signed_in(OFFICE[0])[1])
+    titles, offered = carried_titles(rows)
+    if offered or not {CARRIED, PUT_OFF, DROPPED} <= set(titles):
+        raise Stranded(f"the agenda has {titles}, and {offered} still wait")
+
+
+def resume_page(key):
+    finish("interview_halfway", key)
+
+
+# These cases are first compared with how they were left, and then take their next step.
+NEXT_STEPS = {
+    "account_to_review": review_account,
+    "renamed_partner": update_partner,
+    "carried_items": carry_over,
+    "paused_page": resume_page,
+}
+
+
 def run_queued(key):
     """Runs an entry of the queue as the worker does."""
     entry = apps.get_model("django_tasks_database.DBTaskResult").objects.ready().get(pk=key)
@@ -624,13 +768,15 @@ def stranded(recorded, version):
                     QUEUED[name](key)
                 elif name in WAITING:
                     look_at(name, key, version)
+                    if name in NEXT_STEPS:
+                        NEXT_STEPS[name](key)
                 else:
                     finish(name, key)
                     if WORDS.get(name) is approved_paper:
                         compare_issued_paper(name, recorded)
                     elif (version, name) in INFERRED:
                         refuse_inferred(name, recorded, INFERRED[version, name])
-                    elif name == "drafted_change_within_period":
+                    elif name in ("drafted_change_within_period", "approved_on_paper"):
                         compare_words(name, recorded)
             except Stranded as pages:
                 found[name] = str(pages)

@@ -1,4 +1,4 @@
-"""What outsiders read of a ward's incidents, and which of them are tasks. It ran unchanged on release 1.0.0."""
+"""What outsiders read of a ward's incidents, and which of them are tasks."""
 
 from django.apps import apps
 from django.test import Client

@@ -1,4 +1,4 @@
-"""What a ward's accepted 記録票 print, and each company's periods. It ran unchanged on release 1.0.0."""
+"""What a ward's accepted 記録票 print, and each company's periods."""
 
 from hashlib import sha256
 

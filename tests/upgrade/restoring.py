@@ -97,6 +97,11 @@ def printed_records():
     return record_sheets.read(sheets.get, company_periods)
 
 
+def print_json(found):
+    """Print what `keep` records for a later comparison."""
+    print(json.dumps(found, ensure_ascii=False, indent=1))
+
+
 def first_round():
     """The notices of new tasks that the worker's first round would send, and the answered complaints with a task."""
     from nerima_core.notices.models import Notice

@@ -98,6 +98,7 @@ def test_the_production_settings_read_the_variables(tmp_path):
     assert found["DATABASES"]["default"]["NAME"] == f"{tmp_path}/mihon.sqlite3"
     assert found["WSGI_APPLICATION"] == "nerima_privacy.wsgi.application"
     assert read(texts | {"EMAIL_USE_SSL": "true"})["MAIL_SERVER"]["port"] == 465
+    assert read(texts)["MAIL_SERVER"]["use_tls"] is True  # because there is a password
 
 
 @pytest.mark.django_db
@@ -142,6 +143,15 @@ def test_registers_import_and_export_their_headings(client, tmp_path):
         assert_in_order(documented, headings_of(exported))
 
 
+@pytest.mark.django_db
+def test_an_import_names_the_encoding_of_its_file(tmp_path):
+    table = tmp_path / "table.csv"
+    for codec, documented in DOCUMENTED["encodings"].items():
+        table.write_bytes("名称,住所,備考\n見本株式会社,見本市見本町一丁目,これは見本の相手方です。\n".encode(codec))
+        answer = output_of("import_register", "partners", table, "--dry-run", "--format", "json")
+        assert (answer["encoding"], answer["read"][0]["values"]["名称"]) == (documented, "見本株式会社")
+
+
 def check_public_files(client, places):
     for url in DOCUMENTED["public_urls"].format(**places).split():
         assert client.get(url).status_code == 200, url
@@ -181,6 +191,7 @@ def check_list_parameters(client):
     assert (refused.status_code, list(refused.json())) == (400, ["errors"])
     activities = client.get("/activities/?format=json&f.部=区民部&columns=部").json()["rows"]
     assert {row["部"] for row in activities} == {"区民部"}
+    assert "rows" in client.get("/activities/?format=json&state=coming").json()
     assert client.get("/activities/status/?year=2022").status_code == 200
     client.force_login(person(Role.AUDITOR))
     changes = client.get("/audits/changes/?register=records.linkageversion&who=システム&export=csv-utf8")

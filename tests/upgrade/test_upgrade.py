@@ -15,7 +15,7 @@ from nerima_core.printing.seeds import read_seeds
 from tests import migrated
 from tests.elsewhere import DATABASE, address_of, another_machine, manage
 from tests.upgrade.contents import Table
-from tests.upgrade.restoring import contents_file, losses, records_file, rewritten_sheets
+from tests.upgrade.restoring import contents_file, losses, records_file, rewritten_sheets, work_under_way
 
 HERE = Path(__file__).parent
 PAPERS = "b92490c0-papers-sqlite.tar.gz.age"
@@ -124,7 +124,7 @@ def test_a_released_backup_opens_whole_after_the_migrations(backup, tmp_path):
         assert now["news"] == []
         for outward in HERE.glob(f"{backup.name.partition('-')[0]}-incidents.json"):
             assert now["incidents"] == json.loads(outward.read_text())
-        assert now["outdated"] == {}
+        assert now["outdated"] == (work_under_way(backup) or {}).get("outdated", {})
         assert now["exposed"] == EXPOSED.get(then["version"], [])
         assert not now["stranded"], "\n".join(f"{name}\n{pages}" for name, pages in now["stranded"].items())
         check_schema(tmp_path / "var" / "test.sqlite3")

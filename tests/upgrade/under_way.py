@@ -12,12 +12,13 @@ from django_tasks_db.models import DBTaskResult
 from lxml import html
 from openpyxl import Workbook
 
-from councils.agenda.services.agenda import add_block, add_item
+from councils.agenda.services.agenda import add_block, add_item, remove_agenda_item
+from councils.agenda.services.carry_overs import add_carried_items
 from councils.meetings.services.attendance import record_all_present
-from councils.meetings.services.meetings import close_meeting, open_meeting
+from councils.meetings.services.meetings import cancel_meeting, close_meeting, open_meeting
 from councils.meetings.services.outcomes import settle_items
 from councils.minutes.services.minutes import begin_minutes
-from councils.models import BlockKind, Term
+from councils.models import AgendaItem, BlockKind, Term
 from councils.papers.services import add_paper
 from disclosures.appeals.services.course import consult_appeal, file_appeal, report_appeal, rule_appeal
 from disclosures.decisions.services.deciding import notify_outcome, remove_outcome
@@ -47,6 +48,7 @@ from nerima_core.printing.prose.filling import TO_FILL
 from nerima_core.web.tasks import reminders
 from oversight.assessments.services.public_entries import show_assessment
 from oversight.assessments.services.sheets import attach_assessment_sheet
+from oversight.audits.models import AuditPaper
 from oversight.audits.services.trail_checks import ask_for_check
 from registry.activities.copies import queries as copies
 from registry.activities.copies.services import update_entries
@@ -66,7 +68,7 @@ from registry.records.contracts.services.partners import create_partner
 from registry.records.contracts.services.successions import succeed_partner
 from registry.records.contracts.services.supervision import add_supervision
 from registry.records.filings import services as filings
-from registry.records.interview.script import questions
+from registry.records.interview.script import page_url, questions
 from registry.records.interview.services import answer_questions
 from registry.records.papers.services.papers import create_paper
 from registry.records.planning.procedures import Plan
@@ -91,13 +93,14 @@ from tests.disclosures import letters, steps
 from tests.disclosures.factories import received
 from tests.file_register.factories import changed_file, registered_file
 from tests.incidents.factories import answered, confirmed, edited, known, sent
+from tests.interviews import served
 from tests.organization.one_officer import choose_one_officer
 from tests.records import factories as records
 from tests.records.factories import LINKAGE_VALUES
 from tests.registry.answers import return_filing
 from tests.registry.factories import VALUES
 from tests.registry.test_plans import plan_of
-from tests.upgrade import finishing
+from tests.upgrade import finishing, restoring
 from tests.upgrade.finishing import ANSWERED_COMMENT, COMMENT, DAYS_AHEAD, OUTSIDE, REPLY, UNSAVED
 
 TODAY = timezone.localdate()
@@ -113,8 +116,8 @@ def department():
     return user("shuno-tanto").assignments_today[0].department
 
 
-def awaiting_approval(number="見本第101号", wished_method="copy", postage=None):
-    clerk, case = user("kokai-tanto"), received(TODAY, values={"wished_method": wished_method})
+def awaiting_approval(number="見本第101号", wished_method="copy", postage=None, **requester):
+    clerk, case = user("kokai-tanto"), received(TODAY, values={"wished_method": wished_method}, person=requester)
     (referral,) = steps.asked(case, department(), on=TODAY, due_on=TODAY)
     steps.answered(referral, on=TODAY)
     case.refresh_from_db()
@@ -141,12 +144,12 @@ def cancelled_with_its_draft():
     return case
 
 
-def interview_halfway(title="口座振替の電算結合（見本）"):
+def interview_halfway(title="口座振替の電算結合（見本）", partner_name="見本株式会社"):
     clerk = user("shuno-tanto")
     activity = ActivityVersion.objects.as_of(TODAY).filter(department=department()).earliest("pk")
     plan = Plan(department(), [LINKAGE], activity, activity.name)
     proposal = start_proposal(plan, title=title, actor=clerk)
-    typed = {"partner_name": "見本株式会社", "provided_items": "氏名、口座番号", "received_items": "振替の結果"}
+    typed = {"partner_name": partner_name, "provided_items": "氏名、口座番号", "received_items": "振替の結果"}
     typed |= {"purpose": "口座振替のため。（見本）", "linked_on": SOON}
     asked = [questions()[key] for key in ("cloud", "line", "frequency", "boundary", "outage")]
     answers = {one: [next(iter(one.choices))] for one in asked}
@@ -183,14 +186,14 @@ def incident_with_measures():
     return case
 
 
-def approved_by_one_officer():
+def approved_by_one_officer(approved_on=TODAY, partner_name="見本銀行"):
     """The setting goes back, because under it no paper waits for a head."""
     choose_one_officer()
     officer = user("kokai-tanto")
-    approval = PaperApproval(TODAY, "収納課長")
+    approval = PaperApproval(approved_on, "収納課長")
     proposal = create_proposal(title="電算結合（見本）", department=department(), actor=officer)
     (record,) = add_records(proposal, kind=LINKAGE, activities=[], actor=officer)
-    own = {"linked_on": SOON, "partner_name": "見本銀行", "partner_address": "練馬区見本町一丁目1番1号"}
+    own = {"linked_on": SOON, "partner_name": partner_name, "partner_address": "練馬区見本町一丁目1番1号"}
     edit_record(record, values=LINKAGE_VALUES | own, lock=record.lock, actor=officer)
     submit_proposal(proposal, actor=officer, on_paper=approval, on=timezone.localdate())
     choose_one_officer(has_one_officer=False)
@@ -424,8 +427,8 @@ def assessment_with(upload, name):
     return show_assessment(assessment, is_shown=True, actor=officer)
 
 
-def approved_notice(number, wished_method="copy", postage=None):
-    case, _, dispatch = awaiting_approval(number, wished_method, postage)
+def approved_notice(number, wished_method="copy", postage=None, **requester):
+    case, _, dispatch = awaiting_approval(number, wished_method, postage, **requester)
     approve_dispatch(dispatch, seen=bundle_digest(dispatch), on=TODAY, actor=user("kokai-kacho"))
     return case.letters.get()
 
@@ -550,6 +553,7 @@ def drafted_change_within_period():
 
 APOLOGIZED = "口座振替の通知の誤送付（見本）"
 ANNOUNCED = "納税通知書の誤送付（見本）"
+RECOUNTED = "USBメモリの紛失（見本）"
 
 
 def completed_statement(kind, law="", number=None, title=APOLOGIZED):
@@ -670,6 +674,121 @@ def published_workbook():
     return assessment_with(Upload("plain.xlsx", content.getvalue()), "納付の証明に関する事務（見本）")
 
 
+def account_to_review():
+    """Publish an incident, and then change the count and the recovery that its account still states."""
+    by = {"on": TODAY, "actor": user("kokai-tanto")}
+    facts = {
+        "has_private_note": True,
+        "summary": "150名分の納付者データを入れたUSBメモリを紛失した。（見本）",
+        "cause": "持出しの記録を付けていなかったため（見本）",
+        "data_items": "氏名、住所、税額",
+        "has_my_number": False,
+        "recovery": "part",
+        "recovery_note": "2本のうち1本を回収（見本）",
+        "leakage": "yes",
+        "secondary_damage": "none",
+        "media": "USBメモリ",
+    }
+    case = incident(RECOUNTED, "150名分", facts, rule43_4="yes")
+    summary = "150名分の納付者データを入れたUSBメモリを紛失しました。（見本）"
+    confirmed(case, title=RECOUNTED, summary=summary, state="USBメモリの一部は、回収できていません。（見本）")
+    way = {"publication": Publication.AT_ONCE, "publication_ground": "対象者が多いため（見本）"}
+    case = decide_publication(case, **way, lock=case.lock, **by)
+    case = publish_incident(case, published_on=TODAY, lock=case.lock, **by)
+    completed_statement("leak-report-prompt", "act", "見本第112号", RECOUNTED)
+    case.refresh_from_db()
+    return edited(case, "180名分", recovery="all", actor=by["actor"])
+
+
+def drafted_rename(record, name):
+    """Draft a 変更 whose clerk answers that the same partner has a new name."""
+    proposal = drafted_contract_change(record, ago(3))
+    draft = records.the_record(proposal)
+    edit_record(draft, values={"partner_name": name}, lock=draft.lock, partner_change="same", actor=user("shuno-tanto"))
+    return proposal
+
+
+def renamed_partner():
+    """Rename a partner through its contract, and return its 電算結合, which waits for the 一括反映."""
+    contract = contract_with(finishing.FORMER_NAME)
+    named = {"partner": contract.partner, "partner_name": finishing.FORMER_NAME}
+    linkage = record_in_force(LINKAGE, **named, linked_on="令和5年6月1日")
+    accepted(drafted_rename(contract, finishing.NEW_NAME))
+    return linkage
+
+
+def submitted_rename():
+    proposal = drafted_rename(contract_with("見本帳票株式会社"), "見本フォーム株式会社")
+    proposal = request_approval(proposal, actor=user("shuno-tanto"))
+    return approve_proposal(proposal, actor=user("shuno-kacho"), on=TODAY)
+
+
+def report_block(held_on, **values):
+    meeting = meeting_of(Term.objects.latest("pk"), held_on, place="見本会議室", **values)
+    return add_block(meeting, kind=BlockKind.REPORT, actor=user("kokai-tanto"))
+
+
+def hold(meeting, items, result):
+    officer = user("kokai-tanto")
+    open_meeting(meeting, actor=officer)
+    record_all_present(meeting, actor=officer)
+    settle_items(meeting, items, result=result, method="none", actor=officer)
+    close_meeting(meeting, starts_at=time(0, 0), ends_at=time(1, 0), actor=officer)
+
+
+def add_presented_items(block, subject):
+    """Add an item for each way of typing 説明担当課. Only the first is open."""
+    items = []
+    for number, presenter in enumerate(finishing.PRESENTERS, start=1):
+        closed = {"is_public": False, "closed_ground": "個人に関する情報を含むため（見本）"} if items else {}
+        title = f"{subject}その{number}について（見本）"
+        items.append(add_item(block, title=title, presenter=presenter, **closed, actor=user("kokai-tanto")))
+    return items
+
+
+def held_with_presenters():
+    block = report_block(TODAY, starts_at=time(0, 0))
+    hold(block.meeting, add_presented_items(block, "窓口の点検"), "reported")
+    return block.meeting
+
+
+def coming_with_presenters():
+    block = report_block(TODAY + timedelta(days=45))
+    add_presented_items(block, "書庫の点検")
+    return block.meeting
+
+
+def carried_items():
+    """Put off two items and carry one of them over. Then cancel a meeting from which one item was removed before."""
+    officer = user("kokai-tanto")
+
+    def add(block, title):
+        return add_item(block, title=title, presenter="収納課", actor=officer)
+
+    held = report_block(TODAY, starts_at=time(0, 0))
+    carried = add(held, finishing.CARRIED)
+    hold(held.meeting, [carried, add(held, finishing.PUT_OFF)], "continued")
+    cancelled = report_block(TODAY + timedelta(days=50))
+    add(cancelled, finishing.DROPPED)
+    remove_agenda_item(add(cancelled, finishing.REMOVED), reason="報告が不要になったため（見本）", actor=officer)
+    cancel_meeting(cancelled.meeting, reason="会場を使えないため（見本）", actor=officer)
+    coming = report_block(TODAY + timedelta(days=60)).meeting
+    add_carried_items(coming, only=[carried.pk], actor=officer)
+    assert AgendaItem.objects.filter(carried_from=carried).exists()
+    return coming
+
+
+def paused_page():
+    """Press 保存して中断 on a page of questions with a day that the sheet cannot hold."""
+    proposal = interview_halfway("還付の照会の電算結合（見本）", "見本決済株式会社")
+    client, _ = finishing.signed_in("shuno-tanto")
+    url = page_url(proposal.records()[0])
+    typed = served(client.get(url)) | {"linked_on": finishing.UNREADABLE_DAY, "then": "pause"}
+    assert client.post(url, typed).status_code == 303
+    client.logout()
+    return proposal
+
+
 CASES = {
     "awaiting_approval": lambda: awaiting_approval()[0],
     "returned": lambda: returned()[0],
@@ -716,13 +835,24 @@ CASES = {
     "announced_incident": announced_incident,
     "posted_release": lambda: Statement.objects.get(incident__title=ANNOUNCED, kind="press-release"),
     "approved_letter": lambda: approved_statement("incident-notice", "見本第111号", "", ANNOUNCED),
+    "account_to_review": account_to_review,
+    "report_with_former_count": lambda: Statement.objects.get(incident__title=RECOUNTED),
+    "renamed_partner": renamed_partner,
+    "submitted_rename": submitted_rename,
+    "held_with_presenters": held_with_presenters,
+    "coming_with_presenters": coming_with_presenters,
+    "carried_items": carried_items,
+    "paused_page": paused_page,
+    "approved_on_paper": lambda: approved_by_one_officer(ago(5), "見本信託銀行"),
+    "issued_audit_paper": lambda: AuditPaper.objects.exclude(file=None).latest("pk"),
+    "marked_postcode": lambda: approved_notice("見本第113号", postcode="〒176-0012"),
     "queued_mail": queued_mail,
     "queued_job": queued_job,
 }
 
 
 def add_cases():
-    """Prints the moment, each case's key, and the words that must last, as JSON."""
+    """Prints the moment, each case's key, and the words that must last and the outdated copies, as JSON."""
     keys = {}
     words = {}
     for name, make in CASES.items():
@@ -732,5 +862,10 @@ def add_cases():
         if name in finishing.WORDS:
             words[name] = finishing.WORDS[name](type(row).objects.get(pk=row.pk))
     reminders.send_all(TODAY)  # as in a ward in use, so that a later notice of a new task is due to the upgrade
-    recorded = {"moment": timezone.now().isoformat(), "keys": keys, "words": words}
+    recorded = {
+        "moment": timezone.now().isoformat(),
+        "keys": keys,
+        "words": words,
+        "outdated": restoring.outdated_copies(),
+    }
     print(json.dumps(recorded, ensure_ascii=False, indent=1, default=str))

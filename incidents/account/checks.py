@@ -12,9 +12,9 @@ from incidents.cases.figures import UNITS
 from incidents.duties.coverage import items_in, names_my_number
 from incidents.models import Counted
 from incidents.models.quantities import total_persons
-from incidents.publication.publishing import names_in
 from incidents.statements.remarks import remarks_in
 from incidents.statements.staff_names import longer_words
+from nerima_core.files.likely_names import find_names
 
 _FIGURE = re.compile(rf"([0-9][0-9,]{{0,12}}) ?(?:{'|'.join(UNITS)})")
 # As departments, offices and bodies are called; a 所管 that ends otherwise may be a person.
@@ -38,8 +38,8 @@ def texts_of(account: Account) -> list[tuple[str, str]]:
 def doubts_about(account: Account, source: Source, standing: Standing) -> list[Doubt]:
     cleared = standing.last.no_names if standing.last else []
     texts = texts_of(account)
-    words = [*longer_words(texts), *(name for _place, text in texts for name in names_in(text))]
-    words += [name for name in account.departments if not (_BODY.search(name) or names_in(name))]
+    words = [*longer_words(texts), *(name for _place, text in texts for name in find_names(text))]
+    words += [name for name in account.departments if not (_BODY.search(name) or find_names(name))]
     doubts = [
         Doubt(word, f"「{word}」は、氏名や、伏せるべき学校名ではない", is_name=True)
         for word in dict.fromkeys(words)

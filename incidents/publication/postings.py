@@ -7,9 +7,10 @@ from django.db.models import Q
 from incidents.account.standing import unready
 from incidents.models import Incident, Publication, Statement, StatementKind
 from incidents.models.statements import StatementQuerySet
-from incidents.publication.publishing import is_published, names_in, policy_on, published
+from incidents.publication.publishing import is_published, policy_on, published
 from incidents.statements.joint_releases import incidents_of
 from nerima_core.dispatches.models import Dispatch, Status
+from nerima_core.files.likely_names import find_names
 
 
 def posted_releases() -> StatementQuerySet:
@@ -46,4 +47,4 @@ def is_postable(release: Statement, day: date) -> bool:
 
 def possible_names(release: Statement) -> list[str]:
     texts = [f"{section.heading} {section.text}" for section in release.sections.all() if not section.is_removed]
-    return names_in("\n".join([release.title, *texts]))
+    return find_names("\n".join([release.title, *texts]))

@@ -1,6 +1,5 @@
 """公表の読み: how the ward's criteria would publish a case, which cases wait for the next batch, what is published."""
 
-import re
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, timedelta
@@ -13,28 +12,14 @@ from incidents.duties.standing import Duties
 from incidents.models import Incident, IncidentStatus, Publication, PublicationPolicy
 from nerima_core.common import fiscal_year
 from nerima_core.common.leaks import Head
-from nerima_core.common.municipality import KINDS
 from nerima_core.common.repeated_reads import read_once
-from nerima_core.organization.models import Department
+from nerima_core.files.likely_names import find_names as names_in  # noqa: F401
 
 PUBLISHING = (Publication.AT_ONCE, Publication.BATCH)
 HELD = "held"  # a choice of the form only: it is stored as withheld, with a day
 UPDATED = "publish_incident"  # the trail's action for news on a public page that corrects nothing
 _HANDLED = (IncidentStatus.OPEN, IncidentStatus.CLOSED)
 _PERIODS_SHOWN = 6
-# A name right before the kind of school: what stands before it in 「区立中学校」 is no name.
-_SCHOOL = re.compile(r"([一-龠々ヶケ]{1,12})(小学校|中学校|高等学校|幼稚園|保育園|小中一貫校)")
-_NO_NAMES = frozenset(
-    {"私立", "公立", "国立", "当該", "認可", "各", "全", "同", "本", "某"}
-    | {kind + word for kind in KINDS for word in "立内"}
-)
-# 氏名 and 皆様 name nobody. Who stands before 「ほか3名」 is one of them.
-_PERSON = re.compile(r"[一-龠々]{1,6}(?:氏(?!名)|さん|くん|ちゃん)|[一-龠々]{2,8}(?=ほか(?:延べ)?約?[0-9０-９,]+名)")
-_TITLED = re.compile("([一-龠々]{2,8}?)[ 　]?(?:主事|主任|主査|係長|課長|部長|教諭|保育士|保健師)")
-_NO_SURNAME = re.compile(
-    "(?:担当|担任|所管|当該|養護|指導|主幹|学年|教務|常勤|臨時|任用|[課係部校園所室各副区市町村])$"
-)
-_NO_PERSONS = frozenset({"皆さん", "親御さん", "お子さん", "子さん"})
 
 
 @dataclass(frozen=True)
@@ -122,16 +107,6 @@ def is_due_at_once(incident: Incident, policy: PublicationPolicy | None, duties:
     if not is_undecided(incident):
         return incident.publication == Publication.AT_ONCE and not is_published(incident)
     return policy is not None and any(map(policy.names, duties.found))
-
-
-def names_in(text: str) -> list[str]:
-    """What looks like the name of a school or a person in a text that everybody will read; a hint, no proof."""
-    schools = [match[0] for match in _SCHOOL.finditer(text) if match[1] not in _NO_NAMES]
-    persons = [match[0] for match in _PERSON.finditer(text) if match[0] not in _NO_PERSONS]
-    titled = [match[0] for match in _TITLED.finditer(text) if not _NO_SURNAME.search(match[1])]
-    offices = Department.objects.values_list("name", flat=True) if titled else ()
-    titled = [word for word in titled if not any(word.endswith(f"{office}長") for office in offices)]
-    return list(dict.fromkeys([*schools, *persons, *titled]))
 
 
 def published(rows: QuerySet, day: date) -> QuerySet:

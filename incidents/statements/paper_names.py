@@ -5,10 +5,10 @@ from collections.abc import Sequence
 from incidents.account.versions import Account
 from incidents.models import Statement
 from incidents.outward.drafts import added_texts, versions_of
-from incidents.publication.publishing import names_in
 from incidents.statements import form_items
 from incidents.statements.checks import has_letterhead
 from incidents.statements.staff_names import longer_words, require_no_staff_names
+from nerima_core.files.likely_names import find_names
 from nerima_core.history.errors import DomainError
 
 
@@ -24,7 +24,7 @@ def doubtful_words(paper: Statement) -> list[str]:
     """Return the words that may be names, which the office must confirm to be none."""
     places = _places(paper)
     cleared = _cleared(paper)
-    likely = [name for _place, text in places for name in names_in(text)] if paper.account_version_id else []
+    likely = [name for _place, text in places for name in find_names(text)] if paper.account_version_id else []
     likely += form_items.likely_names(paper, paper.sections.all()) if paper.law else []
     return [word for word in dict.fromkeys([*longer_words(places, cleared), *likely]) if word not in cleared]
 

@@ -90,19 +90,6 @@ def test_where_the_criteria_leave_nothing_to_the_mayor_only_their_heads_are_publ
     assert decided(incident, Publication.AT_ONCE).publication == Publication.AT_ONCE
 
 
-@pytest.mark.parametrize(
-    ("text", "names"),
-    [
-        ("区立中学校において、児童の氏名を同姓同名の別人に送付。皆様", []),
-        ("区立石神井東中学校において", ["区立石神井東中学校"]),
-        ("光が丘第一保育園で山田さんの書類を紛失", ["丘第一保育園", "山田さん"]),
-        ("鈴木氏あて", ["鈴木氏"]),
-    ],
-)
-def test_what_looks_like_a_name_is_found(text, names):
-    assert publishing.names_in(text) == names
-
-
 def test_a_case_is_published_on_a_day_after_it_was_known_and_not_in_the_future():
     incident = opened(occurred_on="R6.5.1", department_knew_on="R6.5.10")
     falls_under(incident)

@@ -1,6 +1,7 @@
 """人名・地名の辞書: SudachiPy where it is installed. Without it, no word is known."""
 
 import re
+from collections.abc import Callable
 from functools import cache, lru_cache
 from importlib.util import find_spec
 from typing import Any, NamedTuple
@@ -43,6 +44,12 @@ class Lexicon:
     def is_name(self, text: str) -> bool:
         """Whether it can be a surname, a given name, or both in a row. 準備 is a word, not 準 and 備."""
         return bool(self.kinds(text) & NAMES if self.kinds(text) else self.split(text))
+
+    def has_name(self, text: str) -> bool:
+        """Return whether some word of a sentence is a name in its likeliest sense."""
+        if self._tokenizer is None:
+            return False
+        return any(map(_name_matcher(), self._tokenizer.tokenize(text[:_AT_ONCE])))
 
     def is_ordinary(self, text: str, start: int, end: int) -> bool:
         """Whether each word there is in the dictionary, and is no name in its sentence."""
@@ -90,6 +97,12 @@ def _dictionary() -> Any:
     from sudachipy import Dictionary
 
     return Dictionary(dict="core")
+
+
+@cache
+def _name_matcher() -> Callable[[object], bool]:
+    matcher: Callable[[object], bool] = _dictionary().pos_matcher([("名詞", "固有名詞", PERSON)])
+    return matcher
 
 
 def _kind(morpheme: Any) -> str:

@@ -5,6 +5,7 @@ from collections.abc import Collection, Iterable, Iterator
 
 from nerima_core.files.blackout.lexicon import ACTION, GIVEN, NAMES, PERSON, PLACE, SURNAME, UNKNOWN, Lexicon, Word
 from nerima_core.files.blackout.patterns import HIRAGANA, KANJI, KATAKANA, Span
+from nerima_core.files.blackout.titled_names import titled_names
 
 _K, _A, _H = f"[{KANJI}]", f"[{KATAKANA}]", f"[{HIRAGANA}]"
 _SURNAME = rf"{_K}(?:{_K}|[ツノケ之](?={_K})){{0,4}}"
@@ -90,7 +91,7 @@ _KANA_STOP = rf"(?!{_H})|(?=[はがをにとものへや]|から|より|です|{
 
 def names(text: str, lexicon: Lexicon) -> Iterator[Span]:
     """They may overlap."""
-    for finder in (_by_dictionary, _by_honorific, _after_role, _by_shape, _by_context, _in_lists):
+    for finder in (_by_dictionary, _by_honorific, _by_title, _after_role, _by_shape, _by_context, _in_lists):
         for start, end in finder(text, lexicon):
             senses = lexicon.kinds(text[start:end].replace(" ", "")) if " " in text[start:end] else NAMES
             is_heading = senses and not senses & NAMES and finder is not _by_honorific  # 年　間, 来　庁
@@ -301,6 +302,17 @@ def _by_honorific(text: str, lexicon: Lexicon) -> Iterator[Span]:
                 yield end - len(name), end
         if is_sure and (found := _KANA_BEFORE_HONORIFIC.search(before)):
             yield from _kana_name(found, end, lexicon)
+
+
+def _by_title(text: str, lexicon: Lexicon) -> Iterator[Span]:
+    """Yield the names before a job title that their letters give away, if there is no dictionary to do it better."""
+    if not lexicon:
+        yield from ((name.start, name.end) for name in titled_names(text, lexicon) if _is_post(text, name.end))
+
+
+def _is_post(text: str, end: int) -> bool:
+    """Return False before an honorific, where `_by_honorific` takes any word."""
+    return not re.compile(f" ?(?:{_HONORIFIC})").match(text, end)
 
 
 def _is_no_person(text: str, start: int, end: int, lexicon: Lexicon) -> bool:

@@ -11,8 +11,9 @@ from councils.agenda import call_offs
 from councils.agenda.activities import ActivityReport
 from councils.agenda.call_offs import CallOff
 from councils.agenda.matters import OFFERED, Matter, open_items, register
+from councils.agenda.presenters import build_presenters
 from councils.letters.queries import closed_items
-from councils.models import AgendaItem, Result
+from councils.models import AgendaItem, Presenter, Result
 from nerima_core.common.wareki import format_date
 from nerima_core.history.memo import CONSTANT_TABLES
 from registry.records.models import Proposal
@@ -78,11 +79,14 @@ class CalledOffProposal(Matter):
         return not upgrade.filter(applied__gt=self.events[-1].at).exists()
 
     def item(self) -> dict[str, object]:
-        values = super().item() | {"presenter": self.row.owner.name}
+        values = super().item()
         closed = closed_items().filter(proposal=self.row).last()
         if closed is not None:
             values |= {"is_public": False, "closed_ground": closed.closed_ground or closed.meeting.closed_ground}
         return values
+
+    def presenters(self, day: date) -> list[Presenter]:
+        return build_presenters([self.row.owner], "", day)
 
     def pdf(self, day: date) -> None:
         return None

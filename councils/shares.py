@@ -5,7 +5,7 @@ from datetime import date
 
 from django.db.models import QuerySet
 
-from councils.models import CouncilLetter, FollowUp, FollowUpStatus
+from councils.models import CouncilLetter, FollowUp, FollowUpStatus, Presenter
 from nerima_core.organization import reassignment
 from nerima_core.organization.reassignment import Share, Way
 
@@ -13,6 +13,7 @@ from nerima_core.organization.reassignment import Share, Way
 def register_shares() -> None:
     """Called when the application starts."""
     reassignment.exempt(CouncilLetter, "organ", "諮問した実施機関の記録であり、下書きは編集で選択し直す")
+    reassignment.exempt(Presenter, "department", "説明した課の記録であり、承継先がお知らせと閲覧を引き継ぐ")
     reassignment.register(
         FollowUp,
         Share(

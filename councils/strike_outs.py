@@ -127,6 +127,7 @@ IMPORTED_MEETING = StrikeOut(
         Relation(models.OfficeHolding, "appointment"),
         Relation(models.AgendaItem, "meeting", Q(proposal=None) | _REMOVED | _ONLY_LINKED),
         Relation(models.Outcome, "item"),
+        Relation(models.Presenter, "item"),
         Relation(models.MeetingPaper, "meeting"),
         Relation(models.MeetingAttachment, "paper"),
         Relation(models.Minutes, "meeting"),

@@ -1,20 +1,57 @@
-"""What a migration mends: earlier releases let all staff find closed speech, and papers back in their department."""
+"""Updates the rows of earlier releases through the audit trail, which a migration cannot write."""
 
+import logging
 from typing import Any
 
-from django.db import DEFAULT_DB_ALIAS
+from django.db import DEFAULT_DB_ALIAS, transaction
 
+from councils.agenda.presenter_matching import PresenterMatcher
 from councils.minutes import confidentiality, search_minutes
-from councils.models import AgendaItem, MeetingPaper
+from councils.models import AgendaItem, MeetingPaper, Presenter
 from councils.search import BEFORE_THE_COUNCIL, KIND
 from nerima_core.common import newer
+from nerima_core.history.bulk import create_all_as
+from nerima_core.history.keys import WrongKeys
+from nerima_core.history.writing import SYSTEM
 from nerima_core.search import writing
+
+logger = logging.getLogger("councils.upgrading")
 
 
 def after_migrate(using: str, **kwargs: Any) -> None:
     """Receiver of `post_migrate`."""
     if using != DEFAULT_DB_ALIAS or not newer.is_migrated():
         return
+    _renew_search_documents()
+    try:
+        link_presenters()
+    except WrongKeys:  # a restore is rehearsed without the municipality's keys
+        logger.warning("鍵が合わないため、審議会の議題は更新していません。鍵を設定して migrate を実行してください。")
+
+
+@transaction.atomic
+def link_presenters() -> None:
+    """Give each item whose 説明担当課 is only text its presenters. The printed line stays as it is.
+
+    Newer items have their rows already, so words that were typed for an outside body are never linked.
+    """
+    items = list(AgendaItem.objects.exclude(presenter="").filter(presenters=None).select_related("meeting", "proposal"))
+    if not items:
+        return
+    matcher = PresenterMatcher()
+    rows: list[Presenter] = []
+    for item in items:
+        for position, row in enumerate(matcher.match(item.presenter, item.meeting.held_on, is_closed=item.is_closed)):
+            row.item, row.position = item, position
+            # The proposal's owner reads the item anyway, so it is meant even if another department has its name.
+            if row.department is None and item.proposal and item.proposal.owner.name == row.name:
+                row.department = item.proposal.owner
+            rows.append(row)
+    create_all_as(rows, SYSTEM, action="edit_agenda_item", reason="説明担当課と組織の対応付け")
+
+
+def _renew_search_documents() -> None:
+    """Earlier releases let all staff find closed speech, and papers that were back in their department."""
     papers = MeetingPaper.objects.exclude(paper=None)
     closed = papers.exclude(paper__is_removed=False, paper__proposal__status__in=BEFORE_THE_COUNCIL)
     writing.renew_stored(KIND, closed.values("item"))

@@ -5,7 +5,7 @@ from typing import Any
 
 from django.db.models import Exists, OuterRef
 
-from councils.models import AgendaBlock, AgendaItem, BlockKind, Meeting, MeetingPaper, Outcome
+from councils.models import AgendaBlock, AgendaItem, BlockKind, Meeting, MeetingPaper, Outcome, Presenter
 from nerima_core.common.wareki.eras import WIDE_DIGITS
 from registry.records.models import Paper
 
@@ -52,6 +52,8 @@ def read(meeting: Meeting) -> list[Part]:
         papers.setdefault(paper.item_id, []).append(paper)
     items: dict[int, list[AgendaItem]] = {}
     rows = meeting.items.filter(is_removed=False).select_related("consultation", "proposal", "outcome__vote")
+    linked = Presenter.objects.filter(item=OuterRef("pk"), is_removed=False, department__isnull=False)
+    rows = rows.annotate(has_department=Exists(linked))
     for item in with_unnumbered_papers(rows, meeting).order_by("position", "pk"):
         items.setdefault(item.block_id, []).append(item)
     parts: list[Part] = []

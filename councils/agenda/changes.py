@@ -1,20 +1,22 @@
 """What has changed in the proposals and the organization since the items were put on an agenda."""
 
 from collections.abc import Collection, Sequence
-from operator import attrgetter
+from datetime import date
 
 from councils.agenda import call_offs
 from councils.agenda.activities import newer_report
 from councils.agenda.agenda import Part, read
-from councils.models import AgendaItem, Meeting, MeetingStatus
+from councils.agenda.presenters import MAX_LENGTH, build_presenters, presenters_by_item, presenters_of, printed_names
+from councils.models import AgendaItem, Meeting, MeetingStatus, Presenter
 from nerima_core.common.repeated_reads import read_once, remember
 from nerima_core.history.facts import ChangedFact
-from nerima_core.organization.present_names import successor_names
 from registry.records.models import Proposal
 from registry.records.states import Status
 
 _LABELS = {"presenter": "説明担当課", "title": "件名", "proposal": "案件", "matter_keys": "対象の業務"}
 _agenda = read_once(read)
+
+type ProposalTrail = set[tuple[int, str, int]]  # each proposal's key with every title and department that it has had
 
 
 def outdated_fields(meeting: Meeting, parts: Sequence[Part] | None = None) -> list[tuple[AgendaItem, str, str]]:
@@ -32,17 +34,16 @@ def outdated_fields(meeting: Meeting, parts: Sequence[Part] | None = None) -> li
 
 @read_once
 def _outdated_fields(meeting: Meeting, items: tuple[AgendaItem, ...]) -> list[tuple[AgendaItem, str, str]]:
-    keys = [item.proposal.pk for item in items if item.proposal]
-    present = dict(Proposal.objects.filter(pk__in=keys).values_list("pk", "department__name"))
-    former = set(Proposal.history.filter(id__in=keys).values_list("id", "title", "department__name"))
-    titles, departments = {(pk, title) for pk, title, _ in former}, {(pk, name) for pk, _, name in former}
-    renamed, found = successor_names(meeting.held_on, attrgetter("name"), "・"), []
+    trail = _proposal_trail(items)
+    titles = {(key, title) for key, title, _ in trail}
+    stored = presenters_by_item(items)
+    found = []
     for item in items:
-        title, presenter = item.title, item.presenter
-        if proposal := item.proposal:
-            title = proposal.title if (proposal.pk, title) in titles else title
-            presenter = present[proposal.pk] if (proposal.pk, presenter) in departments else presenter
-        now = {"presenter": renamed(presenter)[:200], "title": title}
+        proposal = item.proposal
+        now = {"title": proposal.title if proposal and (proposal.pk, item.title) in titles else item.title}
+        presenters = _updated_presenters(item, stored[item.pk], trail, meeting.held_on)
+        if printed_names(presenters) != printed_names(stored[item.pk]):
+            now = {"presenter": printed_names(presenters)[:MAX_LENGTH]} | now
         if proposal and proposal.status == Status.WITHDRAWN:
             now = {"proposal": "取下げ（議題から削除します）"}
         if call_offs.was_undone(item):
@@ -51,6 +52,27 @@ def _outdated_fields(meeting: Meeting, items: tuple[AgendaItem, ...]) -> list[tu
             now["matter_keys"] = f"{len(report.events)}件（資料の本文を作り直します）"
         found += [(item, name, value) for name, value in now.items() if value != getattr(item, name)]
     return found
+
+
+def present_presenters(item: AgendaItem, day: date) -> list[Presenter]:
+    """Return the presenters that the item gets when the agenda is updated. Does not save."""
+    return _updated_presenters(item, presenters_of(item), _proposal_trail([item]), day)
+
+
+def _proposal_trail(items: Sequence[AgendaItem]) -> ProposalTrail:
+    keys = [item.proposal_id for item in items if item.proposal_id]
+    return set(Proposal.history.filter(id__in=keys).values_list("id", "title", "department_id"))
+
+
+def _updated_presenters(
+    item: AgendaItem, stored: Sequence[Presenter], trail: ProposalTrail, day: date
+) -> list[Presenter]:
+    """Rename the departments as of `day`. A sole presenter that was copied from the proposal moves with it."""
+    if item.proposal and len(stored) == 1 and stored[0].department_id != item.proposal.department_id:
+        former = {department for key, _, department in trail if key == item.proposal_id}
+        if stored[0].department_id in former:
+            return build_presenters([item.proposal.department], "", day)
+    return [build_presenters([row.department], "", day)[0] if row.department else row for row in stored]
 
 
 def agenda_changes(

@@ -10,6 +10,8 @@ from councils.agenda import matters
 from councils.agenda.agenda import Part
 from councils.agenda.lawful import POINT_GROUNDS, consults_on_files, grounds_for
 from councils.agenda.ordering import Order, block_moved, item_moved, parse, placed
+from councils.agenda.presenter_forms import PresenterFieldsForm
+from councils.agenda.presenters import presenters_of
 from councils.meetings.forms.meetings import count_field
 from councils.models import AgendaItem, Amendment, BlockKind, Meeting, Subject
 from incidents.models import Incident
@@ -41,13 +43,10 @@ class HeadingForm(WardForm):
     heading = forms.CharField(label="見出し", max_length=40)
 
 
-class ItemForm(WardForm):
+class ItemForm(PresenterFieldsForm):
     """議題: its words, who presents, whether the public may stay."""
 
     title = forms.CharField(label="議題", max_length=300)
-    presenter = forms.CharField(
-        label="説明担当課", required=False, max_length=200, help_text="例：高齢社会対策課・介護保険課"
-    )
     is_oral = forms.BooleanField(label="口頭で報告する（資料なし）", required=False)
     is_closed = forms.BooleanField(label="この議題を非公開にする", required=False)
     closed_ground = text_box("非公開の理由", required=False, help_text="内部の記録です。公表しません。")
@@ -57,6 +56,7 @@ class ItemForm(WardForm):
         max_length=300,
         help_text="非公開の議題は、議題名と説明担当課を公表しません。空欄のときは「非公開の議題」と掲載します。",
     )
+    field_order: Sequence[str] = ("title",)
     optional_notes = {"closed_ground": "非公開のときは必須"}
 
     def clean(self) -> dict[str, Any]:
@@ -75,15 +75,15 @@ class ItemForm(WardForm):
 class EditItemForm(ItemForm, RowForm):
     """議題の編集."""
 
-    def __init__(self, *args: Any, is_consultation: bool, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        if is_consultation:
+    def __init__(self, *args: Any, item: AgendaItem, **kwargs: Any) -> None:
+        super().__init__(*args, day=item.meeting.held_on, presenters=presenters_of(item), **kwargs)
+        if item.block.kind == BlockKind.CONSULTATION:
             del self.fields["is_oral"]
 
     @classmethod
     def of(cls, item: AgendaItem) -> dict[str, Any]:
         """What the boxes show of an item that is there."""
-        return super().of(item) | {"is_closed": not item.is_public}
+        return super().of(item) | cls.initial_presenters(presenters_of(item)) | {"is_closed": not item.is_public}
 
 
 class IncidentField(forms.ModelChoiceField):
@@ -142,7 +142,7 @@ class AddItemForm(ItemForm):
     optional_notes = ItemForm.optional_notes | {"title": "上で対象を選択しないときは必須"}
 
     def __init__(self, *args: Any, meeting: Meeting, parts: Sequence[Part], **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
+        super().__init__(*args, day=meeting.held_on, **kwargs)
         amendments = Amendment.objects.filter(body=meeting.body_id)
         self.fields["amendment"].queryset = amendments  # type: ignore[attr-defined]
         if not amendments.exists():
@@ -165,7 +165,8 @@ class AddItemForm(ItemForm):
         if incident := given.get("incident"):
             given["subject"] = Subject.INCIDENT
             given["title"] = given.get("title") or f"個人情報に係る事故（{incident.kind}）について"
-            given["presenter"] = given.get("presenter") or (incident.department.name if incident.department else "")
+            if incident.department and not (given["departments"] or given.get("outside_body")):
+                given["departments"] = [incident.department]
         elif amendment := given.get("amendment"):
             given["title"] = given.get("title") or amendment.title
         elif given.get("title") == "":

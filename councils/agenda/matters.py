@@ -11,6 +11,8 @@ from django.db.models import Exists, Model, OuterRef, Q, QuerySet, Subquery
 from django.utils.module_loading import autodiscover_modules
 from django.utils.text import Truncator
 
+from councils.agenda.presenter_matching import PresenterMatcher
+from councils.agenda.presenters import MAX_LENGTH, SEPARATOR, build_presenters
 from councils.follow_ups.services import ToldTooEarly, reopen_followup, report_followup
 from councils.models import (
     AgendaItem,
@@ -21,6 +23,7 @@ from councils.models import (
     MeetingPaper,
     MeetingStatus,
     Outcome,
+    Presenter,
     Subject,
 )
 from councils.models.votes import APPROVALS, Result
@@ -111,8 +114,12 @@ class Matter:
         return self.is_paper and (self.row.was_listed or self.since >= last_met_on)
 
     def item(self) -> dict[str, Any]:
-        """The values of its 議題."""
-        return {"title": f"{self}について", "presenter": localize("情報公開課")}
+        """Return the values of its 議題."""
+        return {"title": f"{self}について"}
+
+    def presenters(self, day: date) -> list[Presenter]:
+        """Return who presents it at a meeting on `day`: by default the office, as the municipality has named it."""
+        return PresenterMatcher().match(localize("情報公開課"), day, is_closed=False)
 
     def pdf(self, day: date) -> bytes | None:
         """Its 資料."""
@@ -155,8 +162,12 @@ class Review(Matter):
         return procedure.to_review(day).select_related("work")
 
     def item(self) -> dict[str, Any]:
-        names = self.row.work.departments.standing().values_list("name", flat=True)
-        return {"title": f"{self}の第三者点検について", "presenter": "・".join(names)[:200]}
+        return {"title": f"{self}の第三者点検について"}
+
+    def presenters(self, day: date) -> list[Presenter]:
+        shares = list(self.row.work.departments.standing().select_related("department"))
+        unlisted = SEPARATOR.join(share.name for share in shares if share.department is None)
+        return build_presenters([share.department for share in shares if share.department], unlisted[:MAX_LENGTH], day)
 
     def pdf(self, day: date) -> bytes | None:
         sheet = self.row.sheets.standing().filter(level=self.row.level, file__type=FileType.PDF).last()
@@ -218,8 +229,11 @@ class IncidentReport(Matter):
 
     def item(self) -> dict[str, Any]:
         case = self.row.incident
-        presenter = case.department.name if case.department else ""
-        return {"title": f"個人情報に係る事故（{case.kind}）について", "presenter": presenter, "incident": case}
+        return {"title": f"個人情報に係る事故（{case.kind}）について", "incident": case}
+
+    def presenters(self, day: date) -> list[Presenter]:
+        department = self.row.incident.department
+        return build_presenters([department], "", day) if department else []
 
 
 @register
@@ -240,14 +254,15 @@ class Answer(Matter):
     def item(self) -> dict[str, Any]:
         """What was asked in closed session is answered in closed session, under a title that does not quote it."""
         values = super().item()
-        if self.row.department:
-            values["presenter"] = self.row.department.name
         item = self.row.utterance.item if self.row.utterance else self.row.item
         for source in (item, self.row.meeting):
             if source is not None and not source.is_public:
                 title = f"{self.row.meeting}の要対応事項への回答について"
                 return values | {"title": title, "is_public": False, "closed_ground": source.closed_ground}
         return values
+
+    def presenters(self, day: date) -> list[Presenter]:
+        return build_presenters([self.row.department], "", day) if self.row.department else super().presenters(day)
 
     def pdf(self, day: date) -> None:
         return None

@@ -1,10 +1,11 @@
 """Notices of the council's work. Nobody is notified of their own step, nor of what the system takes over."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 
 from django.urls import reverse
 from django.utils import timezone
 
+from councils.agenda.presenters import departments_among, presenters_by_item, presenters_of
 from councils.models import AgendaItem, FollowUp, Meeting, Minutes, Outcome
 from nerima_core.common.wareki import format_date
 from nerima_core.history.writing import Actor, SystemActor
@@ -14,6 +15,7 @@ from nerima_core.organization import rules
 from nerima_core.organization.charge_holders import SECTION_STAFF, holders
 from nerima_core.organization.models import Department, Role, User
 from nerima_core.organization.models.users import in_service
+from nerima_core.organization.permissions.grants import DEPARTMENT, STAFF
 
 _TASK_LENGTH = 60
 # In place of a closed item's words: a notice leaves by mail.
@@ -69,15 +71,15 @@ def tell_departments(
 ) -> None:
     """Notify the departments that have a proposal on the agenda or present an item, and those of `also`; each once."""
     items = [*meeting.items.filter(is_removed=False).select_related("proposal__department"), *also]
-    names = [name for item in items if item.proposal is None for name in item.presenter_names]
+    presenters = presenters_by_item(items)
     departments = {item.proposal.owner for item in items if item.proposal is not None}
-    departments |= set(Department.objects.filter(name__in=names))
-    for user in _others(_staff_of(departments), actor):
+    departments.update(*map(departments_among, presenters.values()))
+    for user in _others(staff_of(departments), actor):
         tell(user, f"{meeting}{words}", reverse(page, args=[meeting.pk]))
 
 
 def tell_result(outcome: Outcome, actor: Actor) -> None:
-    """Notify whoever presented an item that is no proposal."""
+    """Notify whoever presented the item."""
     if outcome.item.is_closed:
         _tell_presenters(outcome.item, f"の結果が記録されました。結果と付帯意見は、{ON_THE_PAGE}", actor)
         return
@@ -95,17 +97,20 @@ def tell_undo(item: AgendaItem, reason: str, actor: Actor) -> None:
 
 
 def _tell_presenters(item: AgendaItem, words: str, actor: Actor) -> None:
-    """Notify the 説明担当課. Two may bear one name, so a closed item is told only to one that may read it."""
-    departments = list(Department.objects.filter(name__in=item.presenter_names))
-    if item.is_closed:
-        itself = AgendaItem.objects.filter(pk=item.pk)
-        departments = [named for named in departments if itself.filter(AgendaItem.owned_by([named.pk])).exists()]
-    for user in _others(_staff_of(departments, [*SECTION_STAFF, Role.OFFICE]), actor):
-        tell(user, f"{_name_of(item)}{words}", item.meeting.get_absolute_url())
+    """Notify the staff of the presenting departments, and of a closed item only those who may read it."""
+    if isinstance(actor, SystemActor):
+        return
+    staff = staff_of(departments_among(presenters_of(item)))
+    if item.proposal is not None:  # these get the proposal's own notice
+        staff -= set(holders(DEPARTMENT, timezone.localdate(), item.proposal.owner))
+    for user in _others(staff, actor):
+        if not item.is_closed or rules.may_on(user, "read_speech", item):
+            tell(user, f"{_name_of(item)}{words}", item.meeting.get_absolute_url())
 
 
-def _staff_of(departments: Iterable[Department], roles: Sequence[Role] = SECTION_STAFF) -> set[User]:
-    return {user for section in departments for user in holders(roles, timezone.localdate(), section)}
+def staff_of(departments: Iterable[Department]) -> set[User]:
+    """Return the users who have any role in the departments, or in their successors, today."""
+    return {user for department in departments for user in holders(STAFF, timezone.localdate(), department)}
 
 
 def tell_secretariat(item: AgendaItem, words: str, actor: Actor) -> None:

@@ -23,8 +23,8 @@ def ward_side_without(
     in_open = set(explainers_of(shown))
     for row in utterances:
         (in_closed if row.item_id in hidden_keys else in_open).update(titles_in(row.speaker))
-    closed_names = [name for item in hidden for name in item.presenter_names]
-    open_names = [name for item in shown if not item.explainer for name in item.presenter_names]
+    closed_names = [name for item in hidden for name in item.printed_presenters]
+    open_names = [name for item in shown if not item.explainer for name in item.printed_presenters]
     open_names += [name for name in closed_names if name in minutes.meeting.body.office]
 
     def is_hidden(title: str) -> bool:

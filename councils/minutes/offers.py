@@ -1,17 +1,20 @@
 """The titles that are offered as an item's explainer and as 区側の出席者. None counts until somebody chooses it."""
 
+from collections import defaultdict
 from collections.abc import Collection, Iterable
+from datetime import date
 
+from councils.agenda.presenters import acting_departments, departments_among, presenters_by_item
 from councils.models import AgendaItem, Meeting
-from nerima_core.organization.models import Department
 
 
-def heads_of(items: Iterable[AgendaItem]) -> dict[str, str]:
-    """Return the 課長 of each presenting department, by the title that the organisation knows."""
-    names = [name for item in items for name in item.presenter_names]
-    known = Department.objects.filter(name__in=names).exclude(head_title="").order_by("pk")
-    titles = dict(known.values_list("name", "head_title"))  # Of several of one name, the newest counts.
-    return {name: _head(name, titles.get(name, "")) for name in names}
+def heads_of(items: Iterable[AgendaItem], day: date) -> dict[int, dict[str, str]]:
+    """Return a dict from each item's key to its presenting departments' names on `day` and their heads' titles."""
+    found: dict[int, dict[str, str]] = defaultdict(dict)
+    for key, presenters in presenters_by_item(items).items():
+        for chosen in departments_among(presenters):
+            found[key] |= {one.name: _head(one.name, one.head_title) for one in acting_departments(chosen, day)}
+    return found
 
 
 def regulars_of(meeting: Meeting) -> list[str]:
@@ -21,7 +24,7 @@ def regulars_of(meeting: Meeting) -> list[str]:
     if last is None:
         return []
     items = list(last.items.filter(is_removed=False))
-    heads = heads_of(items)
+    heads = {name: head for of_item in heads_of(items, last.held_on).values() for name, head in of_item.items()}
     guests = {*heads.values(), *explainers_of(items)}
     guests -= {head for name, head in heads.items() if name in meeting.body.office}
     return [row.title for row in last.ward_attendees.filter(is_removed=False) if row.title not in guests]

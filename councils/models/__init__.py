@@ -21,6 +21,7 @@ from councils.models.members import Appointment, Member, Office, OfficeHolding
 from councils.models.minutes import Minutes, MinutesStatus, Utterance
 from councils.models.minutes_corrections import CorrectionStatus, MinutesCorrection
 from councils.models.papers import Distribution, MeetingAttachment, MeetingPaper
+from councils.models.presenters import Presenter
 from councils.models.votes import APPROVALS, Extent, Method, Outcome, OutcomePhrase, Result, Vote
 
 __all__ = [
@@ -66,6 +67,7 @@ __all__ = [
     "Outcome",
     "OutcomePhrase",
     "Presence",
+    "Presenter",
     "Quorum",
     "Restart",
     "Result",

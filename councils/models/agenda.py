@@ -2,17 +2,16 @@
 
 from collections.abc import Iterable
 
+from django.apps import apps
 from django.core.exceptions import ValidationError
 from django.db import models
-from django.db.models import Exists, OuterRef, Q, Value
-from django.db.models.functions import Concat, Replace, StrIndex
+from django.db.models import Q
 
 from councils.models.bodies import Body
 from councils.models.meetings import Meeting, OfMeeting
 from nerima_core.common.validators import reason_text
 from nerima_core.history.locking import CountedSaves
 from nerima_core.history.models import TrackedModel
-from nerima_core.organization.models import Department
 from registry.records.models import Proposal
 
 
@@ -100,7 +99,7 @@ class AgendaItem(CountedSaves, OfMeeting, TrackedModel):
     position = models.PositiveSmallIntegerField("順")
     subject = models.CharField("種類", max_length=16, choices=Subject)
     title = models.CharField("議題", max_length=300)
-    # Who presents, as the agenda prints it: 高齢社会対策課・光が丘総合福祉事務所.
+    # Only the line that is printed: 高齢社会対策課・光が丘総合福祉事務所. Who is meant is in `presenters`.
     presenter = models.CharField("説明担当課", max_length=200, blank=True)
     # Who explained it at the meeting, by title. Only a person enters it.
     explainer = models.CharField("説明者", max_length=60, blank=True, default="")
@@ -167,19 +166,9 @@ class AgendaItem(CountedSaves, OfMeeting, TrackedModel):
 
     @classmethod
     def owned_by(cls, departments: Iterable[int]) -> Q:
-        """Match the items that one of `departments` presents: it owns the proposal, or the agenda names it.
-
-        A name that another department bore on the meeting's day names neither.
-        """
-        day = OuterRef(OuterRef("meeting__held_on"))
-        namesakes = Department.objects.filter(
-            Q(valid_from=None) | Q(valid_from__lte=day), Q(valid_to=None) | Q(valid_to__gt=day), name=OuterRef("name")
-        ).exclude(pk__in=departments)
-        dot = Value("・")
-        presenters = Concat(dot, Replace(OuterRef("presenter"), Value("、"), dot), dot, output_field=models.TextField())
-        name = Concat(dot, "name", dot, output_field=models.TextField())
-        named = Department.objects.alias(place=StrIndex(presenters, name)).filter(pk__in=departments, place__gt=0)
-        return Proposal.owned_by(departments, "proposal__") | Q(Exists(named.filter(~Exists(namesakes))))
+        """Match the items that one of `departments` presents: it owns the proposal, or was chosen as a presenter."""
+        chosen = apps.get_model("councils", "Presenter").objects.filter(department__in=departments, is_removed=False)
+        return Proposal.owned_by(departments, "proposal__") | Q(pk__in=chosen.order_by().values("item"))
 
     @classmethod
     def shared_with(cls, departments: Iterable[int]) -> Q:
@@ -236,8 +225,8 @@ class AgendaItem(CountedSaves, OfMeeting, TrackedModel):
         return f"{self.title.removesuffix('について')[:280]}の論点について"
 
     @property
-    def presenter_names(self) -> list[str]:
-        """説明する課, one by one: 「高齢社会対策課・光が丘総合福祉事務所」."""
+    def printed_presenters(self) -> list[str]:
+        """Return the names of the printed line one by one. They never decide who reads or hears of the item."""
         return [name.strip() for name in self.presenter.replace("、", "・").split("・") if name.strip()]
 
     def clean(self) -> None:

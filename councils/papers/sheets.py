@@ -25,7 +25,7 @@ def values(paper: MeetingPaper) -> Mapping[str, Any]:
     heading = {"number": number_of(paper), "title": paper.title}
     if paper.is_from_filing:
         dated = format_date(paper.meeting.held_on)
-        return {**heading, "dated": dated, "senders": paper.item.presenter_names, "text": summary_text(paper)}
+        return {**heading, "dated": dated, "senders": paper.item.printed_presenters, "text": summary_text(paper)}
     return {**heading, "dated": paper.dated, "senders": paper.senders.splitlines(), "text": paper.text}
 
 

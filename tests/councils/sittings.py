@@ -4,10 +4,11 @@ from datetime import date
 
 from django.utils import timezone
 
-from councils.agenda.services.agenda import add_block, add_item, give_number
+from councils.agenda.services.agenda import add_block, add_item, edit_agenda_item, give_number
 from councils.meetings.services.attendance import call_members
 from councils.models import AgendaItem, BlockKind, Meeting, MeetingStatus, Presence, Subject, Term
 from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Department
 from registry.records.models import Proposal
 from registry.records.proposals.services.scheduling import schedule_proposal
 from tests.councils.factories import AppointmentFactory, TermFactory, meeting_of
@@ -48,6 +49,14 @@ def told(meeting: Meeting, title: str = "監査について", proposal: Proposal
     if proposal is not None:
         schedule_proposal(proposal, actor=SYSTEM)
     return add_item(block, title=title, subject=Subject.FREE, proposal=proposal, actor=SYSTEM)
+
+
+def presented_by(item: AgendaItem, *departments: Department, outside_body: str = "") -> AgendaItem:
+    """Choose the item's presenters, and leave the rest of it as it is."""
+    kept = {name: getattr(item, name) for name in ("title", "is_public", "closed_ground", "public_title", "lock")}
+    edit_agenda_item(item, departments=departments, outside_body=outside_body, actor=SYSTEM, **kept)
+    item.refresh_from_db()
+    return item
 
 
 def adjourned(meeting: Meeting) -> Meeting:

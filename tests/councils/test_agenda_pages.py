@@ -50,7 +50,7 @@ def signed_in(role):
 def block_of(meeting, kind, *titles):
     block = add_block(meeting, kind=kind, actor=SYSTEM)
     for title in titles:
-        add_item(block, title=title, presenter="税務課", actor=SYSTEM)
+        add_item(block, title=title, outside_body="見本協会", actor=SYSTEM)
     return block
 
 
@@ -159,10 +159,10 @@ def test_items_that_are_no_files_are_added_edited_and_taken_off(meeting, secreta
     assert [secretariat.post(page, given).status_code for _click in range(2)] == [303, 303]
     item = AgendaItem.objects.get()
     edit = reverse("edit_agenda_item", args=[item.pk])
-    closed = {"title": item.title, "presenter": "情報公開課", "is_closed": "on", "lock": item.lock}
+    closed = {"title": item.title, "outside_body": "見本協会", "is_closed": "on", "lock": item.lock}
     assert secretariat.post(edit, closed).status_code == 422
     assert secretariat.post(edit, closed | {"closed_ground": "個人が識別されるため"}).status_code == 303
-    stale = secretariat.post(edit, closed | {"presenter": "総務課", "closed_ground": "個人が識別されるため"})
+    stale = secretariat.post(edit, closed | {"outside_body": "見本機構", "closed_ground": "個人が識別されるため"})
     assert (stale.status_code, "保存されている内容" in stale.content.decode()) == (422, True)
     assert "非公開：個人が識別されるため" in secretariat.get(reverse("view_agenda", args=[meeting.pk])).content.decode()
     assert secretariat.post(reverse("remove_agenda_item", args=[item.pk]), {"reason": ""}).status_code == 303

@@ -22,11 +22,11 @@ from registry.records.papers.services.papers import create_paper
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from tests.councils.factories import AppointmentFactory, MemberFactory, TermFactory, meeting_of
 from tests.councils.minutes import settled
-from tests.councils.sittings import adjourned, consulted, sitting, told
+from tests.councils.sittings import adjourned, consulted, presented_by, sitting, told
 from tests.dispatches.desk import choose
 from tests.incidents.factories import known
 from tests.organization.factories import person
-from tests.records.factories import accepted, draft, the_record
+from tests.records.factories import accepted, draft, section, the_record
 from tests.records.paper_factories import layout
 from tests.seeds import seed_layouts
 from tests.wards import shared
@@ -178,7 +178,7 @@ def test_an_incident_is_chosen_as_an_item_without_showing_its_title(secretary):
 def test_minutes_without_the_ward_side_ask_for_it_before_they_are_settled(secretary):
     meeting = sitting()
     item = told(meeting)
-    item.store_as(SYSTEM, action="edit_agenda_item", presenter="税務課")
+    presented_by(item, section("税務課"))
     minutes = send_minutes(begin_minutes(adjourned(meeting), actor=SYSTEM), actor=SYSTEM)
     shown = secretary.get(minutes.get_absolute_url()).context["form"]
     hidden = {"seen": shown["seen"].value()}

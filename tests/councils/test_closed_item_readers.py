@@ -18,7 +18,7 @@ from nerima_core.organization.models import Role
 from nerima_core.search import queries, writing
 from tests.councils import letters
 from tests.councils.minutes import published_minutes, settled
-from tests.councils.sittings import adjourned, consulted, sitting, told
+from tests.councils.sittings import adjourned, consulted, presented_by, sitting, told
 from tests.organization.factories import person
 from tests.printing.papers import text_of
 from tests.records import factories as records
@@ -36,7 +36,8 @@ def meeting():
 
 
 def closed(item):
-    return item.store_as(SYSTEM, action="edit_agenda_item", is_public=False, closed_ground=GROUND, presenter=PRESENTER)
+    presented_by(item, records.the_section(PRESENTER))
+    return item.store_as(SYSTEM, action="edit_agenda_item", is_public=False, closed_ground=GROUND)
 
 
 def printed(client, route, key):

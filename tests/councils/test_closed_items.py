@@ -117,19 +117,22 @@ def test_a_members_name_in_an_opinion_needs_a_reason_and_is_shown_until_the_publ
 
 
 @pytest.mark.both_engines
-def test_a_presenters_name_opens_the_item_only_to_the_one_department_that_bore_it():
+def test_the_upgrade_opens_an_item_only_to_the_one_department_that_bore_its_presenters_name():
     seed_layouts(SYSTEM)
     first = DepartmentFactory().parent
     second = DepartmentFactory(name="乙部", kind=first.kind, parent=first.parent)
     readers = {
         DepartmentFactory(name="人権・男女共同参画課", parent=first): 1,
         DepartmentFactory(name="税務課", parent=first): 1,
+        DepartmentFactory(name="保育課", parent=first): 0,
+        DepartmentFactory(name="学務課", parent=first): 0,
         DepartmentFactory(name="務課", parent=first): 0,
         DepartmentFactory(name="税務課", parent=second, valid_from=date(2025, 4, 1)): 0,
         DepartmentFactory(name="庶務課", parent=first): 0,
         DepartmentFactory(name="庶務課", parent=second): 0,
     }
-    settled(minutes_with_speech(closed_item(sitting(), "人権・男女共同参画課・税務課、庶務課")))
+    settled(minutes_with_speech(closed_item(sitting(), "人権・男女共同参画課・税務課、庶務課、 保育課・区民部 学務課")))
+    after_migrate(using="default")
     assert {one: queries.find(SPEECH, actor=person(Role.CLERK, one)).total for one in readers} == readers
 
 

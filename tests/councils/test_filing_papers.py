@@ -191,7 +191,15 @@ def test_the_day_of_a_change_is_not_marked_as_changed(meeting):
 
 def test_the_paper_follows_the_title_of_its_item(meeting):
     item = listed(meeting, accepted_under_the_act(draft()))
-    edit_agenda_item(item, title="改めた件名", presenter=item.presenter, is_public=True, lock=item.lock, actor=SYSTEM)
+    edit_agenda_item(
+        item,
+        title="改めた件名",
+        departments=[],
+        outside_body=item.presenter,
+        is_public=True,
+        lock=item.lock,
+        actor=SYSTEM,
+    )
     assert item.papers.get().title == "改めた件名"
 
 

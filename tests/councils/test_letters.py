@@ -72,8 +72,9 @@ def build():
         chair=chair,
         meeting=meeting,
         secretary=person(Role.SECRETARIAT, desk.department),
-        clerk=person(Role.CLERK, DepartmentFactory(name="収納課")),
-        item=letters.asked(meeting, presenter="収納課"),
+        clerk=person(Role.CLERK, department := DepartmentFactory(name="収納課")),
+        department=department,
+        item=letters.asked(meeting, departments=[department]),
     )
 
 
@@ -235,7 +236,7 @@ def test_an_opinion_quotes_the_question_and_hands_its_conditions_on(w):
 
 
 def test_the_conditions_of_a_long_past_meeting_are_noted_only_by_hand(w):
-    item = letters.asked(sitting(members=0, term=w.term, held_on=TODAY - timedelta(100)), presenter="収納課")
+    item = letters.asked(sitting(members=0, term=w.term, held_on=TODAY - timedelta(100)), departments=[w.department])
     opinion = letters.issued(letters.drafted(letters.decided(item)))
     assert not item.follow_ups.exists()
     visitor = Visitor(w.secretary)
@@ -319,8 +320,8 @@ def test_other_words_or_another_chair_need_a_new_confirmation(w):
 
 
 def test_another_organ_asks_and_is_answered_and_the_office_hears_for_a_department_without_accounts(w):
-    DepartmentFactory(name="学務課", parent=OrganFactory(name="教育委員会"))
-    item = letters.asked(w.meeting, presenter="学務課")
+    schools = DepartmentFactory(name="学務課", parent=OrganFactory(name="教育委員会"))
+    item = letters.asked(w.meeting, departments=[schools])
     request = letters.issued(letters.drafted(item, LetterKind.CONSULTATION))
     opinion = letters.issued(letters.drafted(letters.decided(item)))
     assert {request.sender, dispatch_of(request).organ, opinion.addressee} == {"練馬区教育委員会"}

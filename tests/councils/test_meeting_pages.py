@@ -24,7 +24,7 @@ from tests.files.conftest import pdf
 from tests.home.dashboards import tasks
 from tests.organization.factories import person
 from tests.printing.papers import fold, text_of
-from tests.records.factories import accepted
+from tests.records.factories import accepted, section
 from tests.seeds import seed_layouts
 from tests.wards import shared
 from tests.writes import rolled_back
@@ -271,12 +271,15 @@ def test_chair_and_presence_are_two_things(secretary):
 def test_the_ward_side_is_offered_from_the_agenda(secretary):
     earlier = sitting(members=0)
     add_item(
-        add_block(earlier, kind="report", actor=SYSTEM), title="監査", presenter="情報公開課・保育課", actor=SYSTEM
+        add_block(earlier, kind="report", actor=SYSTEM),
+        title="監査",
+        departments=[section("情報公開課"), section("保育課")],
+        actor=SYSTEM,
     )
     name_ward_side(earlier, ["総務部長", "情報公開課長", "情報政策課長", "保育課長"], actor=SYSTEM)
     meeting = sitting(members=1, term=earlier.term)
     item = consulted(meeting, accepted())
-    add_item(item.block, title="制度の在り方", presenter="税務課", actor=SYSTEM)
+    add_item(item.block, title="制度の在り方", departments=[section("税務課")], actor=SYSTEM)
     offered = secretary.get(page("name_ward_side", meeting)).context["form"].offered
     assert offered == ["総務部長", "情報公開課長", "情報政策課長", "税務課長"]
     secretary.post(page("name_ward_side", meeting), {"titles": "税務課長\n総務部長\n税務課長\n"})

@@ -28,6 +28,7 @@ from tests.councils.minutes import corrected, published_minutes, settled
 from tests.councils.sittings import adjourned, sitting, told
 from tests.councils.test_minutes_editor import opened, save
 from tests.organization.factories import person
+from tests.records.factories import section
 from tests.seeds import seed_layouts
 from tests.visiting import Visitor
 from tests.wards import shared
@@ -42,7 +43,7 @@ def two_consultations():
     meeting = sitting(present=6)
     block = add_block(meeting, kind="consultation", actor=SYSTEM)
     for title, presenter in (("基準の見直しについて", "情報公開課"), ("財産調査について", "収納課")):
-        give_number(add_item(block, title=title, presenter=presenter, actor=SYSTEM), actor=SYSTEM)
+        give_number(add_item(block, title=title, departments=[section(presenter)], actor=SYSTEM), actor=SYSTEM)
     return meeting
 
 

@@ -12,7 +12,7 @@ from councils.models import BlockKind, FollowUp, FollowUpKind, Result
 from nerima_core.history.writing import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
-from tests.councils.sittings import adjourned, consulted, sitting, told
+from tests.councils.sittings import adjourned, consulted, presented_by, sitting, told
 from tests.organization.factories import person
 from tests.records.factories import accepted, section
 
@@ -57,14 +57,13 @@ def test_a_follow_up_goes_to_its_department_once_and_to_the_one_that_takes_it_ov
 
 def test_whoever_presented_an_item_hears_its_result_and_an_undo_but_reads_a_closed_ones_on_the_page(client):
     staff = {"収納課": Role.CLERK, "税務課": Role.OFFICE, "保育課": Role.CLERK}
-    clerks = [person(role, section(name)) for name, role in staff.items()]
+    departments = [section(name) for name in staff]
+    clerks = list(map(person, staff.values(), departments))
     meeting, secretary = sitting(), person(Role.SECRETARIAT)
     block = add_block(meeting, kind=BlockKind.CONSULTATION, actor=SYSTEM)
-    asked = add_item(block, title="防犯カメラについて", presenter="収納課、税務課", actor=SYSTEM)
+    asked = add_item(block, title="防犯カメラについて", departments=departments[:2], actor=SYSTEM)
     give_number(asked, actor=SYSTEM)
-    report = told(meeting).store_as(
-        SYSTEM, action="edit_agenda_item", presenter="収納課", is_public=False, closed_ground="人事"
-    )
+    report = close(presented_by(told(meeting), departments[0]))
     notified()
     given = {"method": "none", "actor": secretary}
     settle_items(meeting, [asked], result=Result.APPROVED, opinion="周知に努めること。", **given)

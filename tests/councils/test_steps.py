@@ -78,7 +78,7 @@ def test_a_coming_meeting_is_led_from_its_notice_to_its_packet(secretary):
     assert "次回の日程" in page.text
     assert "未提出" not in page.text
     assert page.text.count("説明担当課は未定") == 1  # of the 諮問 alone
-    report = {"block": "report", "subject": "free", "title": "法改正の動向", "presenter": "情報公開課"}
+    report = {"block": "report", "subject": "free", "title": "法改正の動向", "outside_body": "見本協会"}
     secretary.post(reverse("add_agenda_item", args=[meeting.pk]), report)
     page = secretary.get(meeting.get_absolute_url())
     assert "資料のない報告が1件あります。" in page.text

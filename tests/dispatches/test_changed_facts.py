@@ -308,7 +308,9 @@ def test_an_agenda_follows_its_proposals_and_the_organization(desk):
     meeting, proposal = convocation().row, proposal_in("accepted")
     copied = put_on_agenda(meeting, proposal, kind=BlockKind.REPORT, actor=SYSTEM)
     block = add_block(meeting, kind=BlockKind.OTHER, actor=SYSTEM)
-    typed = add_item(block, title="手で書いた議題", presenter=f"事務局・{proposal.department.name}", actor=SYSTEM)
+    typed = add_item(
+        block, title="手で書いた議題", departments=[proposal.department], outside_body="事務局", actor=SYSTEM
+    )
     proposal.refresh_from_db()
     proposal.title = "新しい件名"
     proposal.save_as(SYSTEM, action="edit_proposal")
@@ -327,7 +329,7 @@ def test_an_agenda_follows_its_proposals_and_the_organization(desk):
     assert clerk.post(button).status_code == 303
     assert {one.pk: (one.title, one.presenter) for one in meeting.items.all()} == {
         copied.pk: ("新しい件名", "後継課"),
-        typed.pk: ("手で書いた議題", "事務局・後継課"),
+        typed.pk: ("手で書いた議題", "後継課・事務局"),
     }
 
 

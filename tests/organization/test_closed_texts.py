@@ -30,7 +30,7 @@ from tests.client import Client
 from tests.complaints.factories import complaint
 from tests.councils import letters
 from tests.councils.minutes import settled
-from tests.councils.sittings import adjourned, consulted, sitting, told
+from tests.councils.sittings import adjourned, consulted, presented_by, sitting, told
 from tests.disclosures.factories import received
 from tests.ending import end_transaction
 from tests.incidents.factories import reported
@@ -81,8 +81,8 @@ SKIPPED = re.compile(f"{WITHOUT_CASES}|admin:organization|change_evidence|record
 PER_ROUTE = 3
 
 
-def close(row, **values):
-    row.store_as(SYSTEM, action="edit_agenda_item", is_public=False, closed_ground="個人の事案のため", **values)
+def close(row):
+    row.store_as(SYSTEM, action="edit_agenda_item", is_public=False, closed_ground="個人の事案のため")
 
 
 def say(minutes, name, item=None):
@@ -98,7 +98,7 @@ def plant_in_councils(own, asked):
     opinions = {"opinion": WORDS["closed_opinion"], "dissent": WORDS["closed_dissent"]}
     record_outcome(item, result=Result.CONDITIONAL, conditions=WORDS["closed_conditions"], actor=SYSTEM, **opinions)
     report = told(meeting, WORDS["closed_title"])
-    close(report, presenter=f"総務課・{own.name}")
+    close(presented_by(report, records.section("総務課"), own))
     open_item = told(meeting)
     settle_items(meeting, [report, open_item], result=Result.REPORTED, method="none", actor=SYSTEM)
     minutes = begin_minutes(adjourned(meeting), actor=SYSTEM)

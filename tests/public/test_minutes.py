@@ -65,7 +65,9 @@ def test_nothing_is_read_before_it_is_published(client, meeting):
 def test_what_was_said_behind_closed_doors_is_not_published(client, meeting):
     item, opened = told(meeting, "事故について"), told(meeting)
     closed = {"is_public": False, "closed_ground": "個人が分かるため"}
-    edit_agenda_item(item, title=item.title, presenter="税務課", **closed, lock=item.lock, actor=SYSTEM)
+    edit_agenda_item(
+        item, title=item.title, departments=[], outside_body="税務課", **closed, lock=item.lock, actor=SYSTEM
+    )
     minutes = begin_minutes(adjourned(meeting), actor=SYSTEM)
     add_utterance(minutes, speaker="委員", text="住所の話です。", item=item, actor=SYSTEM)
     add_utterance(minutes, speaker="会長", text="これで終了いたします。", item=opened, actor=SYSTEM)
@@ -118,7 +120,9 @@ def test_nobody_finds_what_was_said_behind_closed_doors(client, meeting):
     meeting.status = "open"  # as an earlier release let it be, with its minutes published
     meeting.save_as(SYSTEM, action="open_meeting")
     closed = {"is_public": False, "closed_ground": "個人が分かるため"}
-    edit_agenda_item(item, title=item.title, presenter="税務課", **closed, lock=item.lock, actor=SYSTEM)
+    edit_agenda_item(
+        item, title=item.title, departments=[], outside_body="税務課", **closed, lock=item.lock, actor=SYSTEM
+    )
     assert found(client, "住所の話") == []
     writing.rebuild()
     assert found(client, "住所の話") == []

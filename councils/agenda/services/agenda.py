@@ -1,5 +1,7 @@
 """次第を作る: blocks, items and 諮問番号."""
 
+from collections.abc import Sequence
+
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 from django.db.models import Max, QuerySet
@@ -8,11 +10,20 @@ from django.utils import timezone
 from councils.agenda.activities import newer_report
 from councils.agenda.agenda import fullwidth, has_outcome
 from councils.agenda.candidates import REPORTS_ONLY, ROUTES, asked_too_late, standing, subject_of, waiting
-from councils.agenda.changes import outdated_fields
+from councils.agenda.changes import outdated_fields, present_presenters
 from councils.agenda.lawful import ground_of, require_lawful
 from councils.agenda.numbering import next_consultation_number, rule_of, series_of
 from councils.agenda.ordering import Order
 from councils.agenda.points import open_point
+from councils.agenda.presenters import (
+    MAX_LENGTH,
+    build_presenters,
+    departments_among,
+    outside_body_among,
+    presenters_of,
+    printed_names,
+)
+from councils.agenda.services.presenters import store_presenters
 from councils.letters.services.meeting_papers import join_papers
 from councils.meetings.locks import locked_meeting
 from councils.models import (
@@ -22,12 +33,14 @@ from councils.models import (
     Consultation,
     Meeting,
     MeetingStatus,
+    Presenter,
     Subject,
 )
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError, ReasonRequired, StaleEdit
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
+from nerima_core.organization.models import Department
 from registry.records.models import Proposal
 from registry.records.proposals.services.scheduling import schedule_proposal, unschedule_proposal
 from registry.records.proposals.services.settling import report_instead
@@ -87,10 +100,23 @@ def remove_block(block: AgendaBlock, *, actor: Actor) -> AgendaBlock:
 
 
 @transaction.atomic
-def add_item(block: AgendaBlock, *, actor: Actor, subject: str = Subject.FREE, **values: object) -> AgendaItem:
-    """議題の追加 with these `values` of its fields, at the end of its block. Raises DomainError, ValidationError."""
-    locked_meeting(block.meeting, actor, "add_agenda_item")
-    return _add_item(block, actor, "add_agenda_item", subject=subject, **values)
+def add_item(
+    block: AgendaBlock,
+    *,
+    actor: Actor,
+    subject: str = Subject.FREE,
+    departments: Sequence[Department] = (),
+    outside_body: str = "",
+    presenters: Sequence[Presenter] = (),
+    **values: object,
+) -> AgendaItem:
+    """議題の追加 with these `values` of its fields, at the end of its block. Raises DomainError, ValidationError.
+
+    A copy or an import gives its `presenters` as they are, in place of `departments` and `outside_body`.
+    """
+    meeting = locked_meeting(block.meeting, actor, "add_agenda_item")
+    presenters = presenters or build_presenters(departments, outside_body, meeting.held_on)
+    return _add_item(block, actor, "add_agenda_item", presenters, subject=subject, **values)
 
 
 @transaction.atomic
@@ -125,7 +151,7 @@ def put_on_agenda(meeting: Meeting, proposal: Proposal, *, kind: str, actor: Act
         "put_on_agenda",
         title=proposal.title,
         subject=subject_of(proposal, kind),
-        presenter=proposal.department.name,
+        presenters=build_presenters([proposal.department], "", meeting.held_on),
         proposal=proposal,
         point=asked.point if asked else "",
         consultation=asked.consultation if asked else None,
@@ -141,7 +167,8 @@ def edit_agenda_item(
     item: AgendaItem,
     *,
     title: str,
-    presenter: str,
+    departments: Sequence[Department],
+    outside_body: str,
     lock: int,
     actor: Actor,
     is_public: bool,
@@ -159,7 +186,12 @@ def edit_agenda_item(
     item.check_lock(lock)
     _retitle_paper(item, title, actor, "edit_agenda_item")
     item.title = title
-    item.presenter = presenter
+    stored = presenters_of(item)
+    # An unchanged choice keeps its printed line, so that issued letters and the packet stay up to date.
+    if (list(departments), outside_body) != (departments_among(stored), outside_body_among(stored)):
+        presenters = build_presenters(departments, outside_body, item.meeting.held_on)
+        store_presenters(item, presenters, actor=actor, action="edit_agenda_item")
+        item.presenter = printed_names(presenters)
     item.is_oral = is_oral
     item.is_public = is_public
     item.closed_ground = "" if is_public else closed_ground
@@ -182,6 +214,8 @@ def refresh_agenda(meeting: Meeting, *, actor: Actor) -> Meeting:
         item.check_lock(item.lock)  # whoever has it open sees that it changed
         if name == "title":
             _retitle_paper(item, value, actor, "refresh_agenda")
+        if name == "presenter":
+            store_presenters(item, present_presenters(item, meeting.held_on), actor=actor, action="refresh_agenda")
         setattr(item, name, value)
         item.store_as(actor, action="refresh_agenda")
     return meeting
@@ -333,12 +367,17 @@ def _put(item: AgendaItem, block: AgendaBlock, place: int, actor: Actor) -> None
     item.store_as(actor, action="arrange_agenda", block=block, position=place)
 
 
-def _add_item(block: AgendaBlock, actor: Actor, action: str, **values: object) -> AgendaItem:
+def _add_item(
+    block: AgendaBlock, actor: Actor, action: str, presenters: Sequence[Presenter], **values: object
+) -> AgendaItem:
+    values.setdefault("presenter", printed_names(presenters)[:MAX_LENGTH])
     item = AgendaItem(meeting=block.meeting, block=block, position=_behind(block.items.all()), **values)
     _require_fit(item, block.kind)
     if block.kind == BlockKind.CONSULTATION:
         require_lawful(block.meeting, item.title, item.subject, item.point)
-    return item.store_as(actor, action=action)
+    item.store_as(actor, action=action)
+    store_presenters(item, presenters, actor=actor, action=action)
+    return item
 
 
 def _new_consultation(item: AgendaItem, number: int | None, ground: str, actor: Actor) -> Consultation:

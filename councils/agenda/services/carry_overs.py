@@ -8,6 +8,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
 from django.db.models.lookups import Exact
 
 from councils.agenda.matters import OFFERED
+from councils.agenda.presenters import presenters_of
 from councils.agenda.services.agenda import add_item, last_block
 from councils.letters.services.meeting_papers import join_papers, letter_papers
 from councils.meetings.locks import locked_meeting
@@ -71,7 +72,8 @@ def add_carried_items(meeting: Meeting, *, actor: Actor, only: Collection[int] |
     for source in sources:
         old = source.carried_to.filter(_CANCELLED).order_by("pk").last() or source  # as it was last prepared
         block = last_block(meeting, old.block.kind, actor)
-        item = add_item(block, actor=actor, **{name: getattr(old, name) for name in _COPIED})
+        copied = {name: getattr(old, name) for name in _COPIED}
+        item = add_item(block, actor=actor, presenters=presenters_of(old), **copied)
         item.carried_from, item.consultation = source, old.consultation
         added.append(item.store_as(actor, action=action))
         join_papers(item, actor=actor)

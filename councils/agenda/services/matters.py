@@ -27,7 +27,8 @@ def bring_matter(meeting: Meeting, *, matter: Matter, actor: Actor) -> AgendaIte
         return there
     matter.require_fitting(meeting)
     block = last_block(meeting, matter.block, actor)
-    item = add_item(block, actor=actor, subject=matter.subject, **matter.item())
+    presenters = matter.presenters(meeting.held_on)
+    item = add_item(block, actor=actor, subject=matter.subject, presenters=presenters, **matter.item())
     link = {"matter_kind": matter.code, "matter_row": matter.row.pk}
     earlier = Consultation.objects.filter(body=meeting.body, items__in=AgendaItem.objects.filter(**link)).first()
     item.store_as(actor, action="add_agenda_item", consultation=earlier, matter_keys=matter.keys, **link)

@@ -39,7 +39,7 @@ from councils.meetings.views.steps import (
     find_meeting,
 )
 from councils.minutes import confidentiality
-from councils.models import AgendaBlock, AgendaItem, BlockKind, Consultation, MeetingStatus
+from councils.models import AgendaBlock, AgendaItem, Consultation, MeetingStatus
 from councils.papers.enclosures import join_incident_report
 from councils.strike_outs import CONSULTATION
 from nerima_core.common.views import go_to
@@ -195,10 +195,8 @@ class ItemFormView(MeetingPartMixin, AgendaFormView):
 class EditAgendaItemView(ItemFormView):
     form_class = EditItemForm
     service = services.edit_agenda_item
+    form_takes = {"item": "object"}
     heading = "議題の編集"
-
-    def form_options(self) -> dict[str, bool]:
-        return {"is_consultation": self.object.block.kind == BlockKind.CONSULTATION}
 
 
 class RemoveAgendaItemView(ItemFormView):

@@ -260,8 +260,8 @@ def take_back(outcome: Outcome, *, actor: Actor, action: str, reason: str) -> No
     if outcome.result in NO_DECISION:
         _call_back(outcome, actor, reason)
     revoke(outcome, actor=actor, action=action, reason=reason)
+    tell_undo(outcome.item, reason, actor)
     if proposal is None:
-        tell_undo(outcome.item, reason, actor)
         return
     if has_settled and _has(proposal, route, RESULTS):
         undo_decision(proposal, route=route, reason=reason, actor=actor)
@@ -378,7 +378,7 @@ def _settle(draft: Outcome, actor: Actor, action: str, *, settled_before: bool =
         if outcome.opinion:
             said = f"。{ON_THE_PAGE}" if item.is_closed else f"：{outcome.opinion}"
             tell_department(item.proposal, f"に、{item.meeting}で意見が付されました{said}", actor=actor)
-    elif not settled_before:
+    if not settled_before:
         tell_result(outcome, actor)
     return outcome
 

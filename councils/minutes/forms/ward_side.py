@@ -41,8 +41,9 @@ class SpeakerFieldsForm(WardForm):
     ) -> None:
         """Offer the regulars, the items' heads and explainers, and `speakers`, unless they are `named` already."""
         self.meeting = meeting
-        self.heads = heads_of(items)
-        likely = [*regulars_of(meeting), *self.heads.values(), *explainers_of(items), *speakers]
+        self.heads = heads_of(items, meeting.held_on)
+        heads = [title for item in items for title in self.heads[item.pk].values()]
+        likely = [*regulars_of(meeting), *heads, *explainers_of(items), *speakers]
         self.offered = [title for title in likely if title not in named]
         self.fields["attending"] = OfferField("出席者の候補", self.offered)
 
@@ -58,7 +59,7 @@ class SpeakerFieldsForm(WardForm):
                 show_hidden_initial=True,
                 widget=forms.TextInput(attrs={"autocomplete": "off", "aria-label": f"説明者：{item}"}),
             )
-            heads = [] if item.explainer else [self.heads[name] for name in item.presenter_names]
+            heads = [] if item.explainer else list(self.heads[item.pk].values())
             self.fields[f"explaining-{item.pk}"] = OfferField(f"「{item}」の説明者の候補", heads)
 
     def explainer_fields(self, item: AgendaItem) -> dict[str, Any]:

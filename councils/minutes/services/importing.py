@@ -6,6 +6,7 @@ from collections import defaultdict
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
+from councils.agenda.presenter_matching import PresenterMatcher
 from councils.agenda.services import agenda
 from councils.keeping import MINUTES
 from councils.meetings.services.attendance import call_members, name_ward_side, record_presence, take_chair
@@ -168,6 +169,7 @@ def _write_agenda(plan: Plan, meeting: Meeting, actor: Actor) -> dict[int, Agend
     said = fold("".join(said.text for said in plan.text.said))
     texts = {paper.item.line: paper for paper in plan.text.papers}
     items: dict[int, AgendaItem] = {}
+    matcher = PresenterMatcher()
     for block in plan.text.blocks:
         row = agenda.add_block(meeting, kind=block.kind, heading=block.heading, actor=actor)
         for item in block.items:
@@ -177,6 +179,7 @@ def _write_agenda(plan: Plan, meeting: Meeting, actor: Actor) -> dict[int, Agend
                 title=item.title,
                 subject=Subject.PROPOSAL if proposal else _subject_of(item),
                 presenter=item.presenter,
+                presenters=matcher.match(item.presenter, meeting.held_on, is_closed=False),
                 proposal=proposal,
                 actor=actor,
             )

@@ -188,7 +188,7 @@ def published_meeting(department: Department, day: date) -> Meeting:
         body=term.body, term=term, held_on=day, starts_at=time(14), place=TEXT, actor=SYSTEM
     )
     block = agenda.add_block(meeting, kind=BlockKind.REPORT, actor=SYSTEM)
-    item = agenda.add_item(block, title=TEXT, presenter=department.name, actor=SYSTEM)
+    item = agenda.add_item(block, title=TEXT, departments=[department], actor=SYSTEM)
     meeting = meetings.open_meeting(meeting, actor=SYSTEM)
     for member in meeting.attendances.all():
         attendance.record_presence(member, came=True, actor=SYSTEM)

@@ -100,9 +100,9 @@ def _todays_meeting(scenario: Scenario, term: Term) -> None:
     """On the day of loading even where that is a holiday, because no meeting opens before its day."""
     meeting = _meeting(term, scenario.today, scenario.before(PAPERS_DUE_DAYS_AGO))
     block = agenda.add_block(meeting, kind=BlockKind.REPORT, actor=SYSTEM)
-    presenter = scenario.departments["disclosure"].name
+    office = scenario.departments["disclosure"]
     for report in scenario.data["reports_of_today"]:
-        item = agenda.add_item(block, title=f"{MARK}{report['title']}", presenter=presenter, actor=SYSTEM)
+        item = agenda.add_item(block, title=f"{MARK}{report['title']}", departments=[office], actor=SYSTEM)
         _add_paper(item, report["text"])
     _note_answers(attendance.call_members(meeting, actor=SYSTEM))
 
@@ -110,8 +110,8 @@ def _todays_meeting(scenario: Scenario, term: Term) -> None:
 def _coming_meeting(scenario: Scenario, term: Term, proposals: Sequence[Proposal]) -> None:
     meeting = _meeting(term, scenario.ahead(DAYS_AHEAD), scenario.ahead(PAPERS_DUE_IN_DAYS))
     block = agenda.add_block(meeting, kind=BlockKind.CONSULTATION, actor=SYSTEM)
-    presenter = scenario.departments["disclosure"].name
-    item = agenda.add_item(block, title=f"{MARK}安全管理措置の基準の見直しについて", presenter=presenter, actor=SYSTEM)
+    office = scenario.departments["disclosure"]
+    item = agenda.add_item(block, title=f"{MARK}安全管理措置の基準の見直しについて", departments=[office], actor=SYSTEM)
     agenda.give_number(item, ground=GROUNDS[Subject.AUDIT], actor=SYSTEM)
     _add_paper(item, "書類の持出しと廃棄に関する基準の見直しについて、意見を求める。")
     for proposal in proposals:

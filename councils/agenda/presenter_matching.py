@@ -1,0 +1,55 @@
+"""Finds the departments in a 説明担当課 that exists only as text: in imported minutes, and up to release 1.1.0."""
+
+from collections import defaultdict
+from datetime import date
+
+from django.utils import timezone
+
+from councils.agenda.presenters import SEPARATOR
+from councils.models import Presenter
+from nerima_core.organization.models import Department
+from nerima_core.organization.models.departments import each_with_predecessors
+
+
+class PresenterMatcher:
+    """Matches exact names only, as release 1.1.0 did, so that a link gives nobody access who did not have it."""
+
+    def __init__(self) -> None:
+        self._by_name: dict[str, list[Department]] = defaultdict(list)
+        self._departments = Department.objects.order_by("pk").in_bulk()
+        for department in self._departments.values():
+            self._by_name[department.name].append(department)
+
+    def match(self, text: str, day: date, *, is_closed: bool) -> list[Presenter]:
+        """Return unsaved presenters in the order of `text`. Words that name no department get no link.
+
+        Spaces around a name did not prevent a notice of an open item, but did prevent access to a closed one.
+        """
+        parts = text.replace("、", SEPARATOR).split(SEPARATOR)
+        if not is_closed:
+            parts = [part.strip() for part in parts]
+        found = []
+        matched_until = 0
+        for start, part in enumerate(parts):
+            # A name may itself contain the separator, as 「人権・男女共同参画課」 does.
+            for end in range(start + 1, len(parts) + 1):
+                name = SEPARATOR.join(parts[start:end])
+                for department in self.departments_named(name, day):
+                    found.append(Presenter(department=department, name=name))
+                    matched_until = max(matched_until, end)
+            if start >= matched_until and part.strip():
+                found.append(Presenter(name=part.strip()))
+        return found
+
+    def departments_named(self, name: str, day: date) -> list[Department]:
+        """Return the department that had `name` on `day`, or all that ever had it if none did.
+
+        A name that several shared on that day means only a department that has since taken over all of them.
+        """
+        named = self._by_name.get(name, [])
+        on_the_day = [department for department in named if department.exists_on(day)]
+        if len(on_the_day) <= 1:
+            return on_the_day or named
+        keys = {department.pk for department in on_the_day}
+        lines = each_with_predecessors(self._departments, day=timezone.localdate())
+        return [self._departments[key] for key, line in lines.items() if keys <= line]

@@ -7,7 +7,7 @@ from django.db import DEFAULT_DB_ALIAS, transaction
 
 from councils.agenda.presenter_matching import PresenterMatcher
 from councils.minutes import confidentiality, search_minutes
-from councils.models import AgendaItem, MeetingPaper, Presenter
+from councils.models import AgendaItem, Meeting, MeetingPaper, Presenter
 from councils.search import BEFORE_THE_COUNCIL, KIND
 from nerima_core.common import newer
 from nerima_core.history.bulk import create_all_as
@@ -25,6 +25,7 @@ def after_migrate(using: str, **kwargs: Any) -> None:
     _renew_search_documents()
     try:
         link_presenters()
+        mark_dropped_items()
     except WrongKeys:  # a restore is rehearsed without the municipality's keys
         logger.warning("鍵が合わないため、審議会の議題は更新していません。鍵を設定して migrate を実行してください。")
 
@@ -48,6 +49,18 @@ def link_presenters() -> None:
                 row.department = item.proposal.owner
             rows.append(row)
     create_all_as(rows, SYSTEM, action="edit_agenda_item", reason="説明担当課と組織の対応付け")
+
+
+@transaction.atomic
+def mark_dropped_items() -> None:
+    """Mark the items that a cancellation removed. Earlier releases recorded that only by its request and its reason."""
+    cancellations = Meeting.history.filter(action="cancel_meeting")
+    steps = set(cancellations.values_list("id", "request_id", "history_change_reason"))
+    for item in AgendaItem.objects.filter(is_removed=True, is_dropped=False, meeting__in=cancellations.values("id")):
+        removal = item.history.filter(action="remove_agenda_item").order_by("history_id").last()
+        if removal and (item.meeting_id, removal.request_id, removal.history_change_reason) in steps:
+            item.is_dropped = True
+            item.save_as(SYSTEM, action="edit_agenda_item", reason="会議の中止による削除の記録")
 
 
 def _renew_search_documents() -> None:

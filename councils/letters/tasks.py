@@ -91,7 +91,10 @@ class LettersToCorrect(CouncilLetters):
         last_written(CouncilLetter),
         last_of(Consultation.history.filter(id=OuterRef("consultation"))),
         Coalesce(last_of(Outcome.history.filter(item=OuterRef("item"))), last_written(CouncilLetter)),
-        Coalesce(last_of(AgendaItem.history.filter(id=OuterRef("item"), is_removed=True)), last_written(CouncilLetter)),
+        Coalesce(
+            last_of(AgendaItem.history.filter(id=OuterRef("item"), action="remove_agenda_item")),
+            last_written(CouncilLetter),
+        ),
     )
 
     def rows(self) -> QuerySet:

@@ -133,6 +133,8 @@ class AgendaItem(CountedSaves, OfMeeting, TrackedModel):
     closed_ground = models.TextField("非公開の理由", blank=True, validators=[reason_text])
     public_title = models.CharField("公表用の議題名", max_length=300, blank=True, default="")
     is_removed = models.BooleanField("取りやめ", default=False)
+    # Removed by the cancellation of its meeting and not on purpose, so it is offered for another agenda.
+    is_dropped = models.BooleanField("会議の中止による削除", default=False, editable=False)
     lock = models.PositiveIntegerField("保存回数", default=0)
     # Null in new rows. It stays because the signed history holds it.
     token = models.UUIDField("送信票", unique=True, null=True, editable=False)

@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from councils.agenda.candidates import candidates
 from councils.agenda.services.agenda import give_number, put_on_agenda, remove_agenda_item
+from councils.agenda.services.carry_overs import waiting_items
 from councils.follow_ups.services import (
     answer_followup,
     create_followup,
@@ -31,6 +32,7 @@ from councils.minutes.services.minutes import (
 )
 from councils.models import Answer, BlockKind, FollowUpKind, Meeting, Outcome, Result, Vote
 from councils.papers.services import add_paper
+from councils.upgrading import mark_dropped_items
 from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.writing import SYSTEM
 from nerima_core.notices.models import Notice
@@ -342,6 +344,29 @@ def test_an_undone_cancellation_also_brings_back_the_item_of_a_proposal_withdraw
     meetings.cancel_meeting(meeting, reason=REASON, actor=SYSTEM)
     assert undo_cancellation(meeting, reason=REASON, actor=SYSTEM) == []
     assert (meeting.items.get().is_removed, state(proposal)) == (False, "withdrawn")
+
+
+def test_an_item_that_was_removed_on_purpose_stays_removed_although_the_cancellation_gives_the_same_reason(ward):
+    meeting = meeting_of(ward[0].term, COUNCIL_DATE + timedelta(days=30))
+    remove_agenda_item(told(meeting, "不要な報告"), reason=REASON, actor=SYSTEM)
+    dropped = told(meeting)
+    meetings.cancel_meeting(meeting, reason=REASON, actor=SYSTEM)
+    assert list(waiting_items(meeting.held_on)) == [dropped]
+    undo_cancellation(meeting, reason=REASON, actor=SYSTEM)
+    assert list(meeting.items.filter(is_removed=False)) == [dropped]
+
+
+@pytest.mark.both_engines
+def test_the_upgrade_marks_only_the_items_that_a_cancellation_removed(ward, client):
+    meeting = meeting_of(ward[0].term, COUNCIL_DATE + timedelta(days=30))
+    removed, dropped = told(meeting, "不要な報告"), told(meeting)
+    client.force_login(ward[-1])
+    client.post(reverse("remove_agenda_item", args=[removed.pk]), {"reason": REASON})
+    client.post(reverse("cancel_meeting", args=[meeting.pk]), {"reason": REASON})
+    dropped.refresh_from_db()
+    dropped.store_as(SYSTEM, action="edit_agenda_item", is_dropped=False)  # as the migration leaves it
+    mark_dropped_items()
+    assert list(waiting_items(meeting.held_on)) == [dropped]
 
 
 def test_postponing_asks_the_members_again_and_tells_the_departments(ward):

@@ -222,10 +222,11 @@ def refresh_agenda(meeting: Meeting, *, actor: Actor) -> Meeting:
 
 
 @transaction.atomic
-def remove_agenda_item(item: AgendaItem, *, actor: Actor, reason: str = "") -> AgendaItem:
+def remove_agenda_item(item: AgendaItem, *, actor: Actor, reason: str = "", is_dropped: bool = False) -> AgendaItem:
     """議題の取りやめ, with its papers; its file waits for the next agenda, a 諮問 keeps its number.
 
-    Once the members are convened the reason is needed. Raises ReasonRequired, ItemSettled.
+    Once the members are convened the reason is needed. `is_dropped` says that the meeting is being cancelled.
+    Raises ReasonRequired, ItemSettled.
     """
     meeting = locked_meeting(item.meeting, actor, "remove_agenda_item")
     if meeting.status != MeetingStatus.PREPARING and not reason.strip():
@@ -235,7 +236,7 @@ def remove_agenda_item(item: AgendaItem, *, actor: Actor, reason: str = "") -> A
     for paper in item.papers.filter(is_removed=False):
         paper.is_removed = True
         paper.save_as(actor, action="remove_agenda_item", reason=reason)
-    item.is_removed = True
+    item.is_removed, item.is_dropped = True, is_dropped
     item.save_as(actor, action="remove_agenda_item", reason=reason)
     if item.proposal_id and not any(standing(kind).filter(proposal=item.proposal_id).exists() for kind in ROUTES):
         proposal = Proposal.objects.get(pk=item.proposal_id)

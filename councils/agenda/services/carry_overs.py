@@ -4,8 +4,7 @@ from collections.abc import Collection
 from datetime import date
 
 from django.db import transaction
-from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
-from django.db.models.lookups import Exact
+from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from councils.agenda.matters import OFFERED
 from councils.agenda.presenters import presenters_of
@@ -34,13 +33,6 @@ def unfinished() -> QuerySet[AgendaItem]:
     return AgendaItem.objects.filter(_PUT_OFF | Q(is_removed=True, carried_from=None), is_alone, matter_kind="")
 
 
-def _dropped() -> Q:
-    """Removed by a cancellation, whose reason it then bears, and not by somebody before."""
-    last = AgendaItem.history.filter(id=OuterRef("pk")).order_by("-history_id").values("history_change_reason")
-    ended = Meeting.history.filter(id=OuterRef("meeting"), action="cancel_meeting").order_by("-history_id")
-    return Q(Exact(Subquery(last[:1]), Subquery(ended.values("history_change_reason")[:1])))
-
-
 def waiting_items(day: date, last: QuerySet | None = None) -> QuerySet[AgendaItem]:
     """The recent ones that were neither taken up nor typed again. Those of the meeting `last` never expire."""
     later = AgendaItem.objects.filter(pk__gt=OuterRef("pk"), meeting__body=OuterRef("meeting__body")).order_by()
@@ -49,7 +41,7 @@ def waiting_items(day: date, last: QuerySet | None = None) -> QuerySet[AgendaIte
     taken = later.filter(is_copy | is_same & ~Q(meeting=OuterRef("meeting")), is_removed=False)
     is_owed = Q(meeting__held_on__gte=day - OFFERED)
     is_offered = is_owed if last is None else is_owed | Q(meeting=last)
-    return unfinished().filter(_PUT_OFF | _dropped(), ~Exists(taken), is_offered)
+    return unfinished().filter(_PUT_OFF | Q(is_dropped=True), ~Exists(taken), is_offered)
 
 
 def carried_over(meeting: Meeting) -> QuerySet[AgendaItem]:

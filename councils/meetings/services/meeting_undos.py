@@ -3,6 +3,7 @@
 from typing import Any
 
 from django.db import transaction
+from django.db.models import QuerySet
 
 from councils.agenda.candidates import standing, waiting
 from councils.agenda.matters import open_items
@@ -13,7 +14,7 @@ from councils.meetings.services.outcomes import take_back
 from councils.meetings.services.proposal_sync import align, route_of, written_by
 from councils.minutes.drafting import headings_of
 from councils.minutes.services.minutes import update_headings
-from councils.models import AgendaItem, BlockKind, Meeting, MeetingPaper, MeetingStatus, Minutes, Outcome, Result
+from councils.models import AgendaItem, BlockKind, Meeting, MeetingStatus, Minutes, Outcome, Result
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from registry.records.states import Route
@@ -74,19 +75,18 @@ def undo_cancellation(meeting: Meeting, *, reason: str, actor: Actor, number: in
     action = "undo_cancellation"
     meeting = locked_meeting(meeting, actor, action)
     cancelled = meeting.history.latest("history_id")
+    dropped = _dropped_items(meeting)
     meeting.status, meeting.cancel_reason, meeting.number = _planned_status(meeting), "", number or meeting.number
     save_meeting(meeting, actor, action, reason)
     left_out = []
-    for item in meeting.items.filter(is_removed=True).select_related("block", "proposal"):
-        if not _went_with(item, cancelled):
-            continue
+    for item in dropped:
         if not _can_return(item, cancelled):
             left_out.append(item)
             continue
-        papers = [paper for paper in item.papers.filter(is_removed=True) if _went_with(paper, cancelled)]
-        rows: list[AgendaItem | MeetingPaper] = [item, *papers]
-        for row in rows:
-            row.store_as(actor, action=action, reason=reason, is_removed=False)
+        item.store_as(actor, action=action, reason=reason, is_removed=False, is_dropped=False)
+        for paper in item.papers.filter(is_removed=True):
+            if paper.history.latest("history_id").action == "remove_agenda_item":
+                paper.store_as(actor, action=action, reason=reason, is_removed=False)
         if item.proposal is not None:
             align(item.proposal, actor=actor, action=action, reason=reason)
     notifications.tell_departments(meeting, f"の中止は取り消されました。理由：{reason}", actor, also=left_out)
@@ -106,10 +106,14 @@ def _require_not_listed_again(item: AgendaItem) -> None:
         )
 
 
-def _went_with(row: Any, cancelled: Any) -> bool:
-    """Whether the cancellation removed it, and not somebody before."""
-    last = row.history.latest("history_id")
-    return (last.request_id, last.history_change_reason) == (cancelled.request_id, cancelled.history_change_reason)
+def _dropped_items(meeting: Meeting) -> QuerySet[AgendaItem]:
+    """Return the items that the latest cancellation removed, without those that an earlier undo has left out."""
+    items = meeting.items.filter(is_dropped=True).select_related("block", "proposal")
+    earlier_undo = meeting.history.filter(action="undo_cancellation").order_by("history_id").last()
+    if earlier_undo is None:
+        return items
+    removals = AgendaItem.history.filter(action="remove_agenda_item", history_date__gt=earlier_undo.history_date)
+    return items.filter(pk__in=removals.values("id"))
 
 
 def _can_return(item: AgendaItem, cancelled: Any) -> bool:

@@ -250,7 +250,7 @@ def cancel_meeting(meeting: Meeting, *, reason: str, actor: Actor) -> Meeting:
     meeting = locked_meeting(meeting, actor, "cancel_meeting")
     notifications.tell_departments(meeting, f"は中止となりました。理由：{reason}", actor)
     for item in meeting.items.filter(is_removed=False):
-        remove_agenda_item(item, actor=actor, reason=reason)
+        remove_agenda_item(item, actor=actor, reason=reason, is_dropped=True)
     clear_presences(meeting, actor)
     meeting.refresh_from_db()
     meeting.status, meeting.cancel_reason = MeetingStatus.CANCELLED, reason

@@ -5,12 +5,13 @@ from typing import Any
 
 from django.db import DEFAULT_DB_ALIAS, transaction
 
+from councils.agenda.matters import AHEAD
 from councils.agenda.presenter_matching import PresenterMatcher
 from councils.minutes import confidentiality, search_minutes
 from councils.models import AgendaItem, Meeting, MeetingPaper, Presenter
 from councils.search import BEFORE_THE_COUNCIL, KIND
 from nerima_core.common import newer
-from nerima_core.history.bulk import create_all_as
+from nerima_core.history.bulk import create_all_as, save_all_as
 from nerima_core.history.keys import WrongKeys
 from nerima_core.history.writing import SYSTEM
 from nerima_core.search import writing
@@ -26,6 +27,7 @@ def after_migrate(using: str, **kwargs: Any) -> None:
     try:
         link_presenters()
         mark_dropped_items()
+        mark_coming_closed_pages()
     except WrongKeys:  # a restore is rehearsed without the municipality's keys
         logger.warning("鍵が合わないため、審議会の議題は更新していません。鍵を設定して migrate を実行してください。")
 
@@ -61,6 +63,14 @@ def mark_dropped_items() -> None:
         if removal and (item.meeting_id, removal.request_id, removal.history_change_reason) in steps:
             item.is_dropped = True
             item.save_as(SYSTEM, action="edit_agenda_item", reason="会議の中止による削除の記録")
+
+
+def mark_coming_closed_pages() -> None:
+    """Let the packets of meetings that are not over mark their closed pages, as those of new meetings do."""
+    items = list(AgendaItem.objects.filter(marks_closed_pages=False, is_removed=False, meeting__status__in=AHEAD))
+    for item in items:
+        item.marks_closed_pages = True
+    save_all_as(items, SYSTEM, action="edit_agenda_item", reason="資料に非公開の表示を追加")
 
 
 def _renew_search_documents() -> None:

@@ -132,6 +132,8 @@ class AgendaItem(CountedSaves, OfMeeting, TrackedModel):
     is_public = models.BooleanField("公開", default=True)
     closed_ground = models.TextField("非公開の理由", blank=True, validators=[reason_text])
     public_title = models.CharField("公表用の議題名", max_length=300, blank=True, default="")
+    # False if it was heard under an earlier release, so that its papers are reprinted as the members had them.
+    marks_closed_pages = models.BooleanField("資料への非公開の表示", default=True, editable=False)
     is_removed = models.BooleanField("取りやめ", default=False)
     # Removed by the cancellation of its meeting and not on purpose, so it is offered for another agenda.
     is_dropped = models.BooleanField("会議の中止による削除", default=False, editable=False)

@@ -33,6 +33,7 @@ from registry.records.papers.packet import Render, packet_parts, record_parts
 CODE = "packet"
 ON_DESK = "机上配布"
 DRAFT = "未確定"
+NOT_FOR_OBSERVERS = "非公開（傍聴人には配布できません）"
 Step = Callable[[int, int], None]
 
 
@@ -83,7 +84,10 @@ def _sections(meeting: Meeting, run: _Run) -> list[Section]:
     bound = [(paper.item, _section(paper, run, remaining.after_paper.get(paper.pk, []))) for paper in papers]
     for name, line, records in remaining.alone:
         parts = _records(records, line.item, run)
-        bound.append((line.item, Section(f"{name}　記録票　{line.item.title}", parts, f"{name}記録票")))
+        section = Section(
+            f"{name}　記録票　{line.item.title}", parts, f"{name}記録票", restriction=_restriction(line.item, meeting)
+        )
+        bound.append((line.item, section))
     # A meeting that was prepared before papers were made from proposals keeps the order of its 資料番号.
     if run.marked or any(item.point for item, _ in bound):
         places = list(meeting.items.values_list("pk", flat=True))
@@ -171,7 +175,13 @@ def _section(paper: MeetingPaper, run: _Run, records: list[RecordVersion]) -> Se
     notes = [ON_DESK] if paper.on_desk else []
     if paper.is_requested or (paper.paper is None and not paper.is_ready):
         notes.append(DRAFT)
-    return Section(f"{label_of(paper)}　{''.join(paper.title.splitlines())}", parts, label_of(paper), "・".join(notes))
+    bookmark = f"{label_of(paper)}　{''.join(paper.title.splitlines())}"
+    return Section(bookmark, parts, label_of(paper), "・".join(notes), _restriction(paper.item, paper.meeting))
+
+
+def _restriction(item: AgendaItem, meeting: Meeting) -> str:
+    is_closed = not (item.is_public and meeting.is_public)
+    return NOT_FOR_OBSERVERS if is_closed and item.marks_closed_pages else ""
 
 
 def _own(paper: MeetingPaper, run: _Run) -> Iterator[Part]:

@@ -37,10 +37,19 @@ def is_outdated(packet: Distribution) -> bool:
     meeting = packet.meeting
     if meeting.status not in UNDER_WAY or not packet.source_digest:
         return False
+    if not meeting.is_public and _was_made_for_observers(packet):
+        return True
     agendas, rest = [agenda.values(meeting)], _behind_agenda(meeting)
     if meeting.status == MeetingStatus.OPEN:  # opening gives a meeting without a time that of the clock
         agendas.append({**agendas[0], "starts": ""})
     return all(_digest(one, rest) != packet.source_digest for one in agendas)
+
+
+def _was_made_for_observers(packet: Distribution) -> bool:
+    """Return whether the meeting was open when the packet was made, so that its pages lack the mark of a closed one."""
+    made_at = packet.history.order_by("history_id").values("history_date")[:1]
+    then = Meeting.history.filter(id=packet.meeting_id, history_date__lte=made_at).order_by("-history_id")
+    return bool(then.values_list("is_public", flat=True).first())
 
 
 def _digest(*contents: object) -> str:

@@ -13,12 +13,16 @@ from nerima_core.printing.joining import Part
 
 @dataclass(frozen=True)
 class Section:
-    """資料: its bookmark, its parts, the label of its stamp (「資料１」), a note beside it (「机上配布」)."""
+    """資料: its bookmark, its parts, the label of its stamp (「資料１」), a note beside it (「机上配布」).
+
+    `restriction` is stamped at the top of each of its pages, and says who must not get them.
+    """
 
     bookmark: str
     parts: Sequence[Part]
     label: str = ""
     note: str = ""
+    restriction: str = ""
 
 
 def bind(sections: Sequence[Section], *, title: str, name: str = "") -> bytes:
@@ -66,5 +70,6 @@ def _words(pages: Sequence[tuple[Section, int, int, str]], name: str) -> Iterato
             "middle": f"{section.label or section.bookmark}　{own}／{of}",
             "right": f"{number}／{len(pages)}",
             "box": box,
+            "restriction": section.restriction,
             "name": name if number == 1 else "",
         }

@@ -20,6 +20,9 @@ _STYLE = """
 .stamp .number { left: 0; right: 0; bottom: 22pt; text-align: center; font-size: 9pt }
 .stamp .right { right: 24pt; bottom: 18pt }
 .stamp .box { right: 24pt; top: 22pt; padding: 2pt 10pt; border: .8pt solid #000; font-size: 12pt; background: #fff }
+.stamp .restriction {
+  left: 24pt; top: 16pt; padding: 2pt 6pt; border: .8pt solid #000; font-size: 10pt; background: #fff
+}
 .stamp .name { left: 24pt; top: 18pt }
 """
 

@@ -101,7 +101,7 @@ MEETING = Fields(
 ITEM = Fields(
     shown="title presenter is_public",
     left_out={
-        SECRETARIAT: "begun_at closed_ground carried_from matter_keys explainer is_oral is_dropped",
+        SECRETARIAT: "begun_at closed_ground carried_from matter_keys explainer is_oral is_dropped marks_closed_pages",
         "members read the real title": "public_title",
     },
     steers={"the title was drafted from it": "subject proposal amendment incident matter_kind matter_row point"},

@@ -83,7 +83,7 @@ def undo_cancellation(meeting: Meeting, *, reason: str, actor: Actor, number: in
         if not _can_return(item, cancelled):
             left_out.append(item)
             continue
-        item.store_as(actor, action=action, reason=reason, is_removed=False, is_dropped=False)
+        item.store_as(actor, action=action, reason=reason, is_removed=False, is_dropped=False, marks_closed_pages=True)
         for paper in item.papers.filter(is_removed=True):
             if paper.history.latest("history_id").action == "remove_agenda_item":
                 paper.store_as(actor, action=action, reason=reason, is_removed=False)

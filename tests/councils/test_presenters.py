@@ -22,7 +22,7 @@ from nerima_core.organization.models import Role, Succession
 from tests.councils.factories import TermFactory, meeting_of
 from tests.councils.sittings import consulted, presented_by, sitting, told
 from tests.organization.factories import DepartmentFactory, person
-from tests.records.factories import accepted, section
+from tests.records.factories import COUNCIL_DATE, accepted, section
 
 pytestmark = pytest.mark.django_db
 
@@ -122,7 +122,7 @@ def test_the_successor_of_merged_departments_is_printed_offered_and_reads_the_it
 
 def test_a_proposal_and_a_carried_item_bring_their_departments_along():
     proposal, department = accepted(), section("保育課")
-    meeting = meeting_of(TermFactory(), timezone.localdate())
+    meeting = meeting_of(TermFactory(), COUNCIL_DATE)
     filed = put_on_agenda(meeting, proposal, kind="consultation", actor=SYSTEM)
     assert departments_among(presenters_of(filed)) == [proposal.department]
     item_of(meeting, departments=[department], **CLOSED)

@@ -307,7 +307,7 @@ def changed_facts(rows):
 
 def printed_partner(rows):
     """Return the partner's name in the register, and on the version of the sheet that is in force today."""
-    from registry.activities.coming import timeline_of
+    from registry.filing.timeline import timeline_of
 
     sheet = timeline_of(rows.get()).versions(rows.get()).as_of(timezone.localdate()).get()
     return [sheet.partner.name, sheet.partner_name]

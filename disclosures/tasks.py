@@ -203,9 +203,10 @@ class RequestsToDecide(OnOfficeDays):
     def dates(self, row: Any) -> Iterator[Due]:
         asked = sorted({one.department.full_name for one in related_rows.standing(row, "referrals")})
         title = f"{row}（{STATUTORY_MAXIMUM}）" if row.is_statutory_maximum else str(row)
-        yield from self.entry(row, title=title, departments=asked)
+        yield from self.entry(row, title=title, outside_title=title, departments=asked)
         if left_on(row, "mass_notified_on") and row.due_on and row.rest_by != row.due_on:
-            yield from self.entry(row, day=row.rest_by, title=f"{row}（残りの部分）", departments=asked, part="rest")
+            rest = f"{row}（残りの部分）"
+            yield from self.entry(row, day=row.rest_by, title=rest, outside_title=rest, departments=asked, part="rest")
 
     def reminder_days(self, item: DisclosureRequest) -> list[int]:
         return [policy_of(item).reminder_days]

@@ -10,6 +10,7 @@ from councils.minutes import confidentiality
 from councils.models import AgendaItem, CouncilLetter, FollowUp, FollowUpStatus, MeetingStatus, Outcome
 from councils.papers import filings
 from councils.papers.readiness import UNDER_WAY
+from nerima_core.notices.harmless_names import register_closed
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from registry.filing.timeline import timeline_of
@@ -51,6 +52,12 @@ def register_mentions() -> None:
     mentions.NOTES.append(on_proposal)
     mentions.RECORD_MENTIONS.append(on_record)
     mentions.CLOSED_SESSIONS.append(was_closed_to)
+    register_closed(Proposal, _closed_proposals)
+
+
+def _closed_proposals() -> set[int]:
+    items = AgendaItem.objects.filter(proposal__isnull=False).exclude(is_public=True, meeting__is_public=True)
+    return set(items.values_list("proposal", flat=True))
 
 
 def was_closed_to(user: User, proposal: Proposal) -> bool:

@@ -25,6 +25,7 @@ from nerima_core.printing import sheets
 
 class CouncilLetters(PaperKind):
     code = CouncilLetter.PAPER_KIND
+    has_harmless_title = True
     label = "諮問書・答申書"
     model = CouncilLetter
     desk = COUNCIL

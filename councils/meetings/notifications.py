@@ -9,6 +9,7 @@ from councils.agenda.presenters import departments_among, presenters_by_item, pr
 from councils.models import AgendaItem, FollowUp, Meeting, Minutes, Outcome
 from nerima_core.common.wareki import format_date
 from nerima_core.history.writing import Actor, SystemActor
+from nerima_core.notices.mail_text import about, mailable, with_note
 from nerima_core.notices.models import Notice
 from nerima_core.notices.services import tell
 from nerima_core.organization import rules
@@ -32,7 +33,7 @@ def request_review(minutes: Minutes, actor: Actor) -> None:
     """Notify the reviewers of a 確認依頼."""
     asked = [("minutes_to_review", minutes.meeting)]
     for user in reviewers(actor):
-        tell(user, f"{minutes.meeting}の会議要録の確認依頼があります。", minutes.get_absolute_url(), asked)
+        tell(user, mailable(f"{minutes.meeting}の会議要録の確認依頼があります。"), minutes.get_absolute_url(), asked)
 
 
 def answer_review(minutes: Minutes, words: str, actor: Actor) -> None:
@@ -41,7 +42,14 @@ def answer_review(minutes: Minutes, words: str, actor: Actor) -> None:
     sender = User.objects.filter(in_service(), pk=requests.values_list("history_user_id", flat=True).first())
     for user in _others(sender, actor):
         if rules.may(user, "send_minutes"):
-            tell(user, f"{minutes.meeting}の会議要録が{words}", minutes.get_absolute_url())
+            tell(
+                user,
+                mailable(
+                    f"{minutes.meeting}の会議要録が{words}",
+                    in_mail=f"{minutes.meeting}の会議要録の確認依頼に、回答がありました。",
+                ),
+                minutes.get_absolute_url(),
+            )
 
 
 def cancel_review(minutes: Minutes, actor: Actor) -> None:
@@ -51,7 +59,11 @@ def cancel_review(minutes: Minutes, actor: Actor) -> None:
     senders = User.objects.filter(pk__in=requests.values("history_user_id"))
     for user in _others({one for sender in senders for one in [sender, *reviewers(sender)]}, actor):
         if user.is_in_service and rules.may(user, "send_minutes"):
-            tell(user, f"{minutes.meeting}の会議要録の訂正は、取りやめになりました。", minutes.get_absolute_url())
+            tell(
+                user,
+                mailable(f"{minutes.meeting}の会議要録の訂正は、取りやめになりました。"),
+                minutes.get_absolute_url(),
+            )
 
 
 def request_answer(row: FollowUp, actor: Actor) -> None:
@@ -75,25 +87,25 @@ def tell_departments(
     departments = {item.proposal.owner for item in items if item.proposal is not None}
     departments.update(*map(departments_among, presenters.values()))
     for user in _others(staff_of(departments), actor):
-        tell(user, f"{meeting}{words}", reverse(page, args=[meeting.pk]))
+        tell(user, about(mailable(str(meeting)), words), reverse(page, args=[meeting.pk]))
 
 
 def tell_result(outcome: Outcome, actor: Actor) -> None:
     """Notify whoever presented the item."""
     if outcome.item.is_closed:
-        _tell_presenters(outcome.item, f"の結果が記録されました。結果と付帯意見は、{ON_THE_PAGE}", actor)
+        _tell_presenters(outcome.item, mailable(f"の結果が記録されました。結果と付帯意見は、{ON_THE_PAGE}"), actor)
         return
     words = f"の結果は、「{outcome.phrase}」です。"
     if outcome.conditions:
         words += f"付された条件：{outcome.conditions}　"
     if outcome.opinion:
         words += f"付帯意見：{outcome.opinion}"
-    _tell_presenters(outcome.item, words.strip(), actor)
+    _tell_presenters(outcome.item, mailable(words.strip(), in_mail="の結果が記録されました。"), actor)
 
 
 def tell_undo(item: AgendaItem, reason: str, actor: Actor) -> None:
     why = "" if item.is_closed else f"理由：{reason}"
-    _tell_presenters(item, f"の結果が取り消されました。{why}", actor)
+    _tell_presenters(item, with_note("の結果が取り消されました。", why), actor)
 
 
 def _tell_presenters(item: AgendaItem, words: str, actor: Actor) -> None:
@@ -105,7 +117,7 @@ def _tell_presenters(item: AgendaItem, words: str, actor: Actor) -> None:
         staff -= set(holders(DEPARTMENT, timezone.localdate(), item.proposal.owner))
     for user in _others(staff, actor):
         if not item.is_closed or rules.may_on(user, "read_speech", item):
-            tell(user, f"{_name_of(item)}{words}", item.meeting.get_absolute_url())
+            tell(user, about(_name_of(item), words), item.meeting.get_absolute_url())
 
 
 def staff_of(departments: Iterable[Department]) -> set[User]:
@@ -115,13 +127,15 @@ def staff_of(departments: Iterable[Department]) -> set[User]:
 
 def tell_secretariat(item: AgendaItem, words: str, actor: Actor) -> None:
     """Notify it of what a step on a proposal has done to an item."""
-    text = f"{_name_of(item)}{words}"
+    text = about(_name_of(item), mailable(words))
     for user in _others(holders([Role.SECRETARIAT], timezone.localdate()), actor):
         tell(user, Notice.quoting(text, item.title) if item.is_closed else text, item.meeting.get_absolute_url())
 
 
 def _name_of(item: AgendaItem) -> str:
-    return f"{item.meeting}の議題（非公開）" if item.is_closed else f"{item.meeting}の議題「{item}」"
+    if item.is_closed:
+        return mailable(f"{item.meeting}の議題（非公開）")
+    return mailable(f"{item.meeting}の議題「{item}」", in_mail=f"{item.meeting}の議題")
 
 
 def _others(people: Iterable[User], actor: Actor) -> list[User]:

@@ -49,6 +49,7 @@ class Convocations(PaperKind):
     """A notice has no draft of its own: the meeting stands for it, with what is typed on the page of issue."""
 
     code, label, model, desk = convening.PAPER_KIND, "開催通知", Meeting, COUNCIL
+    has_harmless_title = True
     action, route, read_action = "convene_meeting", "view_meeting", "view_meeting"
     print_route = "print_convocation"
     ways = (Way.MAIL, Way.LETTER, Way.VISIT, Way.OTHER)
@@ -140,6 +141,7 @@ class Convocations(PaperKind):
 
 class PublishedMinutes(PaperKind):
     code, label, model, desk = minutes_services.PAPER_KIND, "会議要録の公開", Minutes, COUNCIL
+    has_harmless_title = True
     issue_label = "公開"
     action, route, read_action = "publish_minutes", "view_minutes", "view_minutes"
 

@@ -173,7 +173,8 @@ class MeetingsAhead(Secretariats):
             "書面の回答期限": row.replies_due_on,
         }
         for words, day in days.items():
-            yield from self.entry(row, day=day, title=f"{words}：{row}", is_event=True, part=words)
+            title = f"{words}：{row}"
+            yield from self.entry(row, day=day, title=title, outside_title=title, is_event=True, part=words)
 
 
 @register

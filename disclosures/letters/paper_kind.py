@@ -51,6 +51,7 @@ def stored_letter(key: int) -> Letter:
 
 class Letters(PaperKind):
     code, label, model = Letter.PAPER_KIND, "通知書等", Letter
+    has_harmless_title = True
     action, route, read_action = "issue_letter", "view_letter", "view_letter"
     ways = (Way.LETTER, Way.REGISTERED, Way.RESTRICTED, Way.VISIT, Way.MAIL, Way.OTHER)
     can_be_corrected = is_dated_at_issue = is_resent_as_new = True

@@ -8,6 +8,7 @@ from incidents.models.quantities import total_persons
 from nerima_core.common.municipality import localize
 from nerima_core.common.wareki import format_date
 from nerima_core.history.writing import Actor
+from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.services import tell
 from nerima_core.organization.charge_holders import holders
 from nerima_core.organization.models import Assignment, Role, User
@@ -22,7 +23,7 @@ def alert_office(incident: Incident, on: date, actor: Actor, *, is_accepted: boo
     office = list(dict.fromkeys([*staff, *User.objects.filter(in_service(), pk__in=heads)]))
     for user in (one for one in office if one != actor):
         tasks = [("incidents_to_accept", incident)] if user in staff and not is_accepted else []
-        tell(user, text, incident.get_absolute_url(), tasks)
+        tell(user, mailable(text), incident.get_absolute_url(), tasks)
     if incident.is_attack:
         alert_it(incident, on, [actor, *office])
 
@@ -31,7 +32,7 @@ def alert_it(incident: Incident, on: date, informed: list[Actor]) -> None:
     """It may not open the incident, so the notice says whom to call."""
     text = _text(incident) + localize("不正アクセス等のおそれがあります。直ちに情報公開課に連絡してください。")
     for user in (one for one in holders([Role.IT], on) if one not in informed):
-        tell(user, text)
+        tell(user, mailable(text))
 
 
 def alert_owner(measure: Measure, on: date, actor: Actor) -> None:
@@ -40,7 +41,7 @@ def alert_owner(measure: Measure, on: date, actor: Actor) -> None:
     staff = holders([Role.CLERK, Role.HEAD, Role.IT], on, measure.owner) if measure.owner else []
     text = f"{measure.outside_name}（再発防止策）の担当課になりました。{due}"
     for user in (one for one in staff if one != actor and not measure.done_on):
-        tell(user, text, measure.get_absolute_url(), [("measures", measure)])
+        tell(user, mailable(text), measure.get_absolute_url(), [("measures", measure)])
 
 
 def _text(incident: Incident) -> str:

@@ -100,9 +100,10 @@ class ReportsOwed(TaskSource):
     def dates(self, row: Owed) -> Iterator[Due]:
         """Yield the deadlines also while it is not yet judged whether the reports are owed."""
         for deadline in row.deadlines:
-            title = f"{deadline.label}{'' if row.duties.running else '（判定待ち）'}：{row.incident}"
+            label = f"{deadline.label}{'' if row.duties.running else '（判定待ち）'}"
+            title, outside = f"{label}：{row.incident}", f"{label}：{row.incident.outside_name}"
             fields = {"part": f"{deadline.law} {deadline.kind}", "is_guideline": deadline.is_guideline}
-            yield from self.entry(row.incident, day=deadline.last, title=title, **fields)
+            yield from self.entry(row.incident, day=deadline.last, title=title, outside_title=outside, **fields)
 
     def _owed(self, case: Incident, duties: Duties) -> Iterator[Owed]:
         step = _first_step(case, duties)

@@ -23,6 +23,7 @@ from incidents.timeline.chronicle_reading import Line
 from nerima_core.common.wareki import PartialDate
 from nerima_core.history.errors import StalePage
 from nerima_core.history.writing import Actor
+from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.services import tell
 from nerima_core.organization import rules
 from nerima_core.organization.charge_holders import holders
@@ -76,7 +77,7 @@ def _is_news(incident: Incident, actor: Actor) -> bool:
 def _alert_office(incident: Incident) -> None:
     text = f"事故{incident.receipt_number}について、所管課から追加の報告があります。"
     for user in holders([Role.OFFICE], timezone.localdate()):
-        tell(user, text, reverse("review_new_facts", args=[incident.pk]), [("new_facts", incident)])
+        tell(user, mailable(text), reverse("review_new_facts", args=[incident.pk]), [("new_facts", incident)])
 
 
 def _add_lines(incident: Incident, lines: Sequence[Line], actor: Actor, action: str) -> list[TimelineEvent]:

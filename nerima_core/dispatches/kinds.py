@@ -70,6 +70,7 @@ class PaperKind:
     route: str
     read_action: str
     print_route = ""
+    has_harmless_title = False  # True declares that its title never has typed text, so mail may show it
     issue_label = "発出"  # the home's button once it is approved
     case_model: type[Model] | None = None  # to which `Dispatch.case` leads
     desk = OFFICE
@@ -127,8 +128,8 @@ class PaperKind:
         return Q(kind=self.code)
 
     def notice_name(self, dispatch: Dispatch) -> str:
-        """What a notice calls it; that leaves by mail, and outlives the case."""
-        return dispatch.title[:150]
+        """Return what a notice calls the paper. The name leaves by mail, and outlives the case."""
+        return dispatch.title[:150] if self.has_harmless_title else self.label
 
     def page(self, row: Any, options: Options) -> str:
         """The finished page as HTML. An approval holds as long as this stays the same."""

@@ -41,7 +41,7 @@ class Dispatches(TaskSource):
     def task_of(self, row: Dispatch, mark: str) -> Task:
         raise NotImplementedError
 
-    def notice_name(self, item: Dispatch, title: str) -> str:
+    def outside_name(self, item: Dispatch) -> str:
         return item.paper_kind.notice_name(item)
 
 

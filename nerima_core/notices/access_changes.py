@@ -7,6 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.history.writing import current_request_id, current_write
+from nerima_core.notices.mail_text import about, mailable, with_note
 from nerima_core.notices.services import tell
 from nerima_core.organization.access_changes import REORGANIZE, approvers
 from nerima_core.organization.charge_holders import holders
@@ -21,18 +22,21 @@ def notify(sender: Any, rows: Sequence[AccessChange], **kwargs: Any) -> None:
     more = f"（ほか{len(rows) - 1:,}件）" if len(rows) > 1 else ""
     tasks = [("access_changes", row) for row in rows if row.status == AccessChangeStatus.PENDING]
     for user in recipients:
-        tell(user, text + more, reverse("access_change_list"), tasks)
+        tell(user, about(text, mailable(more)), reverse("access_change_list"), tasks)
 
 
 def _message(change: AccessChange) -> tuple[list[User], str]:
     if change.status == AccessChangeStatus.DONE:
         watchers = holders([Role.AUDITOR, Role.OFFICE], timezone.localdate())
-        return watchers, f"権限が変更されました。{change}　操作者：{change.actor_label}　理由：{change.reason}"
+        text = f"権限が変更されました。{change}　操作者：{change.actor_label}"
+        return watchers, with_note(text, f"　理由：{change.reason}")
     if change.actor is None:
         return [], ""
     if change.status == AccessChangeStatus.PENDING:
-        return approvers(change.actor), f"権限の変更の承認依頼があります。{change}　申請者：{change.actor_label}"
-    return [change.actor], f"権限の変更の申請が{change.get_status_display()}されました。{change}"
+        return approvers(change.actor), mailable(
+            f"権限の変更の承認依頼があります。{change}　申請者：{change.actor_label}"
+        )
+    return [change.actor], mailable(f"権限の変更の申請が{change.get_status_display()}されました。{change}")
 
 
 def _continues_reorganization(rows: Sequence[AccessChange]) -> bool:

@@ -24,6 +24,7 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import request_id
 from nerima_core.notices.errors import Cancelled
 from nerima_core.notices.life import signs
+from nerima_core.notices.mail_text import about, mailable
 from nerima_core.notices.models import Job, JobState
 from nerima_core.notices.progress import Progress, alive, standing
 from nerima_core.notices.services import tell
@@ -341,10 +342,11 @@ def _write_end(job: Job, progress: Progress, state: JobState, message: str) -> N
 def _tell_owner(job: Job) -> None:
     """Without its message, which may quote a file: the notice leaves by mail."""
     words = {
-        JobState.DONE: f"「{job.title}」が完了しました。",
-        JobState.FAILED: f"「{job.title}」に失敗しました。原因は、一括処理のページで確認してください。",
-        JobState.INTERRUPTED: f"「{job.title}」が中断しました。",
+        JobState.DONE: "が完了しました。",
+        JobState.FAILED: "に失敗しました。原因は、一括処理のページで確認してください。",
+        JobState.INTERRUPTED: "が中断しました。",
     }[JobState(job.state)]
     if job.state == JobState.DONE and job.failures:
         words += f"処理できなかった項目が{len(job.failures):,}件あります。"
-    tell(job.owner, words, reverse("view_job", args=[job.pk]))
+    title = mailable(f"「{job.title}」", in_mail=f"「{name_of(job)}」")
+    tell(job.owner, about(title, mailable(words)), reverse("view_job", args=[job.pk]))

@@ -6,6 +6,7 @@ from django.core.serializers.json import DjangoJSONEncoder
 from django.db import models
 from django.db.models import F, Q
 
+from nerima_core.notices.mail_text import GENERIC, Mailable, mailable
 from nerima_core.organization.scoping import PersonScoped
 
 
@@ -90,6 +91,7 @@ class Notice(PersonScoped, models.Model):
 
     user = models.ForeignKey("organization.User", models.PROTECT, related_name="notices", verbose_name="宛先")
     text = models.TextField("内容")
+    mail_text = models.TextField("メールの本文", default=GENERIC)  # without typed words; see notices.mail_text
     url = models.CharField("場所", max_length=500, blank=True)
     created_at = models.DateTimeField("日時", auto_now_add=True)
     read_at = models.DateTimeField("確認日時", null=True, blank=True)
@@ -109,15 +111,11 @@ class Notice(PersonScoped, models.Model):
     def __str__(self) -> str:
         return self.text
 
-    @property
-    def mail_text(self) -> str:
-        """Return the text without its quotes, which may tell of a person and stay in the application."""
-        return "\n".join(line for line in self.text.splitlines() if not line.startswith(self.QUOTE))
-
     @classmethod
     def quoting(cls, text: str, typed: str) -> str:
-        """Return `text` with the `typed` words below it, as lines that no mail has."""
-        return "\n".join([text, *(cls.QUOTE + line for line in typed.splitlines())])
+        """Declare `text` mailable, and add the `typed` words below it as lines that no mail has."""
+        quoted = "\n".join([text, *(cls.QUOTE + line for line in typed.splitlines())])
+        return mailable(quoted, in_mail=text.in_mail if isinstance(text, Mailable) else text)
 
     @staticmethod
     def task_key(code: str, row: models.Model) -> str:

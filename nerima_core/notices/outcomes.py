@@ -1,7 +1,7 @@
 """Notifies of the actions in `organization.permissions.outcomes`, in the transaction that writes them."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from functools import cache
 from operator import attrgetter
@@ -15,6 +15,8 @@ from nerima_core.common.publication import is_carried_out
 from nerima_core.common.wareki import format_date
 from nerima_core.history.models import TrackedModel
 from nerima_core.history.writing import current_request_id, current_write
+from nerima_core.notices.harmless_names import HarmlessNames
+from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.services import tell
 from nerima_core.organization import rules
 from nerima_core.organization.charge_holders import holders, roles_for
@@ -50,7 +52,7 @@ def notify(sender: type[TrackedModel], rows: Sequence[TrackedModel], **kwargs: o
             # For whoever asked from another department, it is only news.
             is_asked = outcome.task and all(user in members(outcome.subject, row) for row in its)
             tasks = [(outcome.task, row) for row in its if is_asked]
-            tell(user, _text(outcome, its[0]) + more, _url(outcome.subject, its[0]), tasks)
+            tell(user, _text(outcome, its[0], more), _url(outcome.subject, its[0]), tasks)
 
 
 def _has_happened(outcome: Outcome, row: TrackedModel) -> bool:
@@ -92,14 +94,24 @@ def _handlers(outcome: Outcome, row: TrackedModel) -> list[User]:
     return holders(outcome.handlers.get(former.values_list("status", flat=True).first(), ()), timezone.localdate())
 
 
-def _text(outcome: Outcome, row: TrackedModel) -> str:
+def _text(outcome: Outcome, row: TrackedModel, more: str) -> str:
+    subject = outcome.subject
+    words = outcome.before_upload if outcome.before_upload and is_carried_out() else outcome.words
+    ending = f"{localize(words)}{_facts(outcome.facts, row)}"
+    harmless = HarmlessNames().of(attrgetter(subject.named_by)(row) if subject.named_by else row)
+    return mailable(
+        f"{subject.name.format(row=row)}{ending}{_facts(outcome.typed_facts, row)}{more}",
+        in_mail=f"{subject.mail_name.format(row=row, name=harmless)}{ending}{more}",
+    )
+
+
+def _facts(paths: Mapping[str, str], row: TrackedModel) -> str:
     facts = []
-    for label, path in outcome.facts.items():
+    for label, path in paths.items():
         value = attrgetter(path)(row)
         if value := value() if callable(value) else value:
             facts.append(f"{label}：{format_date(value) if isinstance(value, date) else value}")
-    words = outcome.before_upload if outcome.before_upload and is_carried_out() else outcome.words
-    return f"{outcome.subject.name.format(row=row)}{localize(words)}{'　'.join(facts)}"
+    return "　".join(facts)
 
 
 def _url(subject: Subject, row: TrackedModel) -> str:

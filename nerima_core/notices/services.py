@@ -11,6 +11,7 @@ from django.utils import timezone
 from nerima_core.common import failures
 from nerima_core.history.writing import current_request_id
 from nerima_core.notices import mail_filters
+from nerima_core.notices.mail_text import Mailable, mail_text_of
 from nerima_core.notices.models import Notice
 from nerima_core.notices.tasks import send_digest, send_notice, send_text
 from nerima_core.organization import rules
@@ -27,9 +28,12 @@ def tell(user: User, text: str, url: str = "", tasks: Iterable[tuple[str, Model]
     Both come with the caller's transaction or not at all. The worker sends the mail, so that a mail server that is
     slow or away neither delays nor breaks the step. Whatever else one act tells the user is a line of the same notice.
 
+    The mail has `text` only if that is declared mailable (`notices.mail_text`). Otherwise it just names the page.
+
     `tasks`: what it asks for, each as a task source's code and the row. It is read once they are done.
     """
-    notice = Notice(user=user, text=text, url=url, awaits_digest=user.mail_timing == MailTiming.DAILY)
+    notice = Notice(user=user, text=str(text), mail_text=mail_text_of(text, url), url=url)
+    notice.awaits_digest = user.mail_timing == MailTiming.DAILY
     notice.tasks = " ".join(Notice.task_key(code, row) for code, row in tasks if code)
     notice.full_clean()
     told = _told_in_act()
@@ -59,16 +63,18 @@ def _extend(first: Notice, more: Notice) -> bool:
     stored = Notice.objects.filter(pk=first.pk, user=first.user, text=first.text)
     if more.text not in first.text.splitlines():
         first.text += f"\n{more.text}"
+    if more.mail_text not in first.mail_text.splitlines():
+        first.mail_text += f"\n{more.mail_text}"
     first.tasks = f"{first.tasks} {more.tasks}" if first.tasks and more.tasks else ""
-    return bool(stored.update(text=first.text, tasks=first.tasks))
+    return bool(stored.update(text=first.text, mail_text=first.mail_text, tasks=first.tasks))
 
 
 @transaction.atomic
-def mail(people: Iterable[User], subject: str, text: str) -> None:
+def mail(people: Iterable[User], subject: str, text: Mailable) -> None:
     """メールだけ: for what somebody shall keep outside of the application; to those with an address, by the worker."""
     for user in people:
         if user.email and user.is_in_service:
-            send_text.enqueue(user.email, subject, text)
+            send_text.enqueue(user.email, subject, text.in_mail)
 
 
 @transaction.atomic

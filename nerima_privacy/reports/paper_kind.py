@@ -22,6 +22,7 @@ from nerima_privacy.reports.services import annual
 
 class AnnualReports(PaperKind):
     code, label, model = annual.PAPER_KIND, "運用状況", AnnualReport
+    has_harmless_title = True
     action, route, read_action = "issue_annual_report", "annual_report", "annual_report"
     print_route = "print_annual_report"
 

@@ -94,12 +94,17 @@ class Assessments(TaskSource):
             return IN_ITS_PLACE, False
         return "所管課が行います。", not (task.countdown and task.countdown.days <= WEEK)
 
+    def outside_name(self, item: Standing) -> str:
+        return self.harmless_names.of(item.work)
+
     def dates(self, row: Standing) -> Iterator[Due]:
         shares = row.work.shares  # type: ignore[attr-defined]  # prefetched by `standings`
         sharing = [name for share in shares for name in department_names(share) or [share.name]]
         for point in row.points:
             title, part = f"{row.work.name}：{point.words}", f"{point.kind} {point.action}"
-            yield from self.entry(row.work, day=point.last, title=title, departments=sharing, part=part)
+            yield from self.entry(
+                row.work, day=point.last, title=title, outside_title=title, departments=sharing, part=part
+            )
 
 
 def _papers_due_on(row: Standing, step: Step | None) -> date | None:

@@ -20,6 +20,7 @@ from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.links import Link
 from nerima_core.history.sealed import STAND_IN
 from nerima_core.history.writing import Actor
+from nerima_core.notices.mail_text import mailable
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
 from nerima_core.organization.models import Department, Ward
@@ -136,7 +137,7 @@ def answer_complaint(
     text = f"{row}の対応が終了しました。結果：{Result(result).label}"
     standing = row.referrals.filter(is_removed=False).select_related("department").order_by("pk")
     for referral in {one.department_id: one for one in standing}.values():
-        tell_department(referral, text, on, actor, task="complaint_referrals")
+        tell_department(referral, mailable(text), on, actor, task="complaint_referrals")
     return row
 
 

@@ -225,6 +225,9 @@ class OwedDuties(TaskSource):
             key=f"{self.code}:{row.pk}",
         )
 
+    def outside_name(self, item: _Owed) -> str:
+        return _VERBS[item.button]  # its title can be the typed name of a course or a system
+
     def dates(self, row: _Owed) -> Iterator[Due]:
         yield Due(row.due_on, _CALENDAR, row.title, row.url, [row.department], part=str(row.pk))
 

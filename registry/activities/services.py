@@ -14,6 +14,7 @@ from nerima_core.common.wareki import format_date
 from nerima_core.history import actions
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor, Write
+from nerima_core.notices.mail_text import mailable
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
 from nerima_core.organization.models import Department
@@ -197,7 +198,7 @@ def number_activity(version: ActivityVersion, *, number: str, actor: Actor) -> A
         version_writes.store(one, write, number_as_printed=number, lock=one.lock + 1)
     version.refresh_from_db()
     text = f"業務「{version.name}」の業務登録番号が、{version.activity.number}になりました。記録票にも記入しています。"
-    notify_departments([version.department], text, transitions.page_of(version), actor)
+    notify_departments([version.department], mailable(text), transitions.page_of(version), actor)
     return version
 
 
@@ -223,7 +224,7 @@ def abolish_activity(version: ActivityVersion, *, on: date, reason: str, actor: 
         "併せて終了しなかった記録票などがある場合は、終了または変更が必要です。"
     )
     url = reverse("view_activity", args=[version.activity_id])
-    notify_departments(leftovers.concerned(version, on), text, url, actor)
+    notify_departments(leftovers.concerned(version, on), mailable(text), url, actor)
     return version
 
 

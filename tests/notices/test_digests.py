@@ -7,6 +7,7 @@ from django.utils import timezone
 
 from nerima_core.history.writing import SYSTEM
 from nerima_core.notices import nightly, services
+from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import MailTiming, Role
 from tests.organization.factories import person
@@ -38,9 +39,9 @@ def night(worker, monkeypatch):
 def test_what_is_unread_comes_in_one_mail_with_whole_addresses_and_never_again(night, worker, settings):
     settings.SITE_ADDRESS = "https://privacy.example.jp"
     user = reader()
-    services.tell(user, "案件「税」が受理されました。", "/proposals/1/")
+    services.tell(user, mailable("案件「税」が受理されました。"), "/proposals/1/")
     services.read_notice(services.tell(user, "もう読みました。"), actor=user, at=timezone.now())
-    services.tell(user, "状況調査が始まりました。", "/surveys/2/")
+    services.tell(user, mailable("状況調査が始まりました。"), "/surveys/2/")
     worker()
     assert mail.outbox == []
     night()
@@ -54,7 +55,7 @@ def test_what_is_unread_comes_in_one_mail_with_whole_addresses_and_never_again(n
 
 @pytest.mark.parametrize("timing", [MailTiming.AT_ONCE, MailTiming.DAILY])
 def test_no_mail_has_the_words_that_a_notice_quotes(night, timing):
-    services.tell(reader(timing), f"コメントがあります。\n{Notice.QUOTE}見本さんの件です。")
+    services.tell(reader(timing), Notice.quoting("コメントがあります。", "見本さんの件です。"))
     night()
     (letter,) = mail.outbox
     assert ("コメントがあります。" in letter.body, "見本さん" in letter.subject + letter.body) == (True, False)

@@ -14,6 +14,7 @@ from django_tasks_db.models import DBTaskResult
 
 from nerima_core.history.writing import SYSTEM
 from nerima_core.notices import jobs
+from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.models import Notice
 from nerima_core.notices.queue import LOST
 from nerima_core.notices.services import read_notice, tell
@@ -108,9 +109,17 @@ def test_the_list_shows_the_newest_first_fifty_a_page_and_asks_a_constant_number
 
 
 @commits
+def test_the_mail_of_an_undeclared_text_only_names_the_page(mailed, worker):
+    tell(mailed, "見本太郎さんの件です。", "/proposals/1/")
+    worker()
+    (letter,) = mail.outbox
+    assert letter.subject.endswith("「案件」について、お知らせがあります。")
+    assert "見本太郎" not in letter.body
+
+
 def test_it_goes_out_by_mail_with_the_whole_address(mailed, worker, settings):
     settings.SITE_ADDRESS = "https://privacy.example.jp"
-    tell(mailed, "案件が差し戻されました。\n理由をごらんください。", "/proposals/1/")
+    tell(mailed, mailable("案件が差し戻されました。\n理由をごらんください。"), "/proposals/1/")
     assert mail.outbox == []  # not before the step is over, and not by whoever took it
     worker()
     (letter,) = mail.outbox

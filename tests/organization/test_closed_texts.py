@@ -4,7 +4,9 @@ import logging
 import re
 import zipfile
 from collections import Counter
+from datetime import timedelta
 from io import BytesIO
+from types import SimpleNamespace
 from urllib.parse import urlsplit
 
 import pytest
@@ -12,19 +14,24 @@ from django.urls import Resolver404, get_resolver, resolve, reverse
 from django.utils import timezone
 
 from councils.follow_ups.services import create_followup
+from councils.meetings.notifications import request_answer
 from councils.meetings.services.outcomes import record_outcome, settle_items
 from councils.minutes.services.minutes import begin_minutes, publish_minutes
 from councils.minutes.services.utterances import add_utterance
-from councils.models import FollowUpKind, Result
+from councils.models import FollowUp, FollowUpKind, Result
 from nerima_core.common import fiscal_year
 from nerima_core.history.writing import SYSTEM
 from nerima_core.notices.models import Notice
+from nerima_core.notices.services import tell
+from nerima_core.notices.tasks import send_notice
 from nerima_core.organization.models import Assignment, Role, User
 from nerima_core.search import queries
+from nerima_core.web.tasks import reminders
 from oversight.audits.models import AuditItem
 from oversight.audits.services.findings import add_finding, move_finding_due, withdraw_finding
 from oversight.audits.services.papers import draft_audit_paper
 from oversight.audits.services.results import Said, answer_audit, attach_audit_evidence
+from registry.records.proposals.services.telling import tell_department
 from tests.audits import factories as audits
 from tests.client import Client
 from tests.complaints.factories import complaint
@@ -112,6 +119,7 @@ def plant_in_councils(own, asked):
         passage=WORDS["closed_passage"],
         utterance=say(minutes, "closed_passage", item),
         department=asked,
+        due_on=timezone.localdate() + timedelta(days=1),
         actor=SYSTEM,
     )
     publish_minutes(settled(minutes), actor=SYSTEM)
@@ -150,6 +158,12 @@ def plant_elsewhere(own):
     reported(own, summary=WORDS["incident"])
     received(subject=WORDS["request"])
     complaint(text=WORDS["complaint"])
+
+
+def calendar_file_of(user):
+    client = Client()
+    client.force_login(user)
+    return client.get(reverse("due_calendar_file")).text.replace("\r\n ", "")
 
 
 def with_every_role(department):
@@ -279,3 +293,46 @@ def test_each_closed_text_is_read_by_those_whom_the_table_names_and_by_nobody_el
         assert queries.find(word, actor=people[column]).total == count
         precedents = readers[column].client.get(reverse("precedent_list"), {"q": word})
         assert precedents.text.count("#item-") == count
+
+
+def test_no_closed_text_leaves_by_mail_or_in_a_calendar_file_or_stays_readable_after_a_move(mailoutbox):
+    seed_layouts(SYSTEM)
+    own, asked, other, office = map(records.section, ["収納課", "住宅課", "別の課", "情報公開課"])
+    posts = [(Role.CLERK, own), (Role.CLERK, asked), (Role.SECRETARIAT, office), (Role.OFFICE, office)]
+    clerk, mover, secretary, officer, auditor = (person(*post) for post in [*posts, (Role.AUDITOR, other)])
+    User.objects.update(email="sample@example.jp")
+    plant_in_councils(own, asked)
+    plant_in_audits(own, asked, auditor)
+    plant_elsewhere(own)
+    followup = FollowUp.objects.get()
+    request_answer(followup, secretary)
+    proposal = records.accepted(department=own)
+    proposal.store_as(SYSTEM, action="edit_proposal", title=WORDS["closed_title"])
+    close(consulted(sitting(members=0, term=followup.meeting.term), proposal))
+    tell_department(proposal, f"の受理が取り消されました。理由：{WORDS['draft_record']}", actor=officer)
+    end_transaction()
+    reminders.send_all(timezone.localdate())
+    for notice in Notice.objects.all():
+        send_notice.call(SimpleNamespace(task_result=SimpleNamespace(id=notice.pk)), notice.pk)
+
+    mails = [f"{mail.subject}\n{mail.body}" for mail in mailoutbox]
+    files = [calendar_file_of(user) for user in (clerk, mover, secretary, officer, auditor)]
+    assert not [text for text in [*mails, *files] if PREFIX in text]
+    assert any(f"要対応事項「{followup.meeting}」の期限は" in text for text in mails)
+    assert any("案件「非公開の議題」について、お知らせがあります。" in text for text in mails)
+    assert f"【要対応事項】{followup.meeting}" in files[1]
+
+    def notices_of(user):
+        return Reader(User.objects.get(pk=user.pk)).client.get(reverse("notice_list")).text
+
+    Assignment(user=mover, department=other, role=Role.CLERK).save_as(SYSTEM, action="edit_organization")
+    assert WORDS["closed_request"] in notices_of(mover)
+    mover.assignments.get(department=asked).store_as(SYSTEM, action="edit_organization", is_cancelled=True)
+    tell(mover, "異動後のお知らせの全文")
+    page = notices_of(mover)
+    assert PREFIX not in page
+    assert "審議会の要対応事項に、" in page
+    assert "異動後のお知らせの全文" in page
+    assert WORDS["draft_record"] in notices_of(clerk)
+    clerk.assignments.get().store_as(SYSTEM, action="edit_organization", role=Role.ADMIN)
+    assert PREFIX not in notices_of(clerk)

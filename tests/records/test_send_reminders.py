@@ -74,7 +74,9 @@ def test_clerk_and_head_are_asked_ninety_and_thirty_days_before_and_never_twice(
     assert len(told(clerk)) == len(told(head)) == 2
     assert told(stranger) == told(office) == []
     text, url = told(clerk)[0]
-    assert "「外部委託：軽自動車税事務等委託」の期限は、令和9年3月31日（水）です。つぎの処理：契約の更新を" in text
+    assert (
+        f"「外部委託：{outsourced.activity_name}」の期限は、令和9年3月31日（水）です。つぎの処理：契約の更新を" in text
+    )
     assert url == table_url(department)
 
 

@@ -13,12 +13,15 @@ from nerima_core.organization.models import User
 from nerima_core.web.tasks.alerts import alerts_of
 from tests.visiting import Visitor
 
-# Their rows tell of persons and of lapses. The other apps' rows bear the names of registers, meetings and plans.
-APPS = ["audits", "complaints", "disclosures", "dispatches", "incidents", "reports"]
+# These rows tell of persons and of lapses.
+APPS = ["audits", "complaints", "councils", "disclosures", "dispatches", "incidents", "reports", "safeguards"]
 CASES = [
     "audits.AuditFinding",
     "complaints.Complaint",
     "complaints.ComplaintReferral",
+    "councils.AgendaItem",
+    "councils.Amendment",
+    "councils.FollowUp",
     "disclosures.DisclosureRequest",
     "incidents.Incident",
     "incidents.Measure",
@@ -26,6 +29,7 @@ CASES = [
     "incidents.Statement",
     "reports.CommissionMatter",
     "reports.VisitFinding",
+    "safeguards.SelfCheckAnswer",
 ]
 NAME = "見本太郎"
 
@@ -34,7 +38,7 @@ def leaks(case, w):
     """Notices and files were made of the words as they are; calendar and reminders are read with a name in each."""
     models = [apps.get_model(label) for label in CASES]
     typed = {str(row) for model in models if hasattr(model, "outside_name") for row in model.objects.all()}
-    made = [*Notice.objects.values_list("text", flat=True), *StoredFile.objects.values_list("name", flat=True)]
+    made = [*Notice.objects.values_list("mail_text", flat=True), *StoredFile.objects.values_list("name", flat=True)]
     for model in models:
         for name in _texts(model):
             model._base_manager.exclude(**{name: ""}).update(**{name: NAME})

@@ -17,6 +17,7 @@ from nerima_core.files import services as files
 from nerima_core.files.gate.services import require_cleared
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
+from nerima_core.notices.mail_text import about, mailable
 from nerima_core.notices.services import tell
 from nerima_core.organization.charge_holders import SECTION_STAFF, holders
 from nerima_core.organization.locks import locked
@@ -97,4 +98,4 @@ def pass_on(letter: CouncilLetter, words: str, on: date, actor: Actor) -> None:
         readers.update(holders([*SECTION_STAFF, Role.OFFICE], on, department) or office)
     for user in readers or office:
         if user.pk != actor.pk:
-            tell(user, f"{letter.item.meeting}の{letter}{words}", letter.get_absolute_url())
+            tell(user, about(mailable(f"{letter.item.meeting}の{letter}"), words), letter.get_absolute_url())

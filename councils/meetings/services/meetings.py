@@ -30,6 +30,7 @@ from nerima_core.common.wareki import format_date
 from nerima_core.history import side_effects
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
+from nerima_core.notices.mail_text import mailable, with_note
 from nerima_core.organization import rules
 
 EDITABLE = (
@@ -125,7 +126,9 @@ def _announce_move(meeting: Meeting, before: Meeting, actor: Actor) -> None:
     if rows:
         with suppress(AmbiguousTermError):  # 名簿を読み込む names it
             call_members(meeting, actor=actor)
-    notifications.tell_departments(meeting, f"は、{_when(before)}から{_when(meeting)}に変更されました。", actor)
+    notifications.tell_departments(
+        meeting, mailable(f"は、{_when(before)}から{_when(meeting)}に変更されました。"), actor
+    )
 
 
 def _when(meeting: Meeting) -> str:
@@ -248,7 +251,7 @@ def _forget_late_clock_times(meeting: Meeting, actor: Actor) -> None:
 def cancel_meeting(meeting: Meeting, *, reason: str, actor: Actor) -> Meeting:
     """中止: its files wait for another agenda, its number is free again. Raises ReasonRequired."""
     meeting = locked_meeting(meeting, actor, "cancel_meeting")
-    notifications.tell_departments(meeting, f"は中止となりました。理由：{reason}", actor)
+    notifications.tell_departments(meeting, with_note("は中止となりました。", f"理由：{reason}"), actor)
     for item in meeting.items.filter(is_removed=False):
         remove_agenda_item(item, actor=actor, reason=reason, is_dropped=True)
     clear_presences(meeting, actor)

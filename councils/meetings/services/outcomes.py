@@ -18,6 +18,7 @@ from councils.models.votes import APPROVALS, FITTING, NO_DECISION, result_label
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
+from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.models import Notice
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
@@ -377,7 +378,8 @@ def _settle(draft: Outcome, actor: Actor, action: str, *, settled_before: bool =
         align(item.proposal, actor=actor, action=action, reason=outcome.phrase)
         if outcome.opinion:
             said = f"。{ON_THE_PAGE}" if item.is_closed else f"：{outcome.opinion}"
-            tell_department(item.proposal, f"に、{item.meeting}で意見が付されました{said}", actor=actor)
+            words = f"に、{item.meeting}で意見が付されました"
+            tell_department(item.proposal, mailable(words + said, in_mail=f"{words}。"), actor=actor)
     if not settled_before:
         tell_result(outcome, actor)
     return outcome

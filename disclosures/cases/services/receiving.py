@@ -30,6 +30,7 @@ from nerima_core.common.wareki import format_date
 from nerima_core.history.casekeys import CaseKey, CaseKeyErased
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
+from nerima_core.notices.mail_text import mailable
 from nerima_core.organization import rules
 from nerima_core.organization.strike_outs import strike_out
 from registry.records.surveys.services.campaigns import tell_department
@@ -116,7 +117,7 @@ def edit_request(
             case.disclosed_on, case.disclosure, information = None, None, ""
         for referral in case.referrals.standing():
             words = f"開示等請求（{case.number}）は、{case.get_kind_display()}に訂正されました。"
-            tell_department(referral, words, on, actor)
+            tell_department(referral, mailable(words), on, actor)
     _check_facts(case, on, is_late_checked=is_late_checked)
     case.seal(subject=subject, information=information)
     recount(case)
@@ -151,7 +152,7 @@ def strike_out_request(case: DisclosureRequest, *, reason: str, on: date, actor:
     refuse_names(case, reason=reason)
     for referral in case.referrals.standing():
         words = f"開示等請求（{case.number}）の受付は取り消されました。対応は不要です。"
-        tell_department(referral, words, on, actor, reverse("home"))
+        tell_department(referral, mailable(words), on, actor, reverse("home"))
     discard_contents(case, action="discard_file", actor=actor)
     strike_out(case, kind=REQUEST, reason=reason, actor=actor)
     case.key.erase(timezone.now())

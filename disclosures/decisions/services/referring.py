@@ -21,6 +21,7 @@ from nerima_core.common.municipality import localize
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
+from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.services import tell
 from nerima_core.organization.charge_holders import SECTION_STAFF, holders
 from nerima_core.organization.models import Assignment, Department, Role
@@ -64,7 +65,7 @@ def refer_request(
             row, is_new = enter(Referral(case=case), actor, "refer_request", values, {"question": question})
         if is_new:
             words = f"{_named(case)}の照会があります。回答期限は{format_date(due_on)}です。"
-            tell_department(row, words, on, actor, task="referrals")
+            tell_department(row, mailable(words), on, actor, task="referrals")
     return case
 
 
@@ -125,7 +126,11 @@ def answer_referral(
     texts = {"opinion": opinion, "return_reason": "", "answered_documents": copy_of_documents(referral)}
     write(referral, actor, "answer_referral", values, texts)
     for user in (one for one in holders([Role.OFFICE], on) if one != actor):
-        tell(user, f"{_named(case)}の照会に、{referral.department.name}が回答しました。", case.get_absolute_url())
+        tell(
+            user,
+            mailable(f"{_named(case)}の照会に、{referral.department.name}が回答しました。"),
+            case.get_absolute_url(),
+        )
     return referral
 
 
@@ -145,7 +150,9 @@ def return_referral(referral: Referral, *, reason: str, due_on: date, on: date, 
         raise ValidationError({"reason": "差戻しの理由を入力してください。"})
     values = {"answered_on": None, "is_held": None, "due_on": due_on}
     write(referral, actor, "return_referral", values, {"return_reason": reason})
-    tell_department(referral, f"{_named(referral.case)}の照会の回答が、差し戻されました。", on, actor, task="referrals")
+    tell_department(
+        referral, mailable(f"{_named(referral.case)}の照会の回答が、差し戻されました。"), on, actor, task="referrals"
+    )
     return referral
 
 
@@ -176,7 +183,7 @@ def spare_departments(case: DisclosureRequest, on: date, actor: Actor | None = N
 
 def _spare(referral: Referral, words: str, on: date, actor: Actor | None) -> None:
     """The notice leads to the first page: the referral is out of sight, or can no longer be answered."""
-    tell_department(referral, f"{words}照会への回答は不要です。", on, actor, reverse("home"))
+    tell_department(referral, mailable(f"{words}照会への回答は不要です。"), on, actor, reverse("home"))
 
 
 def locked_referral(referral: Referral, actor: Actor, action: str) -> Referral:

@@ -14,6 +14,7 @@ from disclosures.models import DisclosureRequest, RecipientNotice, Referral
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
+from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.services import tell
 from nerima_core.organization.charge_holders import holders
 from nerima_core.organization.models import Role
@@ -40,7 +41,7 @@ def record_remedy(holder: Referral | DisclosureRequest, *, day: date | None, on:
     if day is not None and not remedy.granted_on <= day <= on:
         raise WrongDay(f"実施した日は、決定または裁決の日（{format_date(remedy.granted_on)}）から本日までの日です。")
     for user in set(holders([Role.OFFICE], on)) - {actor} if is_department and day and remedy.is_owed else ():
-        tell(user, f"{case}の実施を、所管課が登録しました。", case.get_absolute_url())
+        tell(user, mailable(f"{case}の実施を、所管課が登録しました。"), case.get_absolute_url())
     write(remedy.holder, actor, action, {"remedied_on": day}, {})
 
 

@@ -27,6 +27,7 @@ from nerima_core.files.redaction.findings import Hidden
 from nerima_core.files.storage import digest_of
 from nerima_core.history.errors import DomainError
 from nerima_core.notices import jobs
+from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.models import Notice
 from nerima_core.notices.services import tell
 from nerima_core.organization import rules
@@ -165,7 +166,7 @@ def tell_checkers(draft: Draft, words: str, *, but: User | None = None, once: bo
     told = set(Notice.objects.filter(text=text, read_at=None).values_list("user", flat=True) if once else ())
     for user in holders([Role.OFFICE, Role.HEAD], timezone.localdate()):
         if user != but and user.pk not in told and rules.may_on(user, "approve_copy", draft.document):
-            tell(user, text, draft.url, [("copies", draft.document)] if draft.pending else [])
+            tell(user, mailable(text), draft.url, [("copies", draft.document)] if draft.pending else [])
 
 
 def _sheets(document: Document) -> list[Sheet]:
@@ -209,4 +210,4 @@ def _keep(document: Document, fingerprint: int, pdf: bytes, comparison: str, mak
 
 def _tell_maker(draft: Draft, copy: Copy, words: str, actor: User) -> None:
     if copy.maker != actor:
-        tell(copy.maker, f"開示等請求（{draft.case.number}）の写しが、{words}。", draft.url)
+        tell(copy.maker, mailable(f"開示等請求（{draft.case.number}）の写しが、{words}。"), draft.url)

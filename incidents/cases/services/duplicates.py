@@ -9,6 +9,7 @@ from incidents.cases.services.reporting import cancel_incident, edit_incident
 from incidents.cases.sharing import Shared
 from incidents.models import Incident, IncidentStatus
 from nerima_core.history.writing import Actor
+from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.services import tell
 from nerima_core.organization import rules
 from nerima_core.organization.charge_holders import holders
@@ -33,7 +34,7 @@ def cancel_report(incident: Incident, *, remaining: Incident | None, reason: str
     for user in dict.fromkeys(staff):
         if user != actor:
             page = remaining if rules.may_on(user, "view_incident", remaining) else incident
-            tell(user, f"二重の報告のため、{name}にまとめました。", page.get_absolute_url())
+            tell(user, mailable(f"二重の報告のため、{name}にまとめました。"), page.get_absolute_url())
     return incident
 
 

@@ -11,6 +11,7 @@ from incidents.statements.staff_names import require_no_staff_names
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
+from nerima_core.notices.mail_text import mailable
 from nerima_core.organization.locks import locked
 from nerima_core.web.tasks import open_rows
 from registry.records.surveys.services.campaigns import (
@@ -44,7 +45,7 @@ def open_spread(
         row.store_as(actor, action="open_spread")
         if row.department is not None:
             words = f"横展開の照会があります。回答期限は{format_date(due_on)}です。"
-            tell_department(row, words, on, actor, task="spreads")
+            tell_department(row, mailable(words), on, actor, task="spreads")
     return spread
 
 
@@ -85,5 +86,5 @@ def _set_due(spread: Spread, due_on: date, action: str, reason: str, actor: Acto
     for row in spread.answers.waiting().filter(department__isnull=False).select_related("department__parent"):
         # The reason may speak of the case; it stands on the pages, not in a mail.
         words = f"横展開の照会の回答期限は、{format_date(due_on)}になりました。"
-        tell_department(row, words, on, actor, task="spreads")
+        tell_department(row, mailable(words), on, actor, task="spreads")
     return spread

@@ -16,6 +16,7 @@ from nerima_core.common.paging import ListPage
 from nerima_core.common.templatetags.ui import chip
 from nerima_core.common.views import go_to, local_url
 from nerima_core.notices import jobs, presenting, queue, services
+from nerima_core.notices.former_posts import with_readable_text
 from nerima_core.notices.forms import ChooseMailForm
 from nerima_core.notices.models import Job, Notice
 from nerima_core.organization import rules
@@ -120,7 +121,7 @@ class NoticeListView(ListView):
     caption = "お知らせ、新しい順"
     queryset = Notice.objects.all()
     columns = [
-        Column("お知らせ", "text", html=lambda row: linebreaksbr(row.text)),
+        Column("お知らせ", "readable_text", html=lambda row: linebreaksbr(row.readable_text)),
         Column("日時", "created_at", "num"),
         Column(
             "状態",
@@ -129,6 +130,9 @@ class NoticeListView(ListView):
         ),
     ]
     exportable = False
+
+    def get_queryset(self) -> Any:
+        return with_readable_text(super().get_queryset(), self.user)
 
     def get_empty(self) -> dict[str, str]:
         return {"url": reverse("home"), "action": "ホームへ"}

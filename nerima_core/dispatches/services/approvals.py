@@ -29,6 +29,7 @@ from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.facts import ChangedFact, FactsChanged, require_unchanged, snapshot, summary
 from nerima_core.history.unchanged import held_rows
 from nerima_core.history.writing import SYSTEM, Actor
+from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.services import tell
 from nerima_core.organization import rules
 from nerima_core.organization.charge_holders import holders
@@ -223,7 +224,7 @@ def notify(user: User, words: str, dispatch: Dispatch, url: str = "", task: str 
     """The notice leads where the paper's task does: to its case's desk, else to `url` or the paper's own page."""
     kind = dispatch.paper_kind
     url = kind.desk_url(dispatch) or url or dispatch.get_absolute_url()
-    tell(user, f"{words}：{kind.notice_name(dispatch)}", url, [(task, dispatch)])
+    tell(user, mailable(f"{words}：{kind.notice_name(dispatch)}"), url, [(task, dispatch)])
 
 
 def why_not_approver(dispatch: Dispatch, row: Any, user: User, on: date) -> str:

@@ -13,6 +13,7 @@ from nerima_core.dispatches.services import approvals
 from nerima_core.dispatches.services.addressees import drafter_or_successors
 from nerima_core.dispatches.services.rows import of_draft, save
 from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.services import tell
 
 ACTION = "drop_orphan"
@@ -49,7 +50,7 @@ def drop_orphan(kind: PaperKind, key: int) -> None:
         if dispatch.approval in SUBMITTED:
             words = f"{REASON}、下書きと決裁依頼を取りやめました：{kind.notice_name(dispatch)}"
             for user in drafter_or_successors(dispatch):
-                tell(user, words, dispatch.get_absolute_url())
+                tell(user, mailable(words), dispatch.get_absolute_url())
         comment = dispatch.comment  # why the head returned it is often why its subject was cancelled
         approvals.reset(dispatch)
         dispatch.status, dispatch.comment = Status.DROPPED, comment

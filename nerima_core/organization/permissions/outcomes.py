@@ -16,6 +16,8 @@ class Subject:
     page         a route and its argument, where the row has no URL of its own
     request      the action by which somebody asks; whoever last did it is notified, in whatever department
     lead         the path and subject of a row that it may take a step with, whose notice then stands for both
+    mail_name    a format string for the mail, in which `name` is the harmless name (notices.harmless_names)
+    named_by     leads to the row whose harmless name that is, if it is not this one
     """
 
     model: str
@@ -24,11 +26,15 @@ class Subject:
     page: tuple[str, str] | None = None
     request: str = ""
     lead: tuple[str, Subject] | None = None
+    mail_name: str = "{name}"
+    named_by: str = ""
 
 
 @dataclass(frozen=True)
 class Outcome:
     """`words` follow the subject's name, and then those of the `facts` (label: path) that the row has.
+
+    The mail has the `facts` too, so they are only dates, numbers and choices. It never has the `typed_facts`.
 
     An action may write several rows, and a row twice. The write that counts is the one that alters the field
     `changes` (to the value `to`, if given); without `changes`, any.
@@ -40,6 +46,7 @@ class Outcome:
     subject: Subject
     words: str
     facts: Mapping[str, str] = field(default_factory=dict)
+    typed_facts: Mapping[str, str] = field(default_factory=dict)
     changes: str = "status"
     to: str = ""
     task: str = ""
@@ -52,37 +59,66 @@ _ACTIVITY = Subject(
     "業務「{row.name}」{row.matter}",
     page=("view_activity", "activity_id"),
     request="submit_activity",
+    mail_name="業務「{name}」{row.matter}",
 )
 _FILE_NAME, _FILE_PAGE = "個人情報ファイル「{row.name}」{row.matter}", ("view_personalfile", "file_id")
 _LEAD = ("filed_with", _ACTIVITY)
 _FILE = Subject(
-    "file_register.PersonalFileVersion", _FILE_NAME, page=_FILE_PAGE, request="submit_personal_file", lead=_LEAD
+    "file_register.PersonalFileVersion",
+    _FILE_NAME,
+    page=_FILE_PAGE,
+    request="submit_personal_file",
+    lead=_LEAD,
+    mail_name="個人情報ファイル「{name}」{row.matter}",
 )
 _ENTRY = Subject(
-    "file_register.PublicEntry", "個人情報ファイル「{row.version.name}」", ("version.department",), _FILE_PAGE
+    "file_register.PublicEntry",
+    "個人情報ファイル「{row.version.name}」",
+    ("version.department",),
+    _FILE_PAGE,
+    mail_name="個人情報ファイル「{name}」",
+    named_by="version",
 )
-_PROPOSAL = Subject("records.Proposal", "案件「{row.title}」", ("owner",), ("view_proposal", "pk"))
+_PROPOSAL = Subject(
+    "records.Proposal", "案件「{row.title}」", ("owner",), ("view_proposal", "pk"), mail_name="案件「{name}」"
+)
 _RETURNED = replace(_PROPOSAL, page=("resume_proposal", "pk"))
 _USE = Subject(
     "records.OutOfPurposeUseVersion",
     "案件「{row.proposal.title}」",
     ("proposal.owner",),
     ("view_proposal", "proposal_id"),
+    mail_name="案件「{name}」",
+    named_by="proposal",
 )
 # An incident is named by its number: its title may tell of a person, and a notice leaves by mail.
 _INCIDENT = Subject(
-    "incidents.Incident", "事故{row.receipt_number}", ("department", "departments"), request="report_incident"
+    "incidents.Incident",
+    "事故{row.receipt_number}",
+    ("department", "departments"),
+    request="report_incident",
+    mail_name="事故{name}",
 )
-_STATEMENT = Subject("incidents.Statement", "事故{row.incident.receipt_number}", ("incident.department", "shares"))
+_STATEMENT = Subject(
+    "incidents.Statement",
+    "事故{row.incident.receipt_number}",
+    ("incident.department", "shares"),
+    mail_name="事故{name}",
+    named_by="incident",
+)
 _AUDIT = Subject("audits.Audit", "{row}")
-_FINDING = Subject("audits.AuditFinding", "{row.outside_name}の指摘事項", request="report_improvement")
+_FINDING = Subject(
+    "audits.AuditFinding", "{row.outside_name}の指摘事項", request="report_improvement", mail_name="{name}の指摘事項"
+)
 _SELF_CHECK = Subject("safeguards.SelfCheck", "{row}")
-_REMEDY = Subject("safeguards.SelfCheckAnswer", "自己点検の改善事項「{row}」", request="report_remedy")
+_REMEDY = Subject(
+    "safeguards.SelfCheckAnswer", "自己点検の改善事項「{row}」", request="report_remedy", mail_name="自己点検の改善事項"
+)
 _ASSESSMENT = Subject("assessments.Assessment", "{row}", ("work.departments",), ("view_assessedwork", "work_id"))
-_FOLLOW_UP = Subject("councils.FollowUp", "審議会の要対応事項")
+_FOLLOW_UP = Subject("councils.FollowUp", "審議会の要対応事項", mail_name="審議会の要対応事項")
 _REFERRAL = Subject("complaints.ComplaintReferral", "{row}", request="refer_complaint")
-_ANOMALY = Subject("safeguards.LogReview", "{row}のログの異常", ("system.department",))
-_PLAN = Subject("registry.PlanChange", "{row}", request="submit_plan_change")
+_ANOMALY = Subject("safeguards.LogReview", "{row}のログの異常", ("system.department",), mail_name="{name}のログの異常")
+_PLAN = Subject("registry.PlanChange", "{row}", request="submit_plan_change", mail_name="予定の変更の申請")
 
 _UNREGISTERED = "の登録が取り消され、情報公開課の審査待ちに戻りました。"
 _ENTERED = f"の公表が登録されました。{PENDING}"
@@ -112,7 +148,7 @@ OUTCOMES: dict[str, Outcome] = {
     "withdraw_plan_change": Outcome(
         _PLAN,
         "は、差戻しまたは取下げにより終了しました。予定は変わりません。",
-        {"理由": "return_reason"},
+        typed_facts={"理由": "return_reason"},
         handlers=_REVIEWERS,
     ),
     "undo_plan_change": Outcome(_PLAN, "の受理が取り消され、元の予定に戻りました。"),

@@ -61,12 +61,14 @@ class Alert:
         return self.source.calendar.label if self.deadline and self.source.calendar else self.source.title
 
     def __str__(self) -> str:
-        what = f"{self.label}「{self.source.notice_name(self.item, self.task.title)}」"
+        """Return the line as a mail may have it."""
+        name = self.task.outside_title or self.source.outside_name(self.item)
+        what = f"{self.label}「{name}」" if name else self.label
         if self.deadline is None:
             return f"{what}：{self.task.verb}"
         day = format_date(self.deadline, "weekday")
-        name = "目安" if self.task.is_guideline else "期限"
-        when = f"の{name}（{day}）を経過しました" if self.is_late else f"の{name}は、{day}です"
+        noun = "目安" if self.task.is_guideline else "期限"
+        when = f"の{noun}（{day}）を経過しました" if self.is_late else f"の{noun}は、{day}です"
         if until := self.source.countdown(self.deadline).until:  # the home counts to this day
             when += f"。閉庁日のため、{format_date(until, 'weekday')}までに対応してください"
         return f"{what}{when}。つぎの処理：{self.task.verb}"
@@ -100,10 +102,13 @@ def _deadlines(source: TaskSource, item: object, task: Task | None) -> Iterator[
     """The calendar knows all of an item's, also before it is a task (`task` is None); else the task knows its own."""
     if task and task.is_awaited and not source.is_legal:
         return
-    dues = [due for due in source.dates(item) if not due.is_event]
+    dues = [due for due in source.outside_dates(item) if not due.is_event]
     for due in dues:
         line = task or Task("", "", verb=source.verb)
-        yield due.day, replace(line, title=due.title, url=due.url, is_guideline=due.is_guideline)
+        yield (
+            due.day,
+            replace(line, title=due.title, outside_title=due.outside_title, url=due.url, is_guideline=due.is_guideline),
+        )
     if not dues and task and task.countdown and task.day:
         yield task.day, task
 

@@ -208,10 +208,10 @@ def cancelled_dues(user: User, day: date) -> list[Due]:
     """Return the entries that a calendar file must take back."""
     sources = [source for source in sources_for(user, day) if source.is_on() and source.is_in_calendar()]
     return [
-        replace(due, is_cancelled=True, outside_title=f"（中止）{source.notice_name(item, due.title)}")
+        replace(due, is_cancelled=True, outside_title=f"（中止）{due.outside_title}")
         for source in sources
         for item in source.cancelled_items()
-        for due in source.dates(item)
+        for due in source.outside_dates(item)
     ]
 
 
@@ -221,7 +221,5 @@ def _dates(sources: list[TaskSource]) -> list[Due]:
 
 def _read_dates(source: TaskSource) -> list[Due]:
     return [
-        replace(due, is_legal=source.is_legal, outside_title=source.notice_name(item, due.title))
-        for item in source.calendar_items()
-        for due in source.dates(item)
+        replace(due, is_legal=source.is_legal) for item in source.calendar_items() for due in source.outside_dates(item)
     ]

@@ -12,6 +12,7 @@ from django.utils import timezone
 
 from nerima_core.common import failures, municipality
 from nerima_core.history.models import TrackedModel
+from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.models import Notice, Reminder
 from nerima_core.notices.services import tell
 from nerima_core.organization.charge_holders import holders
@@ -143,7 +144,8 @@ class _Delivery:
             today = key_of(f"{kind.name} {self.day}")
             is_urgent = kind is Kind.LEGAL or any(one.deadline == self.day or one.source.is_urgent for one in news)
             if news and (today not in self.recorded or is_urgent or not self.is_round):
-                tell(self.user, *_notice(kind, news), _tasks(news))
+                text, url = _notice(kind, news)
+                tell(self.user, mailable(text), url, _tasks(news))
                 marks[today] = self.day
                 done += news
                 sent += news

@@ -4,7 +4,7 @@ from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, 
 from dataclasses import dataclass, replace
 from datetime import date, time, timedelta
 from enum import Enum, auto
-from functools import reduce
+from functools import cached_property, reduce
 from operator import attrgetter, or_
 from typing import Any, cast
 
@@ -17,6 +17,7 @@ from django.utils.text import Truncator
 from nerima_core.common.countdown import Countdown
 from nerima_core.common.working_days import rolled
 from nerima_core.history.models import TrackedModel
+from nerima_core.notices.harmless_names import HarmlessNames
 from nerima_core.organization import modules, rules
 from nerima_core.organization.models import Department, Role, User
 from nerima_core.web.tasks.arrivals import first_written
@@ -64,6 +65,7 @@ class Task:
     is_guideline: bool = False  # its day is a guideline (目安) for a legal duty, and not a day that the law names
     is_handed_over: bool = False  # a 照会 or its answer has reached the user: it is a row, whatever its day
     not_before: date | None = None  # its target day is no earlier: the deadline of what must be done first
+    outside_title: str = ""  # for mail, where its row's harmless name says too little. It must have no typed text
     approvals: Collection[str] = ()  # the keys of the tasks to approve the papers by which it is done
 
 
@@ -90,7 +92,7 @@ class Due:
     part: str = ""  # tells several deadlines of one row apart, and stays when the row is edited
     is_legal: bool = False  # as its source is
     is_guideline: bool = False  # as of a task
-    outside_title: str = ""  # for a calendar file; `queries.dues` sets it
+    outside_title: str = ""  # for mail and calendar files, without typed text; by default its row's harmless name
     identity: str = ""  # names its subject in a calendar file, where `url` changes with each version
     starts_at: time | None = None
     ends_at: time | None = None
@@ -125,7 +127,7 @@ class TaskSource:
     except_roles: Collection[str] = ()
     staff_roles: Collection[str] = (Role.CLERK,)  # to whom the head of their 課 leaves it
 
-    # Format strings over `row`. The calendar may use `{name}`.
+    # Format strings over `row`. The calendar may use `{name}`. Mail and calendar files get `outside_name` instead.
     name, detail, calendar_name = "{row}", "", "{name}"
     page = ""  # the route of the case's page, where the row has no URL of its own
     due = ""  # the field of its day, which may lie across a relation
@@ -300,13 +302,21 @@ class TaskSource:
         """Return the URL under which its reminders are recorded. Under a new one they would be sent again."""
         return task.url
 
-    def notice_name(self, item: Any, title: str) -> str:
-        """`title` as it leaves by mail or in a calendar file: with the row's `outside_name`, where it has one."""
-        row = row_of(item)
-        if not (outside := str(getattr(row, "outside_name", ""))):
-            return title
-        before, name, after = title.rpartition(self.name.format(row=row) or title)
-        return f"{before}{outside}{after}" if name else outside
+    def outside_name(self, item: Any) -> str:
+        """Return what mail and calendar files call `item`: its row's harmless name, or nothing if it has none.
+
+        They never get a task's title or detail, which may contain what somebody typed.
+        """
+        return self.harmless_names.of(row_of(item))
+
+    @cached_property
+    def harmless_names(self) -> HarmlessNames:
+        return HarmlessNames()
+
+    def outside_dates(self, item: Any) -> Iterator[Due]:
+        """Yield the `dates` of `item`, each with an `outside_title`."""
+        for due in self.dates(item):
+            yield replace(due, outside_title=due.outside_title or self.outside_name(item))
 
     # For the declarations to call.
 
@@ -333,6 +343,8 @@ class TaskSource:
         """The declared calendar entry of `row`, but for `fields`; none without a day."""
         if fields.setdefault("day", self.day_of(row)) and self.calendar:
             fields.setdefault("title", self.calendar_name.format(row=row, name=self.name.format(row=row)))
+            if "outside_title" not in fields and "{row" not in self.calendar_name and (name := self.outside_name(row)):
+                fields["outside_title"] = self.calendar_name.format(name=name)
             if "departments" not in fields:
                 fields["departments"] = department_names(row)
             yield Due(category=self.calendar, url=self.url_of(row), **fields)

@@ -39,7 +39,7 @@ def calendar_file(found: Iterable[Due], absolute: Callable[[str], str]) -> bytes
         _add_times(event, due)
         if due.is_cancelled:
             event.add("status", "CANCELLED")
-        event.add("summary", f"【{due.category.label}】{due.outside_title}")
+        event.add("summary", f"【{due.category.label}】{due.outside_title or due.department}")
         event.add("url", url)
         event.add("description", f"{url}\n{due.description}".strip())
         if location := due.place or due.department:

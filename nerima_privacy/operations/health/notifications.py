@@ -9,6 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.common import failures
+from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.services import tell
 from nerima_core.organization.charge_holders import holders
 from nerima_core.organization.models import Role
@@ -48,7 +49,7 @@ def _notify(problem: Problem, now: datetime) -> None:
     if people := holders(ROLES, timezone.localdate(now)):
         cache.set(_key(problem.code), now.isoformat(), None)
         for user in people:
-            tell(user, f"{problem.fact}{problem.remedy}", url_of(problem))
+            tell(user, mailable(f"{problem.fact}{problem.remedy}"), url_of(problem))
 
 
 def _key(code: str) -> str:

@@ -9,6 +9,7 @@ from django.db import transaction
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
+from nerima_core.notices.mail_text import mailable
 from nerima_core.organization import locks, rules
 from nerima_core.organization.models import Department
 from nerima_privacy.reports.models import CommissionMatter, MatterKind, VisitedDepartment, VisitFinding
@@ -100,7 +101,7 @@ def improve_visit_finding(
 def _notify(row: VisitFinding, on: date, actor: Actor) -> None:
     if row.department and not row.improved_on:
         words = "個人情報保護委員会の指摘事項について、改善状況を入力してください。"
-        tell_department(row, words, on, actor, task="visit_findings")
+        tell_department(row, mailable(words), on, actor, task="visit_findings")
 
 
 def _locked(matter: CommissionMatter, actor: Actor, action: str) -> CommissionMatter:

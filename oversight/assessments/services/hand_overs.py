@@ -5,6 +5,7 @@ from contextlib import contextmanager
 from datetime import date
 
 from nerima_core.history.writing import Actor
+from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.models import Notice
 from nerima_core.notices.services import mark_read, tell
 from nerima_core.organization.charge_holders import holders
@@ -26,7 +27,7 @@ def handing_on(row: Assessment, on: date, actor: Actor) -> Iterator[None]:
     mark_read(Notice.objects.filter(tasks=Notice.task_key(_STEP, row)).values_list("pk", flat=True))
     for user in holders([Role.OFFICE], on) if step and actor.pk else ():
         if user.pk != actor.pk:
-            tell(user, f"{row}のつぎの手順は、{step}です。", row.work.get_absolute_url(), [(_STEP, row)])
+            tell(user, mailable(f"{row}のつぎの手順は、{step}です。"), row.work.get_absolute_url(), [(_STEP, row)])
 
 
 def _step_of_the_office(pk: int, on: date) -> str:

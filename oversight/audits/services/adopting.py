@@ -12,6 +12,7 @@ from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.links import Link
 from nerima_core.history.verifying import BROKEN, check
 from nerima_core.history.writing import SYSTEM
+from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.services import tell
 from nerima_core.organization.charge_holders import holders
 from nerima_core.organization.models import Role
@@ -53,5 +54,5 @@ def adopt_links(key: str, *, reason: str, at: datetime) -> int:
     }
     chain.append(connection, [(adoptions.TABLE, number, chain.content_of(adoptions.TABLE, number, values))])
     for user in holders([Role.AUDITOR, Role.OFFICE], timezone.localdate(at)):
-        tell(user, summary, reverse("trail_check_list"))
+        tell(user, mailable(summary, in_mail=f"履歴{len(links):,}件が追認されました。"), reverse("trail_check_list"))
     return len(links)

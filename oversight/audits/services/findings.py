@@ -10,6 +10,7 @@ from nerima_core.files import services as files
 from nerima_core.files.forms import Upload
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
+from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.services import tell
 from nerima_core.organization.charge_holders import holders
 from nerima_core.organization.models import Role, User
@@ -106,7 +107,7 @@ def move_finding_due(finding: AuditFinding, *, due_on: date, reason: str, actor:
     row.store_as(actor, action="move_finding_due", reason=reason, due_on=due_on)
     if row.department is not None:
         words = f"監査の指摘事項の改善の期限は、{format_date(due_on)}になりました。"
-        tell_department(row, words, on, actor, task="audit_findings")
+        tell_department(row, mailable(words), on, actor, task="audit_findings")
     return row
 
 
@@ -136,7 +137,12 @@ def report_improvement(
         raise ValidationError({"proof": "改善を示す資料（規程、写真、記録の写しなど）を添付してください。"})
     row.status, row.return_reason = FindingStatus.REPORTED, ""
     for user in (one for one in holders([Role.AUDITOR], on) if actor.pk and one != actor):
-        tell(user, f"{row.outside_name}の改善の報告があります。", row.get_absolute_url(), [("audit_findings", row)])
+        tell(
+            user,
+            mailable(f"{row.outside_name}の改善の報告があります。"),
+            row.get_absolute_url(),
+            [("audit_findings", row)],
+        )
     return row.store_as(actor, action="report_improvement", improvement=improvement, improved_on=improved_on)
 
 

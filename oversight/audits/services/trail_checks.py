@@ -14,6 +14,7 @@ from nerima_core.history.snapshots import snapshot
 from nerima_core.history.verifying import SPOILT, Fault, verify
 from nerima_core.history.writing import SYSTEM, Actor
 from nerima_core.notices import jobs
+from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.models import UNFINISHED, Job
 from nerima_core.notices.progress import Progress
 from nerima_core.notices.services import mail, tell
@@ -97,10 +98,10 @@ def _written(row: TrailCheck, actor: Actor) -> TrailCheck:
     row.store_as(actor, action="check_trail")
     day = timezone.localdate(row.begun_at)
     if not row.fault_count:
-        mail(holders([Role.AUDITOR], day), "履歴の検証用ハッシュ値", f"{_KEEP_THIS}\n\n{row.anchor}")
+        mail(holders([Role.AUDITOR], day), "履歴の検証用ハッシュ値", mailable(f"{_KEEP_THIS}\n\n{row.anchor}"))
     elif before is None or before.found != row.found:
         for user in holders([Role.OFFICE, Role.AUDITOR], day):
-            tell(user, f"履歴の検証で、異常が{row.fault_count:,}件見つかりました。", row.get_absolute_url())
+            tell(user, mailable(f"履歴の検証で、異常が{row.fault_count:,}件見つかりました。"), row.get_absolute_url())
     return row
 
 

@@ -12,6 +12,7 @@ from nerima_core.common.wareki import format_date
 from nerima_core.history import bulk
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
+from nerima_core.notices.mail_text import mailable
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from oversight.safeguards.board.scopes import Scope
@@ -73,7 +74,7 @@ def send_self_checks(plan: SafeguardPlan, *, actor: Actor, on: date) -> None:
 
 def _ask(sheet: SelfCheck, due_on: date, on: date, actor: Actor) -> None:
     words = f"{sheet.plan.year_label}の自己点検に、{format_date(due_on)}までに回答してください。"
-    tell_department(sheet, words, on, actor, task="self_checks")
+    tell_department(sheet, mailable(words), on, actor, task="self_checks")
 
 
 @transaction.atomic

@@ -9,6 +9,7 @@ from django.utils import timezone
 from nerima_core.common import failures, municipality
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM, Actor
+from nerima_core.notices.mail_text import with_note
 from nerima_core.notices.services import tell
 from nerima_core.organization import modules
 from nerima_core.organization.charge_holders import SECTION_STAFF, holders
@@ -54,7 +55,7 @@ def _remind(plan: SafeguardPlan, rows: Iterable[Row], note: str, actor: Actor, o
     told, without = 0, []
     for row in rows:
         people = holders(SECTION_STAFF, on, row.department)
-        text = f"{plan}に、未完了のものがあります。{row.owed_words}。{note}"
+        text = with_note(f"{plan}に、未完了のものがあります。", f"{row.owed_words}。{note}")
         if not people:
             without.append(row.department.full_name)
             continue

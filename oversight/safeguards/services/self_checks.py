@@ -14,6 +14,7 @@ from nerima_core.files.forms import Upload
 from nerima_core.history import bulk
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
+from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.services import tell
 from nerima_core.organization import paper_approvals
 from nerima_core.organization.charge_holders import holders
@@ -83,7 +84,7 @@ def submit_self_check(sheet: SelfCheck, *, actor: Actor, on: date) -> SelfCheck:
     sheet.store_as(actor, action="submit_self_check", status=CheckStatus.AWAITING_HEAD, return_reason="")
     for head in holders([Role.HEAD], on, sheet.department):
         if head != actor:
-            tell(head, f"{sheet}の承認依頼があります。", sheet.get_absolute_url(), [("self_checks", sheet)])
+            tell(head, mailable(f"{sheet}の承認依頼があります。"), sheet.get_absolute_url(), [("self_checks", sheet)])
     return sheet
 
 
@@ -169,7 +170,7 @@ def move_remedy_due(row: SelfCheckAnswer, *, due_on: date, reason: str, actor: A
         raise ValidationError({"due_on": "改善の期限は、本日以後の日にしてください。"})
     row.store_as(actor, action="move_remedy_due", reason=reason, due_on=due_on)
     words = f"自己点検の改善の期限は、{format_date(due_on)}になりました。"
-    tell_department(row, words, on, actor, task="self_check_remedies")
+    tell_department(row, mailable(words), on, actor, task="self_check_remedies")
     return row
 
 

@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import date, timedelta
 from typing import NamedTuple, cast
 
-from django.db.models import QuerySet
+from django.db.models import Model, QuerySet
 from django.urls import reverse, reverse_lazy
 
 from nerima_core.common.countdown import Countdown
@@ -25,6 +25,7 @@ class Line(NamedTuple):
     is_own: bool
     task: Task
     department: str = ""
+    row: Model | None = None  # the entry that does not fit, if the line is about only one
 
 
 class Misfits(TaskSource):
@@ -50,7 +51,7 @@ class Misfits(TaskSource):
                 together[mine, its[0].url] += together.pop((mine, key))
         waited_for = {CHANGE} if is_office else {CHANGE, OFFICE}
         lines = [
-            Line(mine, _task(its, url, self.day, waited_for, is_own=mine), _department(its))
+            Line(mine, _task(its, url, self.day, waited_for, is_own=mine), _department(its), _only_row(its))
             if url
             else Line(mine, _summary(its, mine))
             for (mine, url), its in together.items()
@@ -62,6 +63,9 @@ class Misfits(TaskSource):
 
     def task(self, row: Line) -> Task:
         return row.task
+
+    def outside_name(self, item: Line) -> str:
+        return self.harmless_names.of(item.row)
 
     def reminded_url(self, task: Task) -> str:
         return task.url.partition("&task=")[0]
@@ -89,6 +93,10 @@ def _line_key(misfit: Misfit, side: str) -> str:
     if misfit.is_inherited:
         return ""
     return reverse("misfit_list", query={"cause": misfit.cause.key, "task": side}) if misfit.cause else misfit.url
+
+
+def _only_row(misfits: Sequence[Misfit]) -> Model | None:
+    return misfits[0].row if len({one.url for one in misfits}) == 1 else None
 
 
 def _department(misfits: Sequence[Misfit]) -> str:

@@ -8,6 +8,7 @@ from django.db import IntegrityError, transaction
 from nerima_core.common import fiscal_year
 from nerima_core.history.bulk import create_all_as, save_all_as
 from nerima_core.history.writing import Actor
+from nerima_core.notices.mail_text import mailable
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
 from nerima_core.organization.models import User
@@ -76,7 +77,7 @@ def _read(disposal: Disposal, actor: Actor, action: str, on: date) -> list[Dispo
     create_all_as(sorted(new, key=lambda item: (item.kind, item.document)), actor, action=action)
     words = f"{disposal}に、課の文書があります。保存の延長が必要な文書がないか、確認してください。"
     for item in {one.department_id: one for one in new if one.department_id != disposal.department_id}.values():
-        tell_department(item, words, on, actor, task="disposal_parts")
+        tell_department(item, mailable(words), on, actor, task="disposal_parts")
     return [*changed, *new]
 
 

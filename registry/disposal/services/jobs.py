@@ -10,6 +10,7 @@ from nerima_core.common import failures, write_lock
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM, Actor
 from nerima_core.notices import jobs
+from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.models import UNFINISHED, Job
 from nerima_core.notices.progress import Progress
 from nerima_core.notices.services import tell
@@ -59,7 +60,7 @@ def _notify_decider(disposal: Disposal) -> None:
     if spared := disposal.items.spared().count():
         words += f"決定の後に廃棄の対象でなくなった文書が{spared:,}件あります。"
     decision = disposal.history.filter(action=ACTION).earliest("history_id")
-    tell(User.objects.get(pk=decision.history_user_id), words, disposal.get_absolute_url())
+    tell(User.objects.get(pk=decision.history_user_id), mailable(words), disposal.get_absolute_url())
 
 
 def _carry_out(disposal: Disposal, actor: Actor, progress: Progress) -> Disposal:

@@ -13,6 +13,7 @@ from nerima_core.common import regime
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM, Actor, Write
+from nerima_core.notices.mail_text import mailable
 from nerima_core.organization import rules
 from nerima_core.organization.locks import lock_parents, locked
 from nerima_core.organization.models.departments import heir_for
@@ -194,7 +195,7 @@ def abolish_personal_file(
     file.store_as(actor, action="abolish_personal_file", reason=reason)
     text = f"個人情報ファイル「{version.name}」の廃止が登録されました（廃止の日：{format_date(on)}）。"
     if notify:
-        notify_departments([version.department], text, reverse("view_personalfile", args=[file.pk]), actor)
+        notify_departments([version.department], mailable(text), reverse("view_personalfile", args=[file.pk]), actor)
     return version
 
 

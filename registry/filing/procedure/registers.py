@@ -13,6 +13,7 @@ from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.history.errors import DomainError
 from nerima_core.history.versions import too_early
 from nerima_core.history.writing import Actor, Write
+from nerima_core.notices.mail_text import about, named
 from nerima_core.notices.services import tell
 from nerima_core.organization import rules
 from nerima_core.organization.charge_holders import holders
@@ -270,7 +271,8 @@ class Register(Timeline):
 
     def notify(self, version: Any, words: str, actor: Actor, departments: Iterable[Department] = ()) -> None:
         """Tell the clerks and heads of `departments`, else of the version's, but not the actor."""
-        notify_departments(departments or [version.department], self.title(version) + words, self.url(version), actor)
+        text = about(named(self.noun, version), words)
+        notify_departments(departments or [version.department], text, self.url(version), actor)
 
     def concerned(self, last: Any, on: date) -> list[Department]:
         """The departments that a 廃止 from `on` concerns."""

@@ -132,7 +132,9 @@ class RequestedPapers(Proposals):
     queryset = Proposal.objects.exclude(paper_due_on=None)
 
     def dates(self, row: Proposal) -> Iterator[Due]:
-        return self.entry(row, title=f"資料の提出：{row}", part="paper")
+        return self.entry(
+            row, title=f"資料の提出：{row}", outside_title=f"資料の提出：{self.outside_name(row)}", part="paper"
+        )
 
 
 @register

@@ -105,7 +105,8 @@ class Endings(TaskSource):
     def dates(self, row: RecordVersion) -> Iterator[Due]:
         identity = f"{self.kind.code} {row.serializable_value(self.kind.identity)}"
         title = f"{self.kind.short}：{row.shown_title}"
-        return self.entry(row, title=title, departments=[row.owner.full_name], identity=identity)
+        outside = f"{self.kind.short}：{self.outside_name(row)}"
+        return self.entry(row, title=title, outside_title=outside, departments=[row.owner.full_name], identity=identity)
 
 
 class EndingsToAsk(Endings):

@@ -13,6 +13,7 @@ from django.utils import timezone
 from nerima_core.common import fiscal_year, write_lock
 from nerima_core.history import bulk
 from nerima_core.history.errors import DomainError
+from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.services import tell
 from nerima_core.organization import paper_approvals, rules
 from nerima_core.organization.charge_holders import holders
@@ -117,7 +118,7 @@ def request_renewal(batch: RenewalBatch, *, actor: User) -> RenewalBatch:
     for head in holders([Role.HEAD], timezone.localdate(), _department(batch, actor)):
         if head.pk != actor.pk:
             text = f"「{batch}」（{len(lines)}件）の承認依頼があります。"
-            tell(head, text, batch.get_absolute_url(), [("renewals_to_approve", batch)])
+            tell(head, mailable(text), batch.get_absolute_url(), [("renewals_to_approve", batch)])
     return _save(batch, "request_renewal", actor)
 
 

@@ -10,6 +10,7 @@ from django.utils import timezone
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
+from nerima_core.notices.mail_text import about, mailable, named
 from nerima_core.notices.services import tell
 from nerima_core.organization.charge_holders import holders
 from nerima_core.organization.locks import locked
@@ -37,7 +38,7 @@ def request_paper(proposal: Proposal, *, due_on: date, actor: Actor, text: str =
     if (proposal.paper_due_on, proposal.paper_request) != (due_on, text):
         proposal.store_as(actor, action="request_paper", paper_due_on=due_on, paper_request=text)
         words = f"の資料の提出依頼があります（{format_date(due_on)}まで）。"
-        tell_department(proposal, words, actor=actor, task="requested_papers")
+        tell_department(proposal, mailable(words), actor=actor, task="requested_papers")
     return proposal
 
 
@@ -72,7 +73,7 @@ def submit_papers(proposal: Proposal, *, actor: Actor) -> Proposal:
     url = reverse("view_proposal", args=[proposal.pk])
     for user in holders([Role.SECRETARIAT], today) or holders([Role.OFFICE], today):
         if user != actor:
-            tell(user, f"案件「{proposal.title}」の資料が提出されました。", url)
+            tell(user, about(named("案件", proposal), mailable("の資料が提出されました。")), url)
     return proposal
 
 

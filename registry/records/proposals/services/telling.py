@@ -7,6 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.history.writing import Actor, SystemActor
+from nerima_core.notices.mail_text import about, mailable, named
 from nerima_core.notices.services import tell
 from nerima_core.organization.charge_holders import holders
 from nerima_core.organization.models import Department, Role
@@ -24,12 +25,19 @@ def tell_department(proposal: Proposal, words: str, *, actor: Actor, task: str =
 
 def ask_head(proposal: Proposal, *, actor: Actor) -> None:
     """Notify the department's heads of a 承認依頼."""
-    _notify([Role.HEAD], proposal.department, proposal, "の承認依頼があります。", actor, [("to_approve", proposal)])
+    _notify(
+        [Role.HEAD],
+        proposal.department,
+        proposal,
+        mailable("の承認依頼があります。"),
+        actor,
+        [("to_approve", proposal)],
+    )
 
 
 def ask_provider(proposal: Proposal, department: Department, *, actor: Actor) -> None:
     """Notify a department that it has to confirm a 目的外利用 of its information."""
-    words = "の目的外利用について、提供課の確認を求められています。"
+    words = mailable("の目的外利用について、提供課の確認を求められています。")
     uses = OutOfPurposeUseVersion.objects.filter(proposal=proposal, providing_department=department)
     _notify([Role.CLERK, Role.HEAD], department, proposal, words, actor, [("confirmations", one) for one in uses])
 
@@ -57,6 +65,7 @@ def _notify(
 ) -> None:
     if isinstance(actor, SystemActor):
         return
+    text = about(named("案件", proposal), words)
     for user in holders(roles, timezone.localdate(), department):
         if user.pk != actor.pk:
-            tell(user, f"案件「{proposal.title}」{words}", reverse("view_proposal", args=[proposal.pk]), tasks)
+            tell(user, text, reverse("view_proposal", args=[proposal.pk]), tasks)

@@ -11,6 +11,7 @@ from django.utils import timezone
 
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
+from nerima_core.notices.mail_text import mailable, named
 from nerima_core.notices.services import tell
 from nerima_core.organization.charge_holders import holders
 from nerima_core.organization.locks import locked
@@ -201,7 +202,8 @@ def _write(inquiry: Inquiry, kind: EntryKind, text: str, actor: User, action: st
 
 def _tell(inquiry: Inquiry, party: str, words: str, actor: Actor) -> None:
     """Everybody of that side but the one who writes."""
-    text = f"{words}：案件「{inquiry.proposal}」（{inquiry.subject}）"
+    proposal = named("案件", inquiry.proposal)
+    text = mailable(f"{words}：{proposal}（{inquiry.subject}）", in_mail=f"{words}：{proposal.in_mail}")
     if party in _ROLES:
         people = holders(_ROLES[Party(party)], timezone.localdate())
     else:

@@ -11,6 +11,7 @@ from nerima_core.common import fiscal_year
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
+from nerima_core.notices.mail_text import with_note
 from nerima_core.organization import rules
 from registry.records.models import SheetStatus, Survey, SurveyPolicy, SurveyRow, SurveySheet
 from registry.records.surveys import surveys
@@ -152,7 +153,9 @@ def return_survey(sheet: SurveySheet, *, reason: str, actor: Actor, on: date) ->
         raise DomainError("この状況調査は締め切られています。回答するには、調査の担当に再開を依頼してください。")
     sheet.status, sheet.submitted_on, sheet.return_reason = SheetStatus.DRAFT, None, reason
     sheet.store_as(actor, action="return_survey", reason=reason)
-    tell_department(sheet, f"{sheet.survey}の調査票が返却されました。理由：{reason}", on, actor, task="surveys")
+    tell_department(
+        sheet, with_note(f"{sheet.survey}の調査票が返却されました。", f"理由：{reason}"), on, actor, task="surveys"
+    )
     return sheet
 
 

@@ -4,6 +4,7 @@ from django.utils import timezone
 
 from nerima_core.common.municipality import localize
 from nerima_core.history.writing import Write
+from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.services import tell
 from nerima_core.organization.charge_holders import holders, roles_for
 from nerima_core.organization.models import Role
@@ -25,7 +26,7 @@ def announce_correction(record: RecordVersion) -> None:
             f"反映されません。回答も誤りであれば、{localize('情報公開課')}が{reopen}調査票を返却し、所管課が再提出します。"
         )
         for user in {*holders([Role.OFFICE], today), *holders(roles_for(row.sheet), today, row.sheet.department)}:
-            tell(user, words, row.sheet.get_absolute_url())
+            tell(user, mailable(words), row.sheet.get_absolute_url())
 
 
 def follow_period(record: RecordVersion, write: Write) -> None:

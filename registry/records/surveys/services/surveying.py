@@ -12,6 +12,7 @@ from nerima_core.common.wareki import format_date
 from nerima_core.history.bulk import create_all_as
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
+from nerima_core.notices.mail_text import mailable, with_note
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
 from nerima_core.organization.models import Department
@@ -50,7 +51,7 @@ def open_survey(*, year: int, due_on: date, actor: Actor, on: date, source_note:
         sheet = SurveySheet(survey=survey, department=department)
         sheet.store_as(actor, action="open_survey")
         _add_rows(sheet, due, actor, "open_survey")
-        words = f"{survey}が始まりました。回答期限は{format_date(due_on)}です。"
+        words = mailable(f"{survey}が始まりました。回答期限は{format_date(due_on)}です。")
         tell_department(sheet, words, on, actor, task="surveys")
     return survey
 
@@ -154,6 +155,6 @@ def reopen_survey(survey: Survey, *, due_on: date, reason: str, actor: Actor, on
 def _set_due(survey: Survey, due_on: date, action: str, reason: str, actor: Actor, on: date) -> Survey:
     move_due(survey, due_on, action=action, reason=reason, actor=actor, on=on)
     for sheet in survey.sheets.filter(status=SheetStatus.DRAFT).select_related("department__parent"):
-        words = f"{survey}の回答期限は、{format_date(due_on)}になりました。理由：{reason}"
+        words = with_note(f"{survey}の回答期限は、{format_date(due_on)}になりました。", f"理由：{reason}")
         tell_department(sheet, words, on, actor, task="surveys")
     return survey

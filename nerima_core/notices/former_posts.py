@@ -1,0 +1,39 @@
+"""Hides the typed words of the notices that a user received in a post that they no longer hold."""
+
+from datetime import date, datetime, time
+from itertools import pairwise
+
+from django.db.models import Case, Q, QuerySet, TextField, When
+from django.utils import timezone
+
+from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Assignment, User
+
+
+def with_readable_text(notices: QuerySet[Notice], user: User) -> QuerySet[Notice]:
+    """Annotate `readable_text`: the whole text, or only that of the mail if `user` has since lost a role or a 課."""
+    readable = Case(When(_sent_in_former_post(user), then="mail_text"), default="text", output_field=TextField())
+    return notices.annotate(readable_text=readable)
+
+
+def _sent_in_former_post(user: User) -> Q:
+    # The history is read because an assignment can be edited or cancelled after a notice was sent under it.
+    held = {(one.department_id, one.role) for one in user.assignments_today}
+    versions = Assignment.history.filter(user=user.pk).order_by("id", "history_id")
+    sent = Q(pk__in=[])
+    for version, following in pairwise([*versions, None]):
+        if version.is_cancelled or (version.department_id, version.role) in held:
+            continue
+        period = Q(created_at__gte=version.history_date)
+        if following and following.id == version.id:
+            period &= Q(created_at__lte=following.history_date)
+        if version.valid_from:
+            period &= Q(created_at__gte=_start_of(version.valid_from))
+        if version.valid_to:
+            period &= Q(created_at__lt=_start_of(version.valid_to))
+        sent |= period
+    return sent
+
+
+def _start_of(day: date) -> datetime:
+    return datetime.combine(day, time.min, timezone.get_current_timezone())

@@ -18,6 +18,7 @@ from councils.minutes import editions
 from councils.minutes import sheets as minutes_sheet
 from councils.minutes.cautions import cautions_of
 from councils.minutes.changes import minutes_changes
+from councils.minutes.closed_item_leaks import require_no_closed_title
 from councils.minutes.services import minutes as minutes_services
 from councils.models import Appointment, Convocation, Meeting, MeetingStatus, Minutes, Utterance
 from nerima_core.common.wareki import format_date
@@ -182,6 +183,7 @@ class PublishedMinutes(PaperKind):
         rules.require(actor, self.action, row)
         if refusal := minutes_services.publication_refusal(row.meeting):
             raise refusal
+        require_no_closed_title(row, options.get("note", ""))
 
     def case_began_on(self, row: Minutes) -> date:
         return row.meeting.held_on

@@ -1,12 +1,13 @@
 """What whoever approves or publishes settled minutes has to check."""
 
+from councils.minutes.closed_item_leaks import leak_warnings
 from councils.minutes.closed_items import misplaced_speech_warning
 from councils.minutes.member_names import member_names_in
 from councils.models import Minutes
 
 
 def cautions_of(minutes: Minutes) -> list[str]:
-    cautions = []
+    cautions = leak_warnings(minutes)
     if warning := misplaced_speech_warning(minutes):
         cautions.append(f"{warning}入っている場合は、差し戻してください。")
     if names := member_names_in(minutes):

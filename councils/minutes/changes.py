@@ -2,12 +2,12 @@
 
 from itertools import pairwise
 
-from django.db.models import F, Q
+from django.db.models import F, OuterRef, Q, Subquery
 
 from councils.meetings.discrepancies import changed_since_minutes
 from councils.minutes.drafting import EXPLANATION_LINE, headings_of
 from councils.minutes.results import invented_lines, is_outdated
-from councils.models import Minutes, MinutesStatus
+from councils.models import AgendaItem, Minutes, MinutesStatus
 from councils.models.minutes import LineKind
 from nerima_core.history.facts import ChangedFact
 
@@ -35,7 +35,7 @@ def following_headings(minutes: Minutes) -> dict[str, str]:
 
 
 def minutes_changes(minutes: Minutes) -> list[ChangedFact]:
-    """List the headings, explainers and results that changed since the settling; none once published."""
+    """List the headings, explainers, results and closings that changed since the settling; none once published."""
     if minutes.status == MinutesStatus.PUBLISHED:
         return []
     outdated = outdated_headings(minutes) if minutes.settled_on else {}
@@ -45,7 +45,21 @@ def minutes_changes(minutes: Minutes) -> list[ChangedFact]:
     ]
     items = changed_since_minutes(minutes.meeting) if minutes.settled_on else []
     items.extend(dict.fromkeys(line.item for line in invented_lines(minutes) if line.item and is_outdated(line)))
-    return [*headings, *outdated_explainers(minutes), *(ChangedFact(f"「{item}」の結果") for item in items)]
+    results = [ChangedFact(f"「{item}」の結果") for item in items]
+    return [*headings, *outdated_explainers(minutes), *results, *_closed_since_settling(minutes)]
+
+
+def _closed_since_settling(minutes: Minutes) -> list[ChangedFact]:
+    """List the items that were still open at the settling, since nobody has checked what the text tells of them."""
+    if not minutes.settled_on:
+        return []
+    settlings = Minutes.history.filter(id=minutes.pk, action="settle_minutes").order_by("-history_id")
+    then = AgendaItem.history.filter(
+        id=OuterRef("pk"), history_date__lte=Subquery(settlings.values("history_date")[:1])
+    )
+    was_public = Subquery(then.order_by("-history_id").values("is_public")[:1])
+    items = minutes.meeting.items.alias(was_public=was_public).filter(is_public=False, was_public=True)
+    return [ChangedFact(f"「{item}」の公開の別", "公開", "非公開") for item in items]
 
 
 def outdated_explainers(minutes: Minutes) -> list[ChangedFact]:

@@ -70,15 +70,20 @@ def lines_before(line: Line, speech: Sequence[Utterance]) -> list[Utterance]:
 
 
 def lines_after(line: Line, lines: Sequence[Line], approval_word: str) -> list[Utterance]:
-    """Return the unsaved results that close an item. Those of one vote all follow the last of its items."""
+    """Return the unsaved results that close an item. Those of one vote all follow the last of its items.
+
+    An open item's result neither names a closed item nor stands behind it, which would tell the closed result.
+    """
     if line.outcome is None:
         return []
     vote = line.outcome.vote_id
-    together = [other for other in lines if other.outcome and other.outcome.vote_id == vote] if vote else [line]
+    voted = [other for other in lines if other.outcome and other.outcome.vote_id == vote] if vote else [line]
+    together = [other for other in voted if other.item.is_public == line.item.is_public]
     if together[-1] is not line:
         return []
+    named = together if line.item.is_public else voted
     return [
-        Utterance(kind=LineKind.RESULT, item=other.item, text=_result(other, other.outcome, together, approval_word))
+        Utterance(kind=LineKind.RESULT, item=other.item, text=_result(other, other.outcome, named, approval_word))
         for other in together
         if other.outcome
     ]

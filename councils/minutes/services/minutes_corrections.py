@@ -6,6 +6,7 @@ from django.db import transaction
 from councils.meetings import notifications
 from councils.meetings.locks import locked_minutes
 from councils.minutes import editions
+from councils.minutes.closed_item_leaks import require_no_closed_title
 from councils.minutes.services.minutes import PAPER_KIND, begin_correction, publish, take_down
 from councils.minutes.sheets import CODE
 from councils.models import CorrectionStatus, Minutes, MinutesCorrection, MinutesStatus
@@ -35,7 +36,7 @@ def republish_minutes(
         raise DomainError(
             "公開した内容から変更がないため、訂正として公開できません。会議要録のページに戻ってください。"
         )
-    return publish(minutes, _note(note), "republish_minutes", actor, particulars)
+    return publish(minutes, _note(minutes, note), "republish_minutes", actor, particulars)
 
 
 @transaction.atomic
@@ -75,11 +76,11 @@ def unpublish_minutes(minutes: Minutes, *, reason: str, actor: Actor) -> Minutes
 @transaction.atomic
 def edit_correction_note(correction: MinutesCorrection, *, note: str, reason: str, actor: Actor) -> MinutesCorrection:
     """Reword the public note of a correction; its day stays. Raises ReasonRequired."""
-    locked_minutes(correction.minutes, actor, "edit_correction_note")
+    minutes = locked_minutes(correction.minutes, actor, "edit_correction_note")
     correction = MinutesCorrection.objects.get(pk=correction.pk)
     if correction.status != CorrectionStatus.PUBLISHED:
         raise DomainError("公開していない訂正です。説明は、訂正を公開するときに入力してください。")
-    return correction.store_as(actor, action="edit_correction_note", reason=reason, note=_note(note))
+    return correction.store_as(actor, action="edit_correction_note", reason=reason, note=_note(minutes, note))
 
 
 def _pending(minutes: Minutes) -> MinutesCorrection:
@@ -88,7 +89,8 @@ def _pending(minutes: Minutes) -> MinutesCorrection:
     return correction
 
 
-def _note(typed: str) -> str:
+def _note(minutes: Minutes, typed: str) -> str:
     if not typed.strip():
         raise ValidationError({"note": "訂正の説明を入力してください。"})
+    require_no_closed_title(minutes, typed)
     return "\n".join(typed.strip().splitlines())

@@ -17,6 +17,7 @@ from councils.minutes.absentees import absentees
 from councils.minutes.arrangement import arranged
 from councils.minutes.cautions import cautions_of
 from councils.minutes.changes import minutes_changes
+from councils.minutes.closed_item_leaks import leak_warnings
 from councils.minutes.closed_items import misplaced_speech_warning
 from councils.minutes.excerpts import excerpt_for
 from councils.minutes.forms.minutes_editor import MinutesEditorForm
@@ -144,6 +145,8 @@ def _page(request: SignedInRequest, minutes: Any, form: MinutesEditorForm | None
         is_settled = minutes.status == MinutesStatus.SETTLED
         context["is_changed"] = correction is not None and bool(editions.changes(correction))
         context["cautions"] = cautions_of(minutes) if "publish_minutes" in may else []
+        if minutes.status == MinutesStatus.PUBLISHED and "unpublish_minutes" in may:
+            context["cautions"] = leak_warnings(minutes)
         excerpt = excerpt_for(minutes, request.user)
         context["fragment"] = excerpt or sheet_html(CODE, minutes)
         if excerpt:

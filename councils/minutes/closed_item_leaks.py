@@ -1,0 +1,113 @@
+"""Finds what the public text of minutes gives away of closed items: a title, or a shared vote or condition."""
+
+from collections.abc import Iterable, Iterator
+
+from django.db.models import Exists, OuterRef
+
+from councils.minutes.arrangement import agenda_lines, arranged
+from councils.models import AgendaItem, Method, Minutes, MinutesStatus, Outcome
+from councils.models.minutes import HEADINGS
+from nerima_core.common.text import name_key
+from nerima_core.history.errors import DomainError
+
+# Shorter words are searched only as the whole title of one of the meeting's own items, since they occur anywhere.
+_DISTINCTIVE_LENGTH = 6
+_OUTCOME_TEXTS = {"conditions": "条件", "opinion": "付帯意見", "dissent": "反対の意見"}
+_ENDING = name_key("について")
+
+
+def leaks_in(minutes: Minutes) -> list[str]:
+    """Return each finding as a phrase, such as 「…について（非公開の議題名）」."""
+    if not minutes.meeting.is_public:
+        return []
+    closed = _closed_items()
+    if not closed:
+        return []
+    found = [f"{title}（非公開の議題名）" for title in _titles_in(_public_texts(minutes), closed, minutes)]
+    if any(item.meeting_id == minutes.meeting_id for item in closed):
+        found += _shared_results(minutes)
+    return found
+
+
+def leak_warnings(minutes: Minutes) -> list[str]:
+    """Return the findings of settled or published minutes as one sentence with its way out, or an empty list."""
+    leaks = leaks_in(minutes)
+    if not leaks:
+        return []
+    is_published = minutes.status == MinutesStatus.PUBLISHED
+    way_out = "公開を停止して訂正してください" if is_published else "差し戻してください"
+    return [f"非公開の議題の内容が分かる箇所があります：{'、'.join(leaks)}。除く場合は、{way_out}。"]
+
+
+def require_no_closed_title(minutes: Minutes, note: str) -> None:
+    """Raise DomainError if the public note of a correction contains the title of a closed item."""
+    if note and (titles := _titles_in([note], _closed_items(), minutes)):
+        raise DomainError(
+            f"訂正の説明に、非公開の議題名「{titles[0]}」があります。説明は公開されるため、議題名を除いてください。"
+        )
+
+
+def _closed_items() -> list[AgendaItem]:
+    """Return those of all meetings, because a chair also recalls the last meeting and announces the next."""
+    heard_openly = AgendaItem.objects.filter(
+        title=OuterRef("title"), is_public=True, meeting__is_public=True, is_removed=False
+    )
+    closed = AgendaItem.objects.exclude(is_public=True, meeting__is_public=True)
+    return list(closed.annotate(has_open_namesake=Exists(heard_openly)).order_by("pk"))
+
+
+def _titles_in(texts: Iterable[str], closed: Iterable[AgendaItem], minutes: Minutes) -> list[str]:
+    text = "\n".join(map(_letters, texts))
+    found = []
+    for item in closed:
+        is_on_agenda = item.meeting_id == minutes.meeting_id and not item.is_removed
+        title = _letters(item.title)
+        stem = title.removesuffix(_ENDING)
+        words = stem if len(stem) >= _DISTINCTIVE_LENGTH else title
+        if not is_on_agenda and (getattr(item, "has_open_namesake", False) or len(words) < _DISTINCTIVE_LENGTH):
+            continue
+        # The secretariat may have made the real title public on purpose.
+        if words in text and words not in _letters(item.public_title):
+            found.append(item.title)
+    return list(dict.fromkeys(found))
+
+
+def _letters(text: str) -> str:
+    """Return the text without differences of width, spaces and punctuation."""
+    return "".join(filter(str.isalnum, name_key(text)))
+
+
+def _public_texts(minutes: Minutes) -> Iterator[str]:
+    yield from (getattr(minutes, name) for name in HEADINGS)
+    yield minutes.meeting.place
+    lines = agenda_lines(minutes.meeting)
+    for line in lines:
+        item = line.item
+        yield item.block.heading
+        yield from (item.title, item.presenter) if item.is_public else (item.public_title,)
+    for row in arranged(minutes, lines):
+        if row.item is None or row.item.is_public:
+            yield from (row.speaker, row.text)
+
+
+def _shared_results(minutes: Minutes) -> list[str]:
+    """Name only the open item, because whoever approves the publication may not be allowed to read the closed one."""
+    rows = Outcome.objects.filter(item__meeting=minutes.meeting_id, item__is_removed=False, is_undone=False)
+    outcomes = list(rows.select_related("item", "vote").order_by("pk"))
+    closed = [outcome for outcome in outcomes if not outcome.item.is_public]
+    closed_votes = {outcome.vote_id for outcome in closed}
+    closed_lines = {line for outcome in closed for name in _OUTCOME_TEXTS for line in _lines(outcome, name)}
+    found = []
+    for outcome in outcomes:
+        if not outcome.item.is_public:
+            continue
+        is_shared = outcome.vote and outcome.vote.method != Method.NONE and outcome.vote_id in closed_votes
+        shared = ["採決"] if is_shared else []
+        shared += [label for name, label in _OUTCOME_TEXTS.items() if _lines(outcome, name) & closed_lines]
+        if shared:
+            found.append(f"{outcome.item}の{'・'.join(shared)}（非公開の議題と共通）")
+    return found
+
+
+def _lines(outcome: Outcome, name: str) -> set[str]:
+    return set(map(_letters, getattr(outcome, name).splitlines())) - {""}

@@ -86,7 +86,7 @@ def tell_departments(
     presenters = presenters_by_item(items)
     departments = {item.proposal.owner for item in items if item.proposal is not None}
     departments.update(*map(departments_among, presenters.values()))
-    for user in _others(staff_of(departments), actor):
+    for user in _others(_staff_of(departments), actor):
         tell(user, about(mailable(str(meeting)), words), reverse(page, args=[meeting.pk]))
 
 
@@ -112,7 +112,7 @@ def _tell_presenters(item: AgendaItem, words: str, actor: Actor) -> None:
     """Notify the staff of the presenting departments, and of a closed item only those who may read it."""
     if isinstance(actor, SystemActor):
         return
-    staff = staff_of(departments_among(presenters_of(item)))
+    staff = _staff_of(departments_among(presenters_of(item)))
     if item.proposal is not None:  # these get the proposal's own notice
         staff -= set(holders(DEPARTMENT, timezone.localdate(), item.proposal.owner))
     for user in _others(staff, actor):
@@ -120,7 +120,7 @@ def _tell_presenters(item: AgendaItem, words: str, actor: Actor) -> None:
             tell(user, about(_name_of(item), words), item.meeting.get_absolute_url())
 
 
-def staff_of(departments: Iterable[Department]) -> set[User]:
+def _staff_of(departments: Iterable[Department]) -> set[User]:
     """Return the users who have any role in the departments, or in their successors, today."""
     return {user for department in departments for user in holders(STAFF, timezone.localdate(), department)}
 

@@ -4,6 +4,7 @@ from datetime import date
 
 from django.db import transaction
 
+from councils.agenda.presenters import departments_among, presenters_of
 from councils.follow_ups.services import create_followup, values_from
 from councils.keeping import LETTERS
 from councils.letters import drafting, queries
@@ -19,9 +20,11 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from nerima_core.notices.mail_text import about, mailable
 from nerima_core.notices.services import tell
-from nerima_core.organization.charge_holders import SECTION_STAFF, holders
+from nerima_core.organization import rules
+from nerima_core.organization.charge_holders import holders
 from nerima_core.organization.locks import locked
 from nerima_core.organization.models import Role
+from nerima_core.organization.permissions.grants import STAFF
 from nerima_core.printing import output, sheets
 
 ACTION = "issue_council_letter"
@@ -94,8 +97,9 @@ def pass_on(letter: CouncilLetter, words: str, on: date, actor: Actor) -> None:
         return
     office = holders([Role.OFFICE], on)
     readers = set()
-    for department in drafting.departments_of(letter.item):
-        readers.update(holders([*SECTION_STAFF, Role.OFFICE], on, department) or office)
+    for department in {*drafting.departments_of(letter.item), *departments_among(presenters_of(letter.item))}:
+        staff = holders(STAFF, on, department)
+        readers.update([user for user in staff if rules.may_on(user, "read_speech", letter.item)] or office)
     for user in readers or office:
         if user.pk != actor.pk:
             tell(user, about(mailable(f"{letter.item.meeting}の{letter}"), words), letter.get_absolute_url())

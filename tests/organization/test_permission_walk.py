@@ -27,6 +27,7 @@ pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 # Lines of the table that are no page of their own, each with the reason.
 WITHOUT_PAGE = {
     "carry_correction": "a part of correct_record and correct_paper: the slip leaves the copy, too",
+    "rename_partner": "a part of create_partner, edit_partner and the import of partners",
     "edit_record": "a part of answer_cell and answer_questions",
     "comment_on_proposal": "the review's page takes it",
     "send_back_proposal": "the review's page takes it",

@@ -54,7 +54,7 @@ def with_partner(fields):
         shown="partner_name partner_address onward_partners continuing_clause",
         left_out={
             TYPED_NAME: "partner",
-            NO_BOX: "flow_steps volume partner_turn may_name_partner prints_partner_start",
+            NO_BOX: "flow_steps volume partner_turn may_name_partner updates_partner prints_partner_start",
         },
     )
 

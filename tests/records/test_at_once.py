@@ -4,15 +4,17 @@ import threading
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.db import connection, connections
 
 from nerima_core.history.errors import StaleEdit
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role, User
 from nerima_core.organization.rules import NotPermitted
+from registry.records.contracts.services.partners import create_partner
 from registry.records.interview.cells import question_of
 from registry.records.interview.services import answer_questions
-from registry.records.models import LinkageVersion, OutsourcingVersion, Proposal
+from registry.records.models import LinkageVersion, OutsourcingVersion, Partner, Proposal
 from registry.records.proposals.services.drafting import add_records, create_proposal, edit_record
 from registry.records.proposals.services.settling import accept_proposal, decide_proposal
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING
@@ -119,3 +121,20 @@ def test_of_sixteen_files_about_one_business_and_one_partner_one_is_decided():
     results = all_at_once(decide)
     assert sorted(type(result).__name__ for result in results) == ["Proposal"] + ["SamePairInForce"] * (WRITERS - 1)
     assert OutsourcingVersion.objects.filter(valid_from__isnull=False).count() == 1
+
+
+SPELLINGS = ("見本ネット株式会社", "見本ネット(株)")
+
+
+def test_sixteen_acceptances_of_one_new_partner_register_it_once():
+    proposals = [
+        submitted(department=section(f"第{number}課"), partner_name=SPELLINGS[number % 2]) for number in range(WRITERS)
+    ]
+    results = all_at_once(lambda number: accept_proposal(proposals[number], actor=SYSTEM))
+    assert results == proposals
+    assert {the_record(proposal).partner for proposal in proposals} == {Partner.objects.get()}
+
+
+def test_of_sixteen_registrations_of_one_partner_one_is_saved_and_the_others_are_rejected():
+    results = all_at_once(lambda number: create_partner(values={"name": SPELLINGS[number % 2]}, actor=SYSTEM))
+    assert [result for result in results if not isinstance(result, ValidationError)] == [Partner.objects.get()]

@@ -10,6 +10,7 @@ from nerima_core.common.wareki import PartialDate
 from nerima_core.history import changes
 from nerima_core.history.writing import SYSTEM
 from nerima_core.notices.models import Notice
+from nerima_core.organization.models import Role
 from nerima_core.web.figures import WARD
 from registry.records.contracts.inspection_status import inspection_status
 from registry.records.contracts.services.contracts import record_contract
@@ -21,6 +22,7 @@ from registry.records.review.services.remarks import remarks
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from registry.records.sheets.values import outsourcing_values
 from tests.home.dashboards import tasks
+from tests.organization.factories import person
 from tests.records import factories as made
 from tests.records import test_company_periods as periods
 from tests.records.test_company_periods import (
@@ -92,7 +94,7 @@ def test_each_ending_contract_is_asked_about_once_by_its_own_name(ward):
 def test_a_move_that_is_entered_in_the_register_is_shown_on_the_sheets(ward):
     sheet = one_off(ward, "入力", partner_name="見本入力㈱")
     company = sheet.partner
-    edit_partner(company, values={"address": "見本市新町2"}, lock=company.lock, on=MARCH, actor=ward.head)
+    edit_partner(company, values={"address": "見本市新町2"}, lock=company.lock, on=MARCH, actor=person(Role.OFFICE))
     assert "見本市新町2" not in text(ward.clerk, sheet.get_absolute_url())
     ward.travel(MARCH)
     assert "の住所は「見本市新町2」" in text(ward.clerk, sheet.get_absolute_url())

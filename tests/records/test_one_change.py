@@ -52,13 +52,14 @@ def change(record, key, day=SOON, **typed):
     return record.replaced_by.get(), page
 
 
-def accept(proposal):
+def accept(proposal, **choices):
     proposal = steps.approve_proposal(
         steps.request_approval(proposal, actor=SYSTEM), actor=SYSTEM, on=timezone.localdate()
     )
     for use in proposal.outofpurposeuseversions.all():
         steps.confirm_provision(use, actor=SYSTEM)
-    settling.accept_proposal(proposal, actor=SYSTEM, routes=dict.fromkeys(proposal.records(), Route.NOTIFICATION))
+    routes = dict.fromkeys(proposal.records(), Route.NOTIFICATION)
+    settling.accept_proposal(proposal, actor=SYSTEM, routes=routes, **choices)
     return proposal.records()
 
 

@@ -283,7 +283,8 @@ def test_a_corrected_name_mends_its_row_or_gets_another(answer, names):
 
 def rename(record, day=SOON):
     typed = {"partner_name": NEW_NAME, "partner_address": "見本市新町1", "partner_change": "same"}
-    return accept(change(record, "partner", day, **typed)[0].proposal)[0]
+    draft, _ = change(record, "partner", day, **typed)
+    return accept(draft.proposal, partner_updates={draft: True})[0]
 
 
 @pytest.mark.both_engines

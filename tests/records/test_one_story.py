@@ -147,7 +147,9 @@ class Walk:
         proposal = steps.approve_proposal(steps.request_approval(proposal, actor=SYSTEM), actor=SYSTEM, on=self.today)
         for use in proposal.outofpurposeuseversions.filter(ends_on=None):
             steps.confirm_provision(use, actor=SYSTEM)
-        settling.accept_proposal(proposal, routes=dict.fromkeys(proposal.records(), Route.NOTIFICATION), actor=SYSTEM)
+        records = proposal.records()
+        routes = dict.fromkeys(records, Route.NOTIFICATION)
+        settling.accept_proposal(proposal, routes=routes, partner_updates=dict.fromkeys(records, True), actor=SYSTEM)
 
     def change(self, entry, version, values, answer=""):
         clerk = self.clerks[self.owner_on(self.today)]

@@ -33,11 +33,11 @@ def test_a_name_stands_once():
 def test_a_new_name_leaves_the_old_one_with_its_day_and_the_records_as_they_are():
     partner = made()
     record = the_record(decided(LINKAGE, partner_name=partner.name))
-    partner = edit_partner(partner, values={"name": "新データ株式会社"}, lock=0, on=DAY, actor=person(Role.CLERK))
+    partner = edit_partner(partner, values={"name": "新データ株式会社"}, lock=0, on=DAY, actor=person(Role.OFFICE))
     assert partner.former_names == [{"name": "見本データ株式会社", "until": "令和4年10月1日"}]
     record.refresh_from_db()
     assert record.partner_name == "見本データ株式会社"
-    again = edit_partner(partner, values={"address": "大阪府"}, lock=1, on=DAY, actor=person(Role.CLERK))
+    again = edit_partner(partner, values={"address": "大阪府"}, lock=1, on=DAY, actor=person(Role.OFFICE))
     assert again.former_names == partner.former_names
 
 
@@ -74,7 +74,7 @@ def test_rows_that_cannot_stand_are_refused(values):
 def test_pages_list_show_and_edit(client):
     partner = made(certifications=[{"name": "プライバシーマーク", "number": "", "until": ""}])
     record = the_record(decided(OUTSOURCING, partner_name=partner.name))
-    client.force_login(person(Role.CLERK))
+    client.force_login(person(Role.OFFICE))
     assert [row.name for row in client.get(reverse("partner_list"), {"q": "見本"}).context["rows"]] == [partner.name]
     assert client.get(reverse("partner_list"), {"q": "東京"}).context["rows"]
     assert not client.get(reverse("partner_list"), {"q": "なし"}).context["rows"]

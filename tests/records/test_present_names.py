@@ -72,6 +72,8 @@ def test_a_renamed_partner_is_found_under_both_names_until_the_renaming_is_undon
     assert sheet_fragment(page.context["entry"].version) == sheet
     assert f"現在の相手方名：{NEW}" in client.get(reverse("outsourcing_list")).text
     undo = reverse("undo_partner_rename", args=[contractor.pk])
+    assert undo not in client.get(contractor.get_absolute_url()).text
+    client.force_login(office)
     assert undo in client.get(contractor.get_absolute_url()).text
     restored = successions.undo_partner_rename(contractor, reason=REASON, lock=contractor.lock, actor=office)
     assert (restored.name, restored.former_names, finds(client, NEW, record)) == (OLD, [], False)

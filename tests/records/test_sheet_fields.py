@@ -17,7 +17,7 @@ OF_THE_PROCEDURE = {
     "is_called_off", "ends_on", "end_reason", "consent_ends_on", "consent_end_reason", "transferred_to", "reported_on",
     "council_date", "consultation_number", "change_council_date", "change_consultation_number", "confirmation",
     "confirmation_note", "answers", "partner", "criterion", "last_inspected_on", "corrected_names",
-    "partner_turn", "may_name_partner", "prints_partner_start",
+    "partner_turn", "may_name_partner", "updates_partner", "prints_partner_start",
     "period_began", "change_kind",
 }  # fmt: skip
 RESOURCES = [

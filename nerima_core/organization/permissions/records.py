@@ -74,6 +74,8 @@ RECORDS = {
         caution=finals.REMOVED,
     ),
     "edit_partner": Rule("相手方の編集", {Role.CLERK: ward(), Role.HEAD: ward(), Role.OFFICE: ward()}, only=EDITS),
+    # A part of create_partner and edit_partner. A partner's names and address hold for every department.
+    "rename_partner": Rule("相手方の名称・住所の変更", {Role.OFFICE: ward(), Role.SYSTEM: ward()}, only=EDITS),
     "criterion_list": page("審議会事前一括承認基準", only=READS),
     "view_proposal": Rule("案件の閲覧", _SEE_PROPOSAL, only=READS),
     "proposal_history": Rule("案件の履歴の閲覧", _SEE_PROPOSAL, only=READS),
@@ -362,7 +364,7 @@ RECORDS["confirm_data_categories"] = Rule(
 )
 
 # What changes after a step on one record or partner, and the ways back.
-_KEEP_PARTNERS = RECORDS["edit_partner"].grants
+_KEEP_PARTNERS = {Role.OFFICE: ward()}
 
 
 def _provider(*states: str) -> dict[Role, Grant]:

@@ -25,6 +25,8 @@ from registry.records.importing.cells import PartnerAddress, PartnerName
 from registry.records.importing.record_resource import ANOTHER_ENTRY
 from registry.records.importing.record_tables import field_column
 from registry.records.models import Partner
+from registry.records.partners.affected_sheets import affected_sheets
+from registry.records.partners.locks import lock_partner_names
 from registry.records.partners.names import PartnerBook, bare_name, partner_key
 
 _BATCH = 500
@@ -58,6 +60,8 @@ class PartnerResource(RegisterResource):
 
     def open_book(self, dataset: Dataset) -> None:
         """All partners."""
+        if self.locking:
+            lock_partner_names()
         self.book = PartnerBook(locking=self.locking)
         self.taken: dict[str, Draft] = {}
 
@@ -83,11 +87,17 @@ class PartnerResource(RegisterResource):
                 draft.remarks.append(
                     Remark("名称", f"「{name}」は、相手方「{draft.standing}」と同じものとして扱います。")
                 )
+        elif not draft.is_new and name and name != draft.standing.name:
+            draft.remarks.append(Remark("名称", self._renaming_words(draft.standing, name)))
         if not name:
             return
         first = self.taken.setdefault(self.book.key(draft.standing.name if draft.standing else name), draft)
         if first is not draft:
             self._merge(draft, first, name)
+
+    def _renaming_words(self, partner: Partner, name: str) -> str:
+        sheets = "、".join(f"{sheet.department}の{sheet.title}" for sheet in affected_sheets(partner, self.today))
+        return f"「{partner}」の名称を、すべての課について「{name}」に変更します。影響する記録票：{sheets or 'なし'}"
 
     def _merge(self, draft: Draft, first: Draft, name: str) -> None:
         """The later row adds to the first one, which alone is written; what contradicts it is a fault."""

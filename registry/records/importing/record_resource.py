@@ -25,6 +25,7 @@ from registry.records.importing.identifying import RecordIndex, content_fields, 
 from registry.records.importing.services import completing, migrating
 from registry.records.models import OutsourcingVersion, RecordVersion
 from registry.records.partners.changes import is_known_name, shared_values
+from registry.records.partners.locks import lock_partner_names
 from registry.records.partners.names import PartnerBook, bare_name, is_similar_name, names_one_body, partner_key
 from registry.records.sheets.kinds import RecordKind
 from registry.records.sheets.kinds.base import is_empty
@@ -113,6 +114,8 @@ class RecordResource(RegisterResource):
 
     def open_book(self, dataset: Dataset) -> None:
         """The businesses, the partners and every version that has taken effect."""
+        if self.locking:
+            lock_partner_names()
         businesses, self.partners = BusinessBook(), PartnerBook()
         for column in self.columns:
             if isinstance(column.widget, BusinessName | BusinessNumber):

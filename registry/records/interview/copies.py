@@ -12,6 +12,7 @@ from nerima_core.organization.models import Department, User
 from registry.records.interview import stored
 from registry.records.interview.script import Question, questions_of
 from registry.records.models import RecordVersion
+from registry.records.models.parts import WithPartner
 from registry.records.partners.changes import partner_fields
 from registry.records.sheets.data_categories import FIELDS as CATEGORIES
 from registry.records.sheets.kinds import RecordKind, kind_of
@@ -30,6 +31,14 @@ def sources(user: User, kind: RecordKind) -> QuerySet[RecordVersion]:
     is_own = Q(proposal__department__in=own) | Q(kind.model.owned_by(own.values_list("pk", flat=True)))
     found: QuerySet[RecordVersion] = rules.permitted(sheets.filter(is_own), user, kind.view_page)
     return found
+
+
+def source_for_added_partner(user: User, kind: RecordKind, pk: int | None) -> RecordVersion | None:
+    """Return the sheet `pk` without its partner's name, as the source of a sheet for a further partner."""
+    source = sources(user, kind).filter(pk=pk).first() if pk else None
+    if isinstance(source, WithPartner):
+        source.partner_name = ""
+    return source
 
 
 def with_copy(

@@ -12,6 +12,7 @@ from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
 from nerima_core.common.boxes import typed_in
+from nerima_core.common.text import row_number
 from nerima_core.common.views import answer_form, go_to
 from nerima_core.common.wareki import format_date
 from nerima_core.history import conflicts
@@ -63,6 +64,8 @@ def _start(request: SignedInRequest, kinds: Sequence[RecordKind], sections: NewS
     source = copy_source(request, copies.sources(request.user, kinds[0]))
     if question := _ask_about_renewal(request, source):
         return question
+    added_to = row_number(request.GET.get("added_to", ""))
+    source = source or copies.source_for_added_partner(request.user, kinds[0], added_to)
     preset = request.GET.get("activity", "")
     asked = _with_sections(sections, lambda: StartPage(data, kinds, request.user, preset=preset, source=source))
     if asked.is_valid(is_strict=goes_on(request)):

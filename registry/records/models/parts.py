@@ -84,6 +84,8 @@ class WithPartner(models.Model):
         "相手方の交代の番号", null=True, blank=True, default=0, editable=False
     )
     may_name_partner = models.BooleanField("未定の相手方を所管課が登録", default=False, editable=False)
+    # Whether the office wants the register to take the new name or address of this 変更. None if it was not asked.
+    updates_partner = models.BooleanField("相手方の台帳の名称・住所を変更", null=True, blank=True, editable=False)
     # A 変更 of a release up to 1.0.0 counts from the record's first partner, and has to print as it did.
     prints_partner_start = models.BooleanField("相手方の初日を印刷", default=False, editable=False)
     partner_name = models.CharField("相手方の名称", max_length=200, blank=True)

@@ -12,6 +12,7 @@ from registry.records.partners.changes import changes_partner
 from registry.records.partners.links import keeps_link, new_partner, suggested_partner, with_partners
 from registry.records.partners.names import PartnerBook, partner_key
 from registry.records.partners.periods import Sheet
+from registry.records.partners.update_questions import update_fields
 
 _NEW = "new"
 _NONE = "none"
@@ -19,7 +20,7 @@ _RESERVE = "reserves_partner"
 
 
 class PartnerChoices:
-    """Adds to `form` one field for each name that is to be linked, and one for all that are 未定."""
+    """Adds to `form` one field for each name that is to be linked or changed, and one for all that are 未定."""
 
     def __init__(self, form: StepForm, records: list[RecordVersion]) -> None:
         self.form = form
@@ -31,8 +32,11 @@ class PartnerChoices:
                 by_name[partner_key(sheet.partner_name)].append(sheet)
         self.sheets = {f"partner_{number}": named for number, named in enumerate(by_name.values(), start=1)}
         for name, named in self.sheets.items():
-            form.fields[name] = _partner_field(named[0])
+            form.fields[name] = _partner_field(named[0], form.data.get(name, ""))
+        self.updates = update_fields(sheets)
+        form.fields |= self.updates
         form.optional_notes = form.optional_notes | dict.fromkeys(self.sheets, "")
+        form.needed = form.needed | set(self.updates)
         if self.open:
             form.fields[_RESERVE] = forms.BooleanField(
                 label="未定の相手方は、決まった後に変更の案件で確認する",
@@ -42,27 +46,55 @@ class PartnerChoices:
 
     @property
     def fields(self) -> list[forms.BoundField]:
-        return [self.form[name] for name in (*self.sheets, _RESERVE) if name in self.form.fields]
+        return [self.form[name] for name in (*self.sheets, *self.updates, _RESERVE) if name in self.form.fields]
+
+    def validate(self) -> None:
+        """Require a choice about a new name or address, unless the office links the sheet to another row."""
+        if self.form.errors:
+            return
+        partners = self._partners()
+        for name, field in self.updates.items():
+            is_linked = any(partners.get(sheet, field.partner) == field.partner for sheet in field.sheets)
+            answer = self.form.cleaned_data[name]
+            if is_linked and answer is None:
+                self.form.add_error(name, "台帳を変更するかどうかを選択してください。")
+            elif answer and not is_linked:
+                self.form.add_error(
+                    name, f"台帳を変更する場合は、相手方の台帳で「{field.partner}」を選択してください。"
+                )
 
     def arguments(self) -> dict[str, object]:
-        """Return those of `accept_proposal`."""
+        """Return the partner arguments of `accept_proposal`."""
         given = self.form.cleaned_data
-        partners = {
+        return {
+            "partners": self._partners(),
+            "reserved": self.open if given.get(_RESERVE) else [],
+            "partner_updates": {sheet: given[name] for name, field in self.updates.items() for sheet in field.sheets},
+        }
+
+    def _partners(self) -> dict[Sheet, Partner | None]:
+        given = self.form.cleaned_data
+        return {
             sheet: _chosen(given[name], sheet) for name, named in self.sheets.items() if given[name] for sheet in named
         }
-        return {"partners": partners, "reserved": self.open if given.get(_RESERVE) else []}
 
 
-def _partner_field(sheet: Sheet) -> forms.ChoiceField:
+def _partner_field(sheet: Sheet, sent: str) -> forms.ChoiceField:
+    """Return the select of a sheet's row. `sent` is its submitted value, from a page that may be out of date."""
     suggested = suggested_partner(sheet)
     choices: list[tuple[object, object]] = [(_NONE, "登録しない（総称、個人、複数の団体）")]
     book = PartnerBook()
-    if book.find(sheet.partner_name) is None:
+    if (registered := book.find(sheet.partner_name)) is None:
         choices.insert(0, (_NEW, "新しい相手方として登録する"))
+    elif sent == _NEW:  # `link_partner` takes the row that was registered since the page was opened
+        choices.insert(0, (_NEW, f"{registered}（登録済）"))
     today = timezone.localdate()
     partners = sorted(book.by_pk.values(), key=lambda partner: partner.name)
     known = [(partner.pk, partner.label_on(today)) for partner in partners]
     choices.append(("台帳にある相手方", known))
+    if sent.isdecimal() and sent not in map(str, book.by_pk):
+        # The chosen row was struck out, and the browser would select the first choice in its place.
+        choices.insert(0, ("", "所管課の記載のとおり"))
     return forms.ChoiceField(
         label=f"相手方の台帳（{sheet.partner_name}）",
         choices=choices,
@@ -78,7 +110,7 @@ def _answer_of_department(sheet: Sheet) -> str:
         return ""
     if changes_partner(sheet):
         return f"所管課の回答：「{former.partner_name}」とは別の相手方です。"
-    return f"所管課の回答：「{former.partner_name}」の名称の変更です。同じ相手方を選択すると、台帳の名称も変わります。"
+    return f"所管課の回答：「{former.partner_name}」の名称の変更です。"
 
 
 def _chosen(choice: str, sheet: Sheet) -> Partner | None:

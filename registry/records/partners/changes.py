@@ -4,9 +4,9 @@ Whoever changes the name says which it is. The answer is kept as `partner_turn`,
 """
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from enum import StrEnum
 from typing import Any, cast
 
-from django.db import models
 from django.db.models import Max
 from django.utils import timezone
 
@@ -27,10 +27,12 @@ _SIGNATURE = ("contract_number", "clauses_signed_on")
 _TERM = ("contract_from", "contract_to")
 
 
-class PartnerChange(models.TextChoices):
-    ANOTHER = "another", "別の相手方に替わる（住所などは引き継がない）"
-    SAME = "same", "名称や住所が変わる"
-    RESPELT = "respelt", "入力済みの名称の誤りを直す"
+class PartnerChange(StrEnum):
+    """What the person who edits a partner's name says of the edit."""
+
+    ANOTHER = "another"  # the typed name replaces the partner that the draft named
+    SAME = "same"  # the partner of the accepted sheet has a new name or address
+    RESPELT = "respelt"  # the draft's partner stays, and its name is corrected
 
 
 def partner_fields(kind: RecordKind, without: Sequence[str] = ()) -> list[str]:
@@ -87,6 +89,8 @@ def follow_partner(record: RecordVersion, before: RecordVersion, answer: str = "
     saved = cast(Sheet, before)
     kind = kind_of(draft)
     is_renamed = not is_same_name(draft.partner_name, saved.partner_name)
+    if answer == PartnerChange.RESPELT and (not is_renamed or draft.partner_is_open):
+        answer = ""  # the form repeats the earlier answer, and no name was corrected
     if is_renamed and not answer:
         is_known = saved.partner_is_open or is_known_name(saved, draft.partner_name)
         answer = PartnerChange.RESPELT if is_known else ""

@@ -1,16 +1,20 @@
 """A new name or address is one event of the partner, with a day. `copies.py` offers it to the other sheets."""
 
 from datetime import date
-from typing import cast
+from typing import NamedTuple, cast
+
+from django.urls import reverse
 
 from nerima_core.common.text import name_key
 from nerima_core.common.wareki import format_date
-from nerima_core.history.writing import Write
+from nerima_core.history.writing import SYSTEM, Write
 from registry.records.models import Partner, RecordVersion
 from registry.records.models.parts import WithPartner
 from registry.records.partners.changes import changes_partner
+from registry.records.partners.locks import lock_partner_names
 from registry.records.partners.names import is_same_name, partner_named
 from registry.records.partners.periods import Sheet
+from registry.records.proposals.services.notifications import notify
 from registry.records.sheets.kinds import kind_of
 
 
@@ -34,29 +38,58 @@ def change_details(partner: Partner, *, name: str, address: str, old_address: st
         partner.detail_changes = [*partner.detail_changes, {"since": format_date(on), **change, "sheet": sheet}]
 
 
-def record_event(change: RecordVersion, write: Write) -> None:
-    """Give the register what an accepted 変更 says anew of the same partner."""
-    if (partner := _changed_partner(change)) is None:
-        return
-    sheet = cast(Sheet, change)
-    former = cast(Sheet, sheet.replaces)
-    before = partner.name, partner.address, partner.detail_changes
+class NewDetails(NamedTuple):
+    """The name and address that a 変更 would give its partner. Each is empty if the register stays as it is."""
+
+    name: str
+    address: str
+
+
+def new_details(sheet: Sheet, partner: Partner) -> NewDetails | None:
+    """Return what a 変更 that keeps `partner` says about it and the register lacks, or None if there is nothing."""
+    former = cast(Sheet | None, sheet.replaces)
+    if former is None or former.partner_id != partner.pk or changes_partner(sheet):
+        return None
     is_new_name = not is_same_name(sheet.partner_name, former.partner_name) and not partner_named(sheet.partner_name)
     known = [
+        former.partner_address,
         partner.address,
         *(row["new_address"] for row in partner.detail_changes if row["old_address"] == former.partner_address),
     ]
-    is_new_address = sheet.partner_address and name_key(sheet.partner_address) not in map(name_key, known)
+    has_old_address = former.partner_address or not partner.address
+    is_new_address = has_old_address and name_key(sheet.partner_address) not in map(name_key, known)
+    details = NewDetails(
+        sheet.partner_name.strip() if is_new_name else "", sheet.partner_address if is_new_address else ""
+    )
+    return details if any(details) else None
+
+
+def record_event(change: RecordVersion, write: Write) -> None:
+    """Give the register the new name or address of a 変更 that takes effect, if the office has chosen that.
+
+    If the office was not asked, as in a renewal that only a department head approves, it is notified instead.
+    """
+    sheet = cast(Sheet, change)
+    if (partner := _changed_partner(change)) is None or sheet.updates_partner is False:
+        return
+    if (details := new_details(sheet, partner)) is None:
+        return
+    if not sheet.updates_partner:
+        text = (
+            f"{kind_of(sheet).label}「{sheet.shown_title}」で、相手方「{partner}」の記載が"
+            f"「{'　'.join(filter(None, details))}」に変わりました。相手方の台帳は変更していません。"
+        )
+        notify([], text, reverse("edit_partner", args=[partner.pk]), actor=SYSTEM, office=True)
+        return
     change_details(
         partner,
-        name=sheet.partner_name.strip() if is_new_name else partner.name,
-        address=sheet.partner_address if is_new_address else partner.address,
-        old_address=former.partner_address if is_new_address else partner.address,
+        name=details.name or partner.name,
+        address=details.address or partner.address,
+        old_address=cast(Sheet, sheet.replaces).partner_address if details.address else partner.address,
         on=cast(date, sheet.valid_from),
         sheet=_key_of(sheet),
     )
-    if (partner.name, partner.address, partner.detail_changes) != before:
-        _store(partner, write)
+    _store(partner, write)
 
 
 def follow_event(change: RecordVersion, write: Write) -> None:
@@ -93,6 +126,7 @@ def _changed_partner(change: RecordVersion) -> Partner | None:
     is_alike = (former.partner_name, former.partner_address) == (change.partner_name, change.partner_address)
     if is_alike or former.partner_id != change.partner_id or changes_partner(change):
         return None
+    lock_partner_names()
     return Partner.objects.select_for_update().get(pk=change.partner_id)
 
 

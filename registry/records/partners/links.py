@@ -7,6 +7,7 @@ from nerima_core.history.writing import Write
 from registry.records.models import Partner, RecordVersion
 from registry.records.models.parts import WithPartner
 from registry.records.partners.changes import PartnerChange, changes_partner, is_known_name, new_turn
+from registry.records.partners.locks import lock_partner_names
 from registry.records.partners.names import is_same_name, names_one_body, partner_named
 from registry.records.partners.periods import PARTNER_KINDS, Sheet, sheets_of
 
@@ -43,7 +44,8 @@ def suggested_partner(sheet: Sheet) -> Partner | None:
 def link_partner(sheet: Sheet, partner: Partner | None, write: Write) -> None:
     """Point `sheet` to `partner`, which is registered if it is new. The caller saves the sheet."""
     if partner is not None and partner.pk is None:
-        # Another sheet of the same proposal may just have brought it.
+        lock_partner_names()
+        # Another sheet or another transaction may just have registered it.
         partner = partner_named(partner.name) or partner.store_as(write.actor, action=write.action, reason=write.reason)
     sheet.partner = partner
 
@@ -55,6 +57,7 @@ def follow_correction(record: RecordVersion, before: RecordVersion, answer: str,
     sheet = cast(Sheet, record)
     stored = cast(Sheet, before)
     if not is_same_name(sheet.partner_name, stored.partner_name):
+        lock_partner_names()
         is_known = stored.partner_is_open or is_known_name(stored, sheet.partner_name)
         is_same = answer == PartnerChange.SAME or (not answer and is_known)
         partner = partner_named(sheet.partner_name) or (stored.partner if is_same else None)

@@ -3,6 +3,8 @@
 from typing import cast
 
 from django import forms
+from django.urls import reverse
+from django.utils.html import format_html
 
 from nerima_core.common.forms import WardModelForm
 from nerima_core.web.interview import CHIPS
@@ -10,8 +12,12 @@ from registry.records.models import OutsourcingVersion
 from registry.records.partners.changes import PartnerChange, changes_partner, has_partner_values, is_known_name
 from registry.records.partners.names import is_same_name
 from registry.records.partners.periods import Sheet
+from registry.records.sheets.kinds import kind_of
 
 FIELD = "partner_change"
+_STILL_ANOTHER = "still_another"  # a draft's earlier answer that another partner takes over
+_NOT_INHERITED = "別の相手方には、入力済みの住所などを引き継ぎません。"
+_ADDED = "added"  # never saved: an added partner has its own first day, so it needs a sheet of its own
 
 
 class PartnerChangeField(forms.ChoiceField):
@@ -22,8 +28,12 @@ class PartnerChangeField(forms.ChoiceField):
     has_former_name = False
 
     def validate(self, value: str) -> None:
-        if self.is_needed and not value:
+        is_unanswered = not value or (value == _STILL_ANOTHER and not self.valid_value(value))
+        if self.is_needed and is_unanswered:
             raise forms.ValidationError("名称が変わっています。該当するものを選択してください。", code="question")
+        if value == _ADDED:
+            message = "記録票は、相手方ごとに作成します。「追加する相手方の記録票を作成」に進んでください。"
+            raise forms.ValidationError(message, code="question")
         if self.has_former_name and value == PartnerChange.ANOTHER:
             raise forms.ValidationError("名称が変更前と同じです。新しい相手方の名称を入力してください。")
         super().validate(value)
@@ -33,19 +43,21 @@ def ask_in_sheet(form: WardModelForm, sheet: Sheet) -> bool:
     """Add the question where its answer decides something, and return whether it does. A 変更 starts on `sheet`."""
     if not (sheet.valid_from or sheet.is_change):
         if has_partner_values(sheet):
-            _ask_again(form, sheet, PartnerChange.RESPELT, "別の相手方には、入力済みの住所などを引き継ぎません。")
+            _ask_again(form, sheet, PartnerChange.RESPELT, _NOT_INHERITED)
         return FIELD in form.fields
     former = sheet if sheet.valid_from else cast(Sheet, sheet.replaces)
     if former.partner_is_open:
         return False
-    choices = [PartnerChange.ANOTHER, PartnerChange.SAME]
-    if sheet != former and changes_partner(sheet) and not sheet.partner_is_open:
-        choices.append(PartnerChange.RESPELT)
+    if _may_name_third_partner(form, sheet, former):
+        kept = f"どちらの場合も、「{former.partner_name}」とは別の相手方のままです。"
+        _ask_again(form, sheet, PartnerChange.RESPELT, kept + _NOT_INHERITED)
+        return True
     field = PartnerChangeField(
         label="変更の内容",
-        choices=[(choice.value, choice.label) for choice in choices],
+        choices=_choices(sheet, former),
+        initial=_earlier_answer(sheet, former),
         required=False,
-        help_text=f"現在：{former.partner_name}　{former.partner_address}".strip(),
+        help_text=_help_text(form, sheet, former),
     )
     field.has_former_name = is_same_name(_typed_name(form), former.partner_name)
     field.is_needed = not field.has_former_name and _has_new_name(form, sheet)
@@ -54,8 +66,47 @@ def ask_in_sheet(form: WardModelForm, sheet: Sheet) -> bool:
     return True
 
 
+def _earlier_answer(sheet: Sheet, former: Sheet) -> str:
+    """Return the choice that keeps the draft's partner as it is, or "" while the draft has the accepted name."""
+    if is_same_name(sheet.partner_name, former.partner_name):
+        return ""
+    return _STILL_ANOTHER if changes_partner(sheet) else PartnerChange.SAME
+
+
+def _choices(sheet: Sheet, former: Sheet) -> list[tuple[str, str]]:
+    """Return the answers. Each names the company that it is about."""
+    old = f"「{former.partner_name}」"
+    another: tuple[str, str] = (PartnerChange.ANOTHER, f"{old}から別の相手方に替わる（住所などは引き継がない）")
+    if _earlier_answer(sheet, former) == _STILL_ANOTHER:
+        another = (_STILL_ANOTHER, f"{old}から別の相手方に替わる（新しい相手方の名称の修正を含む）")
+    return [
+        another,
+        (PartnerChange.SAME, f"相手方は替わらず、{old}の名称や住所が変わる"),
+        (_ADDED, f"{old}に加えて、別の相手方を追加する"),
+    ]
+
+
+def _may_name_third_partner(form: forms.BaseForm, sheet: Sheet, former: Sheet) -> bool:
+    """Return whether the new partner's name was retyped, so that its stored values may be another company's."""
+    answer = form.data.get(FIELD)
+    if _earlier_answer(sheet, former) != _STILL_ANOTHER or answer in (PartnerChange.SAME, _ADDED):
+        return False
+    if is_same_name(_typed_name(form), former.partner_name) or not _has_new_name(form, sheet):
+        return False
+    return answer != _STILL_ANOTHER or has_partner_values(sheet)
+
+
+def _help_text(form: forms.BaseForm, sheet: Sheet, former: Sheet) -> str:
+    if form.data.get(FIELD) != _ADDED:
+        return f"現在：{former.partner_name}　{former.partner_address}".strip()
+    url = reverse("find_procedures", query={"kind": kind_of(sheet).code, "added_to": former.pk})
+    advice = "" if sheet == former else "この変更が不要になる場合は、案件を取り下げてください。"
+    return format_html('<a class="btn btn-n" href="{}">追加する相手方の記録票を作成</a> {}', url, advice)
+
+
 def ask_in_correction(form: forms.BaseForm, sheet: Sheet) -> None:
     advice = "途中から別の相手方に替わった場合は、正誤ではなく、変更の案件を作成してください。"
+    advice += "同じ相手方で、他に記録票がない場合は、相手方の台帳の名称も訂正します。"
     _ask_again(form, sheet, PartnerChange.SAME, advice)
 
 
@@ -86,4 +137,5 @@ def _has_new_name(form: forms.BaseForm, sheet: Sheet) -> bool:
 
 
 def partner_answer(form: forms.BaseForm) -> str:
-    return str(form.cleaned_data.get(FIELD, ""))
+    answer = str(form.cleaned_data.get(FIELD, ""))
+    return PartnerChange.RESPELT if answer == _STILL_ANOTHER else answer

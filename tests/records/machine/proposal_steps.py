@@ -204,7 +204,9 @@ def accept_proposal(ward, proposal):
         offered = offered_routes(record, proposal.form_date or ward.today)
         return ward.one_of(*offered if ward.chance(0.95) else Route)
 
-    return partial(settling.accept_proposal, proposal, routes={one: route(one) for one in ward.rows.sheets(proposal)})
+    routes = {sheet: route(sheet) for sheet in ward.rows.sheets(proposal)}
+    updates = {sheet: sheet.pk % 2 == 0 for sheet in routes}
+    return partial(settling.accept_proposal, proposal, routes=routes, partner_updates=updates)
 
 
 def has_result(rows, proposal):

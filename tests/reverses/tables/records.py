@@ -78,7 +78,7 @@ supervised = start(outsourcing)(add_entry)
 
 
 def rename(w):
-    partners.edit_partner(w.partner, values={"name": "見本商事株式会社"}, lock=w.partner.lock, on=DAY, actor=w.clerk)
+    partners.edit_partner(w.partner, values={"name": "見本商事株式会社"}, lock=w.partner.lock, on=DAY, actor=w.office)
 
 
 partner_renamed = start(outsourcing)(rename)
@@ -179,13 +179,13 @@ RECORDS = [
     Pair(
         "succeed_partner",
         outsourcing,
-        lambda w: successions.succeed_partner(w.partner, successor=w.successor, on=DAY, reason=REASON, actor=w.clerk),
-        lambda w: successions.undo_partner_succession(w.partner, reason=REASON, actor=w.clerk),
+        lambda w: successions.succeed_partner(w.partner, successor=w.successor, on=DAY, reason=REASON, actor=w.office),
+        lambda w: successions.undo_partner_succession(w.partner, reason=REASON, actor=w.office),
     ),
     Pair(
         "undo_partner_rename",
         partner_renamed,
-        lambda w: successions.undo_partner_rename(w.partner, reason=REASON, lock=w.partner.lock, actor=w.clerk),
+        lambda w: successions.undo_partner_rename(w.partner, reason=REASON, lock=w.partner.lock, actor=w.office),
         rename,
     ),
 ]

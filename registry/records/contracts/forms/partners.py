@@ -6,6 +6,7 @@ from django import forms
 
 from nerima_core.common.forms import WardModelForm
 from nerima_core.web.forms import area
+from registry.records.contracts.services.partners import IDENTITY
 from registry.records.models import Partner
 
 
@@ -30,10 +31,14 @@ class PartnerForm(WardModelForm):
             "policies": "例：個人情報保護方針、情報セキュリティ方針",
         }
 
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, may_rename: bool, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.fields["lock"].initial = self.instance.lock
+        if not may_rename:
+            reserved = IDENTITY if self.instance.pk else ["former_names"]
+            for name in reserved:
+                del self.fields[name]
 
     def values(self) -> dict[str, Any]:
         """The service's `values`."""
-        return {name: self.cleaned_data[name] for name in self._meta.fields}
+        return {name: self.cleaned_data[name] for name in self._meta.fields if name in self.fields}

@@ -8,18 +8,22 @@ from uuid import uuid4
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
+from nerima_core.common.municipality import localize
 from nerima_core.common.rows import date_in
 from nerima_core.history.bulk import create_all_as, save_all_as
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
 from nerima_core.organization.strike_outs import StrikeOut
 from registry.records.models import Partner
 from registry.records.partners.events import change_details
+from registry.records.partners.locks import lock_partner_names
 from registry.records.proposals.services.notifications import notify_of_partner_address, notify_of_partner_name
 from registry.records.sheets.kinds.base import partner_spelt_like
 
 FIELDS = ("name", "address", "former_names", "certifications", "policies", "note")
+IDENTITY = ("name", "address", "former_names")  # only those who have `rename_partner` change these
 PARTNER = StrikeOut(
     "strike_out_partner",
     Partner,
@@ -36,6 +40,9 @@ def create_partner(*, values: Mapping[str, Any], actor: Actor, source_note: str 
     rules.require_action(actor, "create_partner")
     given = {name: values[name] for name in FIELDS if name in values}
     partner = Partner(token=uuid4(), source_note=source_note, **given)
+    if partner.former_names:
+        rules.require_action(actor, "rename_partner")
+    lock_partner_names()
     partner.full_clean()
     require_new_name(partner)
     return partner.save_as(actor, action="create_partner")
@@ -47,8 +54,11 @@ def edit_partner(partner: Partner, *, values: Mapping[str, Any], lock: int, on: 
 
     Raises StaleEdit when somebody saved in between, ValidationError for what the table refuses.
     """
+    lock_partner_names()
     partner = locked(partner, actor, "edit_partner")
     partner.check_lock(lock)
+    if any(values[name] != getattr(partner, name) for name in IDENTITY if name in values):
+        rules.require_action(actor, "rename_partner")
     before = partner.name
     former_address = partner.address
     assign(partner, values, on=on)
@@ -75,6 +85,10 @@ def save_partners(rows: Sequence[Partner], *, actor: Actor, action: str, reason:
     """Write validated partners, new and stored ones, in bulk; the caller has checked the permission."""
     new, stored = [row for row in rows if row.pk is None], [row for row in rows if row.pk is not None]
     before = {row.pk: row for row in Partner.objects.filter(pk__in=[row.pk for row in stored])}
+    renamed = [row for row in stored if row.name != before[row.pk].name]
+    if renamed and not rules.is_granted(actor, "rename_partner"):
+        refusal = localize("相手方の名称は、情報公開課が変更します。つぎの相手方の行を除いて、取り込み直してください：")
+        raise DomainError(refusal + before[renamed[0].pk].name)
     for row in stored:
         row.lock += 1
     save_all_as(stored, actor, action=action, reason=reason)

@@ -15,6 +15,7 @@ from nerima_core.organization import rules
 from nerima_core.organization.locks import locked
 from registry.records.contracts.services.partners import require_new_name
 from registry.records.models import Partner
+from registry.records.partners.locks import lock_partner_names
 from registry.records.proposals.services.notifications import notify_of_partner
 from registry.records.register.present_names import names_of, naming_successors, succession_words, with_successors
 
@@ -58,6 +59,7 @@ def undo_partner_rename(partner: Partner, *, reason: str, lock: int, actor: Acto
 
     Raises StaleEdit, DomainError, ValidationError when another partner has taken the name since.
     """
+    lock_partner_names()
     partner = locked(partner, actor, "undo_partner_rename")
     partner.check_lock(lock)
     wrong, before = partner.name, name_before(partner)

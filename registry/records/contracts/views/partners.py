@@ -22,6 +22,7 @@ from registry.records.contracts.forms.partners import PartnerForm
 from registry.records.contracts.services import partners, successions
 from registry.records.contracts.subcontractors import subcontracted_sheets
 from registry.records.models import Partner
+from registry.records.partners.affected_sheets import affected_sheets
 from registry.records.partners.stories import story_of
 from registry.records.proposals.presenting import row_tables
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION, RecordKind
@@ -103,6 +104,12 @@ def view_partner(request: HttpRequest, pk: int) -> HttpResponse:
     return render(request, "records/partner.html", context)
 
 
+def affected_context(partner: Partner, day: date) -> dict[str, Any]:
+    """Return the context of records/_partner_sheets.html."""
+    affected = affected_sheets(partner, day)
+    return {"affected": affected, "affected_heading": f"「{partner}」の記録票（{len(affected)}件）"}
+
+
 class CreatePartnerView(ServiceFormView):
     form_class = PartnerForm
     service = partners.create_partner
@@ -110,6 +117,9 @@ class CreatePartnerView(ServiceFormView):
     template_name = "records/partner_form.html"
     success_message = "相手方を登録しました。"
     list_page = ("相手方の台帳", "partner_list")
+
+    def form_options(self) -> dict[str, Any]:
+        return {"may_rename": rules.may(self.user, "rename_partner")}
 
     def perform(self, form: Any) -> Any:
         return self.call_service(values=form.values())
@@ -124,7 +134,10 @@ class EditPartnerView(ServiceFormView):
     context_object_name = "partner"
 
     def form_options(self) -> dict[str, Any]:
-        return {"instance": copy(self.object)}
+        return {"instance": copy(self.object), "may_rename": rules.may(self.user, "rename_partner")}
+
+    def page_context(self, form: PartnerForm) -> dict[str, Any]:
+        return affected_context(self.object, self.today) if "name" in form.fields else {}
 
     def perform(self, form: Any) -> Any:
         return self.call_service(values=form.values(), lock=form.cleaned_data["lock"])

@@ -6,6 +6,7 @@ from nerima_core.organization import rules
 from nerima_core.web.editing import ServiceFormView
 from registry.filing.procedure.later_writes import Remainder
 from registry.records.contracts.services import successions
+from registry.records.contracts.views.partners import affected_context
 from registry.records.models import Partner
 from registry.records.register.forms.reversals import SuccessionForm, UndoForm, UndoRenameForm
 from registry.records.register.present_names import bearing_present_name, naming_successors
@@ -28,6 +29,7 @@ class PartnerStepView(ServiceFormView):
 
 
 class SucceedPartnerView(PartnerStepView):
+    template_name = "records/succeed_partner.html"
     form_class = SuccessionForm
     form_takes = {"partner": "object"}
     service = successions.succeed_partner
@@ -38,6 +40,9 @@ class SucceedPartnerView(PartnerStepView):
         "承継先の名称でも検索できるようになります。記録票のある課に通知します。"
     )
     success_message = "合併・承継を登録しました。"
+
+    def page_context(self, form: SuccessionForm) -> dict[str, object]:
+        return affected_context(self.object, self.today)
 
 
 class UndoPartnerSuccessionView(PartnerStepView):

@@ -30,6 +30,7 @@ from registry.records.importing.businesses import Business
 from registry.records.importing.identifying import RecordIndex, content_fields, paper_period, subject_of
 from registry.records.models import Partner, Proposal
 from registry.records.models.parts import BACKWARDS_WORDS
+from registry.records.partners.locks import lock_partner_names
 from registry.records.partners.names import PartnerBook, names_one_body
 from registry.records.planning.services.activity_transfers import follow_past_transfers
 from registry.records.register.present_names import business_fields
@@ -235,6 +236,7 @@ def migrate_record(*, kind: RecordKind, values: Mapping[str, Any], actor: Actor)
     if faults := faults_of(record, today):
         raise ValidationError(faults)
     one_at_a_time(record.proposal.department)
+    lock_partner_names()
     partners = PartnerBook()
     others = kind.model.objects.filter(activity=record.activity_id, valid_from__isnull=False).select_related("proposal")
     index = RecordIndex(partners)

@@ -95,6 +95,10 @@ class AcceptForm(StepForm):
             self.rows.append(RouteRow(label, reason, _ROUTES[route], field))
         self.partners = PartnerChoices(self, self.records)
 
+    def clean(self) -> None:
+        super().clean()
+        self.partners.validate()
+
     def arguments(self) -> dict[str, Any]:
         return {"routes": self._routes(), **self.partners.arguments()}
 

@@ -40,11 +40,13 @@ def accept_proposal(
     routes: Mapping[RecordVersion, Route] | None = None,
     partners: Mapping[RecordVersion, Partner | None] | None = None,
     reserved: Collection[RecordVersion] = (),
+    partner_updates: Mapping[RecordVersion, bool] | None = None,
 ) -> Proposal:
     """受理: the office takes the file and settles the route of each record (`routes`; else as the rules suggest).
 
     A record of the route 報告 is in force from its 適用日; so is one of the route 届出, which is done with that.
     `partners`: the office's choice of a sheet's row in the register. `reserved`: whose 未定 partner it is to confirm.
+    `partner_updates`: whether the register takes a sheet's new name or address. By default it does not.
     Raises DomainError, SamePairInForce.
     """
     proposal = locked(proposal, actor, "accept_proposal")
@@ -63,6 +65,7 @@ def accept_proposal(
         partner = partners[sheet] if partners and sheet in partners else suggested_partner(sheet)
         link_partner(sheet, partner, Write(actor, "accept_proposal", ""))
         sheet.may_name_partner = sheet.partner_is_open and sheet not in reserved
+        sheet.updates_partner = (partner_updates or {}).get(sheet)
     proposal = move(proposal, Status.ACCEPTED, actor=actor, action="accept_proposal", records=records)
     notified = False
     for record in records:

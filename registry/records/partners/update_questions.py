@@ -1,0 +1,65 @@
+"""The question at acceptance whether the register of partners takes a sheet's new name or address."""
+
+from collections import defaultdict
+from collections.abc import Sequence
+from typing import cast
+
+from django import forms
+from django.template.loader import render_to_string
+from django.utils import timezone
+
+from nerima_core.common.text import name_key
+from registry.records.models import Partner
+from registry.records.partners.affected_sheets import affected_sheets
+from registry.records.partners.events import NewDetails, new_details
+from registry.records.partners.periods import Sheet
+
+_KEEP = "keep"
+
+
+class UpdateField(forms.TypedChoiceField):
+    """A choice with nothing selected, shown with both names and the affected sheets. Unanswered, it is None."""
+
+    widget = forms.RadioSelect({"class": "boxes-v"})
+
+    def __init__(self, partner: Partner, details: NewDetails, sheets: Sequence[Sheet]) -> None:
+        self.partner = partner
+        self.sheets = sheets
+        old_address = cast(Sheet, sheets[0].replaces).partner_address
+        affected = affected_sheets(partner, timezone.localdate(), without=sheets)
+        if not details.name:
+            affected = [sheet for sheet in affected if name_key(sheet.address) == name_key(old_address)]
+        changes = [("名称", partner.name, details.name), ("住所", old_address, details.address)]
+        changes = [(label, old, new) for label, old, new in changes if new]
+        parts = "と".join(label for label, _, _ in changes)
+        super().__init__(
+            label=f"台帳にある「{partner}」の{parts}",
+            choices=[
+                # The row's version is part of the value, so a page that showed another name cannot rename it.
+                (f"update-{partner.lock}", "すべての課について変更する"),
+                (_KEEP, "変更しない（この記録票だけの記載）"),
+            ],
+            coerce=lambda value: value != _KEEP,
+            empty_value=None,
+            required=False,
+            help_text=render_to_string("records/_partner_update.html", {"changes": changes, "affected": affected}),
+            error_messages={"invalid_choice": "相手方の台帳が更新されています。内容を確認し、改めて選択してください。"},
+        )
+
+
+def update_fields(sheets: Sequence[Sheet]) -> dict[str, UpdateField]:
+    """Return the form fields by name. Sheets that say the same about one partner share a field."""
+    groups = defaultdict(list)
+    for sheet in sheets:
+        former = cast(Sheet | None, sheet.replaces)
+        if former is None or (former.partner_name, former.partner_address) == (
+            sheet.partner_name,
+            sheet.partner_address,
+        ):
+            continue
+        if former.partner and (details := new_details(sheet, former.partner)):
+            groups[former.partner, details].append(sheet)
+    return {
+        f"updates_partner_{group[0].position}": UpdateField(partner, details, group)
+        for (partner, details), group in groups.items()
+    }

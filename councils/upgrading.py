@@ -45,7 +45,8 @@ def link_presenters() -> None:
     rows: list[Presenter] = []
     for item in items:
         for position, row in enumerate(matcher.match(item.presenter, item.meeting.held_on, is_closed=item.is_closed)):
-            row.item, row.position = item, position
+            row.item = item
+            row.position = position
             # The proposal's owner reads the item anyway, so it is meant even if another department has its name.
             if row.department is None and item.proposal and item.proposal.owner.name == row.name:
                 row.department = item.proposal.owner

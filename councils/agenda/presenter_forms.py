@@ -63,8 +63,8 @@ class PresenterFieldsForm(CaseForm):
         # The list scrolls, so the ticked departments come first.
         ticked = self._stored_keys[1:]
         chosen = [(key, _label(self._departments[key], day)) for key in ticked]
-        others = [(group, [one for one in options if one[0] not in ticked]) for group, options in choices]
-        fields["more_departments"].choices = [*chosen, *(one for one in others if one[1])]
+        others = _grouped_choices([row for key, row in self._departments.items() if key not in ticked], day)
+        fields["more_departments"].choices = [*chosen, *others]
         self.opens_all = bool(ticked or self["more_departments"].data)
 
     @staticmethod

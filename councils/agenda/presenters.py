@@ -38,7 +38,13 @@ def printed_names(presenters: Iterable[Presenter]) -> str:
     return SEPARATOR.join(dict.fromkeys(row.name for row in presenters))
 
 
-def acting_departments(department: Department, day: date) -> list[Department]:
+def acting_for(presenters: Iterable[Presenter], day: date) -> list[Department]:
+    """Return the departments that present on `day`: the chosen ones, or their successors."""
+    chosen = departments_among(presenters)
+    return list(dict.fromkeys(acting for department in chosen for acting in _acting_departments(department, day)))
+
+
+def _acting_departments(department: Department, day: date) -> list[Department]:
     """Return the departments that do its work on `day`, or the department itself if there are none."""
     return successors_on(department, day) or [department]
 
@@ -47,7 +53,7 @@ def build_presenters(departments: Sequence[Department], outside_body: str, day: 
     """Return unsaved presenters under the names that are in use on `day`."""
     rows = []
     for department in dict.fromkeys(departments):
-        name = SEPARATOR.join(acting.name for acting in acting_departments(department, day))
+        name = SEPARATOR.join(acting.name for acting in _acting_departments(department, day))
         rows.append(Presenter(department=department, name=name[:MAX_LENGTH]))
     if outside_body:
         rows.append(Presenter(name=outside_body))

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, TypedDict
 from django.db.models import Q
 from django.utils import timezone
 
-from councils.agenda.presenters import acting_departments, departments_among, presenters_of
+from councils.agenda.presenters import acting_for, presenters_of
 from councils.letters import queries
 from councils.models import AgendaItem, Body, Consultation, CouncilLetter, LetterKind, Office, OfficeHolding, Outcome
 from incidents.statements.merging import merged
@@ -33,10 +33,7 @@ def departments_of(item: AgendaItem) -> list[Department]:
     """Return the 課 that has brought the item, or those that present it."""
     if item.proposal is not None:
         return [item.proposal.owner]
-    chosen = departments_among(presenters_of(item))
-    return list(
-        dict.fromkeys(one for department in chosen for one in acting_departments(department, item.meeting.held_on))
-    )
+    return acting_for(presenters_of(item), item.meeting.held_on)
 
 
 @read_once

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable
 from datetime import date
 
-from councils.agenda.presenters import acting_departments, departments_among, presenters_by_item
+from councils.agenda.presenters import acting_for, presenters_by_item
 from councils.models import AgendaItem, Meeting
 
 
@@ -12,8 +12,7 @@ def heads_of(items: Iterable[AgendaItem], day: date) -> dict[int, dict[str, str]
     """Return a dict from each item's key to its presenting departments' names on `day` and their heads' titles."""
     found: dict[int, dict[str, str]] = defaultdict(dict)
     for key, presenters in presenters_by_item(items).items():
-        for chosen in departments_among(presenters):
-            found[key] |= {one.name: _head(one.name, one.head_title) for one in acting_departments(chosen, day)}
+        found[key] = {acting.name: _head(acting.name, acting.head_title) for acting in acting_for(presenters, day)}
     return found
 
 

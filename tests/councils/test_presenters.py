@@ -131,6 +131,17 @@ def test_a_proposal_and_a_carried_item_bring_their_departments_along():
     assert (copy.presenter, reads(department, copy)) == ("保育課", True)
 
 
+def test_the_presenter_of_a_proposal_moves_with_it_to_another_department():
+    proposal, other = accepted(), section("保育課")
+    meeting = meeting_of(TermFactory(), COUNCIL_DATE)
+    item = put_on_agenda(meeting, proposal, kind="consultation", actor=SYSTEM)
+    proposal.refresh_from_db()
+    proposal.department = other
+    proposal.save_as(SYSTEM, action="edit_proposal")
+    refresh_agenda(meeting, actor=SYSTEM)
+    assert (meeting.items.get().presenter, departments_among(presenters_of(item))) == ("保育課", [other])
+
+
 @pytest.mark.both_engines
 def test_the_upgrade_keeps_the_printed_line_and_the_access_of_successors():
     today = timezone.localdate()

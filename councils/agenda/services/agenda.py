@@ -236,7 +236,8 @@ def remove_agenda_item(item: AgendaItem, *, actor: Actor, reason: str = "", is_d
     for paper in item.papers.filter(is_removed=False):
         paper.is_removed = True
         paper.save_as(actor, action="remove_agenda_item", reason=reason)
-    item.is_removed, item.is_dropped = True, is_dropped
+    item.is_removed = True
+    item.is_dropped = is_dropped
     item.save_as(actor, action="remove_agenda_item", reason=reason)
     if item.proposal_id and not any(standing(kind).filter(proposal=item.proposal_id).exists() for kind in ROUTES):
         proposal = Proposal.objects.get(pk=item.proposal_id)

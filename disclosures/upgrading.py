@@ -17,7 +17,8 @@ from disclosures.cases.services.closing import owed_after_ruling, resume_for_app
 from disclosures.kinds import ACT_BEGINS
 from disclosures.letters.drafting import FAMILY
 from disclosures.letters.layout_blanks import unnamed_fault, with_names
-from disclosures.models import Appeal, DisclosureRequest, Ground, Phrase, ProofKind, TermPolicy
+from disclosures.models import Appeal, DisclosureRequest, Ground, Mark, MarkState, Phrase, ProofKind, TermPolicy
+from disclosures.redaction.services.exposures import record_exposures
 from nerima_core.common import newer
 from nerima_core.common.municipality import current
 from nerima_core.history.keys import WrongKeys
@@ -76,12 +77,21 @@ def after_migrate(using: str, **kwargs: Any) -> None:
     try:
         update_reference_data()
         name_layout_blanks()
+        record_earlier_exposures()
     except WrongKeys:  # a restore is rehearsed without the municipality's keys
         sys.stderr.write(
             "鍵が合わないため、開示等請求のマスタは更新していません。鍵を設定して migrate を実行してください。\n"
         )
     for warning in (*policy_warnings(), *layout_warnings()):
         sys.stderr.write(f"{warning}\n")
+
+
+@transaction.atomic
+def record_earlier_exposures() -> None:
+    """Raise the task for words that were blacked out after a letter went out, which earlier releases did not notice."""
+    marked = Mark.objects.filter(state=MarkState.ACCEPTED).values("case")
+    for case in DisclosureRequest.objects.filter(pk__in=marked, key__erased_at=None).select_related("key"):
+        record_exposures(case, SYSTEM, "add_mark")
 
 
 def policy_warnings() -> Iterator[str]:

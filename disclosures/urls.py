@@ -11,6 +11,7 @@ from disclosures.execution.views import afterwards, events, fees, slips
 from disclosures.letters import views as letters
 from disclosures.redaction import urls as redaction_urls
 from disclosures.redaction.views import redaction
+from disclosures.redaction.views.exposures import SettleExposuresView
 from disclosures.requesters.views import looks, notes, people
 from disclosures.requesters.views.name_searches import FindRequestsView
 from disclosures.statistics import views as figures
@@ -33,6 +34,7 @@ urlpatterns = [
         path("<int:pk>/requester/", people.LookAtRequesterView.as_view(), name="look_at_requester"),
         path("<int:pk>/requester/unlock/", people.UnlockRequesterView.as_view(), name="unlock_requester"),
         path("<int:pk>/requester/edit/", people.EditRequesterView.as_view(), name="edit_requester"),
+        path("<int:pk>/exposures/", SettleExposuresView.as_view(), name="settle_exposures"),
         path("<int:pk>/notes/new/", notes.AddNoteView.as_view(), name="add_case_note"),
         path("<int:pk>/notes/wish/", notes.RecordWishView.as_view(), name="record_own_wish"),
         path("<int:pk>/notes/<int:row>/remove/", notes.RemoveNoteView.as_view(), name="remove_case_note"),

@@ -101,7 +101,7 @@ class ConfirmationForm(StepForm):
     def __init__(self, *, letter: CouncilLetter, **kwargs: object) -> None:
         super().__init__(**kwargs)
         if obstacles.member_names(letter):
-            self.fields["reason"] = text_box("委員の氏名を残す理由", validators=[reason_text])
+            self.fields["reason"] = text_box("氏名などを残す理由", validators=[reason_text])
 
 
 class IssueForm(StepForm):

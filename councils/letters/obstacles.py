@@ -3,6 +3,7 @@
 from councils.agenda.lawful import lacks_ground
 from councils.letters import drafting, queries
 from councils.minutes.member_names import names_in
+from councils.minutes.other_names import other_names
 from councils.models import AgendaItem, CouncilLetter, LetterKind
 from nerima_core.printing.prose.filling import has_blank
 
@@ -61,11 +62,14 @@ def member_names(letter: CouncilLetter) -> str:
     if not letter.is_opinion or letter.upload_id:
         return ""
     texts = [getattr(letter, name) for name in ("title", "correction_note", *drafting.SECTIONS[letter.kind])]
-    names = names_in(texts, queries.items_of(letter.consultation).values_list("meeting", flat=True))
-    if not names:
+    meetings = queries.items_of(letter.consultation).values_list("meeting", flat=True)
+    members = names_in(texts, meetings)
+    kinds = {"委員の氏名": members, "氏名や学校名と思われる語": other_names(texts, meetings, members)}
+    found = "".join(f"答申書の中に、{kind}があります（{'、'.join(names)}）。" for kind, names in kinds.items() if names)
+    if not found:
         return ""
     remedy = "編集してください" if letter.is_draft else "訂正の書類を作成してください"
-    return f"答申書の中に、委員の氏名があります（{'、'.join(names)}）。除く場合は、{remedy}。"
+    return f"{found}除く場合は、{remedy}。"
 
 
 def to_publication(letter: CouncilLetter) -> str:

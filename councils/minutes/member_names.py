@@ -11,11 +11,16 @@ _ADDRESSES = ("委員", "副会長", "会長", "さん", "先生", "氏", "様")
 
 
 def member_names_in(minutes: Minutes) -> list[str]:
-    """Imported minutes and those of earlier releases stay as they are."""
+    texts = open_speech(minutes)
+    return names_in(texts, [minutes.meeting_id]) if texts else []
+
+
+def open_speech(minutes: Minutes) -> list[str]:
+    """Return the texts to check. Imported minutes and those of earlier releases stay as they are."""
     if not minutes.follows_record:
         return []
     rows = minutes.utterances.filter(is_removed=False).exclude(kind=LineKind.HEADING).exclude(item__is_public=False)
-    return names_in(rows.values_list("text", flat=True), [minutes.meeting_id])
+    return list(rows.values_list("text", flat=True))
 
 
 def names_in(texts: Iterable[str], meetings: Iterable[int]) -> list[str]:

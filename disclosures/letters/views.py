@@ -31,7 +31,7 @@ from disclosures.letters.sheets.enclosures import enclosure_html, enclosure_of
 from disclosures.letters.sheets.letters import ADDRESS, LETTER
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import DisclosureRequest, Letter, LetterKind, RequestStatus
-from disclosures.redaction.letters import why_unsendable
+from disclosures.redaction.letters import sending_cautions, why_unsendable
 from disclosures.requesters.moves import present_addressee
 from disclosures.requesters.views.guarding import ConfidentialMixin, confidential
 from nerima_core.common.repeated_reads import shares_reads
@@ -104,6 +104,7 @@ def view_letter(request: HttpRequest, pk: int, number: int) -> HttpResponse:
         "may": rules.allowed(request.user, _ACTIONS, letter.case) if is_draft else set(),
         "new_addressee": sources.new_addressee(letter, letter.opened_words),
         "unsendable": why_unsendable(letter) if letter.stage == Status.ISSUED else "",
+        "sending_cautions": sending_cautions(letter) if letter.stage == Status.ISSUED else [],
         "new_figures": sources.new_figures(letter, letter.opened_words),
         "enclosure": OTHER_FORMS.get(enclosure_of(letter), ""),
         **(_before_issuing(letter, letter.opened_words, telling) if is_draft else {}),

@@ -155,6 +155,9 @@ class DisclosureRequest(HoldsSealed, CountedSaves, DepartmentScoped, TrackedMode
     term_entered_on = models.DateField("延長・期限の特例の登録日", null=True, blank=True, editable=False)
     # Follows from the days above and the 補正, and is written with each of them: lists sort by it.
     due_on = models.DateField("決定の期限", null=True, blank=True, editable=False)
+    # Withheld words that had already gone out (disclosures.redaction.exposures). The day is set while some are pending.
+    exposures = SealedField("送付・交付済みの不開示情報", blank=True, editable=False, longest=1_000_000)
+    exposure_found_on = models.DateField("不開示情報の送付・交付が判明した日", null=True, blank=True, editable=False)
     closed_on = models.DateField("終了した日", null=True, blank=True, editable=False)
     retention_years = models.PositiveSmallIntegerField("保存年限", null=True, blank=True)
     erased_on = models.DateField("消去した日", null=True, blank=True, editable=False)

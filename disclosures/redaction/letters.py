@@ -10,16 +10,17 @@ from typing import Any
 
 from disclosures.cases import related_rows
 from disclosures.cases.holders import Holders
-from disclosures.models import Document, Ground, Letter, LetterKind
+from disclosures.models import Document, Ground, Letter, LetterKind, OutcomeKind
 from disclosures.redaction.drafts import Draft
 from disclosures.redaction.parts import part_key
 from disclosures.redaction.quotations import has_originals, hidden_in, names_in
+from disclosures.redaction.title_names import likely_names_in_title
 from nerima_core.files.blackout.characters import folded
 
 Paged = Callable[[Document | None, str, Ground | None], str]
 # The sections in which the office describes the records.
 _QUOTING = ("documents", "part", "withheld", "reason", "purpose", "remarks", "absent_part", "absent_reason")
-_TO_AUTHORITIES = (LetterKind.CONSULTATION, LetterKind.CONSULTATION_DROPPED, LetterKind.TRANSFER)
+TO_AUTHORITIES = (LetterKind.CONSULTATION, LetterKind.CONSULTATION_DROPPED, LetterKind.TRANSFER)
 _SHORTEST_RANGE = 3
 
 
@@ -66,7 +67,7 @@ def has_wrong_pages(letter: Letter, words: Mapping[str, Any]) -> bool:
 
 def quotations(letter: Letter, words: Mapping[str, Any]) -> Iterator[tuple[str, str, str]]:
     """The field, heading and problem of each section that gives hidden words away."""
-    for section, found in _quoted(letter, words):
+    for section, found in quoted_words(letter, words):
         yield f"text_{section['key']}", section["heading"], f"墨塗りした語句（{'、'.join(found)}）が記載されています"
 
 
@@ -74,7 +75,7 @@ def why_unsendable(letter: Letter) -> str:
     """Return a sentence where an issued letter holds words that have been blacked out since."""
     if letter.case.key.erased_at or not has_originals(letter.case):
         return ""
-    quoted = _quoted(letter, json.loads(letter.opened("words")))
+    quoted = quoted_words(letter, json.loads(letter.opened("words")))
     places = "、".join(f"「{section['heading']}」の{'、'.join(found)}" for section, found in quoted)
     if not places:
         return ""
@@ -85,9 +86,9 @@ def why_unsendable(letter: Letter) -> str:
     )
 
 
-def _quoted(letter: Letter, words: Mapping[str, Any]) -> Iterator[tuple[Mapping[str, str], list[str]]]:
+def quoted_words(letter: Letter, words: Mapping[str, Any]) -> Iterator[tuple[Mapping[str, str], list[str]]]:
     """Outside the office's description of the records, a day or a place may be the law's or the reader's own."""
-    if letter.kind in _TO_AUTHORITIES or not has_originals(letter.case):
+    if letter.kind in TO_AUTHORITIES or not has_originals(letter.case):
         return
     hidden = hidden_in(letter.case)
     for section in words["sections"]:
@@ -116,14 +117,36 @@ def cautions(letter: Letter, words: Mapping[str, Any]) -> Iterator[str]:
             heading = section["heading"]
             if found and section["key"] not in _QUOTING:
                 yield f"「{heading}」に、墨塗りした語句（{'、'.join(found)}）があります。確認してください。"
-            if not found and section["key"] == "documents" and (names := names_in(letter.case, section["text"])):
-                yield f"「{heading}」に、墨塗りの候補（{'、'.join(names)}）があります。発出の前に確認してください。"
+    yield from title_cautions(letter, words, "発出")
     told = {row[0] for row in words.get("marks", [])}
     lacking = [one for one in _drafts(letter) if one.basis.parts and one.document.pk not in told]
     if any(one.marked and not one.unfinished for one in lacking):
         yield "墨塗りが完了しました。下書きを再作成すると、開示しない部分にページが記載されます。"
     elif lacking:
         yield "墨塗りに未確認のページまたは未処理の候補があるため、開示しない部分にページを記載していません。"
+
+
+def title_cautions(letter: Letter, words: Mapping[str, Any], step: str) -> Iterator[str]:
+    """Point out the names in the documents' titles that nobody has decided on, to be checked before `step`."""
+    if letter.kind != LetterKind.DECISION:
+        return
+    advice = f"があります。{step}の前に確認してください。"
+    for section in words["sections"]:
+        if section["key"] != "documents" or hidden_in(letter.case).in_text(section["text"]):
+            continue
+        if suggested := names_in(letter.case, section["text"]):
+            yield f"「{section['heading']}」に、墨塗りの候補（{'、'.join(suggested)}）{advice}"
+        likely = likely_names_in_title(letter.case, section["text"], suggested)
+        # Whoever gets the whole document reads its title there.
+        if likely and not (letter.outcome and letter.outcome.kind == OutcomeKind.FULL):
+            yield f"「{section['heading']}」に、氏名や学校名と思われる語（{'、'.join(likely)}）{advice}"
+
+
+def sending_cautions(letter: Letter) -> list[str]:
+    """Repeat the cautions about titles for an issued letter, since its sending is the last moment to stop it."""
+    if letter.case.key.erased_at:
+        return []
+    return list(title_cautions(letter, json.loads(letter.opened("words")), "送付"))
 
 
 def _drafts(letter: Letter) -> list[Draft]:

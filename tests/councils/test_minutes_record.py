@@ -298,6 +298,18 @@ def test_a_members_name_within_a_remark_is_pointed_out_until_the_publication(cli
         assert "発言の中に、委員の氏名があります" in client.get(page).text
 
 
+def test_a_residents_name_within_a_remark_is_pointed_out_until_the_publication(client, meeting):
+    minutes = begin_minutes(adjourned(meeting), actor=SYSTEM)
+    plain = "（会長）収納課長から、区民の皆様への説明がありました。"
+    assert "思われる語" not in write(client, minutes, **{"said-opening": plain}).text
+    page = write(client, minutes, **{"said-closing": "（会長）高橋花子様の件は以上です。", "then": "send"})
+    assert "高橋花子様（氏名や学校名と思われる語）" in page.text
+    url = reverse("settle_minutes", args=[minutes.pk])
+    assert client.post(url, {"reason": ""}).status_code == 422
+    assert client.post(url, {"reason": "本人の了解を得たため"}).status_code == 303
+    assert "思われる語があります：高橋花子様" in client.get(reverse("confirm_publication", args=[minutes.pk])).text
+
+
 OPEN_SPEECH = "（情報公開課長）――― 資料１に基づいて説明 ―――"
 CLOSED_SPEECH = "（会長）捜索用端末の件です。\n（収納課長）――― 資料２に基づいて説明 ―――"
 CLOSE = "（会長）以上で閉会します。"

@@ -27,6 +27,8 @@ from disclosures.execution.recipients import Recipient
 from disclosures.execution.services import recipients, third_parties
 from disclosures.kinds import RequestKind
 from disclosures.models import LetterKind, OutcomeKind, Ruling
+from disclosures.redaction.exposures import Exposure
+from disclosures.redaction.services.exposures import record_exposures
 from disclosures.requesters.services import deaths, representation
 from nerima_core.dispatches import urls as dispatch_urls
 from nerima_core.dispatches.models import Mode
@@ -92,6 +94,10 @@ BY = {"on": DAY, "actor": steps.SYSTEM}
 def after(earlier, **calls):
     """A start that puts the result of each call on `w`."""
     return start(earlier)(lambda w: [setattr(w, name, call(w)) for name, call in calls.items()])
+
+
+def name_exposed(w):
+    return record_exposures(w.case, w.office, "add_mark", in_copies=[Exposure("交付済みの写し", "見本花子")])
 
 
 def letter_waits(w):
@@ -202,6 +208,7 @@ WALKS = [
     (at.opened, "unlock_requester case", {}, "auditor"),
     (at.opened, "add_case_note case"),
     (at.opened, "record_own_wish case"),
+    (after(at.opened, row=name_exposed), "settle_exposures case", {"settlement": FIRST}),
     (after(at.opened, row=at.note), "remove_case_note case row"),
     (at.opened, "ask_request_correction case", {"due_on": LATER}),
     (at.opened, "record_request_fee case", {"request_fee": "300", "fee_waived": "300"}),

@@ -37,7 +37,7 @@ def requests():
     of_a_running_one = [
         "view_disclosurerequest", "edit_request", "look_at_requester", "ask_request_correction", "extend_request",
         "notify_mass", "close_request", "record_request_fee", "correct_request_day", "record_death",
-        "add_case_note", "record_own_wish", "extend_again",
+        "add_case_note", "record_own_wish", "extend_again", "settle_exposures",
     ]  # fmt: skip
     of_the_correction = ["settle_request_correction", "reschedule_correction", "take_back_request_correction"]
     return [

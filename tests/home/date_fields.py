@@ -111,7 +111,7 @@ PAST = {
     "disclosures.Copy": "checked_at",
     "disclosures.DisclosureRequest": (
         "authority_lost_on closed_on death_known_on disclosed_on erased_on extended_on fee_paid_on mass_notified_on "
-        "received_on remedied_on term_entered_on transferred_on"
+        "exposure_found_on received_on remedied_on term_entered_on transferred_on"
     ),
     "disclosures.EndReminder": "told_on",
     "disclosures.Execution": "applied_on executed_on paid_on returned_on",

@@ -4,6 +4,7 @@ from datetime import timedelta
 
 import pytest
 
+from incidents.account.versions import Account
 from incidents.models import Incident, Statement, StatementKind
 from incidents.statements.paper_names import LooksLikeName
 from tests.incidents.desk_user import DeskUser, officer_with_policy
@@ -88,3 +89,11 @@ def test_the_one_editor_takes_a_fact_and_a_rewording_and_leaves_the_other_texts(
     report = Statement.objects.get()
     changed = {key for key, text in texts(report).items() if text != before[key]}
     assert (report.title, changed, report.incident.summary) == ("件名の見本", {"lead", "overview"}, "概要の見本")
+
+
+@pytest.mark.parametrize("name", ["高橋花子様", "高橋花子殿", "高橋花子宅"])
+def test_a_residents_name_is_questioned_in_the_report_and_in_the_account(officer, name):
+    incident = leak(cause=f"区民の{name}に誤って送付した。")
+    with refused(LooksLikeName, match=name):
+        issued(complete(drafted(incident, PROMPT, "act", TODAY)), TODAY)
+    assert name in Account.of(confirmed(incident, summary=incident.cause)).no_names  # the factory ticks each question

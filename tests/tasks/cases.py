@@ -69,6 +69,7 @@ NOT_DRIVEN = {
     "incidents.CouncilReportsOwed": "tests/councils/test_incident_papers.py follows it to the issued paper",
     "administration.LayoutsToAdopt": "tests/administration/test_layout_pages.py follows it to the adoption",
     "administration.ExposuresToReview": "an earlier release leaves it; tests/files/gate/test_exposures.py follows it",
+    "disclosures.ExposuresToSettle": "tests/disclosures/redaction/test_exposures.py follows it to its end",
     "administration.MissingAccounts": "its form is in the admin; test_given.py sends it",
     "audits.TrailFaults": "a forged row is mended by a restore on the server",
     **owed_cases.NOT_DRIVEN,

@@ -16,6 +16,7 @@ from councils.minutes.drafting import headings_of
 from councils.minutes.keeping import keep_pdf
 from councils.minutes.marks import unresolved
 from councils.minutes.member_names import member_names_in
+from councils.minutes.other_names import other_names_in
 from councils.minutes.services.results import redraft_headings, redraft_lines, replace_invented_lines
 from councils.minutes.sheets import CODE
 from councils.models import (
@@ -232,11 +233,13 @@ def update_headings(
 
 
 def marks_left(minutes: Minutes) -> list[str]:
-    """未確認の印 in the headings and utterances, and members' names within what was said."""
+    """未確認の印 in the headings and utterances, and names within what was said."""
     texts = [getattr(minutes, name) for name in HEADINGS]
     texts += minutes.utterances.filter(is_removed=False, kind="").values_list("text", flat=True)
     marks = [mark for text in texts for mark in unresolved(text)]
-    return marks + [f"{name}（発言中の委員の氏名）" for name in member_names_in(minutes)]
+    members = member_names_in(minutes)
+    marks += [f"{name}（発言中の委員の氏名）" for name in members]
+    return marks + [f"{name}（氏名や学校名と思われる語）" for name in other_names_in(minutes, members)]
 
 
 def beside_closed(minutes: Minutes) -> int:

@@ -8,6 +8,7 @@ from django.utils.html import format_html
 from disclosures.decisions.titles import title_key
 from disclosures.models import Document
 from disclosures.redaction.quotations import found_names, names_in
+from disclosures.redaction.title_names import likely_names_in_title
 
 _MOST_NAMES = 10
 
@@ -36,6 +37,8 @@ def _label(document: Document) -> str:
     notes = []
     if quoted := names_in(document.case, title):
         notes.append(f"件名に「{'」「'.join(quoted)}」が含まれています。")
+    if likely := likely_names_in_title(document.case, title, quoted):
+        notes.append(f"件名に、氏名や学校名と思われる語（{'、'.join(likely)}）があります。")
     if names := found_names(document.case).get(document.pk):
         rest = len(names) - _MOST_NAMES
         notes.append(f"原本にある氏名：{'、'.join(names[:_MOST_NAMES])}" + (f"、ほか{rest}件" if rest > 0 else ""))

@@ -43,6 +43,8 @@ from disclosures.models import (
     SpecialBasis,
     Unheard,
 )
+from disclosures.redaction.quotations import has_originals
+from disclosures.redaction.services.exposures import record_exposures
 from disclosures.requesters.services.people import unproven
 from nerima_core.common.repeated_reads import reading_once
 from nerima_core.common.wareki import format_date
@@ -224,6 +226,8 @@ def notify_outcome(outcome: Outcome, *, notified_on: date, on: date, actor: Acto
     require_notifiable(outcome, notified_on, on)
     outcome.store_as(actor, action="notify_outcome", notified_on=notified_on)
     follow_notice(outcome.case, actor, "notify_outcome")
+    if has_originals(outcome.case):
+        record_exposures(outcome.case, actor, "notify_outcome")
     return outcome
 
 
@@ -351,6 +355,8 @@ def record(
     follow(case, actor, action, is_settled=not scope.leaves_rest and not undecided(case).exists())
     if case.status != RequestStatus.OPEN:
         spare_departments(case, on, actor)
+    if outcome.hides_titles:
+        record_exposures(case, actor, action)
     return outcome
 
 

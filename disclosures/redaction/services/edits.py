@@ -1,15 +1,17 @@
 """One step in the editor: the rows that it changes, written together with what undoes it."""
 
 import json
+from collections.abc import Set
 from typing import Any
 
 from django.db import transaction
 from django.utils import timezone
 
-from disclosures.models import Document, Mark, MarkState, OriginalPage, RedactionEdit, Withholding
+from disclosures.models import Copy, Document, Mark, MarkState, OriginalPage, RedactionEdit, Withholding
 from disclosures.redaction.drafts import Draft
 from disclosures.redaction.marks import hidden_words, pages_of
 from disclosures.redaction.services.access import locked
+from disclosures.redaction.services.exposures import record_exposures
 from disclosures.redaction.services.findings import follow_new_marks, settled_copies
 from nerima_core.history import bulk
 from nerima_core.history.errors import DomainError
@@ -75,7 +77,7 @@ class Edit:
     def write(self) -> None:
         """The rows alone, the counts by which others notice the change, and what it means for finished copies."""
         copies = settled_copies(self.case)
-        known = hidden_words(self.case) if copies else set()
+        known = hidden_words(self.case) if copies or self.case.exposure_found_on else set()
         rows = [row for row, _, _ in self._changes]
         marks = [row for row in rows if isinstance(row, Mark)]
         bulk.save_all_as([one for one in marks if one.pk], self.actor, action=self.action)
@@ -87,10 +89,17 @@ class Edit:
         bulk.save_all_as(list(pages.values()), self.actor, action=self.action)
         if parts := [row for row in rows if isinstance(row, Withholding)]:
             self._write_parts(parts)
-        if copies:
-            boxes = (row for row, _, after in self._changes if after.keys() & {"state", "content"})
-            marked = {row.page_id for row in boxes if row.state == MarkState.ACCEPTED}
-            follow_new_marks(copies, hidden_words(self.case) - known, marked, self.actor, self.action)
+        if any(after.keys() & {"state", "content", "is_excluded"} for _, _, after in self._changes):
+            self._follow_marks(copies, known)
+
+    def _follow_marks(self, copies: list[Copy], known: Set[tuple[str, str]]) -> None:
+        """Check the finished copies and the sent letters. `known` are the words that were withheld before the step."""
+        hidden = hidden_words(self.case) if copies or known else set()
+        boxes = (row for row, _, after in self._changes if after.keys() & {"state", "content"})
+        marked = {row.page_id for row in boxes if row.state == MarkState.ACCEPTED}
+        in_copies = follow_new_marks(copies, hidden - known, marked, self.actor, self.action)
+        released = {word for word, _ in known - hidden}
+        record_exposures(self.case, self.actor, self.action, in_copies=in_copies, released=released)
 
     def _write_parts(self, parts: list[Withholding]) -> None:
         if self.document.outcome_id is not None:

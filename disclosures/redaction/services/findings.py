@@ -13,6 +13,7 @@ from disclosures.models import Copy, CopyState, DisclosureRequest, Document
 from disclosures.models.redaction import HANDED
 from disclosures.redaction.comparison import Confirmation, Finding, confirmations_of, findings_of
 from disclosures.redaction.drafts import Draft
+from disclosures.redaction.exposures import Exposure
 from disclosures.redaction.services.access import locked
 from disclosures.redaction.services.copies import shown_copy, tell_checkers
 from disclosures.redaction.services.originals import attach_original
@@ -58,25 +59,28 @@ def settled_copies(case: DisclosureRequest) -> list[Copy]:
 
 def follow_new_marks(
     copies: Sequence[Copy], words: Collection[tuple[str, str]], marked: Collection[int], actor: Actor, action: str
-) -> None:
-    """Reopen the copies that show the newly withheld `words`; of one that has left, tell the office.
+) -> list[Exposure]:
+    """Reopen the copies that show the newly withheld `words`, and return what the copies that have left show.
 
     `marked` are the keys of the pages that got a new box.
     """
+    exposures = []
     for copy in copies:
         copy.document.case = copy.case
         draft, is_handed = Draft(copy.document), Copy.objects.filter(HANDED, pk=copy.pk).exists()
         if not is_handed and draft.copy != copy:
             continue
         is_marked = any(leaf.pk in marked for leaf in draft.leaves)
-        is_concerned = is_marked or (words and any(not one.reason for one in findings_of(copy, words)))
+        shown = [one.content.text for one in findings_of(copy, words) if not one.reason] if words else []
+        is_concerned = is_marked or bool(shown)
         if is_concerned and is_handed:
             about = f"交付済みの写し（文書{copy.document.position + 1}、第{copy.version}版）"
-            tell_checkers(
-                draft, f"の{about}に、新たに墨塗りした情報が残っています。対応を検討してください。", once=True
-            )
+            advice = "漏えいに当たるときは、事故の報告をしてください。"
+            tell_checkers(draft, f"の{about}に、新たに墨塗りした情報が残っています。{advice}", once=True)
+            exposures += [Exposure(about, word) for word in shown or [""]]
         elif is_concerned:
             _reopen(draft, copy, actor, action)
+    return exposures
 
 
 def _reopen(draft: Draft, copy: Copy, actor: Actor, action: str) -> None:

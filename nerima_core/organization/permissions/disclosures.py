@@ -170,6 +170,7 @@ DISCLOSURES |= {
     # Letters still go out after the closing.
     "edit_requester": Rule("請求者の氏名・住所の編集", office(OPEN, DECIDED, WITHDRAWN, DECEASED, CLOSED), only=EDITS),
     "add_case_note": Rule("対応記録の追加", office(), reverse="remove_case_note"),
+    "settle_exposures": Rule("送付・交付済みの情報への対応の登録", office(), only=EDITS),
     "record_own_wish": Rule("本人の意思の確認の登録", office(), reverse="remove_case_note"),
     "remove_case_note": Rule("対応記録の取消し", office(), needs_reason=True, reverse="add_case_note"),
     "record_request_fee": Rule("開示請求の手数料の登録", _NOT_CLOSED, only=EDITS),

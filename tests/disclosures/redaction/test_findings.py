@@ -120,6 +120,7 @@ def test_a_word_that_another_document_withholds_stops_the_copy_in_whichever_orde
         with rolled_back("after the handover"):
             hide(document, words)
             assert "（文書1、第1版）" in Notice.objects.get(text__contains="交付済みの写し", user=checker).text
+            assert "交付済みの写し（文書1、第1版）：" in browser(maker).get(outcome.case.get_absolute_url()).text
             assert Copy.objects.get().state == "approved"
             assert browser(maker).get(url("download_approved_copy", first)).status_code == 409
 

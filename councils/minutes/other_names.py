@@ -1,0 +1,28 @@
+"""Finds likely names of residents, staff and schools in minutes and in a 答申書. Members have a check of their own."""
+
+from collections.abc import Collection, Iterable
+
+from councils.minutes.member_names import open_speech
+from councils.models import AgendaItem, Minutes
+from nerima_core.common.text import name_key
+from nerima_core.files.likely_names import find_names
+
+
+def other_names_in(minutes: Minutes, member_names: Collection[str]) -> list[str]:
+    """Return the likely names in what residents will read of the speech. Speakers' labels are not searched."""
+    return other_names(open_speech(minutes), [minutes.meeting_id], member_names)
+
+
+def other_names(texts: Iterable[str], meetings: Iterable[int], member_names: Collection[str]) -> list[str]:
+    """Return the likely names but for `member_names`, and for those that an open item's title publishes anyway."""
+    members = [name_key(name) for name in member_names]
+    names = [
+        name
+        for name in find_names("\n".join(texts))
+        if not any(member in name_key(name) or name_key(name) in member for member in members)
+    ]
+    if not names:
+        return []
+    items = AgendaItem.objects.filter(meeting__in=meetings, is_public=True, is_removed=False)
+    titles = name_key("。".join(items.values_list("title", flat=True)))
+    return [name for name in names if name_key(name) not in titles]

@@ -1,0 +1,69 @@
+"""Withheld words that a letter or a copy had already given away when they were withheld."""
+
+import json
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from disclosures.letters.services.texts import words_of
+from disclosures.models import DisclosureRequest, Letter, LetterKind
+from disclosures.redaction.letters import TO_AUTHORITIES, quoted_words
+from nerima_core.common.wareki import format_date
+from nerima_core.files.blackout.characters import folded
+
+
+class Exposure(NamedTuple):
+    """A paper that went out, and a withheld word in it. `word` is "" for a box over ink that was not read."""
+
+    paper: str
+    word: str
+
+
+class Exposures(NamedTuple):
+    """What a request stores about them. The settled ones are remembered so that they are not raised again."""
+
+    pending: list[Exposure]
+    settled: list[Exposure]
+
+    @classmethod
+    def of(cls, case: DisclosureRequest) -> Exposures:
+        pending, settled = json.loads(case.opened("exposures") or "[[], []]")
+        return cls([Exposure(*entry) for entry in pending], [Exposure(*entry) for entry in settled])
+
+    def to_json(self) -> str:
+        return json.dumps(self, ensure_ascii=False) if self.pending or self.settled else ""
+
+    def describe_pending(self) -> list[str]:
+        """Return a line for each paper, with its words."""
+        by_paper: dict[str, list[str]] = {}
+        for paper, word in self.pending:
+            by_paper.setdefault(paper, []).append(word or "墨塗りした箇所")
+        return [f"{paper}：{'、'.join(words)}" for paper, words in by_paper.items()]
+
+
+def find_in_sent_letters(case: DisclosureRequest) -> Iterator[Exposure]:
+    """Yield the blacked-out words, and the titles that a later decision withholds, in the letters that went out."""
+    letters = _sent_letters(case)
+    if not letters:
+        return
+    silent = case.documents.standing().filter(outcome__hides_titles=True, outcome__is_draft=False)
+    titles = [document.opened("title") for document in silent]
+    for letter in letters:
+        words = words_of(letter)
+        found = [word for _section, quoted in quoted_words(letter, words) for word in quoted]
+        if not letter.is_to_third_party:  # a third party is heard about the very document
+            listed = folded("".join(section["text"] for section in words["sections"] if section["key"] == "documents"))
+            found += [title for title in titles if folded(title) in listed.replace(folded(case.opened("subject")), "")]
+        paper = f"{letter.get_kind_display()}（{format_date(letter.paper_day)}付け）"
+        yield from (Exposure(paper, word) for word in dict.fromkeys(found))
+
+
+def _sent_letters(case: DisclosureRequest) -> list[Letter]:
+    """Return the letters that their readers hold, also those that were cancelled afterwards."""
+    letters = case.letters.filter(issued_on__isnull=False).exclude(kind__in=TO_AUTHORITIES)
+    return [letter for letter in letters.with_dispatch().select_related("outcome") if _has_left(letter)]
+
+
+def _has_left(letter: Letter) -> bool:
+    # The sending of a letter with a withheld word cannot be recorded. The office enters only the day of the notice.
+    is_notice = letter.kind == LetterKind.DECISION and letter.appeal_id is None and letter.stage == "issued"
+    return letter.left_on is not None or bool(is_notice and letter.outcome and letter.outcome.notified_on)

@@ -1,0 +1,73 @@
+"""Records that a withheld word has already gone out, and what the office did about it."""
+
+from collections.abc import Collection, Iterable
+from datetime import date
+
+from django.core.exceptions import ValidationError
+from django.db import models, transaction
+from django.utils import timezone
+
+from disclosures.cases.services.entries import enter, write
+from disclosures.cases.services.rows import locked
+from disclosures.models import CaseNote, DisclosureRequest, NoteKind
+from disclosures.redaction.exposures import Exposure, Exposures, find_in_sent_letters
+from nerima_core.files.blackout.characters import folded
+from nerima_core.history.errors import DomainError
+from nerima_core.history.writing import Actor
+
+SETTLE = "settle_exposures"
+
+
+class Settlement(models.TextChoices):
+    REPORTED = "reported", "事故として報告した"
+    HARMLESS = "harmless", "漏えいに当たらないことを確認した"
+
+
+def record_exposures(
+    case: DisclosureRequest,
+    actor: Actor,
+    action: str,
+    *,
+    in_copies: Iterable[Exposure] = (),
+    released: Collection[str] = (),
+) -> None:
+    """Compare the locked request's sent letters with what it now withholds, and store what is new.
+
+    A pending exposure lapses only when its word is among the `released`, whose box was just taken off.
+    Renaming the document or removing its original does not call the letter back.
+    """
+    stored = Exposures.of(case)
+    kept = [entry for entry in stored.pending if not any(_is_part(entry.word, word) for word in released)]
+    found = dict.fromkeys([*kept, *find_in_sent_letters(case), *in_copies])
+    pending = [entry for entry in found if entry not in stored.settled]
+    if set(pending) != set(stored.pending):
+        day = (case.exposure_found_on or timezone.localdate()) if pending else None
+        texts = {"exposures": stored._replace(pending=pending).to_json()}
+        write(case, actor, action, {"exposure_found_on": day}, texts)
+
+
+def _is_part(part: str, word: str) -> bool:
+    return bool(part) and folded(part) in folded(word)
+
+
+@transaction.atomic
+def settle_exposures(
+    case: DisclosureRequest, *, settlement: str, text: str, seen: int, on: date, actor: Actor
+) -> DisclosureRequest:
+    """End the task, and enter what was done in 対応記録. `seen` is how many exposures the page showed.
+
+    Raises DomainError, ValidationError.
+    """
+    case = locked(case, actor, SETTLE)
+    stored = Exposures.of(case)
+    if not stored.pending:
+        raise DomainError("対応を登録する書類はありません。別の画面で登録されたか、墨塗りが解除されています。")
+    if seen != len(stored.pending):
+        raise DomainError("ページを表示した後に、対象の語句が変わりました。ページを開き直して、確認してください。")
+    if not text.strip():
+        raise ValidationError({"text": "事故の受付番号、または漏えいに当たらない理由を入力してください。"})
+    note = f"送付・交付済みの書類にある不開示の情報について、{Settlement(settlement).label}。\n{text.strip()}"
+    enter(CaseNote(case=case), actor, SETTLE, {"kind": NoteKind.OTHER, "happened_on": on}, {"text": note})
+    settled = Exposures([], [*stored.settled, *stored.pending])
+    write(case, actor, SETTLE, {"exposure_found_on": None}, {"exposures": settled.to_json()})
+    return case

@@ -1,0 +1,16 @@
+"""Finds likely names in the titles of a request's documents, which its letters print."""
+
+from disclosures.models import DisclosureRequest
+from disclosures.redaction.marks import own_words
+from nerima_core.files.blackout.characters import folded
+from nerima_core.files.likely_names import find_names
+
+
+def likely_names_in_title(case: DisclosureRequest, title: str, besides: list[str]) -> list[str]:
+    """Return the names that are news to the requester, without those that `besides` points out already."""
+    names = [name for name in find_names(title) if not any(folded(other) in folded(name) for other in besides)]
+    if not names:
+        return []
+    known = {folded(name) for name in find_names(case.opened("subject"))}
+    own = [folded(word) for word in own_words(case)]
+    return [name for name in names if folded(name) not in known and not any(word in folded(name) for word in own)]

@@ -1,0 +1,18 @@
+"""The alert about withheld words that have already gone out."""
+
+from django import template
+
+from disclosures.models import DisclosureRequest
+from disclosures.redaction.exposures import Exposures
+from disclosures.redaction.services.exposures import SETTLE
+from nerima_core.organization import rules
+
+register = template.Library()
+
+
+@register.inclusion_tag("disclosures/_exposures.html", takes_context=True)
+def exposure_alert(context: template.Context, case: DisclosureRequest, *, has_link: bool = True) -> dict[str, object]:
+    """Show the pending exposures to whoever can settle them. `has_link` adds the link to that form."""
+    if case.exposure_found_on is None or case.erased_on or not rules.may(context["user"], SETTLE):
+        return {}
+    return {"user": context["user"], "case": case, "lines": Exposures.of(case).describe_pending(), "has_link": has_link}

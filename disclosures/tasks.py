@@ -39,6 +39,7 @@ from disclosures.models import (
     RequestStatus,
 )
 from disclosures.redaction.drafts import Draft
+from disclosures.redaction.tasks import ExposuresToSettle
 from nerima_core.common import fiscal_year
 from nerima_core.common.countdown import Countdown
 from nerima_core.common.wareki import format_date
@@ -373,3 +374,4 @@ class ReferralsToAnswer(OnOfficeDays):
 
 
 register(RemediesToRecord)
+register(ExposuresToSettle)

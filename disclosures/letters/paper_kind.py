@@ -33,7 +33,7 @@ from disclosures.models import (
     ThirdParty,
 )
 from disclosures.models.choices import RequestStatus
-from disclosures.redaction.letters import why_unsendable
+from disclosures.redaction.letters import sending_cautions, why_unsendable
 from disclosures.requesters.services.people import note_visit
 from nerima_core.common.repeated_reads import read_once
 from nerima_core.dispatches.kinds import Description, LayoutUse, Options, PaperKind, finished_page
@@ -146,6 +146,9 @@ class Letters(PaperKind):
 
     def sending_note(self, row: Letter, dispatch: Dispatch) -> str:
         return "" if dispatch.sent_on else why_unsendable(row)
+
+    def sending_cautions(self, row: Letter) -> list[str]:
+        return sending_cautions(row)
 
     def sending_questions(self, row: Letter, on: date) -> dict[str, Field]:
         return last_letter.closing_fields(row)

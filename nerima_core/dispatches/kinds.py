@@ -231,6 +231,10 @@ class PaperKind:
         """Return what else recording its sending does, in sentences."""
         return ""
 
+    def sending_cautions(self, row: Any) -> list[str]:
+        """Return the warnings to show before an issued paper is first sent."""
+        return []
+
     def sending_questions(self, row: Any, on: date) -> dict[str, Field]:
         """Return what its case asks when the sending is first entered."""
         return {}

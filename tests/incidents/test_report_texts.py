@@ -94,6 +94,7 @@ def test_the_one_editor_takes_a_fact_and_a_rewording_and_leaves_the_other_texts(
 @pytest.mark.parametrize("name", ["高橋花子様", "高橋花子殿", "高橋花子宅"])
 def test_a_residents_name_is_questioned_in_the_report_and_in_the_account(officer, name):
     incident = leak(cause=f"区民の{name}に誤って送付した。")
+    report = complete(drafted(incident, PROMPT, "act", TODAY))
     with refused(LooksLikeName, match=name):
-        issued(complete(drafted(incident, PROMPT, "act", TODAY)), TODAY)
+        issued(report, TODAY)
     assert name in Account.of(confirmed(incident, summary=incident.cause)).no_names  # the factory ticks each question

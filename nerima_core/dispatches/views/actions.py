@@ -167,8 +167,10 @@ class RecordSendingView(DispatchFormView):
         following = self.object.paper_kind.url_after_sending(self.paper) if is_first else ""
         return following or self.get_back_url()
 
-    def page_context(self, form: SendingForm) -> dict[str, str]:
-        return {"pdf_url": self.object.paper_kind.pdf_url(self.object)}
+    def page_context(self, form: SendingForm) -> dict[str, object]:
+        kind = self.object.paper_kind
+        cautions = [] if self.object.sent_on else kind.sending_cautions(self.paper)
+        return {"pdf_url": kind.pdf_url(self.object), "sending_cautions": cautions}
 
     def get_initial(self) -> dict[str, Any]:
         row = self.object

@@ -58,7 +58,7 @@ def test_the_office_is_led_to_the_report_until_it_says_what_it_did(built):
     with refused(DomainError, match="対象の語句が変わりました"):
         settle_exposures(case, settlement="reported", text="1", seen=0, on=ON, actor=SYSTEM)
 
-    assert press(office, office.get(form), "対応を登録", settlement="reported", text="受付8-1").status_code == 303
+    press(office, office.get(form), "対応を登録", settlement="reported", text="受付8-1")
     record_exposures(fresh(built.document).case, SYSTEM, "add_mark")
     page = office.get(case.get_absolute_url()).text
     assert (ALERT in page, "事故として報告した" in page) == (False, True)

@@ -24,7 +24,8 @@ _AFTER_ROLE = re.compile(rf"(?:担当者?|担任|[職委]員|[係課園校]長|�
 _INTRODUCED = re.compile(r"と名乗|という(?:人|男|女|方|者|名)|\([0-9]+[歳才]")
 # The head of a municipality signs its papers and comments in them by name.
 _HEAD = "(?:[区市町村]長|知事|教育長)"
-_HEAD_BEFORE, _HEAD_AFTER = re.compile(f"{_HEAD} ?$"), re.compile(f" ?{_HEAD}")
+_HEAD_BEFORE = re.compile(f"{_HEAD} ?$")
+_HEAD_AFTER = re.compile(f" ?{_HEAD}")
 
 
 def find_names(text: str) -> list[str]:
@@ -44,8 +45,10 @@ def _folded_letter(letter: str) -> str:
     """Return exactly one letter, so that a place in the folded text is the same place in the original."""
     if letter in "ﾞﾟ":
         return "ー"
+    if letter.isspace():
+        return " "
     plain = folded_character(letter)
-    return plain if len(plain) == 1 else " " if letter.isspace() else letter
+    return plain if len(plain) == 1 else letter
 
 
 def _persons(text: str, lexicon: Lexicon) -> Iterator[Span]:
@@ -79,7 +82,7 @@ def _is_untitled_name(text: str, start: int, end: int, lexicon: Lexicon) -> bool
         return True
     parts = re.split("[ ・]", word)
     if not lexicon:
-        return len(parts) == 2 and " " in word and not word.isascii()
+        return len(parts) == 2 and name_shapes.is_kana_surname(parts[0])
     halves = parts if len(parts) > 1 else lexicon.split(word)
     return bool(halves) and all(lexicon.kinds(half) & NAMES for half in halves) and len(word) > 3
 

@@ -71,7 +71,8 @@ def follow_new_marks(
         if not is_handed and draft.copy != copy:
             continue
         is_marked = any(leaf.pk in marked for leaf in draft.leaves)
-        shown = [one.content.text for one in findings_of(copy, words) if not one.reason] if words else []
+        findings = findings_of(copy, words) if words else []
+        shown = [finding.content.text for finding in findings if not finding.reason]
         is_concerned = is_marked or bool(shown)
         if is_concerned and is_handed:
             about = f"交付済みの写し（文書{copy.document.position + 1}、第{copy.version}版）"

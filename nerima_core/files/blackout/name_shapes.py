@@ -5,6 +5,8 @@ Most surnames end in one of a hundred kanji, and so do most given names. The lis
 
 import re
 
+import jaconv
+
 from nerima_core.files.blackout.patterns import HIRAGANA, KANJI, KATAKANA
 
 _K = f"[{KANJI}]"
@@ -42,11 +44,16 @@ _PLAIN_GIVEN = re.compile(
 )
 _KANA_GIVEN = re.compile(f"[{HIRAGANA}]{{2,4}}{_K}?|[{KATAKANA}]{{2,5}}{_K}?")
 
+_KANA_SURNAME = re.compile(
+    f"[{HIRAGANA}]{{1,4}}(?:もと|やま|[かがさざ]わ|むら|[はば]し|[しじ]ま|[さざ]き|[はわ]ら|なべ|とう|どう|なか|ずき|うえ|ぐち|やし|"
+    "[ましらけじつか][ただ])"
+)
+
 # Words that are shaped like a surname or a given name.
 _LOOKALIKES = re.compile(
     "土木|河川|森林|農林|山林|農村|町村|分野|視野|基本|[日原正副謄抄資台脚根絵標]本|宮内|[国県区市町村庁]内|水田|登山|沢山|火山|"
     "植木|樹木|[各全毎一数]戸|井戸|電池|墓地|[山野林]地|小中|小学|小屋|部屋|[本支学幹]部|本[人所園場家地中上下内]|根本的|"
-    "[団用土現当]地|[上下]水|西暦|北西|南西|[関東]西|関東|[年祝]賀|屋根|[歩陸]橋|[半離列諸]島|[倉穀]倉|温泉|源泉|末尾|語尾|"
+    "[団用土現当]地|[上下]水|[上下]*水道|西暦|北西|南西|[関東]西|関東|[年祝]賀|屋根|[歩陸]橋|[半離列諸]島|[倉穀]倉|温泉|源泉|末尾|語尾|"
     "[電冊様調菓帽迷息養弟椅障拍原分粒因卵利格団母父親男女王太妻双]子|[長次二三]男|工夫|丈夫|[紹仲媒]介|[優賛]美|[知恩]恵|英雄"
 )
 _OFFICE_KANJI = re.compile(
@@ -61,14 +68,14 @@ _RELATIVES = (
 # Roles, trades, bodies and fields of work. They stand before an honorific or a title without naming anybody.
 _COMMON_NOUN = re.compile(
     f"(?:.*(?:[者員長客民児徒士師医官係課局室社店院校館署庁省会等達各位用的性別型式系側先宛名様殿氏方宅区市町村都県団体科班組業品主]|"
-    "[本個法知友隣他大老成当求証理見証受婦犯恩住何主]人|(?:相続|後見|保佐|受取|差出|名義|世話|被告|請求|申立|立会|通行|外国|日本|使用)人|[学業研修級校年院塾先]生|[運転選助相歌投]手|[務張談健育習業療判場役]所|"
+    "[本個法知友隣他大老成当求証理見請受婦犯恩住何主]人|(?:相続|後見|保佐|受取|差出|名義|世話|被告|請求|申立|立会|通行|外国|日本|使用)人|[学業研修級校年院塾先]生|[運転選助相歌投]手|[務張談健育習業療判場役]所|"
     "[育稚公学物各当本全同]園|[本支学幹全一内外楽務民祉康育境木備画理興働年済業設]部|[専門政治作画農実]家|大家|"
     "[百魚肉花本酒米床薬菓子気道材具産グン]屋|世帯|家庭|担当|担任|所管|当該|養護|指導|主幹|学年|教務|常勤|臨時|任用|主任|主査|主事|教諭|"
     "教頭|教授|理事|監事|幹事|参事|代表|代理|補佐|顧問|窓口|現場|地元|近所|近隣|地域|地区|施設|機関|企業|組織|学校|会社|銀行|"
     "保育|福祉|保健|介護|看護|医療|教育|管理|事務|業務|総務|庶務|税務|学務|法務|研究|研修|生活|進路|栄養|調理|給食|技術|統括|総括|"
     "専任|専門|新任|前任|後任|担任|新人|若手|男性|女性|派遣|委託|受託|嘱託|訪問|巡回|会計|年度|学級|先輩|後輩|同僚|上司|部下|"
-    "児童|相手|双方|以上|以下|前回|今回|情報|広報|住宅|自宅|電話|書類|文書|苦労|馳走|世話|愁傷|面倒|粗末|大臣|知事|警察|消防|役所|"
-    f"[皆同両各某貴諸彼副元前現新旧当全他御該])|御?(?:{_RELATIVES})|.*(?:親御|息子|[家遺親]族|[父母両]親)|"
+    "如何|児童|相手|双方|以上|以下|前回|今回|情報|広報|住宅|自宅|電話|書類|文書|苦労|馳走|世話|愁傷|面倒|粗末|大臣|知事|警察|消防|役所|"
+    f"[皆同両各某貴諸彼副元前現新旧当全他御該故])|御?(?:{_RELATIVES})|.*(?:親御|息子|[家遺親]族|[父母両]親)|"
     "[甲乙丙丁神仏王姫殿宮上人客何逆赤月日隣宅陰蔭仕態模多異一有左然外様暴主諸若文紋]|[0-9〇一二三四五六七八九十]+[号人番]?)"
 )
 _COMMON_KANA = re.compile(
@@ -85,6 +92,11 @@ _KANA_NAMES = re.compile("お(?:さむ|おの|おた|おにし|おつか|おは�
 def is_surname(word: str) -> bool:
     """Return whether the word is shaped like a surname."""
     return bool(_SURNAME.fullmatch(word)) and not _LOOKALIKES.fullmatch(word)
+
+
+def is_kana_surname(word: str) -> bool:
+    """Return whether the word ends as the readings of frequent surnames do: やまもと, タカハシ."""
+    return bool(_KANA_SURNAME.fullmatch(jaconv.kata2hira(word)))
 
 
 def is_given_name(word: str) -> bool:

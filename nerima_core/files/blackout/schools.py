@@ -11,6 +11,7 @@ _SCHOOL = re.compile(
 )
 _NAME = re.compile(rf"(?:[{KANJI}{KATAKANA}0-9]|[がの](?=[丘台森杜里]))+$")
 _KANA_NAME = re.compile(rf"(?:^|[^{HIRAGANA}])(?P<kana>[{HIRAGANA}]{{3,}})$")
+_MIXED_NAME = re.compile(rf"[のはがをにと]?(?P<name>[{HIRAGANA}]{{2,5}}[山森丘台坂橋])$")  # どんぐり山
 _PARTICLE = re.compile("から|より|では|には|[のはがをにともへやで]")
 _CLAUSE_END = re.compile("(?:[のはがをにともへやでたるいなてず]|から|より|まで|など|および|ある|べき|らば|えば)$")
 # What says which kind of school is meant, or how many, and not which one.
@@ -27,7 +28,9 @@ def schools(text: str) -> Iterator[Span]:
     for school in _SCHOOL.finditer(text):
         end = school.start() - text.endswith(" ", 0, school.start())
         before = text[max(0, end - _REACH) : end]
-        if name := _NAME.search(before):
+        if mixed := _MIXED_NAME.search(before):
+            yield end - len(mixed["name"]), school.end()
+        elif name := _NAME.search(before):
             if not _NO_NAME.fullmatch(name[0]) or re.search("第[0-9]+$|^[東西南北桜旭泉緑]$", name[0]):
                 yield end - len(name[0]), school.end()
         elif (found := _KANA_NAME.search(before)) and not _CLAUSE_END.search(found["kana"]):

@@ -4,17 +4,20 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from nerima_core.files.blackout.lexicon import PERSON, SURNAME, Lexicon
+from nerima_core.files.blackout.lexicon import SURNAME, Lexicon
 from nerima_core.files.blackout.name_shapes import (
     is_common_noun,
     is_full_name,
     is_given_name,
+    is_kana_surname,
     is_office_term,
     is_surname,
 )
 from nerima_core.files.blackout.patterns import HIRAGANA, KANJI, KATAKANA
 
-_K, _A, _H = f"[{KANJI}]", f"[{KATAKANA}]", f"[{HIRAGANA}]"
+_K = f"[{KANJI}]"
+_A = f"[{KATAKANA}]"
+_H = f"[{HIRAGANA}]"
 # Whatever stands before one of these is a name, unless it is a common noun.
 _HONORIFICS = (
     "さん(?!ざん|かく|せい)|さま(?!ざま|ざ|よ)|ちゃん(?!と[しやで])|くん(?!だ[りん])|氏(?![名族])|"
@@ -67,7 +70,8 @@ def titled_names(text: str, lexicon: Lexicon) -> Iterator[TitledName]:
     """Yield the names in a folded text. The dictionary, if it is installed, adds the rare ones."""
     for title in _TITLE.finditer(text):
         end = title.start() - text.endswith(" ", 0, title.start())
-        before, kind = text[max(0, end - _REACH) : end], str(title.lastgroup)
+        before = text[max(0, end - _REACH) : end]
+        kind = str(title.lastgroup)
         if name := _in_kanji(before, kind, lexicon) or _in_other_letters(before, kind, lexicon):
             yield TitledName(end - len(name), end, title.end())
 
@@ -82,7 +86,8 @@ def _in_kanji(before: str, kind: str, lexicon: Lexicon) -> str:
     written = _WRITTEN.search(before)
     if not written:
         return ""
-    first, last = written["first"] or "", written["last"]
+    first = written["first"] or ""
+    last = written["last"]
     if len(last) == 1 and before[:-1].endswith(("お", "ご")):  # お孫さん
         return ""
     for surname in _endings(first):
@@ -92,8 +97,9 @@ def _in_kanji(before: str, kind: str, lexicon: Lexicon) -> str:
         is_whole = word == last or is_common_noun(last.removesuffix(word))
         if _is_full_name(word, lexicon) or (_is_surname(word, lexicon) and (is_whole or len(word) > 1)):
             is_cut = len(last) - len(word) == 1 and not is_whole  # a surname of three letters
-            is_word = len(word) == 1 and kind == "home" and word in "東西南北金神"
-            return "" if is_word else last if is_cut else word
+            if len(word) == 1 and kind == "home" and word in "東西南北金神":
+                return ""
+            return last if is_cut else word
     begins_with_surname = any(is_surname(last[:cut]) for cut in (2, 3) if len(last) > cut + 1)
     if kind in ("rank", "post") and begins_with_surname and not _FACILITY.search(last):
         return last
@@ -129,9 +135,12 @@ def _in_other_letters(before: str, kind: str, lexicon: Lexicon) -> str:
         return before[found.end("surname") - len(surname) :]
     if found.re is _KANA:
         name = _without_particle(name, follows_word=bool(re.search(r"[\w)」]$", before[: found.start("name")])))
+        if kind in ("post", "rank") and is_kana_surname(name):
+            return name
         is_sure = kind == "honorific" or (kind == "post" and not _PARTICLE.search(name[-1:]))
         return name if is_sure and len(name) > 1 and not is_common_noun(name) and _is_kana_name(name, kind) else ""
-    is_name = is_sure or bool(re.search("[・ ]", name) and kind == "home") or lexicon.kinds(name) & {SURNAME, PERSON}
+    is_whole_name = kind == "home" and bool(re.search("[・ ]", name))
+    is_name = is_sure or is_whole_name or is_kana_surname(name) or SURNAME in lexicon.kinds(name)
     return name if is_name and not is_common_noun(name) else ""
 
 

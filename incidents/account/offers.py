@@ -1,6 +1,6 @@
 """The texts that stand beside the boxes of an account. None is printed unless the office copies it into its box."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from datetime import date, datetime
 from itertools import accumulate
 from operator import itemgetter
@@ -32,7 +32,8 @@ from incidents.timeline.printed_rows import Entry
 from nerima_core.common import municipality
 from nerima_core.common.municipality import localize
 from nerima_core.common.wareki import PartialDate
-from nerima_core.organization.models.departments import successors_on
+from nerima_core.organization.models.departments import Department, successors_on
+from nerima_core.organization.municipality import organ_name
 
 # Each ends in a stem that takes both 「ました。」 and 「たおそれがあります。」.
 _BY_CHANNEL: dict[str, str] = {
@@ -221,12 +222,38 @@ def built_advice(incident: Incident, *, asks_deletion: bool, warns_of_fraud: boo
 
 
 def _contact(incident: Incident, day: date) -> str:
-    """Return the one that the office last used for this department, else its name and a line for the number."""
-    department = incident.department
-    used = AccountVersion.objects.filter(incident__department=department).exclude(contact="")
-    if department and (last := used.values_list("contact", flat=True).last()):
-        return str(contact_on(last, day))
+    """Return the contact last used for the reporting department, else a unit's name and a line for the number."""
     ours = municipality.current()
-    units = (successors_on(department, day) or [department]) if department else []
-    unit = contact_unit([row.full_name for row in units]) or ours.office
-    return f"{other_organ(Statement(incident=incident)) or ours.name}　{unit}\n{ours.address}".strip() + "\n電話　"
+    sender = other_organ(Statement(incident=incident))
+    used = AccountVersion.objects.filter(incident__department=incident.department).exclude(contact="")
+    if sender:
+        # Earlier releases suggested the privacy office under any organ's name, and accounts have stored that.
+        used = used.exclude(contact__startswith=f"{sender}　{ours.office}")
+    if incident.department and (last := used.values_list("contact", flat=True).last()):
+        return str(contact_on(last, day))
+    name = f"{ours.name}　{ours.office}"
+    if unit := _contact_department(incident, sender or organ_name(), day):
+        organ = organ_name(unit)
+        name = f"{ours.name if organ == organ_name() else organ}　{unit.full_name}"
+    return f"{name}\n{ours.address}".strip() + "\n電話　"
+
+
+def _contact_department(incident: Incident, sender: str, day: date) -> Department | None:
+    """Return the reporting department or a 所管 that is no school, preferably one of the organ named `sender`."""
+    fallback = None
+    for department in _involved_departments(incident):
+        for unit in successors_on(department, day) or [department]:
+            if not contact_unit([unit.name]):
+                continue
+            if organ_name(unit) == sender:
+                return unit
+            fallback = fallback or unit
+    return fallback
+
+
+def _involved_departments(incident: Incident) -> Iterator[Department]:
+    """Yield the reporting department, then the 所管, which are queried only if the caller reads on."""
+    if incident.department:
+        yield incident.department
+    shares = incident.departments.filter(is_removed=False).select_related("department__parent__parent__parent")
+    yield from (share.department for share in shares if share.department)

@@ -76,7 +76,9 @@ def changed_rows(before: Sequence[Mapping[str, object]], now: Sequence[Mapping[s
 
 
 def _in_words(row: Mapping[str, Any] | None) -> str:
-    cells = [row["kind"], told_of(row), *row["figures"], row["cause"], *row["departments"]] if row else []
+    if not row:
+        return "（行なし）"
+    cells = [row["kind"], told_of(row), *row["figures"], row["cause"], *row["departments"]]
     return "／".join(filter(None, cells))
 
 

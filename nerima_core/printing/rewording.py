@@ -11,7 +11,6 @@ from django.conf import settings
 from nerima_core.common.municipality import MODEL_WARD, REVIEW_BOARD, Municipality
 
 PLACEHOLDER = Municipality(name="○○区")  # until the municipality has its name
-_MODEL_ADDRESS = "（豊玉北6-12-1）"
 TEXTS = ("form_label", "title", "wording")
 
 
@@ -32,13 +31,10 @@ def _worded(value: Any, ours: Municipality) -> Any:
         return [_worded(item, ours) for item in value]
     if not isinstance(value, str):
         return value
-    is_other = ours.name not in {"", MODEL_WARD}
-    if is_other:
+    if ours.name not in {"", MODEL_WARD}:
         for own, neutral in _neutral().items():
             value = value.replace(own, neutral)
         value = ours.localize(value)
-    if is_other or ours.address:
-        value = value.replace(_MODEL_ADDRESS, f"（{ours.address}）" if ours.address else "")
     return value.replace(REVIEW_BOARD, ours.review_board.removeprefix(ours.name))
 
 

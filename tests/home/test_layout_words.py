@@ -28,7 +28,7 @@ def test_the_model_ward_keeps_its_seeds_and_a_town_has_none_of_its_words():
     for_town = [seed for seed in worded(seeds, Municipality("余市町", "町")) if seed["wording"].get("ward") != "新宿区"]
     text = json.dumps(for_town, ensure_ascii=False, default=str)
     assert LEFT.findall(text) == []
-    assert "余市町役場" in text
+    assert "余市町プレスリリース" in text
 
 
 @pytest.mark.django_db
@@ -50,8 +50,8 @@ def test_the_layouts_follow_the_set_up_and_later_changes_leave_the_past_and_own_
     assert release.wording["phrases"]["top"].startswith("札幌市プレスリリース")
     assert release.wording["phrases"]["end"] == "中央区の区民へ"
 
-    before, moved = (Municipality("札幌市", "市", address) for address in ("見本1-1", "見本2-2"))
-    reword_layouts(SYSTEM, moved, [before], since=today)
+    before, renamed = (Municipality(name, "市", "見本1-1") for name in ("札幌市", "見本市"))
+    reword_layouts(SYSTEM, renamed, [before], since=today)
     releases = SheetLayout.objects.filter(code="press-release")
-    places = [releases.as_of(day).get().wording["sections"][1]["text"] for day in (today - timedelta(1), today)]
-    assert places == ["札幌市役所（見本1-1）", "札幌市役所（見本2-2）"]
+    tops = [releases.as_of(day).get().wording["phrases"]["top"] for day in (today - timedelta(1), today)]
+    assert [top.split()[0] for top in tops] == ["札幌市プレスリリース", "見本市プレスリリース"]

@@ -22,11 +22,14 @@ LABELS = {
     "docx": "Word（.docx）",
 }
 # The keys of LABELS, by the codecs that are accepted without a byte order mark and with one.
-_UNMARKED = {"utf-8": "utf-8", "cp932": "cp932", "euc_jis_2004": "euc-jp"}
+_UNMARKED = {"utf-8": "utf-8", "cp932": "cp932", "euc_jp": "euc-jp"}
+# The kinds of EUC-JP have different letters at the vendors' codes (①, ㈱, 髙), so a file that has one is refused.
+# Its bytes may also be valid CP932, so the codec that reads them is tried before that.
+_EXTENDED_EUC = "euc_jis_2004"
+_CODECS = ["utf-8", "euc_jp", _EXTENDED_EUC, "cp932"]
 _MARKED = {"utf-8": "utf-8-sig", "utf-16le": "utf-16", "utf-16be": "utf-16"}
 TEXT_ENCODINGS = frozenset({*_UNMARKED.values(), *_MARKED.values()})
 _SAVE_AGAIN = "Excelで「CSV UTF-8（コンマ区切り）」または「Excelブック（.xlsx）」として保存し直してください。"
-_HTML_HEAD = 2048  # bytes, in which a page declares its encoding
 # What a file of another kind begins with, and what to call it.
 _SIGNATURES = {
     b"MZ": "プログラム（.exe）",
@@ -57,6 +60,11 @@ def decode(content: bytes) -> Decoded:
     mark = result.detector.sniffed_encoding
     codec = result.original_encoding or ""
     encoding = (_MARKED if mark else _UNMARKED).get(codec)
+    if codec == _EXTENDED_EUC:
+        raise TableError(
+            "文字コードがEUC-JPで、読み取れない文字（①、㈱、髙などの機種依存文字）があります。"
+            f"UTF-8で出力し直すか、{_SAVE_AGAIN}"
+        )
     # The library takes an empty text for a failure.
     if encoding is None or (text and result.contains_replacement_characters):
         raise TableError(f"文字コードを判別できないか、読み取れない文字があります。{_SAVE_AGAIN}")
@@ -70,13 +78,9 @@ def decode_leniently(content: bytes) -> str:
 
 
 def _convert(content: bytes) -> UnicodeDammit:
-    from bs4.dammit import EncodingDetector, UnicodeDammit
+    from bs4 import UnicodeDammit
 
-    # Only EUC-JP needs its declaration, since it can pass for CP932. A page that says Shift_JIS means CP932.
-    head = content[:_HTML_HEAD].lstrip()
-    is_euc = head.startswith(b"<") and EncodingDetector.find_declared_encoding(head, is_html=True) == "euc-jp"
-    declared = ["euc_jis_2004"] if is_euc else []
-    return UnicodeDammit(content, known_definite_encodings=declared, user_encodings=list(_UNMARKED))
+    return UnicodeDammit(content, user_encodings=_CODECS)
 
 
 def _refuse_other_kinds(content: bytes) -> None:

@@ -12,10 +12,10 @@ HEADER = "業務登録番号,業務の名称"
 
 @pytest.mark.parametrize("encoding", ["cp932", "utf-8", "utf-8-sig", "utf-16"])
 def test_the_encoding_is_found(encoding):
-    table = read_table("業務.csv", f"{HEADER}\r\n0102-01,髙橋の業務①㈱\r\n".encode(encoding))
+    table = read_table("業務.csv", f"{HEADER}\r\n0102-01,髙橋の業務㈱\r\n".encode(encoding))
     assert table.encoding == encoding
     assert table.columns == ["業務登録番号", "業務の名称"]
-    assert table.rows == [Row(2, ["0102-01", "髙橋の業務①㈱"])]
+    assert table.rows == [Row(2, ["0102-01", "髙橋の業務㈱"])]
 
 
 @pytest.mark.parametrize("encoding", ["cp932", "utf-8", "utf-8-sig"])
@@ -97,15 +97,26 @@ def test_what_is_no_table_is_refused_in_words(content, words):
 
 
 def test_unicode_text_and_euc_are_read_as_text():
-    text = "業務登録番号\t業務の名称\r\n0102-01\t区民部の上下水道の業務①\r\n"
+    text = "業務登録番号\t業務の名称\r\n0102-01\t区民部の上下水道の業務\r\n"
     for content, encoding in [
         (text.encode("utf-16"), "utf-16"),
         (f"\ufeff{text}".encode("utf-16-be"), "utf-16"),
-        (text.encode("euc_jis_2004"), "euc-jp"),
+        (text.encode("euc_jp"), "euc-jp"),
     ]:
         table = read_table("a.txt", content)
-        assert (table.encoding, table.rows) == (encoding, [Row(2, ["0102-01", "区民部の上下水道の業務①"])])
+        assert (table.encoding, table.rows) == (encoding, [Row(2, ["0102-01", "区民部の上下水道の業務"])])
         assert read_book("a.txt", content).is_text
+
+
+@pytest.mark.parametrize("page", ["名称\n見本{}\n", '<meta charset="EUC-JP"><table><tr><td>見本{}</table>'])
+@pytest.mark.parametrize("letter", [b"\xfc\xe2", b"\xf9\xf5", b"\xad\xa1", b"\xad\xea"], ids=list("髙﨑①㈱"))
+def test_euc_with_a_vendors_letter_is_refused_even_if_its_bytes_are_valid_cp932(page, letter):
+    with pytest.raises(TableError, match=r"EUC-JP.*機種依存文字.*UTF-8で出力し直す"):
+        read_book("a.csv", page.encode("euc_jp").replace(b"{}", letter))
+
+
+def test_short_euc_is_not_taken_for_half_width_kana():
+    assert read_table("a.csv", "名称\n見本\n".encode("euc_jp")).rows == [Row(2, ["見本"])]
 
 
 def test_a_table_of_marks_alone_is_read():

@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from councils.minutes.importing.roles import Line, Role
 from councils.minutes.importing.shapes import (
+    BULLET,
     NUMBERING,
     Block,
     Doubt,
@@ -21,13 +22,15 @@ from councils.models import BlockKind
 HEADING = "見出しとして読みました。発言には含めません。"
 SUBTITLE = "上の議題の副題として読みました。議題には含めません。"
 _MARKER = re.compile(
-    rf"(?:[【〔＜（(■○●◆]?(?:議題|議事|議案|案件|日程|(?:報告|審議|協議|諮問)事項|報告)\s*(?:第?\s*\d{{1,2}}\s*号?|[（(]\d{{1,2}}[）)])"
+    rf"(?P<bullet>{BULLET}\s*)?"
+    rf"(?:[【〔＜（(]?(?:議題|議事|議案|案件|日程|(?:報告|審議|協議|諮問)事項|報告)\s*(?:第?\s*\d{{1,2}}\s*号?|[（(]\d{{1,2}}[）)])"
     r"[】〕＞）)]?\s*[.．：:]?|\d{1,2}(?:[.．、)）](?!\d)|\s|$)|[ア-ン][.．\s]"
     rf"|[（(][ア-ン][）)]|(?!第?\d){NUMBERING})\s*"
 )
 _BLOCK = re.compile(
     r"(?:(?P<report>報告)|(?P<consultation>諮問|審議|付議)|協議|議事|議題|その他)(?:事項|案件)?(?:[（(]\d+件[）)])?"
 )
+_REPORT = re.compile(rf"{BULLET}?\s*[【〔＜（(]?報告")
 _CONSULTATION = re.compile(
     r"[【〔［\[（(]?\s*諮問\s*(?:第\s*(\d{1,6})\s*号|(\d{1,6})\s*号)\s*[】〕］\]）)]?\s*[：:]?\s*"
 )
@@ -58,10 +61,12 @@ class Marker(NamedTuple):
 
 def marker_of(line: str) -> Marker | None:
     """None for a line without a number."""
-    words = marker[0] if (marker := _MARKER.match(line)) else ""
-    if (number := re.search(r"\d+", fold(words))) is None:
+    marker = _MARKER.match(line)
+    if marker is None or (number := re.search(r"\d+", fold(marker[0]))) is None:
         return None
-    return Marker("①" if "①" <= words[0] <= "⑳" else re.sub(r"[\d.:、]", "", fold(words)), int(number[0]))
+    words = marker[0].removeprefix(marker["bullet"] or "")
+    style = "①" if "①" <= words[0] <= "⑳" else re.sub(r"[\d.:、]", "", fold(words))
+    return Marker(f"・{style}" if marker["bullet"] else style, int(number[0]))
 
 
 def names_itself(line: str) -> bool:
@@ -87,7 +92,10 @@ def is_bulleted_title(line: str) -> bool:
 
 def is_detail(bullet: str, above: str) -> bool:
     """Whether the line with a bullet is a part of the item `above`, which has a number."""
-    return bool(marker_of(above)) and _may_belong_to(bullet, above)
+    own, upper = marker_of(bullet), marker_of(above)
+    if upper is None or (own and own.style == upper.style):
+        return False
+    return _may_belong_to(bullet, above)
 
 
 def _may_belong_to(line: str, above: str) -> bool:
@@ -281,7 +289,7 @@ def is_tail(line: str) -> bool:
 
 def _place(item: Item, text: str, blocks: list[Block], doubts: list[Doubt]) -> None:
     """In the current block, unless the item says itself that it is a 諮問 or a 報告."""
-    is_report = text.lstrip("【〔＜（(■○●◆").startswith("報告") or re.search(r"^報告第|[（(]報告[）)]$", item.title)
+    is_report = _REPORT.match(text) or re.search(r"^報告第|[（(]報告[）)]$", item.title)
     kind = BlockKind.CONSULTATION if item.consultation else BlockKind.REPORT if is_report else None
     if kind and (not blocks or blocks[-1].kind != kind):
         if blocks and blocks[-1].kind == BlockKind.REPORT and item.consultation:

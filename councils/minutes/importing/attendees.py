@@ -5,8 +5,9 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
 
 from councils.members.naming import joined_name
+from councils.minutes.importing import attendance_remarks as remarks
 from councils.minutes.importing.roles import PEOPLE, Line, Role
-from councils.minutes.importing.shapes import NUMBERING, Doubt, Name, Weight, fold, is_cut
+from councils.minutes.importing.shapes import NUMBERING, PASTED_BULLETS, Doubt, Name, Weight, fold, is_cut
 from councils.minutes.importing.speakers import MEMBER_ROLES, OFFICIAL
 
 _GROUPS = {
@@ -33,6 +34,7 @@ _WITHIN = re.compile(
     rf"(?<=[\s、])(?=[（(](?:{_GROUPS['officials']})[）)])|"
     rf"(?<=[\s、。員）)])(?=[【〔［＜（(]?(?:{_GROUPS['absent']}|{_GROUPS['officials']})\s*[：:】〕］＞])|(?<=\S)(?=[（(]欠席\w*[：:])"
 )
+_ABSENCE_MARK = re.compile(r"(?<=\w)[【〔]欠席[】〕](?=、|$)")  # It follows a name, so it begins no group.
 _SEPARATOR = re.compile(rf"(?:{_AND}|[、，,；;／/\t]|(?<![ァ-ー])・|・(?![ァ-ー]))(?![^（()）【】]*[）)】])")
 _NOTE = re.compile(r"[（(【〔]([^（）()【】〔〕]*)[）)】〕]")
 _COUNT = re.compile(r"(?:\d+\s*[名人]中\s*)?(\d+)\s*[名人]")
@@ -43,6 +45,7 @@ _NO_NAME = re.compile(
 _COLUMN = re.compile(r"氏名|役職名?|職名|区分|所属|備考|出欠")
 _AFFILIATION = re.compile("大学|[協士議合治内]会|教授|弁護士|公募|学識|代表|[区市町村]民|議員|会社|法人")
 _ROLES = re.compile(rf"({MEMBER_ROLES})(?!会)")
+_SPACED_ROLE = re.compile(r"副\s*(?:[会議座]|委\s*員)\s*長|[会議座]\s+長|委\s+員(?:\s+長(?!\S))?")
 _TWO_FULL_NAMES = re.compile(r"[一-鿿々]{2}\w+\s+[一-鿿々]{4,}")  # The second is too long for a given name.
 _ABSENCES = ("欠席", "欠", "×")
 _FLAGS = ("出席", "出", "○", "〇", *_ABSENCES)
@@ -134,9 +137,13 @@ def read_attendees(lines: list[Line], doubts: list[Doubt], typed: Mapping[str, s
 def _read(stretches: list[tuple[int, Role, str]], doubts: list[Doubt]) -> Attendees:
     found = Attendees()
     printed: dict[Role, list[str]] = {group: [] for group in PEOPLE}
-    for number, group, text in stretches:
-        printed[group].append(text.replace("\t", "\u3000").strip("、"))
-        for part in filter(None, (part.strip() for part in _SEPARATOR.split(text))):
+    unused: list[tuple[int, str]] = []
+    remarked: list[Name] = []
+    for number, group, whole in stretches:
+        printed[group].append(whole.replace("\t", "\u3000").strip("、"))
+        text, absences = remarks.split_absences(whole)
+        remarked += [name for part in _parts("、".join(absences)) for name in _names(part, number, doubts)]
+        for part in _parts(text):
             if group == Role.OFFICIALS:
                 found.officials += _titles(part)
             elif fold(part) in _FLAGS:
@@ -146,15 +153,30 @@ def _read(stretches: list[tuple[int, Role, str]], doubts: list[Doubt]) -> Attend
                 found.officials += _titles(part)
                 doubts.append(Doubt(number, part, "委員ではなく、職員の職名として読みました。"))
             else:
-                is_absent = group == Role.ABSENT or bool(re.search("[（(]欠席?[）)]", part))
-                names = [replace(name, line=number) for name in _names(part, number, doubts)]
-                _add(found, names, is_absent, number, doubts)
+                is_absent = group == Role.ABSENT or remarks.is_marked_absent(part)
+                _add(found, _names(part, number, doubts), is_absent, number, doubts)
+                unused += [(number, note) for note in _NOTE.findall(part) if _is_remark(note)]
+    found.members = [name for name in found.members if name not in remarked]
+    found.absent = list(dict.fromkeys([*found.absent, *remarked]))
+    doubts += remarks.remark_doubts(unused, [*found.members, *found.absent])
     found.printed = _printed(printed[Role.ATTENDEES], printed[Role.ABSENT])
     counts = [int(count) for text in printed[Role.ATTENDEES] for count in _COUNT.findall(text)]
     if counts and found.members and not {len(found.members), len(found.members) + len(found.officials)} & {*counts}:
         question = f"記載された人数と、読み取れた委員の数（{len(found.members)}名）が合いません。"
         doubts.append(Doubt(stretches[0][0], found.printed, question, Weight.RISKY, column=Role.ATTENDEES.label))
     return found
+
+
+def _parts(text: str) -> list[str]:
+    return [part.strip() for part in _SEPARATOR.split(text) if part.strip()]
+
+
+def _is_remark(note: str) -> bool:
+    """Return whether a bracket holds more than a role, a count, an absence or the mark that tells namesakes apart."""
+    words = fold(note)
+    if _is_distinction(note) or _ROLES.fullmatch(words) or words in _FLAGS or remarks.is_marked_absent(f"（{note}）"):
+        return False
+    return bool(_NO_NAME.sub("", words).strip("、・"))
 
 
 def _printed(members: list[str], absent: list[str]) -> str:
@@ -199,7 +221,7 @@ def _bare(part: str) -> str:
 
 def _stretches(line: str, group: Role, *, is_chosen: bool) -> Iterator[tuple[Role, str]]:
     """A label within the line begins another group. That at its beginning does not overrule the clerk."""
-    for at, text in enumerate(_WITHIN.split(line)):
+    for at, text in enumerate(_WITHIN.split(_ABSENCE_MARK.sub("（欠席）", line))):
         rest = text.strip()
         is_headed = has_label(rest) or group == Role.OFFICIALS or "、" in rest
         while label := _FIRST.match(rest):
@@ -208,7 +230,7 @@ def _stretches(line: str, group: Role, *, is_chosen: bool) -> Iterator[tuple[Rol
             group = group if is_role or (is_chosen and not at) else Role(str(label.lastgroup))
             rest = rest[label.end() :].strip()
         rest = _COUNT_AND_NAMES.sub(r"\1、\2", rest)
-        if is_headed and (note := _NOTE.fullmatch(rest)):
+        if is_headed and (note := _NOTE.fullmatch(rest)) and not remarks.split_absences(rest)[1]:
             rest = note[1]
         yield group, rest.removesuffix("）") if rest.count("）") > rest.count("（") else rest
 
@@ -235,17 +257,17 @@ def _add(found: Attendees, names: list[Name], is_absent: bool, number: int, doub
 
 def _names(part: str, number: int, doubts: list[Doubt]) -> list[Name]:
     """「山田会長」, 「会長 山田 太郎」, 「中村（三）委員」, or several with blanks between them."""
-    text = re.sub(r"副\s*会\s*長|会\s+長|委\s+員", lambda found: "".join(found[0].split()), part)
+    text = _SPACED_ROLE.sub(lambda found: "".join(found[0].split()), part)
     text = _NOTE.sub(lambda note: note[0] if _is_distinction(note[1]) else " ", text)
     names = []
-    for words in _ROLES.split(_NO_NAME.sub(" ", text))[::2]:
-        for one in _apart(words.strip(" \u3000：:◎○〇※。")):
+    for words in _ROLES.split(_NO_NAME.sub(" ", remarks.without_closing_words(text.strip())))[::2]:
+        for one in _apart(words.strip(f" \u3000：:◎○〇※。{PASTED_BULLETS}")):
             mark = _NOTE.search(one)
             surname, _, given = joined_name(re.sub("(?<=..)[氏様]$", "", _NOTE.sub("", one))).partition("\u3000")
             if _COLUMN.fullmatch(surname + given) or _AFFILIATION.fullmatch(surname + given):
                 continue
             if re.fullmatch(r"[^\W\d]{1,10}|[ァ-ー・]+", surname) and not _AFFILIATION.search(one):
-                names.append(Name(surname, mark[1] if mark else "", given))
+                names.append(Name(surname, mark[1] if mark else "", given, number))
             else:  # an affiliation in a cell of its own hides no name
                 is_sure = _AFFILIATION.search(one) and len(one.split()) == 1
                 doubts.append(Doubt(number, one, "委員の名として読めません。", Weight.NOTE if is_sure else Weight.OPEN))
@@ -253,7 +275,11 @@ def _names(part: str, number: int, doubts: list[Doubt]) -> list[Name]:
 
 
 def _is_distinction(note: str) -> bool:
-    return bool(re.fullmatch(r"[^\W\d]{1,2}", note)) and not _ROLES.fullmatch(note) and note not in (*_FLAGS, "公募")
+    return (
+        bool(re.fullmatch(r"[^\W\d]{1,2}", note))
+        and not _ROLES.fullmatch(note)
+        and note not in (*_FLAGS, "公募", "病欠", "公欠")
+    )
 
 
 def _apart(words: str) -> list[str]:

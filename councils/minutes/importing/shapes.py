@@ -11,11 +11,14 @@ from nerima_core.history.errors import DomainError
 
 DIGITS = str.maketrans("０１２３４５６７８９", "0123456789")
 ENDS = ("。", "＞", "―", "」", "）", ")", "？", "?", "！", "!", "．", "】")
+# Bullets that come with a list copied from a web page or from Word, whose symbol fonts use the private use area.
+PASTED_BULLETS = "•◦‣⁃∙·▪▫▶▸►➢➤✓･\uf06c\uf06e\uf075\uf0a7\uf0b7\uf0d8\uf0fc"
+BULLET = rf"(?:[■□●○〇◯◎◆◇・*＊{PASTED_BULLETS}]|[-－–](?=\s))"
 # What numbers or marks a heading or an item: １ / 1. / （１） / ① / Ⅰ / 第１ / ■.
 NUMBERING = (
-    r"(?:第?\d{1,2}\s*[.．、)）]?|[（(]\s*\d{1,2}\s*[）)]|[⑴-⒇①-⑳]|[Ⅰ-Ⅻ][.．]?|[IVX]{1,4}[.．\s]|[■□●○〇◯◎◆◇・*＊])"
+    rf"(?:第?\d{{1,2}}\s*[.．、)）]?|[（(]\s*\d{{1,2}}\s*[）)]|[⑴-⒇①-⑳]|[Ⅰ-Ⅻ][.．]?|[IVX]{{1,4}}[.．\s]|{BULLET})"
 )
-BULLETS = tuple("・･○〇◯●")
+BULLETS = tuple(f"・○〇◯●{PASTED_BULLETS}")
 Lines = list[tuple[int, str]]  # the number of each line that is not blank, and its text
 NOBODY = "要旨"  # the label of a text without a speaker
 

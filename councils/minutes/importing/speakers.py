@@ -6,13 +6,16 @@ from typing import NamedTuple
 
 from councils.minutes.importing.shapes import Name, fold
 
-MEMBER_ROLES = r"会長職務代理者?|職務代理者?|会長代理|副?会長|副?委員長|副?部会長|副?座長|議長|(?:臨時|専門|特別)?委員"
+MEMBER_ROLES = (
+    r"(?:(?:第[一二三\d]|筆頭)?副)?(?:会長|委員長|部会長|分科会長|座長|議長)(?:職務代[理行]者?|代理|代行)?"
+    r"|職務代[理行]者?|(?:臨時|専門|特別)?委員"
+)
 _ROLE = re.compile(
     rf"(?:各|全|[A-Z])?(?:{MEMBER_ROLES})(?:[A-Z]|\d\d?|一同|全員)?|事務局|一同|全員|司会|説明[者員]|実施機関|[所主]管課|担当課"
     r"|[区市町村都道府県]側|質問|質疑|回答|答弁|意見|[QA問答]"
 )
 OFFICIAL = re.compile(r".*(?:長|主査|主事|主幹|主任|参事|理事|補佐|代理|知事|監|官|担当者?|職員|[課室係局部]|センター)")
-_SPACED = re.compile(r"^(\W?\s*)(副\s*会\s*長|会\s+長|副?\s*委\s*員\s*長|委\s+員|議\s+長|事\s*務\s*局)")
+_SPACED = re.compile(r"^(\W?\s*)(副\s*会\s*長|会\s+長|副?\s*委\s*員\s*長|委\s+員|副?\s*議\s*長|事\s*務\s*局)")
 _NAMED = re.compile(rf"^(\W?\s*)((?:[一-鿿々]{{1,4}}\s){{1,2}}(?:{MEMBER_ROLES}))(?=[\s：:]|$)")  # 内田 太郎 会長
 PARTICLE = re.compile(r"が|の|を|に|と|から|より|[はも](?![いうし])")
 _ANY_LABEL = re.compile(r"\W?\s*([^\s：:）)】〕］「。]{1,30})(?:[\s：:）)】〕］]+|$|(?=「))(.*)")

@@ -1,4 +1,4 @@
-"""Finds the sub-headings in a list of members, such as 「（１）対面」, which read like a name without a title."""
+"""Finds what reads like a new member's name but may be none: a sub-heading, a title or a piece of a sentence."""
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
@@ -14,12 +14,18 @@ _WAYS = re.compile(
     r"|オンライン|リモート|ウェブ(?!スター)|\b(?:web|online|zoom|teams|webex)\b",
     re.IGNORECASE,
 )
+# A particle behind a kanji (例示と試験, but not 井の口), a leading particle, or a title that is no known role.
+_NOT_ONLY_A_NAME = re.compile(
+    r"(?<=[一-鿿々])(?:[とはがもをやら]|(?<=..)の|ほか|など|より|から)(?:$|[一-鿿])|^[のとはがもを][一-鿿]{2}"
+    r"|^(?:[副各両他等全計仮]|ほか|ら|など)$|[各両副]$|以[上下]|全員|代[理行]|職務|顧問|参与|[理監幹]事|書記|臨時|名誉"
+    r"|公募|推薦|[新再前後]任|退[席任]|遅[参刻]|早退|途中|欠員"
+)
 # Bullets are left out: ◎ and ○ mark the chair among plain names.
 _MARK = re.compile(r"[（(]?(?:\d{1,2}|[ア-ン])[）).．\s]|[⑴-⒇①-⑳Ⅰ-Ⅻ]")
 
 
 def subheadings(names: Sequence[Name], unknown: Sequence[Name], texts: Mapping[int, str]) -> Iterator[Doubt]:
-    """Ask about each of one group's `names` that the roster lacks and that looks like a heading.
+    """Ask about each of one group's `names` that the roster lacks and that looks like no name.
 
     `texts` are the lines by number. A name that the clerk typed has no line, and is taken as it is.
     """
@@ -33,6 +39,14 @@ def subheadings(names: Sequence[Name], unknown: Sequence[Name], texts: Mapping[i
             question = f"「{name}」は、名簿になく、見出しか番号のようです。委員の氏名であれば、このまま取り込みます。"
             others = (Role.HEADING,) if is_alone else ()  # A line with other names is no heading as a whole.
             yield Doubt(name.line, str(name), question, Weight.RISKY, others, Value.ATTENDEES.label)
+        elif _NOT_ONLY_A_NAME.search(name.surname) or _is_title(name.given_name):
+            question = f"「{name}」は、名簿になく、氏名以外の語を含むようです。氏名であれば、このまま取り込みます。"
+            yield Doubt(name.line, str(name), question, Weight.RISKY, column=Value.ATTENDEES.label)
+
+
+def _is_title(given_name: str) -> bool:
+    """Say whether a given name is rather a title. One letter such as 等, or kana such as はな, is a usual name."""
+    return len(given_name) > 1 and not re.search("[ぁ-ん]", given_name) and bool(_NOT_ONLY_A_NAME.search(given_name))
 
 
 def _is_no_name(name: Name) -> bool:

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 from typing import NamedTuple
 
+from incidents.cases.totals import TOTAL_WORD, is_named_total, is_sum, is_total, resolve_totals
 from incidents.models import Certainty, Quantity
 from incidents.models.quantities import PERSONS, count_words
 from nerima_core.common.values import Read, counts, joined, without_note
@@ -28,9 +29,7 @@ _LEADING = re.compile(rf"\A(?:[{_BETWEEN}]|および|及び)+")
 # 予約12件, 契約3件, 誓約3件: the last letter of what is counted, no 「約」.
 _ABOUT = "(?<![予契要規誓公協条婚解特節制集])約|およそ"
 _AT_MOST = "最大で?も?|多く[とて]も"
-_BEFORE = re.compile(
-    rf"(?:合?計(?=延べ?|最大|約|およそ|\Z))?(?P<what>[^+.\-]*?)(?P<gross>延べ?)?(?P<most>{_AT_MOST})?(?P<about>{_ABOUT})?"
-)
+_BEFORE = re.compile(rf"(?P<what>[^+.\-]*?)(?P<gross>延べ?)?(?P<most>{_AT_MOST})?(?P<about>{_ABOUT})?")
 _AFTER = re.compile(
     r"(?P<unit>[^\W\d_]*?)(?P<per>分)?(?:(?P<least>以上)|(?P<most>以下|以内|の一部)|(?P<about>程度|ほど|前後))?"
 )
@@ -38,7 +37,8 @@ _AFTER = re.compile(
 _BREAKDOWN = re.compile(r"(?P<whole>[^()]*(?:[0-9万千][名人]分?(?:以上)?|人数不明))\((?P<parts>[^()]+)\)")
 # A usual unit, then what the next figure counts: 児童3名保護者2名. One letter more is another unit: 2部署3名.
 _RUN_ON = re.compile(rf"(?P<own>(?>(?:{'|'.join(UNITS)})分?(?:以上|以下|程度)?))(?P<next>.{{2,}})")
-_MARKS_OF_NEXT = re.compile(rf"(?:合?計)?(?:延べ?)?(?:{_AT_MOST})?(?:{_ABOUT})?\Z")
+_AND = re.compile(r"\Aと(?![ぁ-ん])")  # 児童3名と保護者2名
+_MARKS_OF_NEXT = re.compile(rf"(?:の?{TOTAL_WORD})?(?:延べ?)?(?:{_AT_MOST})?(?:{_ABOUT})?\Z")
 # Dates, places and amounts (3月分, 2階, 500円), and limits that no certainty stands for (10名未満).
 _NO_UNIT = re.compile(
     r"(?:年|月|日|時|週|[かヶカ]月|号|階|丁目|番|歳|円|期|学[年期]|回目|分|万|千|百|億|名.|人.).*"
@@ -66,9 +66,14 @@ class Figure(NamedTuple):
 def parse(text: str, unit: str = "") -> list[Figure]:
     """The figures of a text, one or several a line; `unit` is that of a bare number, as a column's heading gives it.
 
-    Raises ValueError in Japanese: no figure, no unit, too large.
+    Raises ValueError in Japanese: no figure, no unit, too large, a total below its parts.
     """
-    return [one for line in text.splitlines() if line.strip() for one in _figures(line.strip(), unit)]
+    return parse_with_unused(text, unit).value
+
+
+def parse_with_unused(text: str, unit: str = "") -> Read[list[Figure]]:
+    """As `parse`, with the parts of a total that are not stored."""
+    return resolve_totals([one for line in text.splitlines() if line.strip() for one in _figures(line.strip(), unit)])
 
 
 def read(text: str, unit: str = "") -> Read[list[Figure]]:
@@ -76,7 +81,8 @@ def read(text: str, unit: str = "") -> Read[list[Figure]]:
     texts = [line.strip() for line in text.splitlines() if line.strip()]
     captions = [line for line in texts if not re.search(r"\d", line) and not _UNKNOWN.search(counts.folded(line))]
     lines = [Read([], line) if line in captions and captions != texts else _read_line(line, unit) for line in texts]
-    return Read([one for line in lines for one in line.value], joined(*(line.unused for line in lines)))
+    found, parts = resolve_totals([one for line in lines for one in line.value])
+    return Read(found, joined(*(line.unused for line in lines), parts))
 
 
 def _read_line(line: str, unit: str) -> Read[list[Figure]]:
@@ -120,19 +126,21 @@ def of(row: Quantity) -> Figure:
 
 
 def _figures(line: str, unit: str) -> list[Figure]:
-    """Persons in brackets behind an unnamed number of persons are its breakdown."""
+    """Persons in brackets behind a number of persons are its breakdown, if it is unnamed, a total or their sum."""
     found = _unmarked(line, unit)
-    bracketed = _BREAKDOWN.match(counts.folded(line))
-    if bracketed is None:
-        return found
-    first = len(_unmarked(bracketed["whole"], unit))
-    whole = found[first - 1]
-    if whole.of_what or whole.is_gross or first == len(found):
-        return found
-    for place in range(first, first + len(_unmarked(bracketed["parts"], unit))):
-        part = found[place]
-        if part.unit == PERSONS and not part.is_gross and (part.value or 0) <= (whole.value or MOST):
-            found[place] = part._replace(is_breakdown=True)
+    text = counts.folded(line)
+    for bracketed in _BREAKDOWN.finditer(text):
+        first = len(_unmarked(text[: bracketed.end("whole")], unit))
+        whole = found[first - 1]
+        if whole.is_gross or first == len(found):
+            continue
+        places = range(first, first + len(_unmarked(bracketed["parts"], unit)))
+        parts = [place for place in places if found[place].unit == PERSONS and not found[place].is_gross]
+        is_whole = not whole.of_what or is_total(whole) or is_named_total(whole)
+        if is_whole or is_sum(whole, [found[place] for place in parts]):
+            for place in parts:
+                if (found[place].value or 0) <= (whole.value or MOST):
+                    found[place] = found[place]._replace(is_breakdown=True)
     return found
 
 
@@ -186,7 +194,7 @@ def _parted(between: str, *, is_last: bool) -> tuple[str, str]:
     own = _MARKS_OF_NEXT.sub("", between)
     if run_on := _RUN_ON.fullmatch(own):
         own = run_on["own"]
-    return own, between.removeprefix(own)
+    return own, _AND.sub("", between.removeprefix(own))
 
 
 def _figure(before: str, number: str, after: str, line: str, bare_unit: str) -> Figure:

@@ -8,6 +8,7 @@ from dataclasses import dataclass, field, replace
 from incidents import occurrence
 from incidents.cases import actors, figures
 from incidents.cases.figures import Figure
+from incidents.cases.totals import resolve_totals
 from incidents.models import ActorKind
 from incidents.models.quantities import PERSONS
 from incidents.publication import told
@@ -52,7 +53,7 @@ def read(cells: Mapping[str, str]) -> RowFacts:
     row.noticed_on = _noticed(row, _spelt_out(cells.get(NOTICED, ""), cells.get(OCCURRED, ""), year), year)
     counts = _counts(row, cells)
     if not counts and (beside_items := told.counted_apart(cells.get(ITEMS, ""))[1]):
-        counts = {TOLD: beside_items}
+        counts = {TOLD: used(Read(beside_items, told.unused_figures(cells[ITEMS])), ITEMS, row.remarks)}
     try:
         found = told.read(cells[TOLD], needs_date=not is_list(cells), year=year, any_unit=not counts)
     except ValueError as refusal:
@@ -60,6 +61,8 @@ def read(cells: Mapping[str, str]) -> RowFacts:
         return row
     if found.occurred_on:
         used(Read(None, told.beside_date(cells[TOLD])), TOLD, row.remarks)
+    if found.figures:
+        used(Read(None, told.unused_figures(cells[TOLD].strip())), TOLD, row.remarks)
     day = _occurred(row, found.occurred_on, cells.get(OCCURRED, ""), year)
     found = _with_actor(row, replace(found, occurred_on=day, figures=_merged(row, found.figures, counts, cells)), cells)
     row.told = None if row.faults else found
@@ -148,13 +151,18 @@ def _merged(
     found = list(in_text)
     for heading, own in counts.items():
         before = {(one.unit, one.of_what, one.is_gross): one for one in found}
+        earlier = len(found)
         for one in own:
             other = before.get((one.unit, one.of_what, one.is_gross))
             if other is None and not (one.value is None and in_text):
                 found.append(one)
-            elif other is not None and other != one and one.value is not None:
+            elif other is not None and one.value is not None and figures.words(other) != figures.words(one):
                 words = f"「{figures.words(one)}」と「{figures.words(other)}」"
                 row.faults[heading] = ValueError(f"同じ行に{words}があります。どちらかにそろえてください。")
+        try:
+            found = used(_with_shared_total(found[:earlier], found[earlier:]), heading, row.remarks)
+        except ValueError as refusal:
+            row.faults[heading] = refusal
     row.remarks += [
         Remark(TOLD, f"「{figures.words(one)}」を件数・人数と読みました。")
         for one in in_text
@@ -165,6 +173,22 @@ def _merged(
         found = [figures.unknown(COUNTS[heading] or "件")]
         row.remarks.append(Remark(heading, f"数がないため、「{figures.words(found[0])}」とします。"))
     return found
+
+
+def _with_shared_total(earlier: list[Figure], later: list[Figure]) -> Read[list[Figure]]:
+    """Join two cells' figures. An unnamed number of persons in one is the total of the named ones in the other.
+
+    Raises ValueError where it is less than they are.
+    """
+
+    def persons(cell: list[Figure]) -> list[Figure]:
+        return [one for one in cell if one.unit == PERSONS and not one.is_gross and not one.is_breakdown]
+
+    found = earlier + later
+    unnamed = [one for one in persons(found) if one.value and not one.of_what]
+    if len(unnamed) == 1 and persons(earlier) and persons(later):
+        found = [one._replace(of_what="計") if one is unnamed[0] else one for one in found]
+    return resolve_totals(found)
 
 
 def _with_actor(row: RowFacts, found: Told, cells: Mapping[str, str]) -> Told:

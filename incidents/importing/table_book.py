@@ -17,7 +17,8 @@ from incidents.publication import headings
 from incidents.publication.headings import Headed
 from incidents.publication.told import Told
 from nerima_core.common import fiscal_year
-from nerima_core.exchange.cells import plain
+from nerima_core.common.values.names import without_contact
+from nerima_core.exchange.cells import plain, used
 from nerima_core.exchange.drafts import Remark
 
 KIND, CAUSE, DEPARTMENTS, NUMBER = "種別", "原因", "所管", "番号"
@@ -80,7 +81,7 @@ def read_table(
         if cause.above is not None:
             one.above = found[cause.above]
         try:
-            one.shared = departments(plain(row[DEPARTMENTS]))
+            one.shared = departments(used(without_contact(plain(row[DEPARTMENTS])), DEPARTMENTS, facts.remarks))
         except ValueError as refusal:
             facts.faults[DEPARTMENTS] = refusal
         found.append(one)

@@ -82,6 +82,12 @@ def beside_date(text: str) -> str:
     return dates.bare(dated["day"]).unused if dated else ""
 
 
+def unused_figures(text: str) -> str:
+    """Return the parts of a total in a cell's last brackets that `read` does not keep."""
+    last = _COUNTED.search(text)
+    return figures.parse_with_unused(last["figures"]).unused if last else ""
+
+
 def lacks_era(words: str) -> bool:
     """Whether a date begins with the year of an era that it does not name."""
     return _ERALESS.match(unicodedata.normalize("NFKC", words)) is not None

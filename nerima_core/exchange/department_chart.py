@@ -44,6 +44,12 @@ _UNIT_ENDING = re.compile(
     r"(?:[局部課室所館園校院場庁署寮長者員監官会]|知事|担当|参事|センター|グループ|チーム)(?:[（(][^（()）]*[)）])?$"
 )
 _OF_A_TITLE = re.compile(r"[：:。]|\d[年月頁/／]|組織図|機構図|一覧|現在|[（(\s]続き|[（(]続[)）]|つづき")
+# A heading over a group of units: it is set off by a mark, or has only words for kinds of unit (出先機関, 公の施設).
+_GROUP_TITLE = re.compile(
+    r"[【〔［＜<《■□●○◆◇◎▼※].*|[（(][^（()）]*[)）]|.*(?:機関|組織|体制|[構織統]図)等?"
+    r"|(?:行政|組織|機構|機関|出先|本庁舎?|[附付]属|地方|教育(?!委員)|関係|その他|公共?|施設|部局|部門|[区市町村]長|知事"
+    r"|委員会?|[の各等・\d\s.．]|および|及び){1,8}"
+)
 
 
 def _each_section(record: Record) -> Iterator[Record]:
@@ -139,7 +145,8 @@ class Chart:
         written = {level: name for level in LEVELS if level not in record.given and (name := self._name(record, level))}
         for level, name in written.items():
             is_line = len(written) == 1 and (name in strays if level == SECTION else not _UNIT_ENDING.search(name))
-            if key_of(name) in self.book.by_key or not (is_line or _OF_A_TITLE.search(name)):
+            is_group = level in (DIVISION, SECTION) and {*written.values()} == {name} and _GROUP_TITLE.fullmatch(name)
+            if key_of(name) in self.book.by_key or not (is_line or is_group or _OF_A_TITLE.search(name)):
                 continue
             question = Question("", NO_UNIT.format(name=name[:60]), is_risky=True, may_leave=True)
             if not self.options.accepts(question):

@@ -14,6 +14,7 @@ from django.utils.functional import cached_property
 from nerima_core.common.plausibility.kinds import Kind
 from nerima_core.common.tables.characters import same_text
 from nerima_core.common.text import name_key
+from nerima_core.common.values.names import without_contact
 from nerima_core.common.wareki import format_date
 from nerima_core.exchange.cells import UnknownValueError, Value, day_of, plain
 from nerima_core.exchange.drafts import Remark
@@ -35,6 +36,7 @@ HEADINGS = (
     "担当課名",
     "部課名",
 )
+_LABEL = re.compile(rf"\A(?:所管課|{'|'.join(HEADINGS)})\s*[:：]")
 _JOINTS = "・/>-"
 _BELOW = re.compile(r"[・/(]?[^課、,]*(?:係|担当|グループ|班|チーム|室)\)?")
 _MUNICIPALITY = re.compile("(?:[^部局課]{1,8}[都道府県市区町村])?(?:役所|役場|庁)?(?:部局|事務局)?")
@@ -99,10 +101,15 @@ class DepartmentBook:
         """The one 課 that `text` names together with a 係 behind it or the units above before it; None otherwise.
 
         What stands before it must not be another 部: 「教育部 総務課」 is not the 総務課 of 総務部.
+        A label before the name and contact details behind it are ignored.
         """
         key = key_of(text)
         if key in self.by_key:
             return None
+        name = _LABEL.sub("", without_contact(text).value)
+        if (key := key_of(name)) in self.by_key:
+            named = self.bearers(name, day)
+            return named[0] if len(named) == 1 else None
         if (key, day) not in self._within:
             sections = [row for row in self.rows.values() if row.kind == DepartmentKind.SECTION and row.exists_on(day)]
             found = [row for row in sections if _is_named_within(row, key)]
@@ -142,6 +149,7 @@ class DepartmentBook:
         if text not in self._near:
             keys = [key for key, rows in self.by_key.items() if any(row.kind in kinds for row in rows)]
             close = difflib.get_close_matches(key_of(text), keys, n=3, cutoff=0.6)
+            close += [key for key in keys if key in key_of(text)]
             rows = {row.pk: row for key in close for row in self.by_key[key] if row.kind in kinds}
             self._near[text] = [self._advice(row, day) for row in list(rows.values())[:3]]
         near = self._near[text]

@@ -12,6 +12,7 @@ from nerima_core.common.plausibility.neighbours import outliers, stray_figures
 from nerima_core.common.plausibility.twins import Twins
 from nerima_core.common.text import name_key
 from nerima_core.common.values import counts, dates
+from nerima_core.common.values.names import without_contact
 from nerima_core.common.wareki import DateTextError
 from nerima_core.exchange.columns import Column
 from nerima_core.exchange.drafts import Draft, Unknown
@@ -46,7 +47,8 @@ def of_values(drafts: Sequence[Draft], column: Column) -> Asked:
         if not is_stored(draft, label) or label in draft.record.corrected or label in draft.record.given:
             continue
         value = draft.values.get(column.attribute)
-        words = doubt(value if is_party and isinstance(value, str) else text.strip(), kind)
+        read = without_contact(text).value if kind is Kind.ORGANISATION else text
+        words = doubt(value if is_party and isinstance(value, str) else read.strip(), kind)
         words = words or column.widget.doubt(text)
         if not words and column.required and text in headings:
             words = HEADING.format(text=text)

@@ -20,7 +20,22 @@ _ADDRESS_LINE = re.compile(
 _PREFECTURE = r"(?:東京都|北海道|京都府|大阪府|[^\s]{2,3}県)"
 _PLACE = re.compile(rf"{_PREFECTURE}[^\s]{{1,8}}[市区町村]")
 _ADDRESS_START = re.compile(rf"{_PREFECTURE}|{_PREFECTURE}?\s*[^\s]{{1,8}}[市区町村郡]")
-_LABEL = re.compile(r"[（(【]?(?:(?P<address>住\s*所|所在地)|名\s*称|商号|氏\s*名)(?:[)）】:：]|\s)\s*")
+_NAME_LABEL = (
+    r"(?:(?:商号|氏名)(?:又は|または))?名\s*称|商\s*号|氏\s*名|(?:団体|会社|法人|事?業者|機関)名称?"
+    r"|(?:相手方|委託先|提供先|受託者)(?:の?名称?)?"
+)
+_LABEL = re.compile(
+    rf"[（(【〔［]?(?:(?P<address>住\s*所|所在地)|{_NAME_LABEL})(?:\s*[)）】〕］]?\s*[:：]|[)）】〕］]|\s)\s*"
+)
+_LABEL_LINE = re.compile(rf"^({_NAME_LABEL})[ 　]*\n", re.MULTILINE)
+_PHONE_LABEL = r"(?:電話(?:番号)?|TEL|ＴＥＬ|FAX|ＦＡＸ|℡|☎|内線|直通|代表|連絡先)[\s:：.．]*"
+_CONTACT = re.compile(
+    rf"[（(]?(?:(?:{_PHONE_LABEL}){{0,2}}[（(]?[0０]\d{{1,4}}[{DASHES}（()）]\d{{1,4}}[{DASHES}()）]\d{{4}}"
+    rf"|(?:{_PHONE_LABEL}){{1,2}}\d[{DASHES}\d]+|\d{{4}}[{DASHES}]\d{{4}}|[0０]\d{{9,10}}"
+    r"|(?:(?:E-?mail|メール)[\s:：]*)?[a-z0-9._-]{1,64}@[a-z0-9.-]+)"
+    r"(?:\s*[（(](?:直通|代表?)[)）])?[)）]?",
+    re.IGNORECASE,
+)
 _OFFICERS = r"代表(?:取締役|理事|社員|執行役)|副?理事長|(?:専務|常務)(?:取締役|理事)|取締役"
 _OTHER = re.compile(
     rf"{_OFFICERS}|代表者|(?:代表|副?会長|社長|[所院園校]長|組合長|支[店社部]長|担当者?)[:：\s]"
@@ -48,9 +63,17 @@ def read_party(text: str) -> Read[Party]:
     A representative or a number is unused. Several lines of a name are joined, which `party_doubt` asks about.
     """
     parts = _parts(text)
-    if not parts["name"] or not (parts["address"] or parts["other"]):
+    is_labelled = _LABEL.match(text.strip())
+    if not any(parts["name"]) or not (parts["address"] or parts["other"] or is_labelled):
         return Read(Party("".join(line.strip() for line in text.split("\n"))))
     return Read(Party("".join(parts["name"]), " ".join(parts["address"])), joined(*parts["other"], *parts["rest"]))
+
+
+def without_contact(text: str) -> Read[str]:
+    """Return a name without the telephone numbers and mail addresses beside it, which are unused."""
+    details = _CONTACT.findall(text) if len(text) <= LONGEST else []
+    name = _CONTACT.sub("", text).strip(" \u3000\n、，,/／") if details else ""
+    return Read(name, joined(*details)) if name else Read(text)
 
 
 def party_doubt(text: str) -> str:
@@ -58,7 +81,7 @@ def party_doubt(text: str) -> str:
     parts = _parts(text)
     name = read_party(text).value.name[:60]
     # A legal form alone is no name, so it belongs to the line beside it.
-    lines = [line for line in parts["name"] if not _LEGAL_FORM.fullmatch(line)]
+    lines = [line for line in parts["name"] if line and not _LEGAL_FORM.fullmatch(line)]
     if len(lines) > 1:
         return f"「{name}」：複数の行をつないで、1つの名称として読みました。"
     if parts["rest"]:
@@ -71,8 +94,9 @@ def party_doubt(text: str) -> str:
 def _parts(text: str) -> dict[str, list[str]]:
     """`rest` has the lines that follow a name and its address, and are not known to be anything."""
     parts: dict[str, list[str]] = {"name": [], "address": [], "other": [], "rest": []}
-    if len(text) > LONGEST or not re.search(r"[\s（(〒、]", text):
+    if len(text) > LONGEST or not re.search(r"[\s（(〒、:：】〕］]", text):
         return parts
+    text = _LABEL_LINE.sub(r"\1：", text)
     text = _TOUCHING_TITLE.sub("\n", _BRACKETED.sub(_on_its_own_line, text))
     is_name_first = False
     for line in re.split(r"\n|(?=〒)", text):

@@ -28,6 +28,7 @@ from disclosures.letters.facts import Facts, facts_of, senders
 from disclosures.letters.places import PLACES
 from disclosures.models import Letter, LetterKind, OutcomeKind, Ruling
 from disclosures.redaction.letters import pages_told
+from nerima_core.common.postcodes import without_postal_mark
 from nerima_core.common.regime import Regime
 from nerima_core.printing.catalog import Layout
 from nerima_core.printing.errors import BrokenLayout, NoLayout
@@ -229,6 +230,8 @@ def owes_advice(letter: Letter) -> bool | None:
 
 def _compose(layout: Layout, shared: Mapping[str, str], facts: Facts, has_appeal: bool | None = None) -> Words:
     wording = layout["wording"]
+    typed_postcode = facts["postcode"]
+    facts = facts | {"postcode": without_postal_mark(typed_postcode)}  # a layout writes its own 〒
     try:
         facts = facts | {name: fill(text, facts) for name, text in shared.items()}
         facts[CONTACT] = _with_address(facts.get(CONTACT, ""), facts)
@@ -236,7 +239,7 @@ def _compose(layout: Layout, shared: Mapping[str, str], facts: Facts, has_appeal
             "form_label": layout["form_label"],
             "title": fill(layout["title"], facts),
             "seal": wording["seal"],
-            "to_postcode": facts["postcode"],
+            "to_postcode": typed_postcode,
             "to_address": facts["address"],
             "to_name": fill(wording["to"], facts) or TO_FILL,
             "issuer": facts["signature"],

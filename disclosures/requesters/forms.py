@@ -7,6 +7,7 @@ from django import forms
 from disclosures.cases.forms.fields import EarlierRequestField
 from disclosures.models import DisclosureRequest
 from disclosures.requesters.services.people import PERSON, look_at_requester
+from nerima_core.common.postcodes import POSTCODE_EXAMPLE
 from nerima_core.organization.models import User
 from nerima_core.web.forms import CaseForm
 
@@ -16,7 +17,7 @@ class PersonFields(forms.Form):
 
     name = forms.CharField(label="氏名")
     kana = forms.CharField(label="フリガナ", required=False)
-    postcode = forms.CharField(label="郵便番号", required=False)
+    postcode = forms.CharField(label="郵便番号", required=False, help_text=POSTCODE_EXAMPLE)
     address = forms.CharField(label="住所または居所")
     phone = forms.CharField(label="電話番号", required=False)
     principal_name = forms.CharField(label="本人の氏名", required=False)

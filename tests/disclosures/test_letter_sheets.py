@@ -1,6 +1,7 @@
 """通知書等の様式: what a letter says is on its paper, whole; what no layout may leave out stands there."""
 
 import json
+import re
 from datetime import date
 from io import StringIO
 from typing import NamedTuple
@@ -16,7 +17,7 @@ from disclosures.letters.drafting import SHARED, code_of
 from disclosures.letters.services.texts import words_of
 from disclosures.letters.values import MARK
 from disclosures.models import Letter, LetterKind, OutcomeKind, Proves
-from disclosures.requesters.services.people import Proof
+from disclosures.requesters.services.people import Proof, person_of
 from nerima_core.organization.models import Role
 from nerima_core.printing import output, pdf, sheets
 from nerima_core.printing.models import SheetLayout
@@ -248,6 +249,16 @@ def test_a_representative_reads_of_whom_the_letter_speaks_but_the_envelope_does_
     letter = drafted(decided(OutcomeKind.FULL, asked(**given)).case)
     assert fold("（本人：見本　一郎）") in shown(letter)
     assert "一郎" not in shown(letter, "address-page")
+
+
+@pytest.mark.parametrize("typed", ["176-0012", "〒176-0012", "〒　176-0012"])
+def test_a_postcode_prints_after_one_mark_however_it_was_typed(typed):
+    outcome = decided(OutcomeKind.FULL, asked(person={"postcode": typed}))
+    outcome.case.opened_person = person_of(outcome.case)
+    letter = drafted(outcome.case)
+    texts = [shown(outcome.case, "request-form"), shown(letter), shown(letter, "address-page")]
+    texts.append(fold(strip_tags(sheet_html("cost-notice", outcome))))
+    assert [re.findall("〒*176-0012", text) for text in texts] == [["〒176-0012"]] * 4
 
 
 def test_a_request_prints_as_the_form_that_one_fills_in():

@@ -12,6 +12,7 @@ from disclosures.kinds import ACT_BEGINS, RequestKind, kinds_on
 from disclosures.models import DisclosureRequest, LetterKind, Method
 from disclosures.requesters.services.people import look_at_requester
 from nerima_core.common import municipality
+from nerima_core.common.postcodes import with_postal_mark
 from nerima_core.common.wareki import format_date
 from nerima_core.history.writing import SYSTEM, Actor
 from nerima_core.organization.municipality import organ_name
@@ -42,7 +43,6 @@ def open_person(case: DisclosureRequest, actor: Actor) -> None:
 def values(case: DisclosureRequest) -> Mapping[str, Any]:
     """The boxes of the form by name, from a request whose person was opened (`open_person`)."""
     person = case.opened_person
-    post = f"〒{person['postcode']}" if person["postcode"] else ""
     proofs = case.proofs.standing().select_related("kind")
     organs = [organ for organ in Holders(case).of_case() if organ]
     return {
@@ -52,7 +52,7 @@ def values(case: DisclosureRequest) -> Mapping[str, Any]:
         "wished_on": format_date(case.wished_on) if case.wished_on else "",
         "information": _lines(case.opened("information"), _earlier_disclosure(case)),
         "name": _lines(person["kana"], person["name"]),
-        "address": _lines(post, person["address"]),
+        "address": _lines(with_postal_mark(person["postcode"]), person["address"]),
         "phone": person["phone"],
         "birth_date": person["birth_date"],
         "requester_kind": case.requester_kind.name,

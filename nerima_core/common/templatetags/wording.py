@@ -6,9 +6,11 @@ from django import template
 from django.utils import timezone
 
 from nerima_core.common import municipality
+from nerima_core.common.postcodes import with_postal_mark
 from nerima_core.common.wareki import PartialDate, format_date
 
 register = template.Library()
+register.filter(with_postal_mark)
 
 
 def _day(value: date) -> date:

@@ -85,7 +85,8 @@ def applies(question: Question, version: Version) -> bool:
     if question.key == "business":
         return modules.is_on("activities")
     if question.key == "invitation":
-        return is_new(version) and invites_proposals(timezone.localdate())
+        is_undecided = isinstance(version, PersonalFileVersion) and version.invites_proposals is None
+        return is_undecided or (is_new(version) and invites_proposals(timezone.localdate()))
     if question.key == "number" and isinstance(version, ActivityVersion):
         return not version.activity.number or version.has_other_number
     if question.key == "change_day":
@@ -144,12 +145,13 @@ def ask(
 
 
 def _ask_yes_or_no(form: WardModelForm, version: Version, name: str, words: Sequence[str], is_strict: bool) -> None:
-    """The column has no blank, so the False of a draft that was never saved is not served as an answer."""
+    """The column defaults to False, which is not served as the answer of a draft that was never saved."""
+    unanswered = None if name == "invites_proposals" else False
     form.fields[name] = forms.TypedChoiceField(
         label=form.fields[name].label,
         choices=list(zip([True, False], words, strict=True)),
         coerce=lambda answer: answer == "True",
-        empty_value=False,  # type: ignore[arg-type]  # Django takes any value here
+        empty_value=unanswered,  # type: ignore[arg-type]  # Django takes any value here
         required=is_strict or not form.is_bound,
         widget=forms.RadioSelect(CHIPS),
     )

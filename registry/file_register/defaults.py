@@ -15,11 +15,19 @@ from registry.file_register.models import FilePolicy, PersonalFileVersion, Publi
 COUNTERS = ("request_office", "proposal_office", "anonymised_office")  # of a file and of the policy alike
 _LABEL = re.compile("[（(]?(?:名称|所在地)[）):：]")
 _ADDRESS = re.compile(r"〒|丁目|\d番(?!窓口)|[市区町村].*\d[-－−ー]\d")
+_PREFECTURE_KINDS = ("都", "道", "府", "県")
+# The cities of 地方自治法第252条の19第1項. No other city has one of these names.
+_DESIGNATED_CITY = re.compile(
+    "(?:.{2,3}[道府県])?"
+    "(?:札幌|仙台|さいたま|千葉|横浜|川崎|相模原|新潟|静岡|浜松|名古屋|京都|大阪|堺|神戸|岡山|広島|北九州|福岡|熊本)市"
+)
 
 
-def starting_values(department: Department, day: date) -> dict[str, str]:
+def starting_values(department: Department, day: date) -> dict[str, str | None]:
     """行政機関等の名称 and 組織の名称 of the department, and the policy's texts of items 10, 14 and 16 on `day`."""
-    values = {"organ_name": organ_name(department), "section_name": department.full_name}
+    values: dict[str, str | None] = {"organ_name": organ_name(department), "section_name": department.full_name}
+    if must_invite_proposals():
+        values["invites_proposals"] = None
     policy = FilePolicy.objects.as_of(day).first()
     if policy is not None:
         values |= {name: getattr(policy, name) for name in COUNTERS}
@@ -32,8 +40,16 @@ def request_office(day: date) -> str:
     return policy.request_office or _request_office(_files_on(day), day)
 
 
+def must_invite_proposals() -> bool:
+    """Return whether this is a 都道府県 or a 指定都市, which has no choice about 提案の募集 (法第111条, 附則第7条)."""
+    ours = current()
+    return ours.kind in _PREFECTURE_KINDS or _DESIGNATED_CITY.fullmatch("".join(ours.name.split())) is not None
+
+
 def invites_proposals(day: date) -> bool:
-    """Return whether the municipality takes proposals for 行政機関等匿名加工情報, which is its choice (法附則第7条)."""
+    """Return whether the municipality takes proposals for 行政機関等匿名加工情報, by law or by its own choice."""
+    if must_invite_proposals():
+        return True
     has_counter = FilePolicy.objects.as_of(day).exclude(proposal_office="").exists()
     return has_counter or PersonalFileVersion.objects.as_of(day).filter(invites_proposals=True).exists()
 

@@ -75,6 +75,7 @@ class PersonalFileForm(WardModelForm):
         _HAS,
         "利用目的と記録範囲が、この電算処理ファイルの範囲内の紙のファイルがあるか",
     )
+    invites_proposals = answer_field("行政機関等匿名加工情報の提案の募集", [("True", "該当"), ("False", "非該当")])
     kind = forms.ChoiceField(
         label="個人情報ファイルの種別",
         choices=[("", "未記入"), *FileKind.choices],

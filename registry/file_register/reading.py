@@ -27,7 +27,7 @@ _ANSWERS: dict[str, dict[Any, str]] = {
     "has_sensitive": {None: "", True: "含む", False: "含まない"},
     "has_ordinance_sensitive": {True: "含む", False: "含まない"},
     "has_manual_twin": {None: "", True: "有", False: "無"},
-    "invites_proposals": {True: "該当", False: "非該当"},
+    "invites_proposals": {None: "", True: "該当", False: "非該当"},
     "is_withheld": {True: "掲載しない", False: ""},
     "kind": {"": "", **dict(FileKind.choices)},
 }

@@ -35,6 +35,7 @@ from nerima_core.exchange.rows import Record
 from nerima_core.exchange.versioned import ID, is_number
 from registry.activities.custom_fields.resources import CustomFieldsResource
 from registry.activities.models import Activity
+from registry.file_register.defaults import must_invite_proposals
 from registry.file_register.kinds import EXCLUSION_CHOICES, FileKind, WithheldPart
 from registry.file_register.migrating import FileWriter, count_faults
 from registry.file_register.models import FileActivity, FileCount, PersonalFileVersion, PublishedState
@@ -205,7 +206,7 @@ class PersonalFileResource(CustomFieldsResource):
     )
     invites_proposals = _field(
         "invites_proposals",
-        Answer("該当", "非該当", empty=False),
+        Answer("該当", "非該当"),
         also=("行政機関等匿名加工情報の提案の募集をする個人情報ファイルである旨",),
     )
     proposal_office = _field("proposal_office")
@@ -286,11 +287,15 @@ class PersonalFileResource(CustomFieldsResource):
                 found = registered.filter(**{lookup: keys[start : start + 500]})
                 column.widget.learn(found.values_list("pk", "number"))
         self._names_by_department: dict[int, dict[str, str]] = {}
+        self._unstated_invitation = None if must_invite_proposals() else False
         super().open_book(dataset)
 
     def settle(self, draft: Draft) -> None:
         """The 単票 must name its 実施機関 and 組織: where the file has no such column, a new one's 所管課 says."""
         super().settle(draft)
+        is_written = draft.is_new or "invites_proposals" in draft.values
+        if is_written and draft.values.get("invites_proposals") is None:
+            draft.values["invites_proposals"] = self._unstated_invitation
         department = draft.values.get("department")
         absent = [name for name in ("organ_name", "section_name") if name not in draft.values]
         if not (draft.is_new and department and absent):

@@ -61,7 +61,7 @@ def values(version: PersonalFileVersion) -> Mapping[str, Any]:
         "ordinance_sensitive": "含む" if version.has_ordinance_sensitive else "含まない",
         "kind": [version.kind] if version.kind else [],
         "twin": {None: [], True: ["yes"], False: ["no"]}[twin],
-        "invites_proposals": "該当" if version.invites_proposals else "非該当",
+        "invites_proposals": {None: "", True: "該当", False: "非該当"}[version.invites_proposals],
     }
 
 

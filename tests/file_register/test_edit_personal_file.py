@@ -78,7 +78,7 @@ def test_of_an_old_copy_is_refused(ward):
 
 def test_a_correction_saves_every_item(opened):
     version, client = opened
-    typed = {"has_sensitive": "True", "kind": "manual", "invites_proposals": "on", "anonymised_summary": "概要"}
+    typed = {"has_sensitive": "True", "kind": "manual", "invites_proposals": "True", "anonymised_summary": "概要"}
     answer = client.post(url(version), form_data(lock=version.lock, reason="誤記", **typed))
     version.refresh_from_db()
     assert answer["Location"] == reverse("view_personalfile", args=[version.file_id])

@@ -47,6 +47,14 @@ def standing(version, **changed):
     return dict(state) | changed
 
 
+@pytest.mark.parametrize("cell", [{}, {"行政機関等匿名加工情報の提案の募集": ""}], ids=["no column", "empty"])
+@pytest.mark.parametrize(("municipality", "stored"), [("見本県", None), ("大阪市", None), ("東大阪市", False)])
+def test_an_unstated_invitation_stays_open_where_the_law_requires_proposals(department, municipality, stored, cell):
+    name_ward(municipality, actor=SYSTEM)
+    write(NAMED | cell)
+    assert PersonalFileVersion.objects.get().invites_proposals is stored
+
+
 def test_an_old_file_comes_in_with_its_businesses_counts_and_end(department):
     business = registered_activity(department, number_as_printed="1309-14")
     unnumbered = registered_activity(department, number_as_printed="")

@@ -9,6 +9,7 @@ from django.utils import timezone
 from lxml import html
 
 from incidents.models import LeakPolicy
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.services import choose_modules, name_ward
@@ -17,6 +18,7 @@ from registry.activities.forms import FilingRegistrationForm
 from registry.activities.models import ActivityVersion
 from registry.activities.services import request_activity_abolition
 from registry.activity_filing.questions import GROUPS, kind_of, url_for
+from registry.file_register import sheets as file_sheets
 from registry.file_register.models import PersonalFileVersion
 from registry.file_register.services.counting import count_personal_file
 from registry.filing.plan_changes.services import accept_plan_change
@@ -189,18 +191,32 @@ def test_a_file_is_not_filed_without_a_word_on_its_recipients(clerk):
     assert PersonalFileVersion.objects.get().recipients == ""
 
 
-@pytest.mark.parametrize("inviter", ["policy", "file"])
+@pytest.mark.parametrize("inviter", ["policy", "file", "見本県", "横浜市"])
 def test_a_new_file_is_asked_about_proposals_only_where_the_municipality_invites_them(clerk, department, inviter):
     assert "invites_proposals" not in clerk.get(reverse("create_activity")).text
     if inviter == "policy":
         policy(publishes_small=False, proposal_office="総務課")
-    else:
+    elif inviter == "file":
         registered_file(department, invites_proposals=True)
+    else:
+        name_ward(inviter, actor=SYSTEM)
     assert "invites_proposals" in send(clerk, clerk.get(reverse("create_personal_file"))).context["form"].errors
     refused = send(clerk, clerk.get(reverse("create_activity")), **WHOLE)
     assert list(refused.context["second_form"].errors) == ["invites_proposals"]
     send(clerk, refused, **{"file-invites_proposals": "True"})
     assert PersonalFileVersion.objects.get(status="draft").invites_proposals
+
+
+def test_a_prefectures_file_prints_nothing_about_proposals_and_is_not_submitted_until_somebody_answers(clerk):
+    name_ward("見本県", actor=SYSTEM)
+    send(clerk, clerk.get(reverse("create_activity")), **WHOLE, then="pause")
+    file = PersonalFileVersion.objects.get()
+    assert file_sheets.values(file)["invites_proposals"] == ""
+    with pytest.raises(DomainError, match="提案の募集"):
+        transitions.submit(file.filed_with, actor=SYSTEM)
+    send(clerk, clerk.get(url_for("answer", file.filed_with)), **{"file-invites_proposals": "False"})
+    transitions.submit(file.filed_with, actor=SYSTEM)
+    assert file_sheets.values(PersonalFileVersion.objects.get())["invites_proposals"] == "非該当"
 
 
 def test_a_submitted_activity_shows_its_file_as_the_sheet_that_was_checked_did(clerk):

@@ -51,7 +51,7 @@ ANSWERS = {
     "ordinance_sensitive": {"has_ordinance_sensitive": "True"},
     "kind": {"keeping": "manual"},
     "twin": {"keeping": "both"},
-    "invites_proposals": {"invites_proposals": "on"},
+    "invites_proposals": {"invites_proposals": "True"},
     "keeping": {"keeping": "none"},
     "business": {"activities": "別の業務"},
     "file_start": {"held_from": "H20.4.1"},

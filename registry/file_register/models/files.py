@@ -105,7 +105,8 @@ class PersonalFileVersion(DepartmentScoped, FiledVersion):
     special_procedure = models.TextField("訂正および利用停止に関する他の法令の規定による特別の手続等", blank=True)
     kind = models.CharField("個人情報ファイルの種別", max_length=12, choices=FileKind, blank=True)
     has_manual_twin = models.BooleanField("令第21条第7項に該当するファイル", null=True, blank=True)
-    invites_proposals = models.BooleanField("行政機関等匿名加工情報の提案の募集", default=False)
+    # Null until somebody decides it, in a municipality that must invite proposals (`defaults.must_invite_proposals`).
+    invites_proposals = models.BooleanField("行政機関等匿名加工情報の提案の募集", null=True, blank=True, default=False)
     proposal_office = models.TextField("行政機関等匿名加工情報の提案を受ける組織の名称および所在地", blank=True)
     anonymised_summary = models.TextField("行政機関等匿名加工情報の概要", blank=True)
     anonymised_office = models.TextField(

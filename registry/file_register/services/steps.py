@@ -31,7 +31,10 @@ from registry.filing.timeline import lasting
 # What a draft may leave empty but a submitted one may not: the four items of the ordinance (domain §1.9), …
 REQUIRED_TO_SUBMIT = ["name", "purpose", "items", "scope"]
 # … and what the law demands of every entry (法第74条第1項第2・5・9号, 令第21条第6項第1号).
-REQUIRED_BY_ACT = ["organ_name", "section_name", "collection_method", "has_sensitive", "request_office", "kind"]
+REQUIRED_BY_ACT = [
+    "organ_name", "section_name", "collection_method", "has_sensitive", "request_office", "kind",
+    "invites_proposals",  # It starts blank only where 法第110条 applies.
+]  # fmt: skip
 _UNDER_WAY = "このファイルには手続中の変更があります。"
 _CHANGED = "この内容は、既に変更されています。最新の内容から手続をしてください。"
 _ABOLISHED = "このファイルは、既に廃止されています。"

@@ -16,8 +16,10 @@ from nerima_core.exchange import importing, registers
 from nerima_core.exchange.cells import UnknownValueError
 from nerima_core.exchange.drafts import Draft
 from nerima_core.exchange.options import Options
+from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
+from registry.records.contracts.services.partners import save_partners
 from registry.records.importing.services import completing
 from registry.records.models import (
     LinkageVersion,
@@ -260,6 +262,19 @@ def test_partners_are_merged_by_name_and_renamed_by_id():
         assert outcomes(bring("partners", ["管理番号", *header], [key, *row])) == [outcome]
     assert [row["name"] for row in Partner.objects.get(pk=key).former_names] == ["見本印刷株式会社"]
     assert outcomes(bring("partners", header, *rows)) == ["same"] * 3
+
+
+def test_an_import_that_renames_a_partner_names_its_sheets_and_is_the_offices_alone(section):
+    bring("outsourcings", HEADER, ROW)
+    partner = Partner.objects.get()
+    header = ["管理番号", "名称", "旧名称"]
+    with rolled_back():
+        remarks = notes(bring("partners", header, [str(partner.pk), "見本ホールディングス", partner.name]))
+    assert all(words in remarks for words in ("見本印刷株式会社", "見本ホールディングス", "収納課の外部委託"))
+    partner.name = "見本ホールディングス"
+    admin = person(Role.ADMIN)
+    with nothing_written(), pytest.raises(DomainError, match="情報公開課が変更します"):
+        save_partners([partner], actor=admin, action="import_register", reason="a.csv")
 
 
 def test_a_partner_with_a_similar_name_is_offered_for_matching():

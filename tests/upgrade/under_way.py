@@ -204,9 +204,9 @@ def ago(days):
     return TODAY - timedelta(days=days)
 
 
-def accepted(proposal):
+def accepted(proposal, **choices):
     proposal = approve_proposal(request_approval(proposal, actor=SYSTEM), actor=SYSTEM, on=TODAY)
-    accept_proposal(proposal, actor=SYSTEM, routes=dict.fromkeys(proposal.records(), Route.NOTIFICATION))
+    accept_proposal(proposal, actor=SYSTEM, routes=dict.fromkeys(proposal.records(), Route.NOTIFICATION), **choices)
     return records.the_record(proposal)
 
 
@@ -713,7 +713,8 @@ def renamed_partner():
     contract = contract_with(finishing.FORMER_NAME)
     named = {"partner": contract.partner, "partner_name": finishing.FORMER_NAME}
     linkage = record_in_force(LINKAGE, **named, linked_on="令和5年6月1日")
-    accepted(drafted_rename(contract, finishing.NEW_NAME))
+    proposal = drafted_rename(contract, finishing.NEW_NAME)
+    accepted(proposal, partner_updates=dict.fromkeys(proposal.records(), True))
     return linkage
 
 

@@ -407,7 +407,7 @@ def old_name(partner, renamed):
     return partial(successions.undo_partner_rename, renamed, reason=REASON, lock=renamed.lock)
 
 
-@step("partners", weight=0.3, undo=old_name)
+@step("partners", action="rename_partner", weight=0.3, undo=old_name)
 def edit_partner(ward, partner):
     return partial(
         partners.edit_partner, partner, values={"name": ward.word("見本商事")}, lock=partner.lock, on=ward.today

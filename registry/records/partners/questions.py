@@ -33,7 +33,7 @@ class PartnerChangeField(forms.ChoiceField):
             raise forms.ValidationError("名称が変わっています。該当するものを選択してください。", code="question")
         if value == _ADDED:
             message = "記録票は、相手方ごとに作成します。「追加する相手方の記録票を作成」に進んでください。"
-            raise forms.ValidationError(message, code="question")
+            raise forms.ValidationError(message)
         if self.has_former_name and value == PartnerChange.ANOTHER:
             raise forms.ValidationError("名称が変更前と同じです。新しい相手方の名称を入力してください。")
         super().validate(value)

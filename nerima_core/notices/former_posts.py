@@ -1,7 +1,7 @@
 """Hides the typed words of the notices that a user received in a post that they no longer hold."""
 
 from datetime import date, datetime, time
-from itertools import pairwise
+from itertools import zip_longest
 
 from django.db.models import Case, Q, QuerySet, TextField, When
 from django.utils import timezone
@@ -18,10 +18,10 @@ def with_readable_text(notices: QuerySet[Notice], user: User) -> QuerySet[Notice
 
 def _sent_in_former_post(user: User) -> Q:
     # The history is read because an assignment can be edited or cancelled after a notice was sent under it.
-    held = {(one.department_id, one.role) for one in user.assignments_today}
-    versions = Assignment.history.filter(user=user.pk).order_by("id", "history_id")
+    held = {(post.department_id, post.role) for post in user.assignments_today}
+    versions = list(Assignment.history.filter(user=user.pk).order_by("id", "history_id"))
     sent = Q(pk__in=[])
-    for version, following in pairwise([*versions, None]):
+    for version, following in zip_longest(versions, versions[1:]):
         if version.is_cancelled or (version.department_id, version.role) in held:
             continue
         period = Q(created_at__gte=version.history_date)

@@ -117,6 +117,7 @@ def test_the_mail_of_an_undeclared_text_only_names_the_page(mailed, worker):
     assert "見本太郎" not in letter.body
 
 
+@commits
 def test_it_goes_out_by_mail_with_the_whole_address(mailed, worker, settings):
     settings.SITE_ADDRESS = "https://privacy.example.jp"
     tell(mailed, mailable("案件が差し戻されました。\n理由をごらんください。"), "/proposals/1/")

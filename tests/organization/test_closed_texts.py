@@ -300,7 +300,9 @@ def test_no_closed_text_leaves_by_mail_or_in_a_calendar_file_or_stays_readable_a
     own, asked, other, office = map(records.section, ["収納課", "住宅課", "別の課", "情報公開課"])
     posts = [(Role.CLERK, own), (Role.CLERK, asked), (Role.SECRETARIAT, office), (Role.OFFICE, office)]
     clerk, mover, secretary, officer, auditor = (person(*post) for post in [*posts, (Role.AUDITOR, other)])
-    User.objects.update(email="sample@example.jp")
+    for user in (clerk, mover, secretary, officer, auditor):
+        user.email = f"user{user.pk}@example.jp"
+        user.save_as(SYSTEM, action="edit_organization")
     plant_in_councils(own, asked)
     plant_in_audits(own, asked, auditor)
     plant_elsewhere(own)

@@ -11,6 +11,7 @@ from django.utils import timezone
 from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor, SystemActor, Write
+from nerima_core.notices.mail_text import about, mailable
 from nerima_core.notices.models import Notice
 from nerima_core.organization.locks import locked
 from registry.activities.models import ActivityVersion
@@ -123,7 +124,7 @@ def decide_proposal(
         record.status = Status.DECIDED
         put_into_force(record, actor=actor, action="decide_proposal")
     set_conditions(proposal, Route.CONSULTATION, conditions)
-    tell_department(proposal, f"が決定しました。{_in_notice(conditions)}", actor=actor)
+    tell_department(proposal, about(mailable("が決定しました。"), _in_notice(conditions)), actor=actor)
     return _settle(proposal, records, actor, "decide_proposal")
 
 
@@ -162,13 +163,13 @@ def report_proposal(proposal: Proposal, *, on: date, actor: Actor, conditions: s
         record.store_as(actor, action="report_proposal", status=Status.REPORTED, reported_on=on)
     add_precedents(reported, on=on, actor=actor, action="report_proposal")
     set_conditions(proposal, Route.REPORT, conditions)
-    tell_department(proposal, f"を審議会に報告しました。{_in_notice(conditions)}", actor=actor)
+    tell_department(proposal, about(mailable("を審議会に報告しました。"), _in_notice(conditions)), actor=actor)
     return _settle(proposal, records, actor, "report_proposal")
 
 
 def _in_notice(conditions: str) -> str:
     words = conditions.strip()
-    return Notice.quoting("条件が付されています。対応後に報告してください。", words) if words else ""
+    return Notice.quoting("条件が付されています。対応後に報告してください。", words) if words else mailable("")
 
 
 def plain_number(text: str) -> str:

@@ -61,7 +61,9 @@ class Progress:
             return Step(title, done=True, note="、".join(map(str, self.team)))
         button = self._button("name_auditor", "監査員を指名")
         note = (
-            "監査対象の課の職員は指名できません。" if button else localize("情報公開課または監査の担当が指名します。")
+            "監査対象の課の職員は指名できません。"
+            if button
+            else localize("情報公開課または監査の担当（監査対象の課の職員を除く）が指名します。")
         )
         return Step(title, note=note, button=button)
 

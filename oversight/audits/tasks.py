@@ -23,6 +23,7 @@ from oversight.audits.models import (
     FindingStatus,
     TrailCheck,
 )
+from oversight.audits.plan_access import PlanAccess, plan_access
 from oversight.audits.services.findings import is_own_report
 
 
@@ -88,9 +89,12 @@ class PlannedAudits(TaskSource):
             verb = step
         else:
             verb = "監査を実施する" if row.is_by_own_people else self.late_verb * (is_late and Role.OFFICE in roles)
+        is_own = row.department_id in self.user.department_ids_today
+        if verb == step and is_own and plan_access(row, self.user, self.day) is PlanAccess.REFUSED:
+            verb = ""
         countdown = self.countdown(row.planned_on) if verb and row.planned_on and not row.held_on else None
         detail = "予定日を過ぎています" if is_late else ""
-        if row.department_id in self.user.department_ids_today and not (is_late or row.held_on or verb):
+        if is_own and not (is_late or row.held_on or verb):
             # The precheck writes nothing, so it could end no task.
             detail = "監査の予告です。登録の漏れや誤りは、「事前点検」で先に確かめられます。"
         target = None if row.held_on else row.planned_on

@@ -38,7 +38,7 @@ def test_from_the_plan_to_the_confirmed_improvement_in_24_page_loads():
     walk.page = walk.visitor.open(reverse("audit_list"))
     walk.loads += ["the menu's entry", walk.page.url]
     walk.press("監査を計画")
-    walk.press("登録", department=department.pk, planned_on=str(today))
+    walk.press("登録", department=department.pk, kind="office", planned_on=str(today))
     walk.press("監査員を指名*")
     walk.press("指名", user=office.pk)
     page = walk.press("結果を入力*")

@@ -39,6 +39,7 @@ def test_the_office_plans_an_audit_once_however_often_it_clicks(office):
     given = without_ticks(office, page) | {
         "department": department.pk,
         "planned_on": today.isoformat(),
+        "kind": "office",
         "with_security": "on",
     }
     given |= office.tokens_for(page)
@@ -51,7 +52,7 @@ def test_a_day_of_another_year_is_no_day_of_the_plan(office):
     page = reverse("plan_audit")
     next_year = fiscal_year.last_day(fiscal_year.of(timezone.localdate())) + timedelta(days=1)
     given = without_ticks(office, page) | {"department": DepartmentFactory().pk, "planned_on": next_year.isoformat()}
-    refused = office.post(page, given)
+    refused = office.post(page, given | {"kind": "office"})
     assert (refused.status_code, "の日ではありません" in refused.content.decode()) == (422, True)
     assert not Audit.objects.exists()
 
@@ -223,6 +224,6 @@ def test_a_plan_offers_the_sections_of_its_own_year(office):
         (False, True),
     ]
     for department, day, status in ((old, "", 422), (new, october, 422), (new, april, 303)):
-        given = without_ticks(office, page) | {"department": department.pk, "planned_on": day}
+        given = without_ticks(office, page) | {"department": department.pk, "kind": "office", "planned_on": day}
         assert office.post(page, given).status_code == status
     assert Audit.objects.get().fiscal_year == year

@@ -200,7 +200,6 @@ PRESETS = {
         "edit_letter": "seal",
         "end_activity_records": "records",
         "issue_statement": "seal",
-        "plan_audit": "kind",
         "plan_course": "audience",
         "plan_safeguards": "audit handlers inspections log_review self_check training",
         "receive_request": "kind requester_kind",

@@ -24,7 +24,11 @@ from oversight.audits.services.results import Said
 class EditAuditForm(LockedForm):
     """監査の計画の編集."""
 
-    kind = forms.ChoiceField(label="方法", choices=AuditKind, initial=AuditKind.OFFICE)
+    kind = forms.ChoiceField(
+        label="方法",
+        choices=[("", "選択してください"), *AuditKind.choices],
+        help_text="監査事務局などが行う場合は、「監査担当部署による監査」を選択します。",
+    )
     planned_on = day_box("監査予定日", required=False, help_text="未定の場合は空欄にします。")
     with_security = forms.BooleanField(label="セキュリティ監査と併せて実施", required=False)
 

@@ -37,6 +37,8 @@ class AuditKind(models.TextChoices):
     """監査の方法: who goes."""
 
     OFFICE = "office", localize_lazy("情報公開課による監査")
+    AUDIT_UNIT = "auditor", "監査担当部署による監査"
+    EXTERNAL = "external", "外部の専門家による監査"
     MUTUAL = "mutual", "相互監査"
 
 
@@ -70,7 +72,7 @@ class Audit(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     department = models.ForeignKey(Department, models.PROTECT, related_name="audits", verbose_name="監査対象")
     name = models.CharField("監査対象（印字どおり）", max_length=200)
     status = models.CharField("状態", max_length=8, choices=AuditStatus, default=AuditStatus.PLANNED)
-    kind = models.CharField("方法", max_length=8, choices=AuditKind, default=AuditKind.OFFICE)
+    kind = models.CharField("方法", max_length=8, choices=AuditKind)
     with_security = models.BooleanField("セキュリティ監査と併せて実施", default=False)
     planned_on = models.DateField("監査予定日", null=True, blank=True)
     held_on = models.DateField("監査実施日", null=True, blank=True)

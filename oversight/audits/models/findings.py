@@ -107,8 +107,16 @@ class AuditFinding(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
         return self.audit.department if self.audit.status == AuditStatus.SETTLED else None
 
     @property
+    def has_lapsed(self) -> bool:
+        """Return whether its audit was cancelled while it was unfinished, so that nobody has to act on it."""
+        is_unfinished = self.status in (FindingStatus.OPEN, FindingStatus.REPORTED)
+        return is_unfinished and self.audit.status == AuditStatus.DROPPED
+
+    @property
     def shown_state(self) -> ShownState:
         """The state as pages show it: what came back says so."""
+        if self.has_lapsed:
+            return ShownState("withdrawn", "監査の取りやめ")
         if self.status == FindingStatus.OPEN and self.return_reason:
             return ShownState("returned", "差戻し")
         codes = {"open": "waiting", "reported": "submitted", "done": "decided", "withdrawn": "withdrawn"}

@@ -183,4 +183,6 @@ def return_improvement(finding: AuditFinding, *, reason: str, actor: Actor, on: 
 def _for_auditor(finding: AuditFinding, actor: Actor, action: str, on: date) -> AuditFinding:
     row = locked_finding(finding, actor, action)
     require_other_actor(actor, row.audit.department, on)
+    if row.has_lapsed:
+        raise DomainError("この監査は取りやめになったため、指摘事項は変更できません。")
     return row

@@ -5,14 +5,22 @@ from uuid import uuid4
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.db.models import Q
+from django.utils import timezone
 
 from nerima_core.common.wareki import format_date
-from nerima_core.history.errors import DomainError
+from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.writing import Actor
+from nerima_core.notices.mail_text import mailable
+from nerima_core.notices.services import tell
 from nerima_core.organization import rules
+from nerima_core.organization.charge_holders import holders
 from nerima_core.organization.models import Department, User
+from nerima_core.organization.models.users import in_service
+from nerima_core.organization.permissions.grants import STAFF
 from oversight.audits.independence import departments_of, require_other_department
-from oversight.audits.models import Audit, Auditor, AuditStatus
+from oversight.audits.models import Audit, AuditFinding, Auditor, AuditStatus
+from oversight.audits.plan_access import OwnAuditPlan, PlanAccess, plan_access
 from oversight.audits.services.rows import locked
 
 
@@ -39,14 +47,16 @@ def plan_audit(
 
 @transaction.atomic
 def edit_audit(
-    audit: Audit, *, kind: str, with_security: bool, planned_on: date | None, lock: int, actor: Actor
+    audit: Audit, *, kind: str, with_security: bool, planned_on: date | None, lock: int, actor: Actor, reason: str = ""
 ) -> Audit:
-    """監査の計画の編集; the audited department stays. Raises StaleEdit, ValidationError."""
-    audit = locked(audit, actor, "edit_audit")
+    """監査の計画の編集; the audited department stays. Raises OwnAuditPlan, StaleEdit, ValidationError."""
+    audit = _locked_for_planner(audit, actor, "edit_audit", reason)
     audit.check_lock(lock)
     if planned_on != audit.planned_on:
         _require_existing(audit.department, planned_on)
-    return audit.store_as(actor, action="edit_audit", kind=kind, with_security=with_security, planned_on=planned_on)
+    return audit.store_as(
+        actor, action="edit_audit", reason=reason, kind=kind, with_security=with_security, planned_on=planned_on
+    )
 
 
 def _require_existing(department: Department, day: date | None) -> None:
@@ -57,13 +67,20 @@ def _require_existing(department: Department, day: date | None) -> None:
 
 @transaction.atomic
 def name_auditor(
-    audit: Audit, *, user: User | None, department: Department | None, name: str, actor: Actor, on: date
+    audit: Audit,
+    *,
+    user: User | None,
+    department: Department | None,
+    name: str,
+    actor: Actor,
+    on: date,
+    reason: str = "",
 ) -> Auditor:
     """監査員の指名: a person with an account, one of a department without, or an expert from outside (neither).
 
     The same again gives the first one back. Raises OwnDepartment, DomainError.
     """
-    audit = locked(audit, actor, "name_auditor")
+    audit = _locked_for_planner(audit, actor, "name_auditor", reason)
     day = audit.day or on
     places = [department.pk] if department else []
     if user is not None:
@@ -75,22 +92,48 @@ def name_auditor(
     if there := audit.auditors.in_use().filter(name=name, department=department).first():
         return there
     row = Auditor(audit=audit, auditee=audit.department, user=user, department=department, name=name)
-    return row.store_as(actor, action="name_auditor")
+    return row.store_as(actor, action="name_auditor", reason=reason)
 
 
 @transaction.atomic
-def remove_auditor(auditor: Auditor, *, actor: Actor) -> Auditor:
+def remove_auditor(auditor: Auditor, *, actor: Actor, reason: str = "") -> Auditor:
     """監査員の取消し: it stays in the trail. Raises DomainError."""
-    audit = locked(auditor.audit, actor, "remove_auditor")
+    audit = _locked_for_planner(auditor.audit, actor, "remove_auditor", reason)
     row = audit.auditors.in_use().filter(pk=auditor.pk).first()
     if row is None:
         raise DomainError("この監査員は、別の画面で取り消されています。")
     row.is_removed = True
-    return row.save_as(actor, action="remove_auditor")
+    return row.save_as(actor, action="remove_auditor", reason=reason)
 
 
 @transaction.atomic
 def drop_audit(audit: Audit, *, reason: str, actor: Actor) -> Audit:
-    """監査の取りやめ: it leaves the plan and stays with its reason. Raises ReasonRequired."""
-    audit = locked(audit, actor, "drop_audit")
-    return audit.store_as(actor, action="drop_audit", reason=reason, status=AuditStatus.DROPPED, drop_reason=reason)
+    """監査の取りやめ: it leaves the plan and stays with its reason. Raises OwnAuditPlan, ReasonRequired."""
+    audit = _locked_for_planner(audit, actor, "drop_audit", reason)
+    audit.store_as(actor, action="drop_audit", reason=reason, status=AuditStatus.DROPPED, drop_reason=reason)
+    for user in _carrying_out(audit):
+        if isinstance(actor, User) and user != actor and rules.may_on(user, "view_audit", audit):
+            tell(user, mailable(f"{audit}は、取りやめになりました。"), audit.get_absolute_url())
+    return audit
+
+
+def _carrying_out(audit: Audit) -> set[User]:
+    """Return the named auditors, the staff of those without an account, and whoever has worked on the audit."""
+    writers = Q(pk__in=audit.history.values("history_user_id"))
+    writers |= Q(pk__in=AuditFinding.history.filter(audit=audit.pk).values("history_user_id"))
+    team = audit.auditors.in_use()
+    people = set(User.objects.filter(in_service(), writers | Q(pk__in=team.values("user"))))
+    for department in Department.objects.filter(pk__in=team.filter(user=None).values("department")):
+        people.update(holders(STAFF, timezone.localdate(), department))
+    return people
+
+
+def _locked_for_planner(audit: Audit, actor: Actor, action: str, reason: str) -> Audit:
+    """Lock the audit, and keep the audited 課 from changing its plan. Raises OwnAuditPlan, ReasonRequired."""
+    audit = locked(audit, actor, action)
+    access = plan_access(audit, actor, timezone.localdate())
+    if access is PlanAccess.REFUSED:
+        raise OwnAuditPlan
+    if access is PlanAccess.WITH_REASON and not reason.strip():
+        raise ReasonRequired(f"自課の{rules.RULES[action].label}")
+    return audit

@@ -11,6 +11,7 @@ from django.db.models.functions import ExtractHour, TruncDate, TruncHour
 from nerima_core.common.working_days import is_closed
 from nerima_core.organization.permissions import RULES
 from oversight.audits.models import IndexedChange, WatchPolicy
+from oversight.audits.plan_access import PLAN_ACTIONS
 from oversight.audits.trail.searching import found
 from registry.filing.timeline import LATE_ACTIONS
 from registry.records.models import Proposal
@@ -65,6 +66,12 @@ def in_masses(since: date, until: date, policy: WatchPolicy) -> list[Bout]:
 def corrections(since: date, until: date) -> QuerySet[IndexedChange]:
     """決定・確定のあとの訂正と取消し, the newest first."""
     return changes_by_people(since, until).filter(action__in=CORRECTIONS)[: SHOWN + 1]
+
+
+def audit_plan_changes(since: date, until: date) -> QuerySet[IndexedChange]:
+    """Return the cancelled audits, and the changes that the office made to the plan of its own audit."""
+    # Besides a cancellation, only a change by the audited 課 is asked for a reason.
+    return changes_by_people(since, until).filter(action__in=PLAN_ACTIONS).exclude(reason="")[: SHOWN + 1]
 
 
 def filed_late(since: date, until: date) -> QuerySet[Proposal]:

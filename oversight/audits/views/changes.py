@@ -270,6 +270,7 @@ def unusual_changes(request: HttpRequest) -> HttpResponse:
         "hours": unusual.out_of_hours(since, until, policy) if policy else [],
         "masses": unusual.in_masses(since, until, policy) if policy else [],
         "corrections": unusual.corrections(since, until),
+        "audit_plans": unusual.audit_plan_changes(since, until),
         "late": unusual.filed_late(since, until),
         "unchecked": unchecked.without_second_person(since, until),
         "unfiled": unchecked.without_procedure(since, until),

@@ -81,7 +81,9 @@ def view_auditfinding(request: HttpRequest, pk: int) -> HttpResponse:
     may = rules.allowed(request.user, _ACTIONS, finding)
     settled = finding.audit.status == AuditStatus.SETTLED
     may -= {"edit_finding"} if settled else {"report_improvement"}
-    due_on = finding.due_on if finding.status == "open" else None
+    if finding.has_lapsed:
+        may.clear()
+    due_on = finding.due_on if finding.status == "open" and not finding.has_lapsed else None
     returns = list(finding.history.filter(action="return_improvement").order_by("history_id"))
     earlier = returns[:-1] if finding.return_reason else returns  # the last one is still shown as the present report
     context = {"finding": finding, "may": may, "due_on": due_on, "earlier": earlier}

@@ -16,15 +16,19 @@ from nerima_core.organization import rules
 from nerima_core.web.columns import DATE, Column, state_column
 from nerima_core.web.editing import ActionView, ServiceFormView
 from nerima_core.web.filters import SelectFilter
-from nerima_core.web.forms import ReasonForm
+from nerima_core.web.forms import ReasonForm, text_box
 from nerima_core.web.lists import ListView
 from oversight.audits.forms.audits import EditAuditForm, NameAuditorForm, PlanAuditForm
 from oversight.audits.models import Audit, AuditPaper, AuditStatus
 from oversight.audits.models.audits import WRITING_UP
+from oversight.audits.plan_access import OwnAuditPlan, PlanAccess, plan_access
 from oversight.audits.services import planning as services
 from oversight.audits.views.base import LIST_PAGE, AuditFormView, audits_with_parts
 
 _YEARS_BACK = 3  # an audit that was held without a plan is entered afterwards
+_OWN_AUDIT = (
+    "自課の監査です。他の課に担当者がいないため操作できますが、理由とともに「通常と異なる操作」に表示されます。"
+)
 
 
 def outcome_words(audit: Audit) -> str:
@@ -132,13 +136,32 @@ class PlanAuditView(ServiceFormView):
         return {"years": [(year, fiscal_year.label(year)) for year in self.years if year != self.year]}
 
 
-class EditAuditView(AuditFormView):
+class PlanFormView(AuditFormView):
+    """A form that changes an audit's plan. It refuses the audited 課, or asks it for a reason."""
+
+    @cached_property
+    def access(self) -> PlanAccess:
+        return plan_access(self.object, self.user, self.today)
+
+    def prepare(self) -> None:
+        if self.access is PlanAccess.REFUSED:
+            raise OwnAuditPlan
+        super().prepare()
+
+    def get_form(self, form_class: Any = None) -> Any:
+        form = super().get_form(form_class)
+        if self.access is PlanAccess.WITH_REASON:
+            form.fields["reason"] = text_box("理由", help_text=_OWN_AUDIT)
+        return form
+
+
+class EditAuditView(PlanFormView):
     form_class = EditAuditForm
     service = services.edit_audit
     heading = "監査の計画の編集"
 
 
-class NameAuditorView(AuditFormView):
+class NameAuditorView(PlanFormView):
     form_class = NameAuditorForm
     service = services.name_auditor
     heading = "監査員の指名"
@@ -156,8 +179,12 @@ class RemoveAuditorView(ActionView):
     def subject(self) -> Any:
         return self.find(Audit.objects.all())
 
+    def perform(self) -> Any:
+        form = ReasonForm(self.request.POST)
+        return self.call_service(reason=form.cleaned_data["reason"] if form.is_valid() else "")
 
-class DropAuditView(AuditFormView):
+
+class DropAuditView(PlanFormView):
     form_class = ReasonForm
     service = services.drop_audit
     heading = "監査の取りやめ"

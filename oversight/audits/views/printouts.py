@@ -9,6 +9,7 @@ from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
 from nerima_core.printing import output, pdf
 from nerima_core.printing.answering import answer_pdf
+from oversight.audits.methods import is_method_contradicted
 from oversight.audits.models import Audit, AuditAnswer, AuditFinding, AuditStatus, Reply
 from oversight.audits.services.results import unsupported_items
 from oversight.audits.views.base import audits_with_parts
@@ -47,7 +48,7 @@ def result_fragment(audit: Audit) -> str:
         answers[answer.item_id][0] += "（指摘事項あり）"  # a draft, or a result that an earlier release settled
     items = [[str(item), *answers.get(item.pk, ["", ""])] for item in items_of(audit)]
     findings = [
-        [str(row.item or ""), row.text, wareki_plain(row.due_on), row.get_status_display()]
+        [str(row.item or ""), row.text, wareki_plain(row.due_on), _state_of(row)]
         for row in audit.findings.standing().select_related("item")
     ]
     tables = [
@@ -56,8 +57,13 @@ def result_fragment(audit: Audit) -> str:
         _text("所見", audit.remarks),
     ]
     method = str(audit.get_kind_display()) + ("（セキュリティ監査と併せて実施）" if audit.with_security else "")
-    team = "、".join(map(str, audit.auditors.in_use()))
-    return _fragment(_result_title(audit), [*_facts(audit), ("方法", method), ("監査員", team)], tables)
+    team = list(audit.auditors.in_use().select_related("department"))
+    facts = _facts(audit) if is_method_contradicted(audit, team) else [*_facts(audit), ("方法", method)]
+    return _fragment(_result_title(audit), [*facts, ("監査員", "、".join(map(str, team)))], tables)
+
+
+def _state_of(finding: AuditFinding) -> str:
+    return finding.shown_state.label if finding.has_lapsed else finding.get_status_display()
 
 
 def improvement_fragment(row: AuditFinding) -> str:

@@ -16,7 +16,9 @@ from nerima_core.web.editing import ActionView
 from nerima_core.web.forms import ReasonForm
 from oversight.audits.forms.audits import AnswerAuditForm, EvidenceForm
 from oversight.audits.independence import is_own_audit
+from oversight.audits.methods import is_method_contradicted
 from oversight.audits.models import Audit, AuditItem
+from oversight.audits.plan_access import PLAN_ACTIONS, PlanAccess, plan_access
 from oversight.audits.precheck import precheck
 from oversight.audits.services import results as services
 from oversight.audits.services.findings import add_finding
@@ -42,14 +44,21 @@ def view_audit(request: HttpRequest, pk: int) -> HttpResponse:
     may = rules.allowed(request.user, _ACTIONS, audit)
     if rules.may(request.user, "confirm_improvement"):
         may.add("confirm_improvement")
+    access = PlanAccess.FREE
     if is_own_audit(request.user, audit.department, timezone.localdate()):
         may -= _NOT_FOR_THE_AUDITED
+        if not may.isdisjoint(PLAN_ACTIONS):
+            access = plan_access(audit, request.user, timezone.localdate())
+    if access is PlanAccess.REFUSED:
+        may -= set(PLAN_ACTIONS)
     context = {
         "audit": audit,
         "is_hidden": is_hidden,
         "items": [(item, answers.get(item.pk)) for item in items_of(audit)],
         "unsupported": services.unsupported_items(audit),
         "may": may,
+        "needs_reason": access is PlanAccess.WITH_REASON,
+        "is_method_contradicted": is_method_contradicted(audit, audit.team),
         "steps": Progress(audit, audit.team, audit.found, request.user, may, is_hidden).steps(),
     }
     return render(request, "audits/audit.html", context)

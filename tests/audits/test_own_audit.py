@@ -1,0 +1,117 @@
+"""The audited 課 cannot stop or steer its audit, and the result credits only those who took part."""
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from nerima_core.common import fiscal_year
+from nerima_core.history.errors import ReasonRequired
+from nerima_core.history.writing import SYSTEM
+from nerima_core.organization.models import Role
+from oversight.audits.forms.audits import PlanAuditForm
+from oversight.audits.plan_access import OwnAuditPlan
+from oversight.audits.services import planning
+from oversight.audits.services.findings import add_finding
+from oversight.audits.views.printouts import result_fragment
+from tests.client import Client
+from tests.ending import end_transaction
+from tests.organization.factories import DepartmentFactory, person
+
+pytestmark = pytest.mark.django_db
+
+
+def audit_of(department, kind="external", auditors_department=None):
+    today = timezone.localdate()
+    plan = {"fiscal_year": fiscal_year.of(today), "kind": kind, "with_security": False, "planned_on": None}
+    audit = planning.plan_audit(department=department, actor=SYSTEM, **plan)
+    planning.name_auditor(audit, user=None, department=auditors_department, name="主査", actor=SYSTEM, on=today)
+    return audit
+
+
+def steps_of(audit, **by):
+    plan = {"kind": "mutual", "with_security": False, "planned_on": None, "lock": audit.lock}
+    expert = {"user": None, "department": None, "name": "専門家", "on": timezone.localdate()}
+    return [
+        lambda: planning.edit_audit(audit, **plan, **by),
+        lambda: planning.name_auditor(audit, **expert, **by),
+        lambda: planning.remove_auditor(audit.auditors.first(), **by),
+        lambda: planning.drop_audit(audit, **{"reason": ""} | by),
+    ]
+
+
+def signed_in(user):
+    client = Client()
+    client.force_login(user)
+    return client
+
+
+def test_the_office_cannot_change_its_own_audit_while_somebody_outside_can():
+    office = DepartmentFactory(name="情報公開課")
+    officer, audit = person(Role.OFFICE, office), audit_of(office)
+    person(Role.AUDITOR)
+    for step in steps_of(audit, actor=officer, reason="多忙のため"):
+        with pytest.raises(OwnAuditPlan):
+            step()
+    client = signed_in(officer)
+    page = client.get(audit.get_absolute_url()).text
+    for action in ("edit_audit", "name_auditor", "drop_audit"):
+        url = reverse(action, args=[audit.pk])
+        assert url not in page
+        assert OwnAuditPlan.default_message in client.get(url).text
+
+
+def test_without_anybody_outside_the_office_gives_a_reason_and_the_step_is_listed_as_unusual():
+    office = DepartmentFactory(name="情報公開課")
+    officer, audit = person(Role.OFFICE, office), audit_of(office)
+    for step in steps_of(audit, actor=officer):
+        with pytest.raises(ReasonRequired):
+            step()
+    client = signed_in(officer)
+    for url in (audit.get_absolute_url(), reverse("edit_audit", args=[audit.pk])):
+        assert 'name="reason"' in client.get(url).text
+    named = client.post(reverse("name_auditor", args=[audit.pk]), {"name": "見本監査法人", "reason": "増員のため"})
+    assert named.status_code == 303
+    for step in steps_of(audit, actor=officer, reason="他に担当者がいないため"):
+        step()
+    end_transaction()
+    page = signed_in(person(Role.AUDITOR)).get(reverse("unusual_changes")).text
+    assert (page.count("他に担当者がいないため"), page.count("増員のため")) == (4, 1)
+
+
+def test_whoever_works_on_an_audit_learns_of_its_cancellation_and_its_findings_lapse():
+    team = DepartmentFactory()
+    audit, auditor, member = (
+        audit_of(DepartmentFactory(), "mutual", team),
+        person(Role.AUDITOR),
+        person(Role.CLERK, team),
+    )
+    today = timezone.localdate()
+    finding = add_finding(audit, item=None, text="施錠の記録がない", due_on=today, actor=auditor, on=today)
+    planning.drop_audit(audit, reason="延期のため", actor=person(Role.OFFICE))
+    for user in (auditor, member):
+        assert user.notices.get().text == f"{audit}は、取りやめになりました。"
+    client = signed_in(auditor)
+    for url in (audit.get_absolute_url(), finding.get_absolute_url()):
+        assert "改善待ち" not in client.get(url).text
+    audit.refresh_from_db()
+    assert "改善待ち" not in result_fragment(audit)
+
+
+@pytest.mark.parametrize(
+    ("kind", "auditors", "printed"),
+    [
+        ("office", "情報公開課", "情報公開課による監査"),
+        ("office", "監査事務局", None),
+        ("office", None, None),
+        ("auditor", "監査事務局", "監査担当部署による監査"),
+        ("auditor", "情報公開課", None),
+        ("external", None, "外部の専門家による監査"),
+    ],
+)
+def test_the_result_credits_no_body_that_took_no_part(kind, auditors, printed):
+    paper = result_fragment(audit_of(DepartmentFactory(), kind, auditors and DepartmentFactory(name=auditors)))
+    assert printed in paper if printed else "による監査" not in paper
+
+
+def test_the_plan_presets_no_method():
+    assert not PlanAuditForm(year=2026)["kind"].value()

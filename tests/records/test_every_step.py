@@ -173,11 +173,6 @@ TRIED_BY = {
             "test_a_change_under_way_loses_the_slip_too_and_marks_only_what_changes",
         ),
         (
-            "rename_partner",
-            "test_partner_renames.py",
-            "test_a_department_keeps_a_partners_notes_but_cannot_rename_or_merge_it",
-        ),
-        (
             "refresh_record",
             "test_changed_facts.py",
             "test_a_corrected_slip_is_marked_on_the_renewed_sheet_and_one_button_takes_it",

@@ -13,7 +13,6 @@ from incidents.models import Incident, IncidentStatus, Publication, PublicationP
 from nerima_core.common import fiscal_year
 from nerima_core.common.leaks import Head
 from nerima_core.common.repeated_reads import read_once
-from nerima_core.files.likely_names import find_names as names_in  # noqa: F401
 
 PUBLISHING = (Publication.AT_ONCE, Publication.BATCH)
 HELD = "held"  # a choice of the form only: it is stored as withheld, with a day

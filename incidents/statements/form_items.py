@@ -24,7 +24,6 @@ from incidents.models import (
     StatementSection,
 )
 from incidents.models.statements import NOT_STATED, UNKNOWN_YET
-from incidents.publication.publishing import names_in
 from incidents.statements import citing
 from incidents.statements.facts import Facts
 from incidents.statements.particulars import known_days, occurred_words
@@ -34,6 +33,7 @@ from nerima_core.common.leaks import GUIDELINE, HEADS, LAWS_OF, NOTICE_ARTICLES,
 from nerima_core.common.regime import Body
 from nerima_core.common.repeated_reads import read_once
 from nerima_core.common.wareki import format_date
+from nerima_core.files.likely_names import find_names
 from nerima_core.organization.models import Department
 from nerima_core.organization.municipality import organ_name, signature
 from nerima_core.printing import letterhead
@@ -176,7 +176,7 @@ def likely_names(report: Statement, sections: Iterable[StatementSection]) -> lis
     """Return the words that look like names or internal remarks in what it tells for the first time."""
     told = [section.text for section in sections if not section.is_removed and section.key not in _OFFICES_OWN]
     text = unreported(report, "\n".join(told))
-    return list(dict.fromkeys([*names_in(text), *remarks_in(text)]))
+    return list(dict.fromkeys([*find_names(text), *remarks_in(text)]))
 
 
 def _report_type(kind: str, earlier: Sequence[Statement]) -> str:

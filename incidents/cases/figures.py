@@ -73,7 +73,8 @@ def parse(text: str, unit: str = "") -> list[Figure]:
 
 def parse_with_unused(text: str, unit: str = "") -> Read[list[Figure]]:
     """As `parse`, with the parts of a total that are not stored."""
-    return resolve_totals([one for line in text.splitlines() if line.strip() for one in _figures(line.strip(), unit)])
+    lines = [line.strip() for line in text.splitlines() if line.strip()]
+    return resolve_totals([figure for line in lines for figure in _figures(line, unit)])
 
 
 def read(text: str, unit: str = "") -> Read[list[Figure]]:
@@ -81,7 +82,7 @@ def read(text: str, unit: str = "") -> Read[list[Figure]]:
     texts = [line.strip() for line in text.splitlines() if line.strip()]
     captions = [line for line in texts if not re.search(r"\d", line) and not _UNKNOWN.search(counts.folded(line))]
     lines = [Read([], line) if line in captions and captions != texts else _read_line(line, unit) for line in texts]
-    found, parts = resolve_totals([one for line in lines for one in line.value])
+    found, parts = resolve_totals([figure for line in lines for figure in line.value])
     return Read(found, joined(*(line.unused for line in lines), parts))
 
 

@@ -75,9 +75,9 @@ def _mark_subtotal_parts(figures: list[Figure], unit: str) -> None:
         at = places.index(whole)
         runs = [places[start:at] for start in range(at)]
         runs += [places[at + 1 : end + 1] for end in range(at + 1, len(places))]
-        _mark(figures, next((run for run in runs if is_sum(figures[whole], [figures[one] for one in run])), []))
-        if figures[whole].of_what.startswith("小計") and any(is_total(figures[one]) for one in places):
-            _mark(figures, [one for one in places if one < whole and not is_total(figures[one])])
+        _mark(figures, next((run for run in runs if is_sum(figures[whole], [figures[place] for place in run])), []))
+        if figures[whole].of_what.startswith("小計") and any(is_total(figures[place]) for place in places):
+            _mark(figures, [place for place in places if place < whole and not is_total(figures[place])])
 
 
 def _mark_total_parts(figures: list[Figure], unit: str) -> None:

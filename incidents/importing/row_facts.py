@@ -182,12 +182,12 @@ def _with_shared_total(earlier: list[Figure], later: list[Figure]) -> Read[list[
     """
 
     def persons(cell: list[Figure]) -> list[Figure]:
-        return [one for one in cell if one.unit == PERSONS and not one.is_gross and not one.is_breakdown]
+        return [figure for figure in cell if figure.unit == PERSONS and not figure.is_gross and not figure.is_breakdown]
 
     found = earlier + later
-    unnamed = [one for one in persons(found) if one.value and not one.of_what]
+    unnamed = [figure for figure in persons(found) if figure.value and not figure.of_what]
     if len(unnamed) == 1 and persons(earlier) and persons(later):
-        found = [one._replace(of_what="計") if one is unnamed[0] else one for one in found]
+        found = [figure._replace(of_what="計") if figure is unnamed[0] else figure for figure in found]
     return resolve_totals(found)
 
 

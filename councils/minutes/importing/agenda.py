@@ -92,7 +92,8 @@ def is_bulleted_title(line: str) -> bool:
 
 def is_detail(bullet: str, above: str) -> bool:
     """Whether the line with a bullet is a part of the item `above`, which has a number."""
-    own, upper = marker_of(bullet), marker_of(above)
+    own = marker_of(bullet)
+    upper = marker_of(above)
     if upper is None or (own and own.style == upper.style):
         return False
     return _may_belong_to(bullet, above)

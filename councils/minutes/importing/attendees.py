@@ -261,16 +261,18 @@ def _names(part: str, number: int, doubts: list[Doubt]) -> list[Name]:
     text = _NOTE.sub(lambda note: note[0] if _is_distinction(note[1]) else " ", text)
     names = []
     for words in _ROLES.split(_NO_NAME.sub(" ", remarks.without_closing_words(text.strip())))[::2]:
-        for one in _apart(words.strip(f" \u3000：:◎○〇※。{PASTED_BULLETS}")):
-            mark = _NOTE.search(one)
-            surname, _, given = joined_name(re.sub("(?<=..)[氏様]$", "", _NOTE.sub("", one))).partition("\u3000")
+        for written in _apart(words.strip(f" \u3000：:◎○〇※。{PASTED_BULLETS}")):
+            mark = _NOTE.search(written)
+            surname, _, given = joined_name(re.sub("(?<=..)[氏様]$", "", _NOTE.sub("", written))).partition("\u3000")
             if _COLUMN.fullmatch(surname + given) or _AFFILIATION.fullmatch(surname + given):
                 continue
-            if re.fullmatch(r"[^\W\d]{1,10}|[ァ-ー・]+", surname) and not _AFFILIATION.search(one):
+            if re.fullmatch(r"[^\W\d]{1,10}|[ァ-ー・]+", surname) and not _AFFILIATION.search(written):
                 names.append(Name(surname, mark[1] if mark else "", given, number))
             else:  # an affiliation in a cell of its own hides no name
-                is_sure = _AFFILIATION.search(one) and len(one.split()) == 1
-                doubts.append(Doubt(number, one, "委員の名として読めません。", Weight.NOTE if is_sure else Weight.OPEN))
+                is_sure = _AFFILIATION.search(written) and len(written.split()) == 1
+                doubts.append(
+                    Doubt(number, written, "委員の名として読めません。", Weight.NOTE if is_sure else Weight.OPEN)
+                )
     return names
 
 

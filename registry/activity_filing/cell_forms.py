@@ -5,11 +5,12 @@ from collections.abc import Sequence
 from django import forms
 
 from nerima_core.common.forms import WardModelForm
+from nerima_core.history.conflicts import Difference, differing_fields
 from nerima_core.organization.models import User
 from nerima_core.web.interview import Block, Question
 from registry.activity_filing.facts import Version, answers_of, is_same
 from registry.activity_filing.forms import ask, inclusion_field, narrow
-from registry.activity_filing.questions import QUESTIONS, tab_of
+from registry.activity_filing.questions import QUESTIONS, kind_of, tab_of
 from registry.activity_filing.shared_answers import followers_of, sharing_note
 from registry.file_register.kinds import WithheldPart
 
@@ -40,6 +41,9 @@ class CellEditor:
     def __init__(self, form: WardModelForm, version: Version, question: Question, user: User) -> None:
         self.form = form
         self.version = version
+        self.label = question.label
+        self.entry_kind = kind_of(version).short
+        self.entry_name = version.name
         self.asks_items = "items" in question.fields
         asked = [question]
         if self.asks_items and "item_kinds" in form.fields:
@@ -70,6 +74,12 @@ class CellEditor:
     def followers(self) -> list[Version]:
         ticked = self.form.cleaned_data.get("followers", [])
         return [version for version in self.offered if tab_of(version) in ticked]
+
+    def is_valid(self) -> bool:
+        return self.form.is_valid()
+
+    def differences_from(self, version: Version) -> list[Difference]:
+        return differing_fields(self.form, type(self.form)(instance=version))
 
     def changes(self) -> dict[str, object]:
         """Return the answers that differ from the stored ones. Other items always bring their categories."""

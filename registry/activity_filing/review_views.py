@@ -5,12 +5,11 @@ from functools import cached_property
 from typing import Any, cast
 
 from django.forms import BaseForm
-from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.http import HttpResponse
 
 from nerima_core.common.municipality import localize
 from nerima_core.common.wareki import format_date
 from nerima_core.history.approvals import LAST_RETURN, Line, approval_lines, as_returned, change_reasons
-from nerima_core.history.errors import DomainError
 from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
 from nerima_core.organization.paper_approvals import PaperApprovalMissing, works_alone
@@ -26,24 +25,25 @@ from registry.activity_filing.comment_services import comment_on_cell
 from registry.activity_filing.facts import Version
 from registry.activity_filing.findings import findings_of
 from registry.activity_filing.legacy_buffers import unsaved_text
-from registry.activity_filing.questions import ACTIVITY, Kind, kind_of, tab_of
+from registry.activity_filing.questions import ACTIVITY, kind_of, tab_of
 from registry.activity_filing.services import may_change
 from registry.file_register import duties
 from registry.file_register.models import PersonalFileVersion
-from registry.filing.duplicates import near_duplicates
 from registry.filing.procedure import transitions
 from registry.filing.procedure.owner_check import OwnerChanged, require_same_owner
 from registry.filing.procedure.views import handed_on_message, links_to, registered_message
 from registry.filing.sheets.comment_base import SEE_COMMENTS
 from registry.filing.sheets.filing_page import Filing
+from registry.filing.sheets.legacy_buffers import UnsavedText
 from registry.filing.sheets.lines import PlacedComment, SheetLine
-from registry.filing.states import HANDED_ON, ActivityStatus
-from registry.filing.timeline import merge_notes, timeline_of
+from registry.filing.states import HANDED_ON
+from registry.filing.timeline import timeline_of
+from registry.filing.views.filing import FilingView, HandOnView
 from registry.filing.views.review import ReviewView
 
 
-class FilingView(NumberOfferView):
-    """A step of a whole filing, open at the tab `?sheet=`."""
+class EntryFilingView(NumberOfferView, FilingView):
+    """A step of an activity with the files that are filed with it, or of a file alone."""
 
     object: Version
     kind = ACTIVITY
@@ -59,6 +59,9 @@ class FilingView(NumberOfferView):
     def parts(self) -> list[Version]:
         return transitions.parts_of(self.object)
 
+    def get_versions(self) -> list[Version]:
+        return self.parts
+
     def get_shown_rows(self) -> list[Any]:
         return [*self.parts, *(getattr(part, transitions.register_of(part).identity) for part in self.parts)]
 
@@ -71,7 +74,7 @@ class FilingView(NumberOfferView):
             lines.append(("効力発生の希望日", format_date(day)))
         return lines + approval_lines(lead, hands_on=[submit], approves=approve, returns=[send_back])
 
-    def get_filing(self) -> Filing:
+    def get_filing(self, tab: str) -> Filing:
         """A file that was drafted later may be a step behind its activity, and is then only read."""
         parts = self.parts
         is_review = self.object.status in HANDED_ON
@@ -91,36 +94,30 @@ class FilingView(NumberOfferView):
             comments=comments,
             findings=list(findings_of(parts, comments)),
             submission=submission,
-            tab=self.request.GET.get("sheet", ""),
+            tab=tab,
             default=tab_of(self.object),
         )
-
-    @cached_property
-    def filing(self) -> Filing:
-        return self.get_filing()
 
     def page_context(self, form: BaseForm) -> dict[str, Any]:
         parts = self.parts
         lead = parts[0]
         held = [part for part in parts if isinstance(part, PersonalFileVersion) and not part.ends_on]
         files = [duties.as_filed(file, self.today) for file in held]
-        return {
-            "filing": self.filing,
+        return super().page_context(form) | {
             "lead": lead,
             "parts": parts,
             "decisions": [(file, duties.judged(file, day=self.today)[0]) for file in files],
-            "merges": list(merge_notes(parts)),
-            "duplicates": near_duplicates(parts),
             "foreseen": foreseen(parts, self.today),
             "ending": links_to(transitions.ending_with(lead)),
         }
 
 
-class HandOnView(FilingView):
+class SubmitView(EntryFilingView, HandOnView):
     """The only officer hands nothing on: they name the 決裁 on paper, register and publish here."""
 
     request: SignedInRequest
     service: Any = transitions.hand_on
+    open_comments_message = "未対応のコメントがあります。修正するか、修正しない理由を回答してください。"
 
     def get_object(self) -> Version:
         version = super().get_object()
@@ -143,9 +140,7 @@ class HandOnView(FilingView):
             self.paper.ask(missing.problem)
             return self.form_invalid(form)
 
-    def perform(self, form: BaseForm) -> Version:
-        if self.filing.open:
-            raise DomainError("未対応のコメントがあります。修正するか、修正しない理由を回答してください。")
+    def hand_on(self, form: BaseForm) -> Version:
         if self.is_alone:  # on a copy: after a refusal the page shows the draft
             on_paper = sent_approval(self.request)
             return transitions.complete(copy(self.object), actor=self.user, on_paper=on_paper, **form.cleaned_data)
@@ -170,21 +165,28 @@ class HandOnView(FilingView):
             return "承認依頼", "課長が承認すると、情報公開課に提出されます。"
         return "提出", "承認の手続を経ずに、情報公開課へ提出します。登録または差戻しまで、内容は変更できません。"
 
+    @property
+    def editable_sheets(self) -> list[AnswerSheet]:
+        return [sheet for sheet in cast(list[AnswerSheet], self.filing.sheets) if sheet.may_edit]
+
+    def get_return_reason(self) -> str:
+        reason = self.parts[0].return_reason
+        return "" if reason == SEE_COMMENTS else reason
+
+    def get_unsaved_text(self) -> UnsavedText | None:
+        return unsaved_text(self.user, [sheet.version for sheet in self.editable_sheets])
+
     def page_context(self, form: BaseForm) -> dict[str, Any]:
-        lead = self.parts[0]
-        editable = [sheet for sheet in cast(list[AnswerSheet], self.filing.sheets) if sheet.may_edit]
         label, follows = self.get_button()
         return super().page_context(form) | {
             "heading": label,
             "follows": localize(follows),
-            "may_add_file": kind_of(lead) is ACTIVITY and rules.may(self.user, "create_personal_file"),
-            "return_reason": "" if lead.return_reason == SEE_COMMENTS else lead.return_reason,
-            "unsaved": unsaved_text(self.user, [sheet.version for sheet in editable]),
-            "missing": [question_url(sheet.version, key) for sheet in editable for key in sheet.missing],
+            "may_add_file": kind_of(self.parts[0]) is ACTIVITY and rules.may(self.user, "create_personal_file"),
+            "missing": [question_url(sheet.version, key) for sheet in self.editable_sheets for key in sheet.missing],
         }
 
 
-class FilingReviewView(FilingView, ReviewView):
+class FilingReviewView(EntryFilingView, ReviewView):
     step: str
 
     @cached_property
@@ -202,7 +204,7 @@ class FilingReviewView(FilingView, ReviewView):
         transitions.send_back(self.object, reason=reason, actor=self.user)
 
 
-class ApproveView(HandOnView, FilingReviewView):
+class ApproveView(SubmitView, FilingReviewView):
     step = "approve"
     service = transitions.approve
 
@@ -235,9 +237,3 @@ class RegisterView(PaperApprovalMixin, FilingReviewView):
         except OwnerChanged as refusal:
             context["outdated"] = str(refusal)
         return context
-
-
-def review_filing(request: HttpRequest, pk: int, kind: Kind) -> HttpResponseBase:
-    is_with_head = kind.model.objects.filter(pk=pk, status=ActivityStatus.AWAITING_HEAD).exists()
-    view = ApproveView if is_with_head else RegisterView
-    return view.as_view(kind=kind)(request, pk=pk)

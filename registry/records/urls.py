@@ -72,9 +72,9 @@ urlpatterns = [
         path("proposals/<int:pk>/filing.txt", filing.export_filing_text, name="export_filing_text"),
         path("proposals/<int:pk>/filing.docx", filing.export_filing_word, name="export_filing_word"),
         path("proposals/<int:pk>/records/new/", proposals.AddRecordView.as_view(), name="add_record"),
-        path("proposals/<int:pk>/comments/reply/", cells.ReplyView.as_view(), name="answer_comments"),
+        path("proposals/<int:pk>/comments/reply/", cells.ReplyOnProposalView.as_view(), name="answer_comments"),
         path("records/<kind:kind>/<int:pk>/draft/", cells.open_sheet, name="open_sheet"),
-        path("records/<kind:kind>/<int:pk>/cell/", cells.answer_cell, name="answer_cell"),
+        path("records/<kind:kind>/<int:pk>/cell/", cells.AnswerCellView.as_view(), name="answer_cell"),
         path("records/<kind:kind>/<int:pk>/discard/", cells.discard_buffer, name="discard_buffer"),
         path("records/<kind:kind>/<int:pk>/clauses/", clauses.AttachClausesView.as_view(), name="attach_clauses"),
         path(

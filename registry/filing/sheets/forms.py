@@ -1,9 +1,7 @@
-"""A review's comment and reason, the reply to a comment, and a cell's form that has to go to another version."""
+"""The forms of a review's comment and reason, and of the reply to a comment."""
 
 from django import forms
-from django.http import QueryDict
 
-from nerima_core.history.versions import VersionModel
 from nerima_core.web.forms import StepForm, text_box
 
 
@@ -23,10 +21,3 @@ class ReviewForm(StepForm):
 
 class ReplyForm(StepForm):
     reply = text_box("修正しない理由", rows=2)
-
-
-def take_lock_of(form: forms.BaseForm, version: VersionModel, sent: QueryDict) -> None:
-    """Let the refused form be sent again, to `version`, with all that was typed."""
-    data = sent.copy()
-    data["lock"] = str(version.serializable_value("lock"))
-    form.data = data

@@ -1,15 +1,16 @@
-"""審査 on the sheet, and the reply to a comment."""
+"""The review (審査) of a filing by the head or the office: comments on its cells, and its return."""
 
 import builtins
+from collections.abc import Callable
 from functools import cached_property
 from typing import Any
 
 from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.db.models import Model
+from django.db.models import Model, QuerySet
 from django.forms import BaseForm
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import render
 from django.urls import reverse
 from django.utils import timezone
@@ -19,15 +20,15 @@ from nerima_core.common.views import go_to
 from nerima_core.signin import row_buffers
 from nerima_core.signin.row_buffers import Kind
 from nerima_core.web import menu_counts, page_versions
-from nerima_core.web.editing import ServiceFormView
 from nerima_core.web.routes import Route
-from registry.filing.sheets.comment_base import SEE_COMMENTS, Comment
-from registry.filing.sheets.filing_page import Filing
-from registry.filing.sheets.forms import ReplyForm, ReviewForm
+from registry.filing.sheets.comment_base import SEE_COMMENTS
+from registry.filing.sheets.forms import ReviewForm
 from registry.filing.sheets.lines import PlacedComment, SheetLine
+from registry.filing.states import ActivityStatus
+from registry.filing.views.filing import FilingView
 
 
-class ReviewView(ServiceFormView):
+class ReviewView(FilingView):
     """The page of 承認, 受理 or 登録, with a comment for each line and 差戻し.
 
     `?sheet=` is the tab, `?cell=` the line whose comment is open, and `?finding=` the one that starts it.
@@ -39,19 +40,12 @@ class ReviewView(ServiceFormView):
     review_route: str
     returned_message = "所管課へ差し戻しました。"
 
-    def get_filing(self) -> Filing:
-        raise NotImplementedError
-
     def save_comment(self, line: SheetLine, own: PlacedComment | None, text: str) -> None:
         """`own` is what the user has already said of that line in this review."""
         raise NotImplementedError
 
     def send_back(self, reason: str) -> None:
         raise NotImplementedError
-
-    @cached_property
-    def filing(self) -> Filing:
-        return self.get_filing()
 
     @cached_property
     def step_url(self) -> str:
@@ -204,7 +198,6 @@ class ReviewView(ServiceFormView):
         if self.open_line:
             state["cell"] = self.open_line.key
         return super().get_context_data(**kwargs) | {
-            "filing": self.filing,
             "review": self.review_form,
             "open_line": self.open_line,
             "step_url": f"{self.step_url}?{urlencode(state)}",
@@ -212,17 +205,13 @@ class ReviewView(ServiceFormView):
         }
 
 
-class ReplyView(ServiceFormView):
-    """修正せずに回答. Its form stands on the sheet, and this page shows a refusal."""
+def review_view(
+    rows: QuerySet, *, of_head: Callable[..., HttpResponseBase], of_office: Callable[..., HttpResponseBase]
+) -> Callable[..., HttpResponseBase]:
+    """Return the view of `review_route`, which is the head's or the office's page, by the state of the filing."""
 
-    form_class = ReplyForm
-    heading = "修正せずに回答"
-    submit_label = "回答を保存"
-    success_message = "コメントに回答しました。"
+    def view(request: HttpRequest, pk: int) -> HttpResponseBase:
+        is_with_head = rows.filter(pk=pk, status=ActivityStatus.AWAITING_HEAD).exists()
+        return (of_head if is_with_head else of_office)(request, pk=pk)
 
-    def get_comment(self) -> Comment | None:
-        raise NotImplementedError
-
-    def get_explanation(self) -> str:
-        comment = self.get_comment()
-        return f"{comment.place}へのコメント：{comment.text}" if comment else ""
+    return view

@@ -10,7 +10,9 @@ from django.utils import timezone
 from django.utils.html import format_html
 
 from nerima_core.common.wareki import PartialDate, format_date
+from nerima_core.history.conflicts import Difference, conflicts
 from nerima_core.web.forms import day_box, text_box
+from nerima_core.web.sheet_margins import read_sheet
 from registry.filing.plan_changes.change_menu import plan_url
 from registry.filing.timeline import Plan
 from registry.records.filings.topics import ITEM_FIELDS, Topic, day_field
@@ -23,6 +25,8 @@ from registry.records.pairs.forms import PairQuestion
 from registry.records.proposals.late_filings import start_of
 from registry.records.register.services.revisions import UNTOUCHED
 from registry.records.sheets.data_categories import FIELDS as CATEGORIES
+from registry.records.sheets.kinds import kind_of
+from registry.records.sheets.stale import in_words_of
 from registry.records.sheets.values import written
 
 _FIRST_DAYS = ("period_from", "continues_from")
@@ -71,6 +75,28 @@ class CellForm:
     def _ask_categories(self) -> None:
         self.page.ask_categories()
         self.form.optional_notes = self.form.optional_notes | dict.fromkeys(CATEGORIES, "項目を変更した場合は必須")
+
+    @property
+    def entry_kind(self) -> str:
+        return kind_of(self.record).label
+
+    @property
+    def entry_name(self) -> str:
+        return self.record.shown_title
+
+    @property
+    def label(self) -> str:
+        if self.topic.label:
+            return self.topic.label
+        labels = {cell.key: cell.label for cell in read_sheet(kind_of(self.record).sheet_code, self.record).cells}
+        return labels.get(self.topic.cell, self.entry_kind)
+
+    @property
+    def values(self) -> dict[str, object]:
+        return self.page.values
+
+    def differences_from(self, version: RecordVersion) -> list[Difference]:
+        return conflicts(self.form, version, self.page.values, in_words_of(version))
 
     @property
     def single_field(self) -> forms.BoundField | None:

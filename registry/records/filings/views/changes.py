@@ -2,45 +2,38 @@
 
 import builtins
 from datetime import date
-from functools import partial
 from typing import cast
 
 from django.contrib import messages
-from django.http import HttpRequest, HttpResponse, QueryDict
-from django.shortcuts import render
-from django.urls import reverse
+from django.forms import BaseForm
 from django.utils.functional import cached_property
 
-from nerima_core.common.views import answer_form, go_to
-from nerima_core.history import conflicts
-from nerima_core.history.errors import DomainError, StaleEdit
+from nerima_core.history.errors import DomainError
 from nerima_core.organization import rules
-from nerima_core.web.refusals import refusals_in
-from nerima_core.web.second_presses import create_once
-from nerima_core.web.side_effects import side_effects_as_message
-from registry.filing.sheets.forms import take_lock_of
-from registry.filing.sheets.overwrite_check import OtherVersion
 from registry.filing.timeline import timeline_of
+from registry.filing.views.cells import ChangeView
 from registry.records.filings import services
 from registry.records.filings.forms import ChangeForm
 from registry.records.filings.links import question_url
 from registry.records.filings.sheets import RecordSheet
 from registry.records.filings.topics import Topic, extension_topic, find_topic
-from registry.records.filings.views.base import go_to_cell, next_url, question_context
-from registry.records.models import RecordVersion
+from registry.records.filings.views.base import RecordCellView
+from registry.records.models import Proposal, RecordVersion
 from registry.records.models.record_versions import under_way
 from registry.records.proposals.services.errors import ChangeTooEarly, ChangeTooLate
 from registry.records.proposals.views.base import RecordFormView
 from registry.records.register.services import amending
-from registry.records.register.superseded import current_version
 from registry.records.sheets.kinds import kind_of
-from registry.records.sheets.stale import in_words_of
 
 
-class ReviseRecordView(RecordFormView):
+class ReviseRecordView(RecordFormView, RecordCellView, ChangeView[RecordVersion]):
     """`?continuing` opens the period."""
 
     object: RecordVersion
+    question: ChangeForm
+    service = services.revise_cell
+    sheet_template_name = "records/filings/revise.html"
+    creates = True
     success_message = "変更の案件を作成しました。"
 
     @cached_property
@@ -58,73 +51,50 @@ class ReviseRecordView(RecordFormView):
             return record.valid_to
         return record.valid_from if record.valid_from and record.valid_from > self.today else None
 
-    def get(self, request: HttpRequest, *args: builtins.object, **kwargs: builtins.object) -> HttpResponse:
-        if current_version(self.object) != self.object:
-            return super().get(request, *args, **kwargs)
+    @cached_property
+    def refusal(self) -> DomainError | None:
+        """Return why no change can begin on this version, if there is a reason."""
         try:
             amending.require_latest(self.object)
         except DomainError as refusal:
-            return self._show_sheet(refusal)
-        return self._ask(None, self.topic) if self.topic else self._show_sheet(None)
+            return refusal
+        return None
 
-    def post(self, request: HttpRequest, *args: builtins.object, **kwargs: builtins.object) -> HttpResponse:
-        if self.topic is None:
-            return go_to(request, request.path)
-        return self._ask(request.POST, self.topic)
+    def has_question(self) -> bool:
+        # A POST is refused by the service instead, so that what was entered stays.
+        return (self.request.method == "POST" or self.refusal is None) and self.topic is not None
 
-    def _show_sheet(self, refusal: DomainError | None) -> HttpResponse:
+    def get_question(self) -> ChangeForm:
+        return ChangeForm(self.get_form_kwargs().get("data"), self.object, cast(Topic, self.topic), self.known_day)
+
+    def get_back_url(self) -> str:
+        return question_url(self.object)
+
+    def perform(self, form: BaseForm) -> builtins.object:
+        question = self.question
+        self.error_fields = dict.fromkeys([ChangeTooEarly, ChangeTooLate], question.day_field)
+        return self.call_service(
+            page=question.arguments(),
+            starts_on=question.starts_on,
+            reason=form.cleaned_data["reason"],
+            with_pair=question.pair.is_wanted,
+        )
+
+    def finish(self, result: Proposal) -> str:
+        messages.success(self.request, self.success_message)
+        records = result.records()
+        return self.url_after_saving(records[0], records)
+
+    def page_context(self, form: BaseForm) -> dict[str, builtins.object]:
+        return super().page_context(form) | {"begins_change": True}
+
+    def sheet_context(self) -> dict[str, builtins.object]:
         record = self.object
         versions = timeline_of(record).versions(record)
-        shown = RecordSheet(record, [record], may_edit=refusal is None, marks_change=False)
-        context: dict[str, object] = {"record": record, "shown": shown, "refusal": refusal}
-        if refusal is None:
-            coming = versions.filter(valid_from__gt=self.today, is_superseded=False).exclude(pk=record.pk)
-            context["coming"] = [(version, question_url(version)) for version in coming.order_by("valid_from")]
-        else:
+        shown = RecordSheet(record, [record], may_edit=self.refusal is None, marks_change=False)
+        if self.refusal:
             drafts = rules.permitted(versions.filter(under_way()), self.user, kind_of(record).view_page)
-            context["draft"] = drafts.first()
-        return render(self.request, "records/filings/revise.html", context)
-
-    def _ask(self, data: QueryDict | None, topic: Topic) -> HttpResponse:
-        record = self.object
-        asked = ChangeForm(data, record, topic, self.known_day)
-        form = self.new_sections.form(lambda: asked.form)
-        context = question_context(asked) | {"back_url": question_url(record), "begins_change": True}
-        if asked.is_valid():
-            with refusals_in(form):
-                try:
-                    return self._begin(asked)
-                except (ChangeTooEarly, ChangeTooLate) as refusal:
-                    form.add_error(asked.day_field, str(refusal))
-                except StaleEdit as stale:
-                    context["differences"] = conflicts.conflicts(form, stale.current, asked.values, in_words_of(record))
-                    raise
-                except OtherVersion as other:
-                    context |= self._turn_to(cast(RecordVersion, other.version), asked)
-                    raise
-        return answer_form(self.request, "records/filings/question.html", context, invalid=form.is_bound)
-
-    def _begin(self, asked: ChangeForm) -> HttpResponse:
-        given = asked.form.cleaned_data
-        revise = partial(
-            services.revise_cell,
-            self.object,
-            page=asked.arguments(),
-            starts_on=asked.starts_on,
-            reason=given["reason"],
-            with_pair=asked.pair.is_wanted,
-            actor=self.user,
-        )
-        with side_effects_as_message(self.request):
-            proposal = create_once(self.request, revise)
-        messages.success(self.request, self.success_message)
-        records = proposal.records()
-        return go_to_cell(self.request, next_url(self.user, asked, records[0], records))
-
-    def _turn_to(self, version: RecordVersion, asked: ChangeForm) -> dict[str, builtins.object]:
-        """Show that version's wording beside what was typed, and send the form to it next time."""
-        take_lock_of(asked.form, version, self.request.POST)
-        return {
-            "action": reverse("revise_record", args=[kind_of(version), version.pk], query=self.request.GET),
-            "other_wording": conflicts.conflicts(asked.form, version, asked.page.values, in_words_of(version)),
-        }
+            return {"shown": shown, "refusal": self.refusal, "draft": drafts.first()}
+        coming = versions.filter(valid_from__gt=self.today, is_superseded=False).exclude(pk=record.pk)
+        links = [(version, question_url(version)) for version in coming.order_by("valid_from")]
+        return {"shown": shown, "refusal": None, "coming": links}

@@ -2,7 +2,8 @@
 
 from typing import Any, cast
 
-from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.forms import BaseForm
+from django.http import HttpRequest, HttpResponse
 from django.urls import reverse
 from django.utils.functional import cached_property
 
@@ -16,18 +17,19 @@ from nerima_core.web.obstacles import Obstacle
 from nerima_core.web.paper_approvals import PaperApprovalMixin
 from nerima_core.web.steps import Link
 from registry.activities.misfits.relations import foreseen
-from registry.filing.duplicates import near_duplicates
 from registry.filing.procedure.owner_check import require_same_owner
 from registry.filing.sheets.filing_page import Filing
+from registry.filing.sheets.legacy_buffers import UnsavedText
 from registry.filing.sheets.lines import PlacedComment, SheetLine
-from registry.filing.views.review import ReviewView
+from registry.filing.views.filing import FilingView, HandOnView
+from registry.filing.views.review import ReviewView, review_view
 from registry.records.contracts.yearly_contracts import approval_in_batch, holding_batch
 from registry.records.filings.comments import OWN, own_reason, wordings_of
 from registry.records.filings.links import question_url, sheet_url
 from registry.records.filings.pages import filing_of, labels_of
 from registry.records.filings.sheets import PaperSheet, RecordSheet
 from registry.records.filings.unsaved import unsaved_text
-from registry.records.models import OutOfPurposeUseVersion, Proposal, ReviewComment
+from registry.records.models import OutOfPurposeUseVersion, Proposal, RecordVersion, ReviewComment
 from registry.records.planning.deadlines import Deadlines
 from registry.records.planning.draft_deadlines import deadline_of
 from registry.records.planning.procedures import reviewed_procedures
@@ -37,7 +39,7 @@ from registry.records.proposals.self_approvals import HANDING_ON, self_approver_
 from registry.records.proposals.services import settling, steps
 from registry.records.proposals.services.authorship import is_own_work
 from registry.records.proposals.services.errors import WRITTEN_BY_ANOTHER
-from registry.records.proposals.views.step_base import StepView
+from registry.records.proposals.views.step_base import ProposalStep, StepView
 from registry.records.register.facts import require_current
 from registry.records.register.services.revisions import is_untouched
 from registry.records.review.checks.places import places
@@ -49,8 +51,8 @@ from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, kind_of
 from registry.records.states import Status
 
 
-class FilingView(StepView):
-    """The proposal on its sheets, open at the tab `?sheet=`, with the marks 事後届出 and 自己承認."""
+class ProposalFilingView(FilingView, ProposalStep):
+    """The proposal on its sheets, with the marks 事後届出 and 自己承認."""
 
     template_name = "records/filings/filing.html"
     form_class: type[StepForm] = HandOnForm
@@ -102,26 +104,27 @@ class FilingView(StepView):
         approval = approval_lines(self.proposal, hands_on=HANDING_ON, approves="approve_proposal", returns=returns)
         return [*dict.fromkeys(given), *(approval or approval_in_batch(self.proposal))]
 
-    def get_filing(self) -> Filing:
-        return filing_of(self.checks, self.comments, self.get_submission(), self.request.GET.get("sheet", ""))
+    def get_versions(self) -> list[RecordVersion]:
+        return self.records
 
-    def get_sheets(self) -> list[RecordSheet]:
-        return []
+    def get_filing(self, tab: str) -> Filing:
+        return filing_of(self.checks, self.comments, self.get_submission(), tab)
 
-    def page_context(self, form: StepForm) -> dict[str, Any]:
+    def page_context(self, form: BaseForm) -> dict[str, Any]:
         return super().page_context(form) | {
             "related": reviewed_procedures(self.proposal, self.records, self.user),
             "checks": self.checks,
             "foreseen": foreseen(self.records, self.today),
-            "duplicates": near_duplicates(self.records),
             "late": self.late,
             "self_approver": self_approver_of(self.proposal),
             "obstacle": self.get_obstacle(),
         }
 
 
-class HandOnView(FilingView):
+class HandOnProposalView(ProposalFilingView, HandOnView):
     """The department hands its draft on. It is told of unsaved input, which would stay behind."""
+
+    open_comments_message = "未対応のコメントがあります。すべてのコメントについて、修正または回答してください。"
 
     def get_remedy(self) -> Link:
         if not self.records:
@@ -134,37 +137,47 @@ class HandOnView(FilingView):
                 return Link("記録票を修正", mends[0].url)
         return Link("記録票を修正", sheet_url(self.records[0]))
 
-    def perform(self, form: StepForm) -> object:
-        if self.proposal.return_reason and self.get_filing().open:
-            raise DomainError("未対応のコメントがあります。すべてのコメントについて、修正または回答してください。")
-        return super().perform(form)
+    def has_open_comments(self) -> bool:
+        # Only a returned proposal has any, and reading its sheets is costly.
+        return bool(self.proposal.return_reason) and super().has_open_comments()
 
-    def page_context(self, form: StepForm) -> dict[str, Any]:
-        unsaved = buffering.unsaved(self.user, [*self.records, *self.proposal.papers.in_use()])
-        filing = self.get_filing()
-        record = filing.shown.record if isinstance(filing.shown, RecordSheet) else None
-        elsewhere = [part for part in unsaved if part.row != record]
+    def get_return_reason(self) -> str:
+        return own_reason(self.proposal, self.comments)
+
+    @property
+    def shown_record(self) -> RecordVersion | None:
+        return self.filing.shown.record if isinstance(self.filing.shown, RecordSheet) else None
+
+    @cached_property
+    def unsaved_parts(self) -> list[buffering.Unsaved]:
+        return buffering.unsaved(self.user, [*self.records, *self.proposal.papers.in_use()])
+
+    def get_unsaved_text(self) -> UnsavedText | None:
+        record = self.shown_record
+        if record and any(part.row == record for part in self.unsaved_parts):
+            return unsaved_text(self.user, record)
+        return None
+
+    def page_context(self, form: BaseForm) -> dict[str, Any]:
+        record = self.shown_record
         return super().page_context(form) | {
-            "filing": filing,
-            "return_reason": own_reason(self.proposal, self.comments),
             "record": record,
             "renewal": holding_batch(self.proposal, self.records),
             "is_untouched": record and is_untouched(record),
             "takes_clauses": record and kind_of(record) in (OUTSOURCING, LINKAGE) and not record.is_end,
-            "unsaved": elsewhere,
-            "unsaved_text": unsaved_text(self.user, record) if record and elsewhere != unsaved else None,
+            "unsaved": [part for part in self.unsaved_parts if part.row != record],
             "deadline": deadline_of(self.records, Deadlines(self.today)),
         }
 
 
-class RequestApprovalView(HandOnView):
+class RequestApprovalView(HandOnProposalView):
     service = steps.request_approval
     submit_label = "承認依頼"
     explanation = "内容を確認して、課長に承認を依頼します。依頼後は、差し戻されない限り編集できません。"
     success_message = "課長に承認を依頼しました。"
 
 
-class SubmitProposalView(PaperApprovalMixin, HandOnView):
+class SubmitProposalView(PaperApprovalMixin, HandOnProposalView):
     service = steps.submit_proposal
     submit_label = "提出"
     explanation = "自ら起案した案件を、承認依頼をせずに提出します。その旨が変更履歴に残ります。"
@@ -179,7 +192,7 @@ class SubmitProposalView(PaperApprovalMixin, HandOnView):
         return reverse("accept_proposal", args=[self.proposal.pk]) if is_next else super().get_next_url(result)
 
 
-class ProposalReviewView(FilingView, ReviewView):
+class ProposalReviewView(ProposalFilingView, ReviewView):
     review_route = "review_proposal"
 
     def save_comment(self, line: SheetLine, own: PlacedComment | None, text: str) -> None:
@@ -203,7 +216,7 @@ class ApproveProposalView(PaperApprovalMixin, ProposalReviewView):
     def send_back(self, reason: str) -> None:
         steps.send_back_proposal(self.proposal, reason=reason, actor=self.user)
 
-    def page_context(self, form: StepForm) -> dict[str, Any]:
+    def page_context(self, form: BaseForm) -> dict[str, Any]:
         return super().page_context(form) | {"approves_own": was_requested_by(self.proposal, self.user)}
 
 
@@ -229,10 +242,9 @@ class AcceptProposalView(ProposalReviewView):
         steps.return_proposal(self.proposal, reason=reason, actor=self.user)
 
 
-def review_proposal(request: HttpRequest, pk: int) -> HttpResponseBase:
-    is_with_head = Proposal.objects.filter(pk=pk, status=Status.AWAITING_HEAD).exists()
-    view = ApproveProposalView if is_with_head else AcceptProposalView
-    return view.as_view()(request, pk=pk)
+review_proposal = review_view(
+    Proposal.objects.all(), of_head=ApproveProposalView.as_view(), of_office=AcceptProposalView.as_view()
+)
 
 
 class ReturnProposalView(StepView):

@@ -15,14 +15,13 @@ from registry.records.proposals.forms.steps import ReasonForm
 from registry.records.review.services import inquiries
 
 
-class StepView(ServiceFormView):
+class ProposalStep(ServiceFormView):
     """A step on a proposal.
 
     warns_of_inquiries  whether it names the unanswered 照会, which never block a step
     """
 
     queryset: QuerySet = Proposal.objects.select_related("department__parent")
-    template_name = "records/step.html"
     form_class: type[StepForm] = ReasonForm
     context_object_name = "row"
     warns_of_inquiries = False
@@ -47,9 +46,16 @@ class StepView(ServiceFormView):
         return {
             "proposal": self.proposal,
             "warning": inquiries.warning(self.proposal) if self.warns_of_inquiries else "",
-            "merges": list(merge_notes(self.records)),
-            "sheets": self.get_sheets(),
         }
 
-    def get_sheets(self) -> list[RecordSheet]:
-        return [RecordSheet(record, self.records) for record in self.records]
+
+class StepView(ProposalStep):
+    """A step whose form is shown beside all sheets of the proposal."""
+
+    template_name = "records/step.html"
+
+    def page_context(self, form: StepForm) -> dict[str, Any]:
+        return super().page_context(form) | {
+            "merges": list(merge_notes(self.records)),
+            "sheets": [RecordSheet(record, self.records) for record in self.records],
+        }

@@ -1,0 +1,124 @@
+"""The pages behind a cell's 変更 link: for a draft, and for an entry in force, whose change they begin."""
+
+import builtins
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from typing import Protocol, cast
+
+from django.forms import BaseForm
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.urls import reverse
+
+from nerima_core.common.views import go_to
+from nerima_core.history.conflicts import Difference
+from nerima_core.history.versions import VersionModel
+from nerima_core.web.editing import ServiceFormView
+from registry.filing.sheets.lines import PlacedComment
+from registry.filing.sheets.overwrite_check import OtherVersion
+
+
+class CellQuestion[Version](Protocol):
+    """The question of one cell, with the form in which it is answered. Each register has its own class."""
+
+    @property
+    def form(self) -> BaseForm: ...
+
+    @property
+    def label(self) -> str: ...
+
+    @property
+    def entry_kind(self) -> str:
+        """Return what the register calls its entries, such as 業務."""
+
+    @property
+    def entry_name(self) -> str: ...
+
+    def is_valid(self) -> bool: ...
+
+    def differences_from(self, version: Version) -> list[Difference]:
+        """Return the fields in which the valid answer differs from `version`."""
+
+
+class CellView[Version: VersionModel](ServiceFormView):
+    """Asks one cell's question about `object`. Its template extends registry/cells/question.html."""
+
+    object: Version
+    question: CellQuestion[Version]
+
+    def get_question(self) -> CellQuestion[Version]:
+        """Build the question, bound to what was posted."""
+        raise NotImplementedError
+
+    def has_question(self) -> bool:
+        """Return whether the request names something that can be asked now."""
+        return True
+
+    def respond_without_question(self) -> HttpResponse:
+        return go_to(self.request, self.get_back_url())
+
+    def get_comments(self) -> Sequence[PlacedComment]:
+        """Return the reviewers' comments on the cell."""
+        return ()
+
+    def get(self, request: HttpRequest, *args: builtins.object, **kwargs: builtins.object) -> HttpResponse:
+        return super().get(request, *args, **kwargs) if self.has_question() else self.respond_without_question()
+
+    def post(self, request: HttpRequest, *args: builtins.object, **kwargs: builtins.object) -> HttpResponse:
+        return super().post(request, *args, **kwargs) if self.has_question() else self.respond_without_question()
+
+    def get_form(self, form_class: type[BaseForm] | None = None) -> BaseForm:
+        self.question = self.get_question()
+        return self.new_sections.form(lambda: self.question.form)
+
+    def validate(self, form: BaseForm) -> bool:
+        return self.question.is_valid()
+
+    def page_context(self, form: BaseForm) -> dict[str, builtins.object]:
+        return {
+            "label": self.question.label,
+            "entry_kind": self.question.entry_kind,
+            "entry_name": self.question.entry_name,
+            "back_url": self.get_back_url(),
+            "comments": [placed for placed in self.get_comments() if placed.is_open],
+        }
+
+
+class ChangeView[Version: VersionModel](CellView[Version]):
+    """変更する: shows the sheet in force, or asks one cell's question with the day and the reason of the change.
+
+    The service raises OtherVersion where the cell reads otherwise on that day. The page then shows that wording beside
+    what was entered, and its form posts to that version.
+    """
+
+    sheet_template_name: str
+    other_version: Version | None = None
+
+    def sheet_context(self) -> dict[str, builtins.object]:
+        """Return the context of the page on which a cell is chosen."""
+        raise NotImplementedError
+
+    def respond_without_question(self) -> HttpResponse:
+        if self.request.method == "POST":
+            return go_to(self.request, self.request.path)
+        context = {"view": self, self.context_object_name: self.object, **self.sheet_context()}
+        return render(self.request, self.sheet_template_name, context)
+
+    @contextmanager
+    def refusals_in(self, form: BaseForm) -> Iterator[None]:
+        with super().refusals_in(form):
+            try:
+                yield
+            except OtherVersion as refusal:
+                self.other_version = cast(Version, refusal.version)
+                data = self.request.POST.copy()
+                data["lock"] = str(refusal.version.serializable_value("lock"))
+                form.data = data
+                raise
+
+    def page_context(self, form: BaseForm) -> dict[str, builtins.object]:
+        context = super().page_context(form)
+        if other := self.other_version:
+            context["action"] = reverse(self.url_name, kwargs=self.kwargs | {"pk": other.pk}, query=self.request.GET)
+            context["other_wording"] = self.question.differences_from(other)
+        return context

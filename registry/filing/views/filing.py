@@ -1,0 +1,69 @@
+"""The page that shows a filing on its sheets (回答の確認), and the step by which its department hands it on."""
+
+from collections.abc import Sequence
+from functools import cached_property
+
+from django.forms import BaseForm
+
+from nerima_core.history.errors import DomainError
+from nerima_core.history.versions import VersionModel
+from nerima_core.web.editing import ServiceFormView
+from registry.filing.duplicates import near_duplicates
+from registry.filing.sheets.filing_page import Filing
+from registry.filing.sheets.legacy_buffers import UnsavedText
+from registry.filing.timeline import merge_notes
+
+
+class FilingView(ServiceFormView):
+    """A step of a whole filing, open at the tab `?sheet=`. Its template extends registry/cells/filing.html."""
+
+    def get_versions(self) -> Sequence[VersionModel]:
+        """Return the versions that are filed together."""
+        raise NotImplementedError
+
+    def get_filing(self, tab: str) -> Filing:
+        raise NotImplementedError
+
+    @cached_property
+    def filing(self) -> Filing:
+        return self.get_filing(self.request.GET.get("sheet", ""))
+
+    def page_context(self, form: BaseForm) -> dict[str, object]:
+        versions = self.get_versions()
+        return super().page_context(form) | {
+            "filing": self.filing,
+            "merges": list(merge_notes(versions)),
+            "duplicates": near_duplicates(versions),
+        }
+
+
+class HandOnView(FilingView):
+    """The step that sends a draft to the head or the office. It is refused while a comment awaits an answer."""
+
+    open_comments_message: str
+
+    def get_return_reason(self) -> str:
+        """Return why the filing was returned, without what only repeats the comments."""
+        raise NotImplementedError
+
+    def get_unsaved_text(self) -> UnsavedText | None:
+        """Return what the user left unsaved in an editor of an earlier release."""
+        raise NotImplementedError
+
+    def has_open_comments(self) -> bool:
+        return bool(self.filing.open)
+
+    def perform(self, form: BaseForm) -> object:
+        if self.has_open_comments():
+            raise DomainError(self.open_comments_message)
+        return self.hand_on(form)
+
+    def hand_on(self, form: BaseForm) -> object:
+        """Call the service, and return its result."""
+        return super().perform(form)
+
+    def page_context(self, form: BaseForm) -> dict[str, object]:
+        return super().page_context(form) | {
+            "return_reason": self.get_return_reason(),
+            "unsaved_text": self.get_unsaved_text(),
+        }

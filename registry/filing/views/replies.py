@@ -1,0 +1,30 @@
+"""The department's reply to a comment, where it leaves the cell as it is (修正せずに回答)."""
+
+from django.forms import BaseForm
+
+from nerima_core.web.editing import ServiceFormView
+from registry.filing.sheets.comment_base import Comment
+from registry.filing.sheets.forms import ReplyForm
+
+
+class ReplyView(ServiceFormView):
+    """Calls `service(row, comment=key, reply=…)`. The form is on the sheet, so this page is seen after an error."""
+
+    form_class = ReplyForm
+    heading = "修正せずに回答"
+    submit_label = "回答を保存"
+    success_message = "コメントに回答しました。"
+
+    def get_comment_id(self) -> int:
+        raise NotImplementedError
+
+    def get_comment(self) -> Comment | None:
+        """Return the comment, or None if the department has not received one with that key."""
+        raise NotImplementedError
+
+    def get_explanation(self) -> str:
+        comment = self.get_comment()
+        return f"{comment.place}へのコメント：{comment.text}" if comment else ""
+
+    def perform(self, form: BaseForm) -> object:
+        return self.call_service(comment=self.get_comment_id(), reply=form.cleaned_data["reply"])

@@ -2,13 +2,22 @@
 
 import re
 import tomllib
+from pathlib import Path
 
 from django.apps import apps
 from django.conf import settings
 
+PLAIN_PACKAGES = ["registry.filing", "registry.activity_filing"]  # layers that are no apps
+
 
 def own_apps():
     return [config for config in apps.get_app_configs() if config.name in settings.PROJECT_APPS]
+
+
+def source_folders():
+    """Return the folders of the apps and of the plain packages beside them."""
+    plain = [settings.BASE_DIR / name.replace(".", "/") for name in PLAIN_PACKAGES]
+    return [*(Path(app.path) for app in own_apps()), *plain]
 
 
 def contracts():

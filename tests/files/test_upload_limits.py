@@ -19,7 +19,7 @@ from nerima_core.files.errors import TooLarge
 from nerima_core.files.kinds import MEGABYTE
 from nerima_core.organization.models import Role
 from tests.client import Client
-from tests.layers import own_apps
+from tests.layers import source_folders
 from tests.organization.factories import person
 
 pytestmark = pytest.mark.django_db
@@ -114,7 +114,9 @@ def test_no_refusal_says_too_large_without_a_number():
         "registry/records/models/surveys.py",
     }  # `too_large`; behind the form's own message
     bare = set()
-    for path in (path for app in own_apps() for path in Path(app.path).rglob("*.py") if "migrations" not in path.parts):
+    for path in (
+        path for folder in source_folders() for path in folder.rglob("*.py") if "migrations" not in path.parts
+    ):
         if re.search("(?:大き|多|長)すぎ(?:ます|るため)", source := path.read_text(encoding="utf-8")):
             nodes = list(ast.walk(ast.parse(source)))
             pieces = {piece for node in nodes if isinstance(node, ast.JoinedStr) for piece in node.values}

@@ -4,7 +4,6 @@ import ast
 import re
 from datetime import date
 from functools import partial
-from pathlib import Path
 from uuid import uuid4
 
 import pytest
@@ -28,7 +27,7 @@ from registry.records.sheets.kinds import OUT_OF_PURPOSE
 from tests.disclosures.factories import RECEIVED_ON, received
 from tests.file_register.factories import VALUES
 from tests.incidents.factories import reported
-from tests.layers import own_apps
+from tests.layers import source_folders
 from tests.organization.factories import AssignmentFactory, DepartmentFactory, person
 from tests.records import factories as proposals
 from tests.registry.factories import activity_draft
@@ -144,8 +143,8 @@ def test_an_officer_who_also_serves_the_department_is_not_told_of_their_own_refe
 def test_no_service_notifies_a_department_without_naming_the_actor():
     calls = [
         (path.name, node)
-        for app in own_apps()
-        for path in Path(app.path).rglob("*.py")
+        for folder in source_folders()
+        for path in folder.rglob("*.py")
         if "tell_department(" in (source := path.read_text())
         for node in ast.walk(ast.parse(source))
         if isinstance(node, ast.Call) and ast.unparse(node.func) == "tell_department"

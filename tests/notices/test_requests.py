@@ -2,7 +2,6 @@
 
 import re
 from contextlib import suppress
-from pathlib import Path
 
 import pytest
 from django.db import transaction
@@ -19,7 +18,7 @@ from nerima_core.web.tasks.notices import read_done
 from nerima_core.web.tasks.registry import sources_for
 from registry.filing.procedure import transitions
 from registry.records.proposals.services.steps import request_approval
-from tests.layers import own_apps
+from tests.layers import source_folders
 from tests.organization.factories import DepartmentFactory, person
 from tests.records.factories import draft
 from tests.registry.factories import activity_draft
@@ -67,7 +66,7 @@ def test_a_return_is_read_once_it_is_handed_in_again_and_so_is_a_reminder_of_sev
 
 def test_every_task_that_a_notice_names_has_a_source():
     pattern = r'task="\w+"|(, |tasks = )\[\("\w+", [\w.]+\)(\]| for)'
-    own = [Path(app.path) for app in own_apps()]
+    own = source_folders()
     texts = [text for app in own for path in app.rglob("*.py") if "tell" in (text := path.read_text())]
     named = {found[0].split('"')[1] for text in texts for found in re.finditer(pattern, text)}
     named |= {one.task for one in OUTCOMES.values() if one.task}

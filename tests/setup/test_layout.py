@@ -10,7 +10,7 @@ import pytest
 from django.apps import apps
 from django.conf import settings
 
-from tests.layers import ranks
+from tests.layers import PLAIN_PACKAGES, ranks
 
 APPS = ("records", "disclosures", "councils", "incidents")
 DJANGOS = {"models", "migrations", "management", "templatetags"}
@@ -85,3 +85,9 @@ def test_no_module_reaches_past_the_layers_by_a_models_name():
         and (above := named & apps_above(app.label))
     }
     assert found == {}
+
+
+def test_a_plain_package_looks_up_no_model_by_name():
+    sources = {name: path.read_text() for name, path in modules().items() if name.startswith(tuple(PLAIN_PACKAGES))}
+    assert "registry.filing.timeline" in sources
+    assert [name for name, text in sources.items() if apps_looked_up(text)] == []

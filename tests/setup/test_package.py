@@ -15,7 +15,7 @@ from django.conf import settings
 from hatchling.builders.wheel import WheelBuilder
 
 from tests import migrated
-from tests.layers import contracts
+from tests.layers import PLAIN_PACKAGES, contracts
 from tests.printing.papers import text_of
 from tests.setup.ports import free_port
 
@@ -73,7 +73,7 @@ def test_the_repository_and_the_wheel_have_the_seven_packages_of_the_layers(site
 
 
 def test_it_holds_every_app_with_templates_static_files_fixtures_and_the_manual(site_packages):
-    for app in (name.replace(".", "/") for name in settings.PROJECT_APPS):
+    for app in (name.replace(".", "/") for name in [*settings.PROJECT_APPS, *PLAIN_PACKAGES]):
         assert files(site_packages / app) == files(settings.BASE_DIR / app)
     data = site_packages / "nerima_privacy/data"
     for folder in ("templates", "fixtures", "static/css", "static/js", "static/manual"):

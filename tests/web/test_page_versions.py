@@ -23,7 +23,7 @@ from registry.activities import services as activities
 from registry.file_register.services.drafting import edit_personal_file
 from registry.filing.procedure import transitions
 from registry.records.proposals.services import drafting, steps
-from registry.records.proposals.views.step_base import StepView
+from registry.records.proposals.views.step_base import ProposalStep
 from tests.audits import factories as audits
 from tests.disclosures import letters
 from tests.dispatches import desk as dispatches
@@ -86,7 +86,7 @@ def test_every_action_that_approves_is_declared_or_an_exception():
         if (BY_NAME.search(name) or BY_LABEL.search(rule.label)) and (not rule.only or rule.only.name == "EDITS")
     }
     assert approving - SHOWN.keys() == set(" ".join(EXCEPTIONS.values()).split())
-    assert {name for name, view in views() if isinstance(view, type) and issubclass(view, StepView)} <= SHOWN.keys()
+    assert {name for name, view in views() if isinstance(view, type) and issubclass(view, ProposalStep)} <= SHOWN.keys()
 
 
 def test_every_declared_action_has_a_view_that_checks_and_a_form_that_carries_the_version():

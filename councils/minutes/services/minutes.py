@@ -11,6 +11,7 @@ from councils.meetings.locks import locked_minutes
 from councils.meetings.services.attendance import name_ward_side
 from councils.minutes import editions
 from councils.minutes.changes import minutes_changes
+from councils.minutes.closed_item_leaks import leaks_in
 from councils.minutes.closed_items import misplaced_speech_warning
 from councils.minutes.drafting import headings_of
 from councils.minutes.keeping import keep_pdf
@@ -233,10 +234,10 @@ def update_headings(
 
 
 def marks_left(minutes: Minutes) -> list[str]:
-    """未確認の印 in the headings and utterances, and names within what was said."""
+    """未確認の印 in the headings and utterances, names within what was said, and leaks of closed items."""
     texts = [getattr(minutes, name) for name in HEADINGS]
     texts += minutes.utterances.filter(is_removed=False, kind="").values_list("text", flat=True)
-    marks = [mark for text in texts for mark in unresolved(text)]
+    marks = [mark for text in texts for mark in unresolved(text)] + leaks_in(minutes)
     members = member_names_in(minutes)
     marks += [f"{name}（発言中の委員の氏名）" for name in members]
     return marks + [f"{name}（氏名や学校名と思われる語）" for name in other_names_in(minutes, members)]

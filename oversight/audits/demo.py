@@ -13,16 +13,7 @@ from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization import rules
 from nerima_core.organization.demo import read_fixture, write
-from oversight.audits.models import (
-    Audit,
-    AuditItem,
-    AuditKind,
-    Auditor,
-    AuditPaper,
-    AuditStatus,
-    TrainingKind,
-    WatchPolicy,
-)
+from oversight.audits.models import Audit, AuditItem, Auditor, AuditPaper, AuditStatus, TrainingKind, WatchPolicy
 from oversight.audits.standard_items import standard_items
 from registry.records.demo.demo import DemoWard
 
@@ -50,7 +41,7 @@ def load_audits(ward: DemoWard) -> None:
 
 def _load_audit(item: Mapping[str, Any], auditors: list[Mapping[str, Any]], ward: DemoWard) -> None:
     given = _fields(item) | {"department": ward.departments[item["department"]]}
-    audit = write(Audit(kind=AuditKind.OFFICE, status=AuditStatus.SETTLED, token=_token(item["name"], item), **given))
+    audit = write(Audit(status=AuditStatus.SETTLED, token=_token(item["name"], item), **given))
     for one in auditors:
         place = ward.departments[one["department"]] if one["department"] else None
         write(Auditor(audit=audit, auditee=audit.department, name=one["name"], department=place))

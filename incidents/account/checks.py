@@ -1,32 +1,37 @@
-"""What in an account only a person can judge: a word that may be a name, a former count, a reworded item."""
+"""Finds what only a person can judge in an account, such as an outdated text, a possible name or a former count."""
 
+import hashlib
 import re
 import unicodedata
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from incidents.account.facts import FIGURES, ITEMS, KIND, MY_NUMBER, Source
+from incidents.account.facts import DAMAGE, FIGURES, ITEMS, KIND, MY_NUMBER, Source, facts_in
 from incidents.account.standing import Standing
 from incidents.account.versions import LABELS, PARTS, Account
-from incidents.cases.figures import UNITS
 from incidents.duties.coverage import items_in, names_my_number
-from incidents.models import Counted
-from incidents.models.quantities import total_persons
+from incidents.models import Counted, SecondaryDamage
+from incidents.rereading.account_marks import outdated_copies, outdated_parts
+from incidents.rereading.counts import figures_in, former_counts
+from incidents.rereading.topics import describe
 from incidents.statements.remarks import remarks_in
 from incidents.statements.staff_names import longer_words
 from nerima_core.files.likely_names import find_names
 
-_FIGURE = re.compile(rf"([0-9][0-9,]{{0,12}}) ?(?:{'|'.join(UNITS)})")
 # As departments, offices and bodies are called; a 所管 that ends otherwise may be a person.
 _BODY = re.compile(r"(?:部|課|室|係|担当|局|所|館|園|校|会|組合|本部|公社|財団|センター|プラザ|ホーム)\d*$")
 
 
 class Doubt(NamedTuple):
-    """The office either changes the text or ticks `sentence`. A tick for what `is_name` holds for later versions."""
+    """The office either changes the text or ticks `sentence`. A tick for what `is_name` holds for later versions.
+
+    `part` names the part whose text is older than its facts.
+    """
 
     key: str
     sentence: str
     is_name: bool = False
+    part: str = ""
 
 
 def texts_of(account: Account) -> list[tuple[str, str]]:
@@ -47,6 +52,7 @@ def doubts_about(account: Account, source: Source, standing: Standing) -> list[D
     ]
     remarks = {word for name in PARTS for word in remarks_in(getattr(account, name))} - {*cleared}
     doubts += [Doubt(word, f"「{word}」のある文は、内部向けの記載ではない", is_name=True) for word in sorted(remarks)]
+    doubts += _outdated_texts(account, source, standing)
     doubts += _former_counts(account, source, standing)
     for change in standing.changes:
         if change.label == KIND and change.before in account.title and change.before not in change.after:
@@ -91,18 +97,25 @@ def _lost_my_number(account: Account, standing: Standing) -> bool:
     return is_ruled_out and any(names_my_number(text) for _place, text in texts_of(account))
 
 
+def _outdated_texts(account: Account, source: Source, standing: Standing) -> Iterator[Doubt]:
+    is_answered = account.damage in SecondaryDamage.values  # The account's own page can answer this fact.
+    answers = {DAMAGE: str(SecondaryDamage(account.damage).label)} if is_answered else {}
+    kept = outdated_parts(account, standing.rows, facts_in(source) | answers)
+    copied = outdated_copies(account, standing.last, source.incident.pk, answers)
+    for name, changes in (copied | kept).items():
+        # The key has the facts, so that a tick does not outlast a further change.
+        digest = hashlib.sha256(str([change.after for change in changes]).encode()).hexdigest()[:12]
+        subject = f"「{LABELS[name]}」の入力後" if name in kept else f"「{LABELS[name]}」に写した文の入力後"
+        sentence = f"{subject}に{describe(changes)}が変わったが、この記載で正しい"
+        yield Doubt(f"outdated:{name}:{digest}", sentence, part=name)
+
+
 def _former_counts(account: Account, source: Source, standing: Standing) -> Iterator[Doubt]:
-    """A count that the last version kept on purpose is not asked about again until the figures change."""
-    if standing.version and all(change.label != FIGURES for change in standing.changes):
-        return
-    former = set(source.incident.quantities.filter(counted=Counted.AFFECTED).values_list("value", flat=True))
-    former |= {number for row in standing.rows for number in _figures_in(row.facts.get(FIGURES, ""))}
-    total = total_persons(source.counts)
-    former -= {total and total.value, *(row.value for row in source.counts)}
+    """Yield each former count, except one that the last version kept on purpose while the figures are unchanged."""
+    earlier = [str(row) for row in source.incident.quantities.filter(counted=Counted.AFFECTED)]
+    former = former_counts([*earlier, *(row.facts.get(FIGURES, "") for row in standing.rows)], source.counts)
+    has_same_figures = standing.version and all(change.label != FIGURES for change in standing.changes)
     for name in PARTS:
-        for number in sorted(_figures_in(getattr(account, name)) & former):
+        kept = figures_in(getattr(standing.version, name)) if has_same_figures else set()
+        for number in sorted((figures_in(getattr(account, name)) & former) - kept):
             yield Doubt(f"count:{name}:{number}", f"「{LABELS[name]}」の{number:,}は変更前の数だが、この記載で正しい")
-
-
-def _figures_in(text: str) -> set[int]:
-    return {int(digits.replace(",", "")) for digits in _FIGURE.findall(unicodedata.normalize("NFKC", text))}

@@ -29,6 +29,7 @@ FIGURES = "件数・人数"
 ITEMS = "個人情報の項目"
 MY_NUMBER = "特定個人情報"
 RECOVERY = "回収の状況"
+DAMAGE = "二次被害"
 CAUSE = "原因"
 COURSE = "経緯"
 MEASURES = "再発防止策"
@@ -96,7 +97,7 @@ def facts_in(source: Source) -> dict[str, str]:
         else "",
         RECOVERY: incident.get_recovery_display(),
         "回収・削除の経過": incident.recovery_note,
-        "二次被害": incident.get_secondary_damage_display(),
+        DAMAGE: incident.get_secondary_damage_display(),
         "二次被害の内容": incident.secondary_damage_note,
         CAUSE: cause_words(incident),
         COURSE: "\n".join("　".join(filter(None, [row.day.told(), row.time, row.text])) for row in source.events),

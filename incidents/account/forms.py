@@ -8,22 +8,25 @@ from typing import Any, NamedTuple, Self
 from django import forms
 from django.forms.boundfield import BoundField
 
-from incidents.account import facts
 from incidents.account.checks import doubts_about
-from incidents.account.facts import source_of, typed_labels
+from incidents.account.facts import FIGURES, source_of, typed_labels
 from incidents.account.offers import offers_for, opening_texts
 from incidents.account.readings import POSTING, PUBLIC
-from incidents.account.services import Answer, Wording, is_investigated, version_from
+from incidents.account.services import Answer, Wording, is_investigated, tick_name, version_from
 from incidents.account.standing import stamp_of, standing_of
 from incidents.account.versions import HARMED, INVESTIGATED, LABELS, PARTS, Account, required_parts
 from incidents.audiences.questions import Question, possible_questions, questions_about
 from incidents.models import AccountVersion, Audience, Incident, SecondaryDamage, StatementKind
 from incidents.models.quantities import total_persons
+from incidents.rereading.forms import TicksField
+from incidents.rereading.topics import ACCOUNT_PARTS
 from nerima_core.common.validators import long_text
 from nerima_core.printing.prose.cleaning import clean
+from nerima_core.printing.prose.filling import letters
 from nerima_core.web.forms import StepForm, text_box
 
 COPY = "copy"  # the buttons that copy an offer where there is no script
+_OPENED_WITH = "opened_with"  # the key of the version whose texts the page opened with, or 0
 _IN_VIEW = ("summary", "state", "damage", "damage_note", "cause", "measures")
 _INTERNAL = "所管課の記載（内部用）"
 _PROPOSED = "文案"
@@ -35,14 +38,6 @@ _NOTES = {
     "cause": "不明の間は「調査中」",
     "measures": "通知文やプレスリリースに記載します。公表ページの概要には掲載しません。",
     "contact": "「電話」の後に、電話番号を入力します。",
-}
-# The folded parts that a changed fact concerns.
-_CONCERNED = {
-    "data_items": (facts.ITEMS, facts.MY_NUMBER),
-    "course": (facts.COURSE, "発生日", "発覚日", "知った日"),
-    "actor_note": ("発生元", "発生元の補足"),
-    "advice": (facts.MY_NUMBER, "財産的被害のおそれ"),
-    "title": ("種別", "所管"),
 }
 _QUESTIONS: dict[str, tuple[str, str]] = {
     Audience.PERSONS: ("連絡済みの本人", "改めて伝える"),
@@ -61,8 +56,12 @@ class Offer(NamedTuple):
 
 
 class Box(NamedTuple):
+    """`tick` keeps an outdated text. `set_aside` is what this user typed while another saved other words."""
+
     field: BoundField
     offers: Sequence[Offer]
+    tick: BoundField | None
+    set_aside: str
 
 
 class AccountFields(StepForm):
@@ -82,8 +81,39 @@ class AccountFields(StepForm):
         for name, word in self._words.items():
             self.fields[name] = forms.CharField(label=f"件数・人数の名称（{word}）", required=False, max_length=40)
             self.initial[name] = labels.get(word, "")
+        self.fields[_OPENED_WITH] = forms.IntegerField(widget=forms.HiddenInput, required=False)
+        self.initial[_OPENED_WITH] = self.standing.last.pk if self.standing.last else 0
+        self._set_aside: dict[str, str] = {}
+        self._ticks: dict[str, str] = {}
         if self.is_bound:
+            self._take_saved_texts()
             self._take_copy()
+
+    def _take_saved_texts(self) -> None:
+        """Replace each text that somebody else has saved since the page was opened, so that removed words stay out."""
+        opened_with = str(self[_OPENED_WITH].data or "")
+        if opened_with in ("", str(self.initial[_OPENED_WITH])):
+            return
+        shown = next((row for row in self.standing.rows if str(row.pk) == opened_with), None)
+        parts, labels = opening_texts(self.source, shown)
+        before = parts | {name: labels.get(word, "") for name, word in self._words.items()}
+        saved = self._stored | {name: self.initial[name] for name in self._words}
+        merged: Any = copy(self.data)
+        for name in before.keys() & {*self._parts, *self._words}:
+            if saved[name].split() != before[name].split():
+                typed = self._typed(name)
+                merged[self.add_prefix(name)] = saved[name]
+                if letters(typed) not in ("", letters(before[name]), letters(saved[name])):
+                    self._set_aside[name] = typed
+        merged[self.add_prefix(_OPENED_WITH)] = self.initial[_OPENED_WITH]
+        self.data = merged
+
+    def renew(self) -> None:
+        """Let a form that was refused as outdated be sent again."""
+        renewed: Any = copy(self.data)
+        for name in self.fields.keys() & {"seen", "lock"}:
+            renewed[self.add_prefix(name)] = self.initial[name]
+        self.data = renewed
 
     def _add_parts(self, names: Sequence[str]) -> None:
         incident = self.source.incident
@@ -121,11 +151,16 @@ class AccountFields(StepForm):
 
     def ask_about_doubts(self) -> None:
         """Call this last."""
-        if doubts := doubts_about(self.account, self.source, self.standing):
-            choices = [(doubt.key, doubt.sentence) for doubt in doubts]
-            widget = forms.CheckboxSelectMultiple(attrs={"class": "boxes-v"})
-            self.fields["checked"] = _Ticks(label="確認が必要な語", choices=choices, widget=widget, required=False)
-            self.needed |= {"checked"}
+        doubts = doubts_about(self.account, self.source, self.standing)
+        for part in dict.fromkeys(doubt.part for doubt in doubts):
+            choices = [(doubt.key, doubt.sentence) for doubt in doubts if doubt.part == part]
+            quoted = f"現在の文：{self._stored[part]}" if part and part not in self._parts else ""
+            name = self._ticks[part] = tick_name(part)
+            self.fields[name] = TicksField("読み直しが必要な文" if part else "確認が必要な語", choices, quoted)
+            if part:
+                self.optional_notes = self.optional_notes | {name: "文を改めない場合にチェック"}
+            else:
+                self.needed |= {name}
 
     def unchecked(self) -> Self:
         """Return it for a copy or a preview, where what is not typed yet is no error."""
@@ -140,7 +175,7 @@ class AccountFields(StepForm):
         parts = self._stored | {name: self._typed(name) for name in PARTS if name in self._parts}
         labels = {word: self._typed(name) for name, word in self._words.items()}
         damage = self._typed("damage") if self._typed("damage") in (*SecondaryDamage.values, INVESTIGATED) else ""
-        checked = self["checked"].value() or () if "checked" in self.fields else ()
+        checked = [key for name in self._ticks.values() for key in self[name].value() or ()]
         return Wording(parts, labels, damage, self.purposes, checked, **more)
 
     @property
@@ -157,7 +192,17 @@ class AccountFields(StepForm):
         return [Offer(f"{key}-{number}", label, text) for number, (label, text) in enumerate(texts) if text]
 
     def _boxes(self, names: Sequence[str]) -> list[Box]:
-        return [Box(self[name], self._offers(name)) for name in names if name in (*self._parts, *self._words)]
+        ticks = {part: self[name] for part, name in self._ticks.items()}
+        return [
+            Box(self[name], self._offers(name), ticks.get(name), self._set_aside.get(name, ""))
+            for name in names
+            if name in (*self._parts, *self._words)
+        ]
+
+    @property
+    def other_ticks(self) -> list[BoundField]:
+        """Return the ticks that belong to no field of this page."""
+        return [self[name] for part, name in self._ticks.items() if part not in self._parts]
 
     @property
     def boxes(self) -> list[Box]:
@@ -174,13 +219,14 @@ class AccountFields(StepForm):
     @property
     def is_unfolded(self) -> bool:
         changed = {change.label for change in self.standing.changes}
-        for field, offers in self.folded_boxes:
-            concerned = (facts.FIGURES,) if field.name in self._words else _CONCERNED.get(field.name, ())
+        for field, offers, tick, set_aside in self.folded_boxes:
+            concerned = (FIGURES,) if field.name in self._words else ACCOUNT_PARTS[field.name].facts
             is_new = field.name in self.needed and not self._stored[field.name]
             is_copied = any(offer.key == self.data.get(COPY) for offer in offers)
             had_advice = self.standing.last and self.standing.last.advice
             is_baseless = field.name == "advice" and changed and had_advice and not offers
-            if is_new or is_copied or is_baseless or field.errors or changed & set(concerned):
+            is_marked = tick is not None or set_aside or field.errors
+            if is_new or is_copied or is_baseless or is_marked or changed & set(concerned):
                 return True
         return False
 
@@ -224,12 +270,6 @@ class AccountForm(AccountFields):
         answered = [key for key in self._questions if given[f"tells_{key}"]]
         answers = {key: Answer(given[f"tells_{key}"] == "yes", given[f"reason_{key}"]) for key in answered}
         return {"wording": self.wording(answers=answers, seen=given["seen"])}
-
-
-class _Ticks(forms.MultipleChoiceField):
-    def valid_value(self, value: object) -> bool:
-        """A word may have been ticked and then rewritten."""
-        return True
 
 
 def _choice(label: str, choices: Sequence[tuple[str, Any]]) -> forms.ChoiceField:

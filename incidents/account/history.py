@@ -23,4 +23,7 @@ def against_former_version(entry: Entry) -> Entry:
     if former or not entry.before:
         for change in differences(then, now, PUBLIC if entry.before else Audience.PRESS):
             lines.append(Change(change.label.replace("概要", LABELS["summary"]), change.before, change.after))
+    if version.ticked_parts and not entry.before:
+        ticked = "、".join(LABELS[name] for name in version.ticked_parts)
+        lines.append(Change("読み直して正しいと確認した欄", "", ticked))
     return replace(entry, changes=lines)

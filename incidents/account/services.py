@@ -9,7 +9,7 @@ from typing import NamedTuple
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from incidents.account.checks import doubts_about, omitted_items, texts_of
+from incidents.account.checks import Doubt, doubts_about, omitted_items, texts_of
 from incidents.account.facts import Source, facts_in, shown_in, source_of, typed_labels
 from incidents.account.standing import Standing, stamp_of, standing_of
 from incidents.account.versions import INVESTIGATED, LABELS, PARTS, Account, required_parts
@@ -76,7 +76,7 @@ def is_investigated(incident: Incident, last: AccountVersion | None) -> bool:
 
 @transaction.atomic
 def confirm_account(incident: Incident, *, wording: Wording, on: date, actor: Actor) -> AccountVersion:
-    """Store a version, unless neither a word nor a fact differs from the last one.
+    """Store a version, unless neither a word nor a fact differs from the last one and no text was ticked.
 
     Raises StalePage, and ValidationError by the names of the form's fields.
     """
@@ -92,8 +92,7 @@ def confirm_account(incident: Incident, *, wording: Wording, on: date, actor: Ac
     doubts = doubts_about(account, source, standing)
     questions = questions_about(incident, account, standing, on)
     faults = _faults_of_parts(account, wording, standing) | _faults_of_answers(questions, wording.answers)
-    if any(doubt.key not in wording.checked for doubt in doubts):
-        faults["checked"] = "確認が必要な語があります。文を改めるか、このままでよい場合はチェックを入れてください。"
+    faults |= _faults_of_doubts([doubt for doubt in doubts if doubt.key not in wording.checked])
     if faults:
         raise ValidationError(faults)
 
@@ -101,7 +100,9 @@ def confirm_account(incident: Incident, *, wording: Wording, on: date, actor: Ac
     month = last.shown.get("state_month") if version.state == last.state else month_words(on)
     if version.state and month:
         version.shown["state_month"] = month
-    if all(getattr(version, name) == getattr(last, name) for name in (*PARTS, "facts", "shown")):
+    version.ticked_parts = [doubt.part for doubt in doubts if doubt.part]
+    is_same = all(getattr(version, name) == getattr(last, name) for name in (*PARTS, "facts", "shown"))
+    if is_same and not version.ticked_parts:
         return last
     version.no_names = [*last.no_names, *(doubt.key for doubt in doubts if doubt.is_name)]
     version.asked = sorted({*last.asked, *(question.update.key for question in questions)})
@@ -148,6 +149,19 @@ def _faults_of_parts(account: Account, wording: Wording, standing: Standing) -> 
     for place in dict.fromkeys(found.place for found in named):
         faults[places.get(place, "__all__")] = str(NamesStaff(found for found in named if found.place == place))
     return faults
+
+
+def _faults_of_doubts(unticked: Sequence[Doubt]) -> dict[str, str]:
+    faults = {}
+    for doubt in unticked:
+        subject = f"「{LABELS[doubt.part]}」は、事実が変わる前の文です" if doubt.part else "確認が必要な語があります"
+        faults[tick_name(doubt.part)] = f"{subject}。文を改めるか、このままでよい場合はチェックを入れてください。"
+    return faults
+
+
+def tick_name(part: str) -> str:
+    """Return the name of the form's field that has the tick of an outdated part, or without a part the other ticks."""
+    return f"checked_{part}" if part else "checked"
 
 
 def _faults_of_answers(questions: Sequence[Question], answers: Mapping[str, Answer]) -> dict[str, str]:

@@ -10,8 +10,9 @@ from django.urls import reverse
 
 from incidents.account.facts import MEASURES, Source, facts_in, sources_of
 from incidents.account.readings import only_adds
-from incidents.account.versions import Account
+from incidents.account.versions import LABELS, Account
 from incidents.models import AccountVersion, Incident
+from incidents.rereading.account_marks import outdated_parts
 from nerima_core.common.repeated_reads import read_once
 from nerima_core.history.errors import DomainError
 from nerima_core.history.facts import ChangedFact
@@ -80,6 +81,9 @@ class Standing:
             return "対外説明が、確定していません。"
         if self.changes:
             return f"対外説明は、要見直しです（変わった事実：{'、'.join(change.label for change in self.changes)}）。"
+        # Only a version that was confirmed before there were ticks can have such a part.
+        if outdated := outdated_parts(self.rows[-1], self.rows, self.rows[-1].facts):
+            return f"対外説明の{'、'.join(LABELS[name] for name in outdated)}は、事実が変わる前の文です。"
         if lacking := self.account.lacking(kind):
             return f"対外説明に、{'、'.join(lacking)}がありません。"
         return ""

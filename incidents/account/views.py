@@ -12,7 +12,7 @@ from django.utils.decorators import method_decorator
 from django.views.decorators.http import require_http_methods
 
 from incidents.account import services
-from incidents.account.forms import COPY, AccountForm
+from incidents.account.forms import COPY, AccountFields, AccountForm
 from incidents.account.readings import PUBLIC, reading
 from incidents.account.standing import standing_of, unready
 from incidents.account.steps import papers_ahead
@@ -42,8 +42,19 @@ _PAGE_LABELS = {"発生日": "発生月", "件数・人数": "影響範囲"}
 _MOST_AT_ONCE = 30  # with all their boxes they stay below Django's limit of fields in a request
 
 
+class AccountFormView(IncidentFormView):
+    """A page whose form has the fields of an account."""
+
+    def renewed_form(self) -> AccountFields:
+        """Keep the texts that the form has taken from a version which was saved in the meantime."""
+        form: AccountFields = self.get_form()
+        form.renew()
+        form.is_valid()
+        return form
+
+
 @method_decorator(shares_reads, name="get")
-class ConfirmAccountView(IncidentFormView):
+class ConfirmAccountView(AccountFormView):
     """`?for=` names a kind of paper whose parts are required, besides the papers that are owed or made."""
 
     form_class = AccountForm
@@ -128,9 +139,7 @@ def _confirm(request: SignedInRequest, forms: dict[Incident, AccountForm]) -> bo
         for form in forms.values():
             if form.cleaned_data["seen"] != form.initial["seen"]:
                 form.add_error(None, "画面を開いた後に、事故の内容が変わりました。確認して、再度確定してください。")
-                renewed: Any = request.POST.copy()
-                renewed[form.add_prefix("seen")] = form.initial["seen"]
-                form.data = renewed
+                form.renew()
         return False
     for row, refusal in refusals.items():
         conflicts.tell(forms[row], refusal)

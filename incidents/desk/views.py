@@ -12,11 +12,12 @@ from django.views.decorators.http import require_GET, require_POST
 
 from incidents.cases.related_steps import related_links, with_related
 from incidents.cases.repeats import repeats
+from incidents.cases.standing_rows import rows_of
 from incidents.cases.steps import Progress
 from incidents.cases.views.answering import INCIDENTS
 from incidents.cases.views.case import case_context
 from incidents.desk.bends import BENDS
-from incidents.models import LEAK_REPORTS, AccountVersion, Statement, StatementKind, TimelineEvent
+from incidents.models import LEAK_REPORTS, AccountVersion, IncidentDepartment, Statement, StatementKind, TimelineEvent
 from incidents.outward.views import WritePaperView
 from incidents.statements.checks import missing_parts
 from incidents.statements.editors import DraftEditor
@@ -77,6 +78,7 @@ class IncidentDesk(Desk[Statement]):
         incidents = with_related(INCIDENTS).annotate(has_new_facts=Exists(unread), has_report_contact=Exists(contacts))
         incidents = incidents.annotate(has_account=Exists(AccountVersion.objects.filter(incident=OuterRef("pk"))))
         incident = rules.find(incidents, request.user, "view_incident", pk=pk)
+        remember(rows_of, vars(incident)["shares"], IncidentDepartment, (incident.pk,))
         self.context = case_context(request, incident)
         super().__init__(request, self.context["incident"], self.context["may"])
         self.progress: Progress = self.context.get("progress")  # type: ignore[assignment]  # only on the first tab

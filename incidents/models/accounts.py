@@ -33,6 +33,8 @@ class AccountVersion(TrackedModel):
     facts = models.JSONField("確定した時の事実", default=dict, blank=True, editable=False)
     shown = models.JSONField("公表する日付・件数など", default=dict, blank=True, editable=False)
     no_names = models.JSONField("氏名ではないと確認した語", default=list, blank=True, editable=False)
+    # The parts that were older than their facts, and that the office kept by a tick (incidents.rereading).
+    ticked_parts = models.JSONField("読み直して正しいと確認した欄", default=list, blank=True, editable=False)
     # The audiences about which the office has been asked so far (incidents.audiences.updates).
     asked = models.JSONField("改めて伝えるかを判断した相手", default=list, blank=True, editable=False)
     is_on_page = models.BooleanField("公表ページに掲載", default=False, editable=False)

@@ -9,7 +9,7 @@ from django.utils.decorators import method_decorator
 
 from incidents.account.forms import COPY
 from incidents.account.versions import public_actor
-from incidents.cases.views.answering import IncidentFormView
+from incidents.account.views import AccountFormView
 from incidents.duties.standing import duties_of
 from incidents.models import Audience, IncidentStatus
 from incidents.plain.conditions import is_plain
@@ -22,7 +22,7 @@ from nerima_core.history.errors import StalePage
 
 
 @method_decorator(shares_reads, name="get")
-class SettleIncidentView(IncidentFormView):
+class SettleIncidentView(AccountFormView):
     form_class = SettleIncidentForm
     form_takes = {"incident": "object"}
     service = settle_incident

@@ -3,17 +3,17 @@
 import re
 from collections.abc import Iterator, Sequence
 
-from incidents.audiences.sequels import last_paper
 from incidents.models import Channel, Statement, StatementKind, StatementSection
-from incidents.models.choices import RECOVERED
 from incidents.models.quantities import total_persons
 from incidents.models.statements import OWN_WORDS
+from incidents.rereading.paper_marks import marks_of
 from incidents.statements.changes import day_at_issue
 from incidents.statements.checks import sections_to_edit
 from incidents.statements.completeness import states_a_fact
 from incidents.statements.contacts import leavers_in
 from incidents.statements.facts import facts_of
 from incidents.statements.form_items import likely_names
+from incidents.statements.report_contacts import is_left_report
 from nerima_core.dispatches.papers import PaperStatus
 
 _CIRCUMSTANCES = re.compile("滞納|差押|生活保護|虐待")
@@ -24,13 +24,13 @@ def cautions_of(statement: Statement) -> list[str]:
         return []
     sections = list(statement.sections.all()) if statement.pk else []
     if statement.kind == StatementKind.PRESS_RELEASE:
-        return list(_about_release(statement, sections))
+        return [*_about_outdated_texts(statement), *_about_release(statement, sections)]
     if not statement.law:
-        return []
+        return list(_about_outdated_texts(statement))
     return [
+        *_about_outdated_texts(statement),
         *_about_names(statement, sections or sections_to_edit(statement)),
         *_about_contact(sections),
-        *_about_former_note(statement, sections),
         *_about_harmless_report(statement, sections),
         *_about_other_numbers(statement),
     ]
@@ -75,23 +75,17 @@ def _about_harmless_report(report: Statement, sections: Sequence[StatementSectio
         )
 
 
-def _about_former_note(report: Statement, sections: Sequence[StatementSection]) -> Iterator[str]:
-    """It may still say 「見つかっていない」 or 「おそれがある」, right above the sentence that says otherwise."""
-    note = report.incident.summary
-    is_printed = not sections or any(note in section.text for section in sections)
-    if is_printed and _has_former_note(report):
-        yield f"態様か回収の状況が変わりました。概要の「{note}」は前回の報告のままです。食い違う場合は改めてください。"
-
-
-def _has_former_note(report: Statement) -> bool:
-    """Return whether the harm has changed or data were recovered since the last report, while its 内容 is as it was."""
-    last = last_paper(report, report.incident)
-    if last is None:
-        return False
-    incident = report.incident
-    then = last.snapshot.facts
-    has_recovered = incident.recovery in RECOVERED and then["recovery"] != incident.recovery
-    return then["summary"] == incident.summary and (has_recovered or then["harm"] not in ("", incident.harm_words))
+def _about_outdated_texts(paper: Statement) -> Iterator[str]:
+    """Name the ticked texts too, because the approver should know that they were kept on purpose."""
+    marks = marks_of(paper, with_ticked=True)
+    if not marks or (paper.pk and is_left_report(paper)):
+        return
+    unticked = {mark.key: mark for mark in marks_of(paper)}
+    for mark in marks:
+        if mark.key in unticked:
+            yield f"{unticked[mark.key]}現在の事実と食い違う場合は、改めてください。"
+        else:
+            yield f"{mark}この記載で正しいことは、確認済みです。"
 
 
 def _about_names(report: Statement, sections: Sequence[StatementSection]) -> Iterator[str]:

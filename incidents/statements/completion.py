@@ -1,7 +1,7 @@
 """Filling the gaps of a report. What is typed there and is a fact of the case is stored in the case too."""
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from itertools import takewhile
@@ -14,6 +14,7 @@ from incidents.cases.services.measures import edit_measures
 from incidents.cases.services.reporting import edit_incident
 from incidents.models import Counted, Incident, IncidentStatus, Measure, Statement, StatementSection
 from incidents.models.statements import UNKNOWN_YET
+from incidents.rereading.services import reread_statement, ticked_sections
 from incidents.statements import completeness
 from incidents.statements.checks import drafted_now, known_day, require_known, sections_to_edit, wording_of
 from incidents.statements.facts import facts_of
@@ -127,13 +128,16 @@ def complete_statement(
     item_change: str = "",
     measures_done_on: date | None = None,
     investigated: str | None = None,
+    reread: Collection[str] = (),
 ) -> Statement:
     """`edit_statement` for the sections in `texts`, by key; then the draft takes the present facts.
 
     `secondary_damage` is the case's choice, `values` are other columns of it, and `events` are added to its timeline.
     `counts` are the figures that it lacked, and `item_change` is as `edit_incident` takes it.
+    `reread` has the stamp of the marks that the user ticked.
     """
     rules.require(actor, "complete_statement", statement.incident)
+    ticked = ticked_sections(statement, reread)
     headings = {section.key: section.heading for section in sections_to_edit(statement)}
     words = {key: Words(headings[key], text) for key, text in texts.items() if key in headings}
     row = edit_statement(
@@ -165,7 +169,10 @@ def complete_statement(
         row.incident.store_as(actor, action="edit_incident", investigated=investigated)
     if events:
         edit_timeline(row.incident, lines=events, actor=actor)
-    return refresh_statement(row, on=on, actor=actor)
+    row = refresh_statement(row, on=on, actor=actor)
+    if ticked:
+        reread_statement(row, keys=ticked, actor=actor)
+    return row
 
 
 @transaction.atomic

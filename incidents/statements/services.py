@@ -19,6 +19,7 @@ from incidents.outward import drafts
 from incidents.outward.composition import ANNOUNCED, announced_on, is_part
 from incidents.publication.services.postings import take_down_outdated
 from incidents.publication.services.publishing import require_not_held
+from incidents.rereading.services import require_reread
 from incidents.statements import form_items
 from incidents.statements.changes import changes_of, facts_day, has_left, head_facts
 from incidents.statements.checks import (
@@ -282,12 +283,14 @@ def issue_statement(
 
     `records_telling`: the recipient of a 速報, 確報 or 本人通知 is listed once it is sent. A 本人通知 goes to `persons`
     of the group `reach`. Raises NoLongerDraft, StaleEdit, WrongPaperDay, DomainError, NotJoinable, Unfilled,
-    NamesStaff, LooksLikeName, AccountNotReady, FactsChanged, NotApproved, MissingGlyphs,
+    NamesStaff, LooksLikeName, OutdatedTexts, AccountNotReady, FactsChanged, NotApproved, MissingGlyphs,
     and ValidationError for an impossible day or more `persons` than the group has.
     """
     row = locked_draft(statement, actor, "issue_statement")
     row.check_lock(lock)
     _require_fit(row, on, names_checked=names_checked, is_new=particulars.sent_on is None)
+    if particulars.sent_on is None:
+        require_reread(row)
     if row.account_version_id and not has_left(row, _dispatch(row)):  # a later version may read the same
         take_versions(row, actor, "issue_statement")
     _require_nothing_later(row, particulars.sent_on, on)
@@ -327,7 +330,10 @@ def _require_nothing_later(row: Statement, left_on: date | None, on: date) -> No
 def require_ready(statement: Statement, on: date, actor: Actor) -> None:
     """Raise as `issue_statement` would today, or on the later day that the paper bears. Names are confirmed then."""
     day = max(on, statement.paper_day)
-    _require_fit(locked_draft(statement, actor, "issue_statement"), day, names_checked=True, is_new=True)
+    row = locked_draft(statement, actor, "issue_statement")
+    _require_fit(row, day, names_checked=True, is_new=True)
+    if not has_left(row, _dispatch(row)):
+        require_reread(row)
 
 
 def _require_fit(row: Statement, on: date, *, names_checked: bool, is_new: bool) -> None:

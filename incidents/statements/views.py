@@ -5,6 +5,7 @@ from typing import Any
 
 from django import forms
 from django.contrib import messages
+from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import prefetch_related_objects
 from django.http import Http404, HttpRequest, HttpResponse
@@ -23,6 +24,9 @@ from incidents.outward import drafts
 from incidents.outward.views import WritePaperView
 from incidents.publication.postings import is_postable, possible_names
 from incidents.publication.services.publishing import published_with
+from incidents.rereading.forms import REREAD, ask_to_reread
+from incidents.rereading.paper_marks import marks_of
+from incidents.rereading.services import OutdatedTexts, reread_statement, ticked_sections
 from incidents.statements import completeness, departures, form_items, services
 from incidents.statements.cautions import cautions_of
 from incidents.statements.changes import changes_of, has_left
@@ -217,10 +221,12 @@ def copy_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     standing = Standing.of(STATEMENTS, statement)
     changes = standing.changes if is_draft else STATEMENTS.changes_since_issue(statement)
     items = [row for row in statement.sections.all() if row.heading and not (row.is_removed or row.is_left_out)]
+    must_reread = is_draft and not (changes or has_left(statement, standing.dispatch)) and marks_of(statement)
     context = {
         "incident": statement.incident,
         "statement": statement,
-        "items": [] if changes and not statement.sent_on else items,
+        "items": [] if must_reread or (changes and not statement.sent_on) else items,
+        "must_reread": must_reread,
         "standing": standing,
         "cautions": cautions_of(statement),
         "changes": changes,
@@ -249,6 +255,11 @@ class CompleteStatementView(SubmitMixin, DraftEditor):
 
     def form_options(self) -> dict[str, Any]:
         return {"statement": self.object, "actor": self.user, "is_whole": not self.route}
+
+    def get_form(self, form_class: Any = None) -> Any:
+        form = super().get_form(form_class)
+        ask_to_reread(form, [] if self.has_left else marks_of(self.object))
+        return form
 
     def validate(self, form: CompleteStatementForm) -> bool:
         """A paper that is submitted with gaps is refused whole, so that each is named beside its field."""
@@ -310,6 +321,8 @@ class IssueStatementView(IssueMixin, StatementView, ServiceFormView):
     def get_form(self, form_class: Any = None) -> Any:
         """What its sending will publish is settled with the paper."""
         form = super().get_form(form_class)
+        if not (self.has_left or self.standing.changes):
+            ask_to_reread(form, marks_of(self.object))
         if not self.standing.may_issue:
             return form
         if self._unready_account:  # only a paper that has left gets this far, and it publishes nothing by itself
@@ -339,6 +352,18 @@ class IssueStatementView(IssueMixin, StatementView, ServiceFormView):
 
     def opens_as_left(self) -> bool:
         return super().opens_as_left() or has_left(self.object, self.standing.dispatch)
+
+    def take(self, form: Any) -> Any:
+        """Store the tick together with the issue or the request for approval."""
+        keys = ticked_sections(self.object, form.cleaned_data.pop(REREAD, ()))
+        try:
+            if not keys:
+                return super().take(form)
+            with transaction.atomic():
+                reread_statement(self.object, keys=keys, actor=self.user)
+                return super().take(form)
+        except OutdatedTexts as refusal:
+            raise ValidationError({REREAD: str(refusal)}) from refusal
 
     def perform(self, form: Any) -> Any:
         """Where the facts of the typed day were others, a report is composed anew and shown before it is kept."""

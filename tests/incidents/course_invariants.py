@@ -21,7 +21,7 @@ from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.memo import Memo
 from tests.dispatches import desk as papers
 from tests.home.dashboards import tasks
-from tests.incidents.course_outward import OutwardInvariants
+from tests.incidents.course_rereading import RereadingInvariants
 from tests.incidents.course_steps import (
     CAUSES,
     DEPARTMENT_KNEW,
@@ -89,8 +89,8 @@ def verbs_in_view(user, case):
     return [verb.text_content() for verb in page.xpath(f"{rows}/h3", url=case.get_absolute_url())]
 
 
-class IncidentInvariants(OutwardInvariants):
-    MEMORY = OutwardInvariants.MEMORY | {"issued": {}, "sent_while_open": set(), "home_seen": None}
+class IncidentInvariants(RereadingInvariants):
+    MEMORY = RereadingInvariants.MEMORY | {"issued": {}, "sent_while_open": set(), "home_seen": None}
     opens_every_home = False  # else only where the duties, the state or the day have changed
 
     def check(self):

@@ -49,7 +49,7 @@ from nerima_core.history.writing import SYSTEM
 from tests.courses import Course, step, usually
 from tests.dispatches import desk as papers
 from tests.dispatches.sending import WHY, Sending
-from tests.incidents.factories import confirmed, spread
+from tests.incidents.factories import confirmed, spread, ticked
 from tests.incidents.test_statements import TODAY, complete, redrafted, texts
 from tests.incidents.test_statements import edited as edited_paper
 from tests.incidents.test_steps import CLEAR
@@ -119,11 +119,6 @@ def statements_of(course):
 
 def is_draft(paper):
     return paper.status == PaperStatus.DRAFT
-
-
-def completed(paper):
-    """The account has given an outward paper all but its number."""
-    return complete(paper) if paper.law else edited_paper(paper)
 
 
 def is_posted(release):
@@ -233,16 +228,25 @@ class IncidentSteps(Sending, Course):
         given = {"figures": counts, "departments": None, "item_change": ItemChange.ADDED}
         reporting.edit_incident(case, values=values, lock=case.lock, **given, **self.by)
 
-    @step(weight=6, copies=usually("", *COPIED_PARTS))
-    def confirm_account(self, case, copies=""):
+    @step(weight=6, copies=usually("", *COPIED_PARTS), ticks=usually(True, False))
+    def confirm_account(self, case, copies="", ticks=True):
         """The office writes its own words, and `copies` what is offered for one part."""
         items = [*self.memory.items, *["個人番号"] * bool(case.has_my_number)]
         parts = OWN_TEXTS | {"data_items": "、".join(items), "cause": self.memory.cause or "調査中"}
         if copies and (offered := offers_for(source_of(case), self.today)[copies]):
             parts[copies] = offered
-        confirmed(case, self.today, count_labels={}, **parts)
+        version = confirmed(case, self.today, count_labels={}, rereads=ticks, **parts)
+        self.note_account(parts, version.ticked_parts if ticks else [])
         self.memory.copied |= words_in(*parts.values())
         self.memory.confirmed_facts = self.present_facts()
+
+    def note_account(self, parts, ticked_parts):
+        """Remember that these parts were confirmed, some of them with a tick."""
+        raise NotImplementedError
+
+    def note_reading(self, paper, keys):
+        """Remember that these sections were edited or ticked."""
+        raise NotImplementedError
 
     def present_facts(self):
         case = self.read(self.case.pk)
@@ -283,7 +287,21 @@ class IncidentSteps(Sending, Course):
 
     @step(statements_of, is_draft, weight=0.5)
     def edit_statement(self, paper):
-        completed(paper)
+        self.completed(paper)
+
+    def completed(self, paper):
+        """Fill in a draft's blanks. The account has given an outward paper all but its number."""
+        before = texts(paper)
+        paper = complete(paper) if paper.law else edited_paper(paper)
+        self.note_reading(paper, [key for key, text in texts(paper).items() if text != before.get(key)])
+        return paper
+
+    @step(statements_of, lambda row: is_draft(row) and row.law)
+    def add_a_sentence(self, paper):
+        """Add the office's own line to the overview, which later reports and corrections take over."""
+        if paper.law:  # a blind step tries any paper
+            edited_paper(paper, overview=f"{texts(paper)['overview']}\n{word('typed', len(self.log))}")
+            self.note_reading(paper, ["overview"])
 
     @step(statements_of, lambda row: is_draft(row) and row.law, weight=0.5)
     def redraft_section(self, paper):
@@ -306,14 +324,20 @@ class IncidentSteps(Sending, Course):
         hasty=NO_YES,
         later=NO_YES,
         reach=REACHES,
+        ticks=usually(True, False),
     )
     @transaction.atomic  # the typing and the approval are no part of the step that may be refused
-    def issue_statement(self, paper, persons=None, checked=False, hasty=False, later=False, reach=Reach.OWED):
+    def issue_statement(
+        self, paper, persons=None, checked=False, hasty=False, later=False, reach=Reach.OWED, ticks=True
+    ):
         """Perhaps without taking the new facts first, and perhaps to some persons only."""
         if checked:
             self.refresh_statement(paper)
         persons = persons if paper.kind == StatementKind.NOTICE else None
-        self.issue(self.approve(completed(paper), hasty), persons=persons, reach=reach)
+        paper = self.completed(paper)
+        if ticks:
+            self.note_reading(paper, ticked(paper))
+        self.issue(self.approve(paper, hasty), persons=persons, reach=reach)
         if not later:
             self.record_sending(papers.dispatch_of(paper))
         if paper.kind == StatementKind.NOTICE:
@@ -332,7 +356,7 @@ class IncidentSteps(Sending, Course):
             return paper
         if is_hasty:
             papers.approved(paper, self.office, self.today)
-            paper = completed(paper)
+            paper = self.completed(paper)
             with pytest.raises(NotApproved):
                 self.issue(paper, reach=Reach.OWED)
         papers.approved(paper, self.office, self.today)
@@ -347,7 +371,7 @@ class IncidentSteps(Sending, Course):
     @step(statements_of, lambda row: is_draft(row) and row.kind not in DUTY_PAPERS)
     def approve_statement(self, paper):
         with transaction.atomic():
-            self.approve(completed(paper), is_hasty=False)
+            self.approve(self.completed(paper), is_hasty=False)
 
     @step(statements_of, lambda row: is_draft(row) and papers.dispatch_of(row).approval == Approval.APPROVED)
     def issue_as_approved(self, paper):

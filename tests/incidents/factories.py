@@ -24,6 +24,8 @@ from incidents.duties.services.duties import answer_duties
 from incidents.duties.standing import duties_of
 from incidents.models import AccountVersion, DutyReply, Incident, IncidentKind, Spread, Statement
 from incidents.publication.publishing import is_published
+from incidents.rereading.paper_marks import marks_of
+from incidents.rereading.services import reread_statement
 from incidents.spreading.addressees import Whom
 from incidents.spreading.services.spreading import open_spread
 from nerima_core.dispatches.papers import PaperStatus
@@ -95,11 +97,17 @@ def answered(incident: Incident, on: date, **replies: str) -> Incident:
 
 
 def confirmed(
-    incident: Incident, on: date | None = None, tells: bool = True, count_labels: dict | None = None, **parts: str
+    incident: Incident,
+    on: date | None = None,
+    tells: bool = True,
+    count_labels: dict | None = None,
+    rereads: bool = True,
+    **parts: str,
 ) -> AccountVersion:
     """A new version of its account, fit for any paper: `parts`, else the report's own words, else the offers.
 
-    Whoever has had another version is to be told again, unless not `tells`. `incident` is read anew.
+    Whoever has had another version is to be told again, unless not `tells`. Outdated parts are ticked, unless not
+    `rereads`. `incident` is read anew.
     """
     on = on or timezone.localdate()
     incident.refresh_from_db()
@@ -113,12 +121,20 @@ def confirmed(
     wording = Wording(texts | parts, labels if count_labels is None else count_labels, damage=INVESTIGATED)
     doubts = doubts_about(Account.of(version_from(wording, source, standing)), source, standing)
     answers = dict.fromkeys(READINGS, Answer(tells, "見本の理由"))
-    wording = replace(wording, checked=[doubt.key for doubt in doubts], answers=answers)
+    wording = replace(wording, checked=[doubt.key for doubt in doubts if rereads or not doubt.part], answers=answers)
     version = confirm_account(incident, wording=wording, on=on, actor=SYSTEM)
     if is_published(incident) and standing.page is None:  # the test has stored its day of publication
         put_on_page(version, actor=SYSTEM, action="publish_incident")
     incident.refresh_from_db()
     return version
+
+
+def ticked(paper: Statement) -> list[str]:
+    """Keep the outdated texts of a draft as they are, and return the keys of their sections."""
+    keys = [mark.key for mark in marks_of(Statement.objects.get(pk=paper.pk))]
+    if keys:
+        reread_statement(paper, keys=keys, actor=SYSTEM)
+    return keys
 
 
 def sent(incident: Incident, kind: str, on: date, law: str = "", file: StoredFile | None = None) -> Statement:

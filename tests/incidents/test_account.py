@@ -41,6 +41,7 @@ pytestmark = pytest.mark.django_db
 TODAY = timezone.localdate()
 LONG_AGO = TODAY - timedelta(days=400)
 PRESS = "この内容で確定"
+STILL_TRUE = {"*checked_*": True}  # ticks each outdated text
 WORDS = {"summary": "通知書を別の方に郵送しました。", "cause": "照合をしていませんでした。"}
 
 
@@ -161,14 +162,14 @@ def test_contacts_finished_measures_and_the_commissions_fields_are_no_facts():
     assert owed(incident) == []
 
 
-def test_words_that_still_hold_take_one_press_and_ask_nobody(office):
+def test_words_that_still_hold_take_one_tick_and_ask_nobody(office):
     incident = accepted()
     confirmed(incident, **WORDS)
     sent(incident, StatementKind.NOTICE, TODAY)
     incident = edited(published(incident), "2名分", cause="応援の職員の確認不足")
     assert owed(incident) == ["account"]
     assert "対外説明を見直す" in office.client.get(reverse("home")).text
-    at_account(office, incident).click(PRESS)
+    at_account(office, incident).click(PRESS, checked_cause=True)
     assert (incident.accounts.count(), owed(incident)) == (2, [])
 
 
@@ -177,7 +178,7 @@ def test_a_title_that_names_the_former_kind_is_asked_about(office):
     confirmed(incident, title="個人情報に係る事故（紛失）", **WORDS)
     at_account(office, edited(incident, "2名分", kind=IncidentKindFactory(name="持出し"))).click(PRESS, status=422)
     assert "「紛失」は変更前の種別" in office.text
-    office.click(PRESS, title="個人情報に係る事故（持出し）")
+    office.click(PRESS, title="個人情報に係る事故（持出し）", **STILL_TRUE)
 
 
 def test_a_review_after_a_departments_new_fact_counts_from_that_fact(monkeypatch):
@@ -197,7 +198,7 @@ def test_an_added_item_must_stand_in_the_account(office):
     at_account(office, edited(incident, "2名分", data_items="氏名、口座番号")).click(PRESS, status=422)
     assert "追加された項目（口座番号）を記載" in office.text
     office.click(PRESS, status=422, data_items="氏名、住所")
-    office.click(PRESS, data_items="氏名、口座番号")
+    office.click(PRESS, data_items="氏名、口座番号", **STILL_TRUE)
 
 
 def test_a_page_that_missed_a_change_is_refused(office):
@@ -226,7 +227,7 @@ def test_eighteen_feared_prove_to_be_seven_leaked_and_each_audience_is_asked_onc
     answers = {"tells_persons": "no", "tells_press": "yes", "tells_public": "yes"}
     office.click(PRESS, status=422, summary="別の方の書類を同封しました。", **answers)
     assert "改めて伝えない理由を入力" in office.text
-    office.click(PRESS, reason_persons="全員に訪問して説明したため")
+    office.click(PRESS, reason_persons="全員に訪問して説明したため", **STILL_TRUE)
     assert owed(incident) == ["press", "public"]
 
     page = public_page(corrected(incident))
@@ -244,7 +245,7 @@ def test_progress_needs_no_reason_except_on_the_public_page(office):
     incident = edited(published(incident), "2名分", recovery="all")
     at_account(office, incident).click(PRESS, status=422, state="回収しました。", tells_persons="no", tells_public="no")
     assert office.page.root.xpath("//*[contains(@class, 'is-error')]//textarea/@name") == ["reason_public"]
-    office.click(PRESS, reason_public="年度別一覧に記載するため")
+    office.click(PRESS, reason_public="年度別一覧に記載するため", **STILL_TRUE)
     assert owed(incident) == []
     assert "回収できていません。" in public_page(incident)
 
@@ -274,7 +275,9 @@ def test_a_telephone_that_is_found_before_the_batch_is_not_published_as_lost(off
     office.click("対外説明をまとめて確定")
     assert "全部回収済" in words_of(office.page.root.find_class("since")[0])
     found = "施錠した車内で見つかりました。漏えいはありません。"
-    office.click("1件をこの内容で確定", **{f"{incident.pk}-state": found, f"{incident.pk}-tells_persons": "no"})
+    office.click(
+        "1件をこの内容で確定", **{f"{incident.pk}-state": found, f"{incident.pk}-tells_persons": "no"}, **STILL_TRUE
+    )
     office.click("1件を公表")
     assert found in public_page(incident)
     assert found in table_rows(LONG_AGO)[0]["summary"]

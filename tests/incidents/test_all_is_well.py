@@ -21,7 +21,8 @@ from nerima_core.organization.models import Role
 from tests.dispatches import desk as approval
 from tests.home.dashboards import tasks
 from tests.incidents.desk_user import DeskUser, officer_with_policy
-from tests.incidents.factories import IncidentKindFactory, answered, confirmed, edited, known, sent
+from tests.incidents.factories import IncidentKindFactory, answered, confirmed, edited, known, sent, ticked
+from tests.incidents.test_account import STILL_TRUE
 from tests.incidents.test_desk import TODAY, leak
 from tests.incidents.test_duties_on_the_home import in_view
 from tests.incidents.test_statements import complete, drafted, event, issued, texts
@@ -92,6 +93,7 @@ def test_a_final_report_needs_the_answer_and_its_form_asks_for_it(officer):
     assert desk.page.root.xpath("//select[@name='fact_loss'][not(ancestor::details)]")
     desk.click("保存", fact_loss="yes")
     assert "事故の態様：個人情報の滅失" in texts(Statement.objects.get(pk=final.pk))["overview"]
+    assert ticked(final) == ["overview"]
     approval.submitted(Statement.objects.get(pk=final.pk), office)
 
 
@@ -107,7 +109,7 @@ def test_an_attack_that_took_nothing_is_entered_where_the_news_is_read(officer):
     incident.refresh_from_db()
     final = drafted(incident, FINAL, "act", TODAY)
     said, cautions = texts(final), "".join(cautions_of(final))
-    assert ("前回の報告のまま" in cautions, "報告の対象とした理由" in cautions) == (True, True)
+    assert ("の入力後に、漏えい（" in cautions, "報告の対象とした理由" in cautions) == (True, True)
     assert "・事故の態様：漏えいなし（前回：漏えいのおそれ）" in said["changes"]
     assert "おそれ" not in said["overview"]
 
@@ -232,7 +234,7 @@ def test_an_all_clear_letter_and_release_do_not_read_as_those_of_a_leak(officer)
     desk = DeskUser(officer)
     desk.page = desk.open(reverse("confirm_account", args=[incident.pk], query={"for": "incident-notice"}))
     desk.click("この内容で確定", status=422, state="端末が見つかりました。")  # 調査中 does not stay unasked
-    desk.click("この内容で確定", damage="none")
+    desk.click("この内容で確定", damage="none", **STILL_TRUE)
     for kind in (StatementKind.NOTICE, RELEASE):
         text = finished_page(drafted(Incident.objects.get(), kind, day=TODAY))
         assert [words in text for words in ("対象となった個人情報", "確認されていません", "有無は、調査中")] == [
@@ -277,7 +279,7 @@ def test_an_all_clear_drops_the_former_warning_and_keeps_one_that_is_written_aft
     desk = DeskUser(officer)
     url = reverse("confirm_account", args=[incident.pk])
     desk.page = desk.open(url)
-    desk.click("この内容で確定", state="端末が見つかりました。", damage="none")
+    desk.click("この内容で確定", state="端末が見つかりました。", damage="none", **STILL_TRUE)
     assert incident.accounts.last().advice == ""
     confirmed(incident, advice="手続は不要です。")
     assert desk.client.get(url).context["form"]["advice"].value() == "手続は不要です。"

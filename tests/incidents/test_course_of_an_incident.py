@@ -1,5 +1,7 @@
 """An incident as a machine: in whatever order facts change and papers go out, no duty or secret is lost."""
 
+from dataclasses import replace
+
 import pytest
 
 from incidents.models import Incident, IncidentStatus, Publication, PublicationPolicy
@@ -11,6 +13,7 @@ from tests.courses import every_write_refused
 from tests.dispatches import desk as papers
 from tests.incidents.course_invariants import IncidentInvariants
 from tests.incidents.course_outward import DOORS, READERS
+from tests.incidents.course_rereading import REREADINGS
 from tests.incidents.course_steps import CAUSES, DEPARTMENT_KNEW, NOTICED, OCCURRED, typed_items, word
 from tests.incidents.factories import reported
 from tests.incidents.test_steps import CLEAR
@@ -121,6 +124,30 @@ class AccountCourse(IncidentCourse):
     ENDS = (*(f"copied words reach {reader}" for reader in READERS), *(f"{door} is refused" for door in DOORS))
 
 
+class RereadingCourse(IncidentCourse):
+    """Texts are written, copied and taken over, and facts change between each two papers."""
+
+    ROUTES = (
+        f"{MANY} type_into_the_report edit_timeline draft_statement:kind=leak-report-prompt add_a_sentence"
+        " issue_statement:hasty=True edit_state draft_statement:kind=leak-report-prompt issue_statement:hasty=True",
+        f"{MANY} type_into_the_report edit_state confirm_account:copies=state edit_state:leakage=no,recovery=all"
+        " confirm_account:copies=state decide_publication:way=at_once publish_incident",
+    )
+    ENDS = REREADINGS
+    FAVOURITES = (
+        "edit_incident", "edit_state", "edit_origin", "type_into_the_report", "add_a_sentence", "draft_statement",
+        "issue_statement", "confirm_account",
+    )  # fmt: skip
+
+    def __init__(self, office):
+        super().__init__(office)
+        self.steps |= {name: replace(self.steps[name], weight=25) for name in self.FAVOURITES}
+
+
+def test_no_paper_leaves_with_a_text_that_is_older_than_its_fact_and_was_not_ticked(office):
+    RereadingCourse(office).run(1, walks=1, length=20).require_ends(REREADINGS)
+
+
 def test_outsiders_read_only_a_confirmed_account_and_nothing_new_while_it_needs_review(office):
     AccountCourse(office).run(1, walks=1, length=20).require_ends(AccountCourse.ENDS)
 
@@ -132,7 +159,7 @@ def test_no_order_of_steps_closes_an_incident_with_a_duty_uncovered(office):
 @pytest.mark.sweep
 def test_every_kind_of_step_succeeds_and_long_walks_lose_no_duty(office):
     course = IncidentCourse(office)
-    course.ROUTES += AccountCourse.ROUTES
+    course.ROUTES += AccountCourse.ROUTES + RereadingCourse.ROUTES
     course.opens_every_home = True
     tally = course.run(2, walks=9, length=30, every_step=True)
     tally.require_ends(course.ENDS)

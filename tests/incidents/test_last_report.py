@@ -124,7 +124,7 @@ def test_a_cancelled_report_has_still_left_unless_its_sending_was_a_false_entry(
     assert [label for label, _ in owed(incident)] == ["確報"]
     incident = cancel_incident(incident, reason="庁内で見つかったため", actor=SYSTEM)
     press(office, incident, "確報を作成")
-    final = issued(complete(Statement.objects.get(kind=FINAL)), TODAY)
+    final = issued(complete(Statement.objects.get(kind=FINAL)), TODAY, facts_checked=True)
     assert (texts(final)["report_type"][:5], owed(incident)) == ("続報・確報", [])
     cancel_dispatch(dispatch_of(final), reason="誤り", on=TODAY, actor=SYSTEM)
     assert [label for label, _ in owed(incident)] == ["取下げ"]

@@ -126,7 +126,7 @@ def test_a_further_report_is_titled_so_and_warns_of_a_note_from_before_the_recov
     change("128名分", recovery="all")
     report = draft(incident, PROMPT)
     assert (report.title[-6:], draft(incident, FINAL).title[-4:]) == ("報告（続報）", "（確報）")
-    assert f"「{LOST}」は前回の報告のまま" in "".join(cautions_of(report))
+    assert f"「{LOST}」の入力後に、回収の状況" in "".join(cautions_of(report))
     change("128名分", summary="一覧表を紛失した。")
     assert cautions_of(draft(incident, PROMPT)) == []
     retitled = draft(incident, PROMPT)
@@ -144,7 +144,7 @@ def test_a_report_that_has_a_head_and_no_leak_asks_for_the_offices_explanation(p
     report.sections.get(key="own_words").store_as(SYSTEM, action="edit_statement", text="")
     assert "報告の対象とした理由" in "".join(cautions_of(Statement.objects.get(pk=report.pk)))
     written(people[0], report, text_own_words="発見までの間は、漏えいのおそれがありました。")
-    assert cautions_of(Statement.objects.get(pk=report.pk)) == []
+    assert "報告の対象とした理由" not in "".join(cautions_of(Statement.objects.get(pk=report.pk)))
 
 
 def test_the_corrected_number_of_a_letter_is_the_reports_too_and_tells_nobody_of_later_facts(people):

@@ -49,7 +49,7 @@ from nerima_privacy.bench.timing import statements as asked
 from nerima_privacy.bench.visitors import Visitor
 from tests.dispatches.desk import dispatch_of
 from tests.ending import end_transaction
-from tests.incidents.factories import confirmed, known, reported
+from tests.incidents.factories import confirmed, known, reported, ticked
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory, person
 from tests.printing.papers import fold, pages_of, text_of
@@ -124,6 +124,7 @@ def issued(statement, on=KNOWN, *, means="", facts_checked=False, is_sent=True, 
         if not statement.law and standing_of(incident := Incident.objects.get(pk=statement.incident_id)).needs_review:
             confirmed(incident)
         services.refresh_statement(statement, **by)
+        ticked(statement)
     statement.refresh_from_db()
     if statement.kind == StatementKind.NOTICE:
         given["reach"] = given.get("reach") or notice_recipients(statement)[1]
@@ -146,6 +147,7 @@ def complete(statement, answers_harm=True):
     if answers_harm and lacks_harm(statement):
         statement.incident.store_as(SYSTEM, action="edit_incident", leakage="yes")
         redrafted(statement, "overview", "changes")
+        ticked(statement)
     if not statement.law:
         return edited(statement)
     words = {key: text.replace("（記入してください）", "03-0000-0000") for key, text in texts(statement).items()}

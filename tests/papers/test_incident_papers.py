@@ -189,7 +189,7 @@ def outward(incident, parts):
         steers={
             "it says which version is read": "number confirmed_on is_on_page",
             "the test of each shape of a date and a count shows it": "shown",
-            INTERNAL: "count_labels facts no_names asked",
+            INTERNAL: "count_labels facts no_names ticked_parts asked",
         },
     )
     return {"incident": incident, "account": account, **rows}

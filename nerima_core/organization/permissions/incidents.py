@@ -106,6 +106,7 @@ INCIDENTS: dict[str, Rule] = {
     "edit_statement": Rule("書類の編集", _PAPERS, only=EDITS),
     "complete_statement": Rule("書類の必要事項の入力", _PAPERS, only=EDITS),
     "redraft_section": Rule("書類の項目の再作成", _PAPERS, only=EDITS),
+    "reread_statement": Rule("書類の文の読み直し", _PAPERS, only=EDITS),
     "issue_statement": Rule("書類の発出", _PAPERS, final=finals.ISSUED),
     "drop_statement": Rule(
         "書類の取りやめ", _PAPERS, needs_reason=True, reverse="draft_statement", caution=finals.DROPPED

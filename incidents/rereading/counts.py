@@ -1,0 +1,23 @@
+"""Finds the numbers in a text that an incident's count has had before."""
+
+import re
+import unicodedata
+from collections.abc import Iterable, Sequence
+
+from incidents.cases.figures import UNITS
+from incidents.models import Quantity
+from incidents.models.quantities import total_persons
+
+_FIGURE = re.compile(rf"([0-9][0-9,]{{0,12}}) ?(?:{'|'.join(UNITS)})")
+
+
+def figures_in(text: str) -> set[int]:
+    """Return the numbers that are followed by a unit, such as the 150 of 「150名分」."""
+    return {int(digits.replace(",", "")) for digits in _FIGURE.findall(unicodedata.normalize("NFKC", text))}
+
+
+def former_counts(earlier_figures: Iterable[str], counts: Sequence[Quantity]) -> set[int]:
+    """Return the numbers in earlier wordings of 件数・人数 that are none of the current `counts`, nor their total."""
+    total = total_persons(counts)
+    current = {total and total.value, *(row.value for row in counts)}
+    return {number for words in earlier_figures for number in figures_in(words) if number not in current}

@@ -1,0 +1,152 @@
+"""Reads from the audit trail what an incident's facts were when each of its texts was last changed."""
+
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from functools import cached_property
+from itertools import groupby, takewhile
+from operator import attrgetter
+from typing import Any, NamedTuple, Protocol
+
+from django.db.models import Exists, OuterRef
+
+from incidents.account.facts import FIGURES, Source, facts_in
+from incidents.models import Counted, Incident, Measure, Quantity, TimelineEvent
+from incidents.rereading import topics
+from incidents.rereading.counts import former_counts
+from incidents.rereading.topics import Facts, Topics
+from nerima_core.common.repeated_reads import read_once
+from nerima_core.printing.prose.filling import letters
+
+
+class HistoryRow(Protocol):
+    """The columns that say when and by which step a history row was written."""
+
+    history_date: datetime
+    request_id: str
+    action: str
+
+
+class Save(NamedTuple):
+    """One write to an incident or its counts, with the facts after it."""
+
+    began_at: datetime
+    request_id: str
+    facts: Facts
+
+
+class IncidentText(NamedTuple):
+    """A text of the incident itself, the key of the section that prints it, and the save at which it last changed."""
+
+    section: str
+    topics: Topics
+    text: str
+    position: int
+
+
+@dataclass
+class FactTrail:
+    """An incident's saves, oldest first. A *position* is an index into them.
+
+    所管, 経緯 and 再発防止策 are blank in each save, and so are counts that have never changed.
+    """
+
+    incident_id: int
+    rows: Sequence[Any]
+    saves: Sequence[Save]
+    counts: Sequence[Quantity]
+
+    @property
+    def now(self) -> Facts:
+        return self.saves[-1].facts
+
+    @property
+    def has_changes(self) -> bool:
+        return any(save.facts != self.now for save in self.saves)
+
+    @cached_property
+    def former_counts(self) -> set[int]:
+        return former_counts((save.facts[FIGURES] for save in self.saves), self.counts)
+
+    def since(self, position: int) -> list[Facts]:
+        """Return the facts after that save and after each later one."""
+        return [save.facts for save in self.saves[position:]]
+
+    def position_of(self, row: HistoryRow) -> int:
+        """Return the last save that the author of a history row knew: an earlier one, or one of the same request."""
+        known = [
+            position
+            for position, save in enumerate(self.saves)
+            if save.began_at <= row.history_date or (row.request_id and row.request_id == save.request_id)
+        ]
+        return max(known, default=0)
+
+    def has_changed(self, spoken_of: Topics) -> bool:
+        """Return whether a text about these facts is outdated if it is old enough."""
+        return any(spoken_of.changes(self.since(position), self.now) for position in range(len(self.saves)))
+
+    @cached_property
+    def texts(self) -> list[IncidentText]:
+        """Return the incident's free texts, with those lines of its 経緯 and its measures that can be outdated."""
+        texts = []
+        for column, declared in topics.INCIDENT_TEXTS.items():
+            position = self._last_change(self.rows, attrgetter(column))
+            texts.append(IncidentText(*declared, getattr(self.rows[-1], column), position))
+        for model, declared, words_of in (
+            (TimelineEvent, topics.EVENT_TEXT, lambda row: f"{row.day.told()}{row.time}{row.text}"),
+            (Measure, topics.MEASURE_TEXT, lambda row: row.text),
+        ):
+            if not (self.has_changed(declared[1]) or self.former_counts):
+                continue
+            for rows in self._histories(model):
+                texts.append(IncidentText(*declared, rows[-1].text, self._last_change(rows, words_of)))
+        return [text for text in texts if letters(text.text)]
+
+    def _histories(self, model: type[TimelineEvent | Measure]) -> Iterator[list[Any]]:
+        """Yield the history of each row that is not removed."""
+        trail = model.history.filter(incident=self.incident_id).order_by("id", "history_id")
+        for _pk, group in groupby(trail, key=attrgetter("id")):
+            rows = list(group)
+            if not rows[-1].is_removed:
+                yield rows
+
+    def _last_change(self, rows: Sequence[Any], words_of: Callable[[Any], str]) -> int:
+        words = letters(words_of(rows[-1]))
+        unchanged = list(takewhile(lambda row: letters(words_of(row)) == words, reversed(rows)))
+        return self.position_of(unchanged[-1])
+
+
+@read_once
+def fact_trail(incident_id: int) -> FactTrail:
+    """Return the trail. This takes one query, and a second if the counts have changed."""
+    of_counts = Quantity.history.filter(incident=incident_id, counted=Counted.AFFECTED).order_by("history_id")
+    recounts = of_counts.exclude(history_type="+", action=OuterRef("action"), request_id=OuterRef("request_id"))
+    of_incident = Incident.history.filter(id=incident_id).select_related("kind").order_by("history_id")
+    rows = list(of_incident.annotate(is_recounted=Exists(recounts)))
+    count_rows = of_counts if rows[0].is_recounted else []
+    incident = Incident()
+    quantities: dict[int, Quantity] = {}
+    counts: list[Quantity] = []
+    saves = []
+    for group in _by_save(sorted([*rows, *count_rows], key=attrgetter("history_date"))):
+        for row in group:
+            if row.instance_type is Incident:
+                incident = row.instance
+                incident.kind = row.kind
+            else:
+                quantities[row.id] = row.instance
+        counts = sorted((row for row in quantities.values() if not row.is_removed), key=attrgetter("position", "pk"))
+        saves.append(Save(group[0].history_date, group[0].request_id, facts_in(Source(incident, counts=counts))))
+    return FactTrail(incident_id, rows, saves, counts)
+
+
+def _by_save(rows: Sequence[Any]) -> Iterator[list[Any]]:
+    """Group history rows by their request. Without one, only the rows that create the incident belong together."""
+    creation = list(takewhile(lambda row: _is_same_write(row, rows[0]), rows))
+    yield creation
+    for _request, group in groupby(rows[len(creation) :], key=lambda row: row.request_id or row):
+        yield list(group)
+
+
+def _is_same_write(row: HistoryRow, first: HistoryRow) -> bool:
+    return bool(row.request_id == first.request_id and (row.request_id or row.action == first.action))

@@ -1,0 +1,33 @@
+"""The checkboxes by which the office keeps a text as it is."""
+
+from collections.abc import Sequence
+
+from django import forms
+
+from incidents.rereading.paper_marks import Mark, stamp_of
+from nerima_core.web.forms import StepForm
+
+REREAD = "reread"
+
+
+class TicksField(forms.MultipleChoiceField):
+    """Checkboxes whose values say what was shown beside them. The service decides whether a value still applies."""
+
+    def __init__(self, label: str, choices: Sequence[tuple[str, str]], help_text: str = "") -> None:
+        widget = forms.CheckboxSelectMultiple(attrs={"class": "boxes-v"})
+        super().__init__(label=label, choices=choices, widget=widget, required=False, help_text=help_text)
+
+    def valid_value(self, value: object) -> bool:
+        """Accept any value, because a text may have been ticked and then rewritten."""
+        return True
+
+
+def ask_to_reread(form: StepForm, marks: Sequence[Mark]) -> None:
+    """Put one checkbox for all the marks of a draft at the top of its form."""
+    if not marks:
+        return
+    labels = "".join(dict.fromkeys(f"「{mark.label}」" for mark in marks))
+    choice = (stamp_of(marks), f"{labels}の文は、現在の事実でもこの記載で正しい")
+    field = TicksField("読み直しが必要な文", [choice], help_text="正しくない場合は、編集で文を改めます。")
+    form.fields = {REREAD: field} | form.fields
+    form.needed = form.needed | {REREAD}

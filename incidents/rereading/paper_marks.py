@@ -1,0 +1,170 @@
+"""Finds the sections of a draft that print a text which is older than its facts, or a former count.
+
+A section prints lines that are built from the facts, texts of the incident, and lines that the office typed. The last
+two kinds are as old as their last change, or as the last edit or tick of a section that had them, in whichever draft.
+So a line that a later report or a correction takes over keeps its age.
+"""
+
+import hashlib
+import json
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from typing import Any, NamedTuple
+
+from django.utils.text import Truncator
+
+from incidents.account.facts import FIGURES
+from incidents.models import Statement, StatementSection
+from incidents.rereading.counts import figures_in
+from incidents.rereading.fact_trail import FactTrail, fact_trail
+from incidents.rereading.topics import Topics, describe, typed_line_topics
+from incidents.statements.checks import sections_to_edit
+from incidents.statements.completeness import label_of
+from incidents.statements.joint_releases import incidents_of
+from incidents.statements.joint_sections import layout_key
+from nerima_core.common.repeated_reads import read_once
+from nerima_core.dispatches.papers import PaperStatus
+from nerima_core.history.facts import ChangedFact
+from nerima_core.printing.prose.filling import letters
+
+TICK = "reread_statement"  # A tick is a history row of the section with this action.
+_EDIT = "edit_statement"
+
+
+@dataclass(frozen=True)
+class Mark:
+    """A section whose `lines` were written before `changes`, or name the former `counts`."""
+
+    key: str
+    label: str
+    lines: Sequence[str]
+    changes: Sequence[ChangedFact]
+    counts: Sequence[int]
+
+    def __str__(self) -> str:
+        quotes = "".join(f"「{Truncator(line).chars(60)}」" for line in self.lines[:2])
+        words = f"「{self.label}」の文{quotes}{'など' if self.lines[2:] else ''}"
+        counts = "、".join(f"{number:,}" for number in self.counts)
+        if not self.changes:
+            return f"{words}の{counts}は、変更前の数です。"
+        words += f"の入力後に、{describe(self.changes)}が変わりました。"
+        return f"{words}{counts}は変更前の数です。" if counts else words
+
+
+class _Reading(NamedTuple):
+    """An edit or a tick of a section: its history row and its text."""
+
+    row: Any
+    text: str
+
+
+class _Line(NamedTuple):
+    """A free line. `position` is that of its source's last change; None for a line that was typed into a section."""
+
+    text: str
+    topics: Topics
+    position: int | None
+
+
+def marks_of(paper: Statement, *, with_ticked: bool = False) -> list[Mark]:
+    """Return the marks of a draft, saved or not; `with_ticked` also those that were ticked on this draft."""
+    if paper.status != PaperStatus.DRAFT or not (paper.law or _has_own_words(paper)):
+        return []
+    marks: list[Mark] = []
+    for trail in (fact_trail(incident.pk) for incident in incidents_of(paper)):
+        if not trail.has_changes:
+            continue
+        for section in sections_to_edit(paper):
+            lines = [line for line in _free_lines(section, trail, paper) if _may_be_outdated(line, trail)]
+            if not lines:  # This is the usual case, which needs no further query.
+                continue
+            readings = _readings(paper.incident_id, "" if paper.law else paper.kind).get(section.key, [])
+            if with_ticked:
+                readings = [read for read in readings if (read.row.action, read.row.statement_id) != (TICK, paper.pk)]
+            marks += _mark(section, lines, trail, readings)
+    return marks
+
+
+def _has_own_words(paper: Statement) -> bool:
+    """Return whether the office has typed into an outward draft. In one of 1.0.0, without an account, none can tell."""
+    if not (paper.pk and paper.account_version_id):
+        return False
+    return any(_typed_lines(row) for row in sections_to_edit(paper) if typed_line_topics(row.key) != Topics())
+
+
+def stamp_of(marks: Sequence[Mark]) -> str:
+    """Return the value of the tick for these marks. A tick from a page that showed other marks has another."""
+    shown = [(mark.key, mark.lines, mark.counts, [change.after for change in mark.changes]) for mark in marks]
+    return hashlib.sha256(json.dumps(shown).encode()).hexdigest()[:20]
+
+
+def _typed_lines(section: StatementSection) -> list[str]:
+    # A later report has the contractor that was typed into the last one among its drafted lines.
+    drafted = [] if section.key == "contractor" else section.drafted.splitlines()
+    not_typed = {"", "なし", *map(letters, drafted)}
+    return [line for line in section.text.splitlines() if letters(line) not in not_typed]
+
+
+def _free_lines(section: StatementSection, trail: FactTrail, paper: Statement) -> Iterator[_Line]:
+    printed = letters(section.text)
+    sources = [text for text in trail.texts if text.section == section.key] if paper.law else []
+    copied = set()
+    for source in sources:
+        for line in source.text.splitlines():
+            if letters(line) and letters(line) in printed:
+                copied.add(letters(line))
+                yield _Line(line, source.topics, source.position)
+    topics = typed_line_topics(layout_key(section.key))
+    if topics == Topics():
+        return
+    for line in _typed_lines(section):
+        if letters(line) not in copied:
+            yield _Line(line, topics, None)
+
+
+def _may_be_outdated(line: _Line, trail: FactTrail) -> bool:
+    if figures_in(line.text) & trail.former_counts:
+        return True
+    if line.position is None:
+        return trail.has_changed(line.topics)
+    return bool(line.topics.changes(trail.since(line.position), trail.now))
+
+
+def _mark(
+    section: StatementSection, lines: Sequence[_Line], trail: FactTrail, readings: Sequence[_Reading]
+) -> list[Mark]:
+    """Return the section's mark in a list, which is empty if it has none."""
+    marked = []
+    changes: dict[str, ChangedFact] = {}
+    counts: set[int] = set()
+    for line in lines:
+        seen = [read.row for read in readings if letters(line.text) in letters(read.text)]
+        positions = [*map(trail.position_of, seen), *([] if line.position is None else [line.position])]
+        found = line.topics.changes(trail.since(max(positions)), trail.now) if positions else []
+        # An edit elsewhere in the text does not show that a former count was kept on purpose. Only a tick does.
+        ticked = [trail.saves[trail.position_of(row)].facts[FIGURES] for row in seen if row.action == TICK]
+        former = set() if trail.now[FIGURES] in ticked else figures_in(line.text) & trail.former_counts
+        if found or former:
+            marked.append(line.text)
+            changes |= {change.label: change for change in found}
+            counts |= former
+    return [Mark(section.key, label_of(section), marked, list(changes.values()), sorted(counts))] if marked else []
+
+
+@read_once
+def _readings(incident_id: int, kind: str) -> dict[str, list[_Reading]]:
+    """Return a dict from a section's key to its edits and ticks, in the documents of `kind` or else in the reports."""
+    rows = StatementSection.history.filter(statement__incident=incident_id, statement__key__erased_at=None)
+    rows = rows.filter(statement__kind=kind) if kind else rows.exclude(statement__law="")
+    readings = defaultdict(list)
+    before: dict[int, str] = {}
+    for row in rows.select_related("statement__key").order_by("history_id"):
+        texts = {"text": row.text, "drafted": row.drafted}
+        if row.sealed:  # A letter's texts are encrypted.
+            texts = json.loads(StatementSection(statement=row.statement, sealed=row.sealed).opened("sealed"))
+        is_edit = row.action == _EDIT and letters(texts["text"]) != letters(before.get(row.id, texts["drafted"]))
+        if is_edit or row.action == TICK:
+            readings[row.key].append(_Reading(row, texts["text"]))
+        before[row.id] = texts["text"]
+    return readings

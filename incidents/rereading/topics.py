@@ -1,0 +1,108 @@
+"""Declares which facts each free text speaks of. Facts are named by the labels of `account.facts.facts_in`."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+from incidents.account.facts import CAUSE, COURSE, DAMAGE, FIGURES, ITEMS, KIND, MEASURES, MY_NUMBER, RECOVERY
+from incidents.models.incidents import HARMS
+from nerima_core.history.facts import ChangedFact
+
+Facts = Mapping[str, str]
+
+_LONGEST_QUOTE = 30
+
+
+@dataclass(frozen=True)
+class Topics:
+    """The facts that a text speaks of.
+
+    Those of `once_known` are usually learned later than the text is written, so their first answer does not outdate it.
+    """
+
+    facts: Sequence[str] = ()
+    once_known: Sequence[str] = ()
+
+    def changes(self, since: Sequence[Facts], now: Facts) -> list[ChangedFact]:
+        """Return the facts that outdate a text. `since` has the facts from when it was written or ticked, in order."""
+        then = {label: since[0][label] for label in self.facts if label in since[0]}
+        for label in self.once_known:
+            if answer := next((facts[label] for facts in since if facts.get(label)), ""):
+                then[label] = answer
+        changes = [ChangedFact(label, then[label], now[label]) for label in now if label in then]
+        return [change for change in changes if _outdates(change)]
+
+
+def _outdates(change: ChangedFact) -> bool:
+    if change.label == MEASURES:  # The closing often adds one, which makes no earlier text untrue.
+        return not set(change.before.splitlines()) <= set(change.after.splitlines())
+    return change.before.split() != change.after.split()
+
+
+def describe(changes: Sequence[ChangedFact]) -> str:
+    """Return a list such as 「件数・人数（150名分→180名分）、内容」. Only short values are quoted."""
+    words = []
+    for change in changes:
+        values = f"{change.before or '未入力'}→{change.after or '未入力'}"
+        is_quoted = len(values) <= _LONGEST_QUOTE and "\n" not in values and change.label != MY_NUMBER
+        words.append(f"{change.label}（{values}）" if is_quoted else change.label)
+    return "、".join(words)
+
+
+_DAYS = ("発生日", "発覚日", "知った日")
+_MANNER = (KIND, "発生元", "発生経路")
+_DATA = (ITEMS, MY_NUMBER)
+_HARM = (*HARMS.values(), "漏えい先", "受け取った相手の数")
+_OUTCOME = (*_HARM, RECOVERY, FIGURES)
+
+_WHAT_HAPPENED = Topics((*_MANNER, *_DAYS, *_DATA, *_OUTCOME), once_known=(DAMAGE,))
+_ANYTHING = Topics((*_WHAT_HAPPENED.facts, "内容", "回収・削除の経過", CAUSE, DAMAGE, "二次被害の内容"))
+
+# The parts of an account. Each also speaks of the department's text that is suggested beside it.
+ACCOUNT_PARTS: Mapping[str, Topics] = {
+    "title": Topics((*_MANNER, "所管", *HARMS.values())),
+    "summary": Topics((*_WHAT_HAPPENED.facts, "内容", "所管", "発生元の補足"), _WHAT_HAPPENED.once_known),
+    "data_items": Topics(_DATA),
+    "state": Topics((*_OUTCOME, "回収・削除の経過"), once_known=(DAMAGE,)),
+    "cause": Topics((*_MANNER, CAUSE)),
+    "measures": Topics((MEASURES, CAUSE, RECOVERY, *HARMS.values())),
+    "course": Topics((*_DAYS, COURSE)),
+    "damage_note": Topics((DAMAGE, "二次被害の内容", *HARMS.values())),
+    "actor_note": Topics(("発生元", "発生元の補足")),
+    "advice": Topics((*_MANNER, *_DATA, *_HARM, "財産的被害のおそれ"), once_known=(DAMAGE,)),
+    "contact": Topics(("所管",)),
+}
+
+# The incident's own texts, by column: the key of the report's section that prints each, and its facts.
+INCIDENT_TEXTS: Mapping[str, tuple[str, Topics]] = {
+    "summary": ("overview", _WHAT_HAPPENED),
+    "recovery_note": ("overview", Topics(_OUTCOME)),
+    "data_items": ("data_items", Topics((MY_NUMBER,))),
+    "cause": ("cause", Topics(_MANNER)),
+    "secondary_damage_note": ("secondary_damage", Topics((DAMAGE, *HARMS.values()))),
+    "actor_note": ("contractor", Topics(("発生元",))),
+    "finder": ("finder", Topics(("発生元",))),
+    "media": ("media", Topics((KIND, "発生経路"))),
+    "substitute_measure": ("person_response", Topics((FIGURES, *_DATA))),
+    "remarks": ("other", _ANYTHING),
+}
+EVENT_TEXT = ("events", Topics(_DAYS))
+MEASURE_TEXT = ("measures", Topics(once_known=(CAUSE, KIND)))
+
+# The lines that the office types into a section of a document, by the section's key.
+_TYPED_LINES: Mapping[str, Topics] = {
+    **dict.fromkeys(("to", "when", "where", "sender", "replaces", "reporter", "contact", "report_type"), Topics()),
+    **dict.fromkeys(("occurred", "discovered", "days", "events", "course"), Topics(_DAYS)),
+    **dict.fromkeys(("contractor", "source", "finder"), ACCOUNT_PARTS["actor_note"]),
+    **dict.fromkeys(("measures", "after"), ACCOUNT_PARTS["measures"]),
+    **dict.fromkeys(("persons", "lost", "person_response"), Topics((FIGURES, *_DATA))),
+    **{name: ACCOUNT_PARTS[name] for name in ("data_items", "state", "cause", "advice")},
+    "overview": Topics((*ACCOUNT_PARTS["summary"].facts, "回収・削除の経過"), _WHAT_HAPPENED.once_known),
+    "secondary_damage": ACCOUNT_PARTS["damage_note"],
+    "media": INCIDENT_TEXTS["media"][1],
+    "publication": Topics(),
+}
+
+
+def typed_line_topics(key: str) -> Topics:
+    """Return the facts of a line typed into a section. In one that is not declared, it may speak of any fact."""
+    return _TYPED_LINES.get(key, _ANYTHING)

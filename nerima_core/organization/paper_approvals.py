@@ -7,7 +7,7 @@ from django.core.exceptions import ValidationError
 from django.utils import timezone
 
 from nerima_core.common import municipality
-from nerima_core.common.wareki import format_date, parse
+from nerima_core.common.wareki import format_date
 from nerima_core.history.models import TrackedModel
 from nerima_core.history.writing import Actor
 from nerima_core.organization.models import Role, User
@@ -61,11 +61,6 @@ def day_fault(
             f"{question}日付を修正するか、正しいときは、確認の欄にチェックを入れてください。", UNCONFIRMED
         )
     return None
-
-
-def day_in(note: str) -> date | None:
-    """The 決裁日 of what `note_of` gave; None for any other reason in the trail."""
-    return parse(note.partition(" ")[0]).start if SKIPPED in note else None
 
 
 def works_alone(user: User) -> bool:

@@ -32,6 +32,7 @@ class RecordsConfig(AppConfig):
         from registry.records.planning.services.activity_undos import register_effects
         from registry.records.planning.services.linking import link_registered, number_sheets
         from registry.records.proposals.services.notifications import notify_of_business_name
+        from registry.records.proposals.upgrading import STORE_APPROVAL_DAY
         from registry.records.register.impact import register_impact
         from registry.records.register.links import register_links
         from registry.records.register.services import moves
@@ -68,6 +69,7 @@ class RecordsConfig(AppConfig):
         activity_split.connect(follow_split)
         actions.register(moves.ACTION, "移管・組織改正の反映")
         actions.register(UPGRADE, "外部委託と電算結合の対応付け")
+        actions.register(STORE_APPROVAL_DAY, "紙の決裁日の記録")
         work_moved.connect(moves.follow_move)
         cancellation_shown.connect(moves.cancellation_note)
         post_migrate.connect(after_migrate, sender=self)

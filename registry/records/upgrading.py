@@ -16,6 +16,7 @@ from registry.records.models import EditBuffer
 from registry.records.pairs.services import pair_past_filings
 from registry.records.partners.upgrading import link_stored_partners
 from registry.records.planning.services.activity_transfers import follow_past_transfers
+from registry.records.proposals.upgrading import store_paper_approval_days
 
 logger = logging.getLogger("records.upgrading")
 
@@ -30,6 +31,7 @@ def after_migrate(using: str, **kwargs: object) -> None:
         follow_past_transfers(actor=SYSTEM)
         follow_splits(timezone.localdate())  # up to 0.4.0, both halves kept everything
         pair_past_filings(actor=SYSTEM)
+        store_paper_approval_days()
     except WrongKeys:  # a restore is rehearsed without the ward's keys
         logger.warning("鍵が合わないため、一時保存と記録票は未更新です。鍵を設定して migrate を実行してください。")
 

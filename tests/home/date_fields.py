@@ -167,7 +167,7 @@ PAST = {
     ),
     "records.Paper": "made_on",
     "records.Precedent": "added_on",
-    "records.Proposal": "conditions_met_on deferred_on form_date migrated_on",
+    "records.Proposal": "conditions_met_on deferred_on form_date migrated_on paper_approved_on",
     "records.ProvisionVersion": "council_date reported_on",
     "records.RenewalBatch": "approved_on",
     "records.ReviewComment": "written_on",

@@ -142,7 +142,8 @@ FILING = {
         shown="title department written_by document_number retention filing_reason late_reason form_date",
         left_out={
             "it comes after the 起案": "transferred_to migrated_on return_reason conditions report_conditions "
-            "conditions_met_on conditions_report deferred_on rejection_reason paper_due_on paper_request",
+            "conditions_met_on conditions_report deferred_on rejection_reason paper_due_on paper_request "
+            "paper_approved_on",
             "the other registers have their own approval": "further_procedures new_activity",
         },
         steers={"an accepted 起案文 stays as it was": "status"},

@@ -17,6 +17,7 @@ from councils.minutes.services.minutes import update_headings
 from councils.models import AgendaItem, BlockKind, Meeting, MeetingStatus, Minutes, Outcome, Result
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import Actor
+from registry.records.proposals.upgrading import STORE_APPROVAL_DAY
 from registry.records.states import Route
 
 
@@ -127,6 +128,7 @@ def _can_return(item: AgendaItem, cancelled: Any) -> bool:
         elsewhere = open_items(item.matter_kind, item.matter_row) if item.matter_row else item.carried_to.all()
         return not elsewhere.filter(is_removed=False).exists()
     # One that was withdrawn or settled before the cancellation still needs its result at this meeting.
-    is_as_then = not item.proposal.history.filter(history_date__gt=cancelled.history_date).exists()
+    later_writes = item.proposal.history.filter(history_date__gt=cancelled.history_date)
+    is_as_then = not later_writes.exclude(action=STORE_APPROVAL_DAY).exists()
     fits = is_as_then or waiting(kind).filter(pk=item.proposal.pk).exists()
     return fits and not standing(kind).filter(proposal=item.proposal_id).exists()

@@ -84,6 +84,8 @@ class Proposal(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     )
     filing_reason = models.TextField("起案の理由", blank=True, validators=[long_text])
     form_date = models.DateField("提出日", null=True, blank=True)
+    # The day of the 決裁 on paper that the only officer entered with the latest submission; None if a head approved.
+    paper_approved_on = models.DateField("紙の決裁日", null=True, blank=True, editable=False)
     # 移行: the day on which it came in from the former register. What was over by then is asked of nobody.
     migrated_on = models.DateField("移行日", null=True, blank=True, editable=False)
     return_reason = models.TextField("差戻しの理由", blank=True)

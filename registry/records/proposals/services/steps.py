@@ -97,10 +97,8 @@ def submit_proposal(
 
 
 def handed_in_on(proposal: Proposal) -> date:
-    """The first day on which the council can have had it: its submission, or the 決裁 on paper that was typed then."""
-    steps = proposal.history.filter(action__in=["submit_proposal", "approve_proposal"]).order_by("-history_id")
-    on_paper = paper_approvals.day_in(steps.values_list("history_change_reason", flat=True).first() or "")
-    return min(filter(None, [on_paper, proposal.form_date]), default=date.min)
+    """Return the first day on which the council can have had the proposal: its 提出日, or an earlier 決裁 on paper."""
+    return min(filter(None, [proposal.paper_approved_on, proposal.form_date]), default=date.min)
 
 
 def _tell_providers(proposal: Proposal, records: Iterable[RecordVersion], words: str, actor: Actor) -> None:
@@ -116,8 +114,9 @@ def _submit(
     proposal.form_date = proposal.form_date or on  # a return does not make a filing late
     records = proposal.records()
     require_complete(records)
-    note = paper_approvals.note_of(actor, action, proposal, on_paper)
-    return hand_in(proposal, records, proposal.form_date, actor=actor, action=action, note=note)
+    approval = paper_approvals.required_of(actor, action, proposal, on_paper)
+    proposal.paper_approved_on = approval.day if approval else None
+    return hand_in(proposal, records, proposal.form_date, actor=actor, action=action, note=str(approval or ""))
 
 
 def hand_in(

@@ -10,8 +10,8 @@ from councils.letters.services import drafts, issues
 from councils.letters.steps import next_url
 from councils.models import CouncilLetter, Distribution, LetterKind, MeetingPaper, MeetingStatus
 from nerima_core.common.wareki import format_date
-from nerima_core.dispatches.kinds import COUNCIL, Description, LayoutUse, Options, PaperKind, finished_page
-from nerima_core.dispatches.models import Approval, Dispatch, Status, Way
+from nerima_core.dispatches.kinds import Description, LayoutUse, Options, PaperKind, finished_page
+from nerima_core.dispatches.models import COUNCIL, Approval, Dispatch, Status, Way
 from nerima_core.dispatches.omissions import sheet_use
 from nerima_core.dispatches.services.rows import of_draft
 from nerima_core.files.gate.queries import flagged

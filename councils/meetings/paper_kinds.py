@@ -22,8 +22,8 @@ from councils.minutes.closed_item_leaks import require_no_closed_title
 from councils.minutes.services import minutes as minutes_services
 from councils.models import Appointment, Convocation, Meeting, MeetingStatus, Minutes, Utterance
 from nerima_core.common.wareki import format_date
-from nerima_core.dispatches.kinds import COUNCIL, Description, LayoutUse, Options, PaperKind
-from nerima_core.dispatches.models import HAS_LAPSED, Approval, Dispatch, Status, Way
+from nerima_core.dispatches.kinds import Description, LayoutUse, Options, PaperKind
+from nerima_core.dispatches.models import COUNCIL, HAS_LAPSED, Approval, Dispatch, Status, Way
 from nerima_core.dispatches.omissions import sheet_use
 from nerima_core.dispatches.services.rows import of_draft, save
 from nerima_core.history.facts import ChangedFact, Fact

@@ -24,6 +24,7 @@ from councils.papers.readiness import distribution_obstacles, outdated_contents
 from nerima_core.common.municipality import localize
 from nerima_core.common.publication import pending_note
 from nerima_core.common.wareki import format_date
+from nerima_core.dispatches import kinds
 from nerima_core.dispatches.models import LAPSED, Approval, Dispatch, Mode, Status, approval_mode
 from nerima_core.dispatches.steps import UNDER_WAY, awaits_request, paper_step, request_step
 from nerima_core.notices.models import JobState
@@ -132,7 +133,7 @@ class MeetingSteps:
             if dispatch.stage == Status.ISSUED:
                 return self._notice_at("送付", replace(step, note="", links=()), "outgoing")
             return self._notice_at("送付", step)
-        is_unchanged = not dispatch.paper_kind.changes(self.meeting, dispatch)
+        is_unchanged = not kinds.of(dispatch).changes(self.meeting, dispatch)
         if dispatch.stage == LAPSED and is_unchanged and awaits_request(convening.PAPER_KIND, self.meeting):
             number = dispatch.options.get("document_number", "")
             again = request_step(step, self._url("convene_meeting"), "開催通知の決裁依頼", document_number=number)
@@ -156,7 +157,7 @@ class MeetingSteps:
         return Step(title, done=True, note=f"{format_date(convened_on)}発出", links=links)
 
     def _under_way(self, title: str, dispatch: Dispatch, paper: str, action: str, verb: str = "発出") -> Step:
-        url = dispatch.paper_kind.issue_url(dispatch)
+        url = kinds.of(dispatch).issue_url(dispatch)
         shown = {"paper": paper, "url": url, "issue_url": url if action in self.may else ""}
         return paper_step(Step(title), dispatch.stage, dispatch.pk, verb=verb, **shown)
 

@@ -4,6 +4,7 @@ from django.db.models import Exists, Model, OuterRef
 from django.template.loader import render_to_string
 from django.utils.safestring import SafeString
 
+from nerima_core.dispatches import kinds
 from nerima_core.dispatches.models import Dispatch, Status
 from nerima_core.dispatches.services.rows import of_draft
 
@@ -17,7 +18,7 @@ def submitted_with(dispatch: Dispatch, row: Model) -> list[tuple[Dispatch, Model
     """Return the paper and those that were submitted with it and are still at its stage, in their order."""
     if dispatch.status != Status.DRAFT or not dispatch.approval:
         return [(dispatch, row)]
-    kind = dispatch.paper_kind
+    kind = kinds.of(dispatch)
     papers = [(dispatch, row) if paper == row else (of_draft(kind, paper), paper) for paper in kind.bundle(row)]
     first = dispatch.lead_id or dispatch.pk
     return [
@@ -28,7 +29,7 @@ def submitted_with(dispatch: Dispatch, row: Model) -> list[tuple[Dispatch, Model
 
 
 def pages_of(papers: list[tuple[Dispatch, Model]]) -> list[str]:
-    return [dispatch.paper_kind.page(row, dispatch.options) for dispatch, row in papers]
+    return [kinds.of(dispatch).page(row, dispatch.options) for dispatch, row in papers]
 
 
 def sheets_html(pages: list[str]) -> SafeString:

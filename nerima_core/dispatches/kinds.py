@@ -3,22 +3,19 @@
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any, cast
 
 from django.db.models import Model, Q, QuerySet
 from django.forms import Field
 from django.urls import reverse
 
+from nerima_core.dispatches.models import AUDIT, OFFICE, REGISTERED_KINDS, Dispatch
 from nerima_core.history.casekeys import CaseKey
 from nerima_core.history.facts import ChangedFact, Fact, changes
 from nerima_core.history.writing import Actor
 from nerima_core.organization.models import User
 from nerima_core.printing import sheets
 
-if TYPE_CHECKING:
-    from nerima_core.dispatches.models import Dispatch
-
-OFFICE, COUNCIL, AUDIT = "office", "council", "audit"
 Options = Mapping[str, Any]  # what is typed on the page of issue and printed on the paper, as JSON
 
 
@@ -278,19 +275,21 @@ def finished_page(code: str, row: Any, day: date) -> str:
     return sheets.render_fragment(sheet, {**sheet.values(row), "mark": ""}, sheets.layout_for(sheet, row, today=day))
 
 
-_KINDS: dict[str, PaperKind] = {}
-
-
 def register(*kinds: PaperKind) -> None:
     """Make them known by their codes, which are stored."""
-    _KINDS.update({kind.code: kind for kind in kinds})
+    REGISTERED_KINDS.update({kind.code: kind for kind in kinds})
 
 
 def get(code: str) -> PaperKind:
     """Raises KeyError."""
-    return _KINDS[code]
+    return cast(PaperKind, REGISTERED_KINDS[code])
+
+
+def of(dispatch: Dispatch) -> PaperKind:
+    """Return the kind of the paper that `dispatch` belongs to."""
+    return get(dispatch.kind)
 
 
 def every() -> list[PaperKind]:
     """In the order of their apps."""
-    return list(_KINDS.values())
+    return [get(code) for code in REGISTERED_KINDS]

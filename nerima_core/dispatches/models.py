@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 from datetime import date
-from typing import Any, ClassVar, Self
+from typing import Any, ClassVar, Protocol, Self
 
 from django.conf import settings
 from django.db import models
@@ -12,12 +12,27 @@ from nerima_core.common import municipality
 from nerima_core.common.repeated_reads import read_once
 from nerima_core.common.validators import reason_text
 from nerima_core.common.wareki import format_date
-from nerima_core.dispatches import kinds
 from nerima_core.history.casekeys import CaseKey
 from nerima_core.history.models import TrackedModel, TrackedQuerySet
 from nerima_core.history.sealed_rows import SealableCharField, SealableRow, SealableTextField
 from nerima_core.organization.models import Department
 from nerima_core.organization.scoping import DepartmentScoped
+
+# The values of `PaperKind.desk`: whose approval a kind of paper needs.
+OFFICE = "office"
+COUNCIL = "council"
+AUDIT = "audit"
+
+
+class RegisteredKind(Protocol):
+    """The part of `dispatches.kinds.PaperKind` that the model itself needs."""
+
+    desk: str
+
+    def url(self, dispatch: Dispatch) -> str: ...
+
+
+REGISTERED_KINDS: dict[str, RegisteredKind] = {}  # `dispatches.kinds.register` fills it, by code
 
 
 class Mode(models.TextChoices):
@@ -194,12 +209,7 @@ class Dispatch(DepartmentScoped, SealableRow):
 
     def get_absolute_url(self) -> str:
         """The paper's own page."""
-        return self.paper_kind.url(self)
-
-    @property
-    def paper_kind(self) -> kinds.PaperKind:
-        """What its app has registered."""
-        return kinds.get(self.kind)
+        return REGISTERED_KINDS[self.kind].url(self)
 
     @property
     def sealing_key(self) -> CaseKey | None:
@@ -258,9 +268,9 @@ class Dispatch(DepartmentScoped, SealableRow):
     @classmethod
     def owned_by(cls, departments: Iterable[int]) -> Q:
         """An audit paper is no department's to approve."""
-        return Q(department__in=departments) & ~cls.of_desk(kinds.AUDIT)
+        return Q(department__in=departments) & ~cls.of_desk(AUDIT)
 
     @classmethod
     def of_desk(cls, desk: str) -> Q:
         """The papers of the council, or those that 監査 approves."""
-        return Q(kind__in=[one.code for one in kinds.every() if one.desk == desk])
+        return Q(kind__in=[code for code, kind in REGISTERED_KINDS.items() if kind.desk == desk])

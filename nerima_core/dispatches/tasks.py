@@ -34,7 +34,7 @@ class Dispatches(TaskSource):
     def tasks(self, items: list[Any]) -> list[Task]:
         marks = marks_of(items)
         return [
-            replace(self.task_of(row, marks.get(row.pk, "")), case=case_key(*row.paper_kind.case_of(row)))
+            replace(self.task_of(row, marks.get(row.pk, "")), case=case_key(*kinds.of(row).case_of(row)))
             for row in items
         ]
 
@@ -42,7 +42,7 @@ class Dispatches(TaskSource):
         raise NotImplementedError
 
     def outside_name(self, item: Dispatch) -> str:
-        return item.paper_kind.notice_name(item)
+        return kinds.of(item).notice_name(item)
 
 
 @register
@@ -58,7 +58,7 @@ class PapersToApprove(Dispatches):
 
     def task_of(self, row: Dispatch, mark: str) -> Task:
         parts = [mark, f"起案：{row.requested_by}" if row.requested_by else "", "発出済（事後決裁）" * row.is_in_force]
-        url = row.paper_kind.desk_url(row) or reverse("approve_dispatch", args=[row.pk])
+        url = kinds.of(row).desk_url(row) or reverse("approve_dispatch", args=[row.pk])
         return Task(
             row.title, url, "　".join(filter(None, parts)), ("awaiting_head", "決裁待ち"), key=approval_key(row.pk)
         )
@@ -87,7 +87,7 @@ class PapersToSend(Dispatches):
         return super().own_rows().filter(Q(department__in=self.user.department_ids_today) | Q(department=None))
 
     def task_of(self, row: Dispatch, mark: str) -> Task:
-        desk = row.paper_kind.desk_url(row)
+        desk = kinds.of(row).desk_url(row)
         if row.approval == Approval.RETURNED:
             state = ("returned", "差戻し")
             button = "書類を確認"
@@ -98,8 +98,8 @@ class PapersToSend(Dispatches):
             url = desk or row.get_absolute_url()
         elif row.status == Status.DRAFT:
             state = ("decided", "決裁済")
-            button = row.paper_kind.issue_label
-            url = desk or row.paper_kind.issue_url(row)
+            button = kinds.of(row).issue_label
+            url = desk or kinds.of(row).issue_url(row)
         elif row.is_returned:
             state, button, url = ("returned", "返戻"), "再送", row.get_absolute_url()
         elif row.status == Status.ISSUED:

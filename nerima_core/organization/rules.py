@@ -47,7 +47,7 @@ __all__ = [
 ]
 
 
-_DESKS = {Scope.COUNCIL_PAPERS: "council", Scope.AUDIT_PAPERS: "audit"}  # dispatches.kinds
+_DESKS = {Scope.COUNCIL_PAPERS: "council", Scope.AUDIT_PAPERS: "audit"}  # dispatches.models
 
 # The scopes that no department narrows, each with the model's method that gives its rows.
 _CONDITIONS = {

@@ -5,8 +5,8 @@ from datetime import date
 from typing import Any
 
 from nerima_core.common import municipality
-from nerima_core.dispatches.kinds import AUDIT, Description, LayoutUse, Options, PaperKind, finished_page
-from nerima_core.dispatches.models import Dispatch, Way
+from nerima_core.dispatches.kinds import Description, LayoutUse, Options, PaperKind, finished_page
+from nerima_core.dispatches.models import AUDIT, Dispatch, Way
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services.rows import of_draft
 from nerima_core.history.facts import ChangedFact, Fact

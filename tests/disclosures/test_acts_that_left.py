@@ -23,6 +23,7 @@ from disclosures.models import Letter, LetterKind, OutcomeKind, RequestStatus
 from disclosures.requesters.services.deaths import record_death
 from disclosures.requesters.services.people import edit_requester, person_of
 from disclosures.statistics.reading import bases_of
+from nerima_core.dispatches import kinds
 from nerima_core.dispatches.errors import OtherStage
 from nerima_core.dispatches.services import issues
 from nerima_core.dispatches.services.afterwards import cancel_dispatch, record_return, record_sending, revoke_sending
@@ -145,7 +146,7 @@ def test_a_notice_of_a_mass_of_documents_counts_from_the_recorded_sending(desk):
     record_sending(dispatch_of(letter), sent_on=day(2, 12), way="letter", **by(day(2, 18)))
     assert (again(case).mass_notified_on, again(case).due_on) == (day(2, 12), day(3, 19))
     assert step(case, "期限の特例の通知", day(2, 18)).done
-    assert dispatch_of(letter).paper_kind.marks([letter.pk]) == {}
+    assert kinds.of(dispatch_of(letter)).marks([letter.pk]) == {}
 
 
 def test_the_day_for_the_first_part_holds_until_its_decision_has_left(desk, clerk_on):

@@ -17,6 +17,7 @@ from disclosures.letters.services.drafts import redraft_letter
 from disclosures.letters.services.texts import words_of
 from disclosures.letters.told import told_by
 from disclosures.models import FeeSchedule, LetterKind
+from nerima_core.dispatches import kinds
 from nerima_core.dispatches.services.approvals import Standing, submit_paper
 from nerima_core.history.writing import SYSTEM
 from nerima_core.organization.models import Role
@@ -212,4 +213,4 @@ def test_naming_the_blanks_voids_no_approval(office):
     read_and_approve(dispatch, on=desk.TODAY, actor=people.head)
     upgrading.name_layout_blanks()
     letter.refresh_from_db()
-    assert (letter.stage, Standing.of(dispatch.paper_kind, letter).is_void) == ("approved", False)
+    assert (letter.stage, Standing.of(kinds.of(dispatch), letter).is_void) == ("approved", False)

@@ -31,6 +31,7 @@ from disclosures.requesters.services.representation import report_authority_loss
 from disclosures.statistics.breakdowns import breakdowns
 from disclosures.statistics.reading import figures_of
 from nerima_core.common.regime import Regime
+from nerima_core.dispatches import kinds
 from nerima_core.dispatches.services.afterwards import cancel_dispatch
 from nerima_core.history.errors import DomainError
 from nerima_core.history.writing import SYSTEM
@@ -183,7 +184,7 @@ def test_the_page_asks_also_where_the_posted_letter_was_cancelled(first, office)
 def test_a_revision_is_a_task_also_during_an_appeal_and_marks_the_first_letter_once_it_has_left(first):
     clerk, letter, case = person(Role.OFFICE), first.letters.get(), revised(first)
     assert [one.url for one in tasks(clerk, "requests_to_finish")] == [case.get_absolute_url()]
-    change, marks = steps.decided(case, PARTIAL, decided_on=LATE, on=LATE), dispatch_of(letter).paper_kind.marks
+    change, marks = steps.decided(case, PARTIAL, decided_on=LATE, on=LATE), kinds.of(dispatch_of(letter)).marks
     assert marks([letter.pk]) == {}
     change = notify_outcome(change, notified_on=LATE, **BY)
     assert marks([letter.pk]) == {letter.pk: "後の決定で取消し・変更"}

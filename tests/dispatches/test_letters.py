@@ -13,6 +13,7 @@ from disclosures.letters.services.drafts import drop_letter, redraft_letter
 from disclosures.letters.services.issues import issue_letter
 from disclosures.letters.services.texts import words_of
 from disclosures.models import Letter, Look
+from nerima_core.dispatches import kinds
 from nerima_core.dispatches.errors import NotApproved, NotApprover, OtherStage
 from nerima_core.dispatches.models import Dispatch, Mode
 from nerima_core.dispatches.services.afterwards import cancel_dispatch, correct_dispatch, record_sending, revoke_sending
@@ -204,7 +205,7 @@ def test_the_person_is_notified_when_the_sending_is_recorded_and_that_can_be_cor
     dispatch, day = dispatch_of(letter), letter.paper_day
     assert notified_on(letter) is None
     assert lead(letter).button.url == reverse("record_sending", args=[dispatch.pk])
-    assert tasks(desk.clerk, "papers_to_send")[0].url == dispatch.paper_kind.desk_url(dispatch)
+    assert tasks(desk.clerk, "papers_to_send")[0].url == kinds.of(dispatch).desk_url(dispatch)
     assert any("送付" in point for point in unfinished(letter.case, TODAY))
     for wrong in (day - timedelta(1), TODAY + timedelta(1)):
         with refused(ValidationError, "送付日"):

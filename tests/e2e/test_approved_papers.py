@@ -12,6 +12,7 @@ from playwright.sync_api import expect
 from disclosures.models import DisclosureRequest
 from incidents.models import Incident
 from nerima_core.common.wareki import format_date
+from nerima_core.dispatches import kinds
 from nerima_core.dispatches.models import Dispatch
 from nerima_core.history.writing import SYSTEM
 from nerima_core.notices.models import Notice
@@ -83,7 +84,7 @@ class Office:
         assert self.head.loads - before[1] in (1, 2)
         self.ward.settle()
         dispatch = Dispatch.objects.latest("pk")
-        pdf = self.page.request.get(dispatch.paper_kind.url(dispatch, f"print_{dispatch.kind}")).body()
+        pdf = self.page.request.get(kinds.of(dispatch).url(dispatch, f"print_{dispatch.kind}")).body()
         self.keep(f"{number}.pdf", lambda: pdf)
         self.texts.append(fold(text_of(pdf)))
         self.look(self.page, f"{number}-issued")

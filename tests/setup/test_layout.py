@@ -40,7 +40,7 @@ def imported(nodes, known):
 
 
 def cycle_in(sources):
-    graph = {name: set(imported(ast.parse(text).body, sources)) - {name} for name, text in sources.items()}
+    graph = {name: set(imported(ast.walk(ast.parse(text)), sources)) - {name} for name, text in sources.items()}
     try:
         TopologicalSorter(graph).prepare()
     except CycleError as error:
@@ -57,10 +57,10 @@ def test_an_app_is_a_list_of_subjects_that_say_what_they_hold(app):
     assert [name for name, path in subjects.items() if "Start at `" not in path.read_text()] == []
 
 
-def test_no_modules_form_a_cycle_at_import_time():
-    assert cycle_in({"a": "import b", "b": "from c import d", "c.d": "from a import name", "c": ""})
-    packages = tuple(apps.get_app_config(app).name for app in APPS)
-    assert cycle_in({name: path.read_text() for name, path in modules().items() if name.startswith(packages)}) == []
+def test_no_modules_import_each_other_not_even_inside_a_function_or_for_a_type():
+    assert cycle_in({"a": "import b", "b": "from c import d", "c.d": "def late():\n    from a import name", "c": ""})
+    sources = {name: path for name, path in modules().items() if not re.search(r"^tests\b|\.migrations\.", name)}
+    assert cycle_in({name: path.read_text() for name, path in sources.items()}) == []
 
 
 def apps_looked_up(text):

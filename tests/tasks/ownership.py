@@ -10,6 +10,7 @@ from django.db.models import Model, Q
 from django.utils import timezone
 
 from nerima_core.common import fiscal_year
+from nerima_core.dispatches import kinds
 from nerima_core.history.memo import Memo, _with_rows
 from nerima_core.organization.models import User, Ward
 from nerima_core.web.tasks import queries
@@ -58,7 +59,7 @@ def _request_waits(row, task):
 
 
 def _of_dispatch(row):
-    paper = row.paper_kind.get(row.row)
+    paper = kinds.of(row).get(row.row)
     corrections = row.corrections.filter(status="draft")
     return [paper, *corrections, *(getattr(paper, name, None) for name in ("incident", "case", "meeting"))]
 

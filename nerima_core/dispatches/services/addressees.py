@@ -3,7 +3,7 @@
 from django.utils import timezone
 
 from nerima_core.dispatches import kinds
-from nerima_core.dispatches.models import Dispatch
+from nerima_core.dispatches.models import AUDIT, Dispatch
 from nerima_core.organization import rules
 from nerima_core.organization.charge_holders import holders
 from nerima_core.organization.models import Role, User
@@ -13,7 +13,7 @@ def drafter_or_successors(dispatch: Dispatch) -> list[User]:
     drafter = dispatch.requested_by
     if drafter is None:
         return []
-    roles = list(rules.RULES[dispatch.paper_kind.action].grants)
+    roles = list(rules.RULES[kinds.of(dispatch).action].grants)
     today = timezone.localdate()
     staff = holders(roles, today, dispatch.department) or holders(roles, today)
     return [drafter] if drafter in staff else staff
@@ -21,7 +21,7 @@ def drafter_or_successors(dispatch: Dispatch) -> list[User]:
 
 def approver_or_successors(dispatch: Dispatch, approver: User) -> list[User]:
     today = timezone.localdate()
-    if dispatch.paper_kind.desk == kinds.AUDIT:
+    if kinds.of(dispatch).desk == AUDIT:
         staff = holders([Role.AUDITOR], today)
     else:
         staff = holders([Role.HEAD], today, dispatch.department) if dispatch.department else []

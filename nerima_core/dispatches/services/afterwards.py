@@ -44,7 +44,7 @@ def record_sending(
     dispatch, row = locked(dispatch, actor, "record_sending")
     if dispatch.counts_from is None:
         _require_in_force(dispatch)
-    if dispatch.is_returned and dispatch.paper_kind.resends_as_new(row):
+    if dispatch.is_returned and kinds.of(dispatch).resends_as_new(row):
         raise OtherStage("返戻された書類です。宛先を確認し、書類のページの「再送の書類を作成」で送り直してください。")
     before = dispatch.sent_on
     dispatch.tracking_number = tracking_number
@@ -73,7 +73,7 @@ def require_return_day(sent_on: date, returned_on: date, on: date) -> None:
 def record_return(dispatch: Dispatch, *, returned_on: date, on: date, actor: Actor) -> Dispatch:
     """返戻の登録: the posting stays on record, and the paper is owed again. Raises OtherStage, ValidationError."""
     dispatch, row = locked(dispatch, actor, "record_return")
-    if (before := dispatch.counts_from) is None or not dispatch.paper_kind.ways:
+    if (before := dispatch.counts_from) is None or not kinds.of(dispatch).ways:
         raise OtherStage("送付済みの書類ではないため、返戻は登録できません。")
     require_return_day(before, returned_on, on)
     dispatch.returns.append({"sent_on": str(before), "way": dispatch.way, "returned_on": str(returned_on)})
@@ -111,7 +111,7 @@ def cancel_dispatch(
     if (old := dispatch.replaces) is not None and old.status == Status.REPLACED and old.row != dispatch.row:
         old.status = Status.SENT if old.sent_on else Status.ISSUED
         save(old, actor, "correct_dispatch")
-    dispatch.paper_kind.follow_cancellation(dispatch, on, actor)
+    kinds.of(dispatch).follow_cancellation(dispatch, on, actor)
     return _follow(dispatch, row, dispatch.sent_on, on, actor) if dispatch.sent_on else dispatch
 
 
@@ -122,7 +122,7 @@ def correct_dispatch(dispatch: Dispatch, *, on: date, actor: Actor) -> Any:
     Raises OtherStage, and as the drafting of its kind.
     """
     dispatch, row = locked(dispatch, actor, "correct_dispatch")
-    kind = dispatch.paper_kind
+    kind = kinds.of(dispatch)
     _require_in_force(dispatch)
     if not kind.can_be_corrected:
         raise OtherStage(f"{kind.label}は、再発出により改めてください。")
@@ -158,12 +158,12 @@ def _with_reason(dispatch: Dispatch, reason: str, actor: Actor, action: str) -> 
 
 
 def _require_in_force(dispatch: Dispatch) -> None:
-    if not dispatch.paper_kind.ways:
-        raise OtherStage(f"{dispatch.paper_kind.label}は、この操作の対象ではありません。")
+    if not kinds.of(dispatch).ways:
+        raise OtherStage(f"{kinds.of(dispatch).label}は、この操作の対象ではありません。")
     if not dispatch.is_in_force:
         raise OtherStage(f"この書類は「{dispatch.get_status_display()}」のため、この操作はできません。")
 
 
 def _follow(dispatch: Dispatch, row: Any, before: date | None, on: date, actor: Actor) -> Dispatch:
-    dispatch.paper_kind.follow_sending(row, dispatch, before, on, actor)
+    kinds.of(dispatch).follow_sending(row, dispatch, before, on, actor)
     return dispatch

@@ -22,7 +22,7 @@ from nerima_core.dispatches import kinds
 from nerima_core.dispatches.bundles import pages_of, submitted_with
 from nerima_core.dispatches.errors import NotApprover, OtherStage
 from nerima_core.dispatches.kinds import Options, PaperKind
-from nerima_core.dispatches.models import LAPSED, SUBMITTED, Approval, Dispatch, Mode, Status, approval_mode
+from nerima_core.dispatches.models import AUDIT, LAPSED, SUBMITTED, Approval, Dispatch, Mode, Status, approval_mode
 from nerima_core.dispatches.services.addressees import approver_or_successors, drafter_or_successors
 from nerima_core.dispatches.services.rows import describe, locked, noted, of_draft, save
 from nerima_core.history.errors import DomainError, ReasonRequired
@@ -54,7 +54,7 @@ def digest_of(dispatch: Dispatch, page: str) -> str:
 
 def bundle_digest(dispatch: Dispatch) -> str:
     """Return the digest of all the pages that the approver of `dispatch` reads."""
-    papers = submitted_with(dispatch, dispatch.paper_kind.get(dispatch.row))
+    papers = submitted_with(dispatch, kinds.of(dispatch).get(dispatch.row))
     return digest_of(dispatch, "".join(pages_of(papers)))
 
 
@@ -167,9 +167,7 @@ def _submit(
     mark_requested(dispatch, on, actor)
     if not approvers(dispatch, row, on):
         whose = (
-            "監査の担当者（監査対象の課の職員を除く）"
-            if paper_kind.desk == kinds.AUDIT
-            else f"{dispatch.department}の課長"
+            "監査の担当者（監査対象の課の職員を除く）" if paper_kind.desk == AUDIT else f"{dispatch.department}の課長"
         )
         raise NotApprover(
             f"決裁できる利用者がいません。起案者以外の{whose}またはその代理を登録するよう、管理者に依頼してください。"
@@ -201,13 +199,13 @@ def mark_requested(dispatch: Dispatch, on: date, actor: Actor) -> None:
 
 def department_of(dispatch: Dispatch, on: date, actor: Actor) -> Department | None:
     """The issuing department: in which `actor` has the role that issues it; for the system, the office."""
-    charges = rules.charges(actor, dispatch.paper_kind.action) or Assignment.objects.as_of(on).filter(role=Role.OFFICE)
+    charges = rules.charges(actor, kinds.of(dispatch).action) or Assignment.objects.as_of(on).filter(role=Role.OFFICE)
     return next((charge.department for charge in charges), None)
 
 
 def approvers(dispatch: Dispatch, row: Any, on: date) -> list[User]:
     """The head of the issuing department and the stand-ins, or the auditors; none who may not approve this paper."""
-    if dispatch.paper_kind.desk == kinds.AUDIT:
+    if kinds.of(dispatch).desk == AUDIT:
         people = holders([Role.AUDITOR], on)
     else:
         people = holders([Role.HEAD], on, dispatch.department) if dispatch.department else []
@@ -222,14 +220,14 @@ def notify_approvers(dispatch: Dispatch, row: Any, on: date) -> None:
 
 def notify(user: User, words: str, dispatch: Dispatch, url: str = "", task: str = "") -> None:
     """The notice leads where the paper's task does: to its case's desk, else to `url` or the paper's own page."""
-    kind = dispatch.paper_kind
+    kind = kinds.of(dispatch)
     url = kind.desk_url(dispatch) or url or dispatch.get_absolute_url()
     tell(user, mailable(f"{words}：{kind.notice_name(dispatch)}"), url, [(task, dispatch)])
 
 
 def why_not_approver(dispatch: Dispatch, row: Any, user: User, on: date) -> str:
     """A sentence for the drafter and whom the paper concerns; else empty."""
-    kind = dispatch.paper_kind
+    kind = kinds.of(dispatch)
     if user.pk == dispatch.requested_by_id or user.pk in kind.drafters(row):
         return _DRAFTER
     return kind.why_not_approver(row, user, on)
@@ -241,7 +239,7 @@ def why_not_approvable(dispatch: Dispatch, row: Any, page: str) -> str:
         return ""
     if dispatch.stage not in (Approval.REQUESTED, LAPSED):
         return "この書類は、決裁待ちではありません。決裁が済んでいるか、依頼の後に編集または取下げがありました。"
-    if found := dispatch.paper_kind.changes(row, dispatch):
+    if found := kinds.of(dispatch).changes(row, dispatch):
         return f"{summary(found)}{_ASKED_AGAIN}"
     if dispatch.stage == LAPSED or dispatch.digest != digest_of(dispatch, page):
         return f"{CHANGED}{_ASKED_AGAIN}"
@@ -266,7 +264,7 @@ def approve_dispatch(dispatch: Dispatch, *, seen: str, on: date, actor: User, co
     first = _approve(*papers[0], comment, on, actor)
     # The first one's approval may have dated the others, so they are read again.
     others = [_approve(*locked(member, actor, "approve_dispatch"), comment, on, actor) for member, _ in papers[1:]]
-    _tell_drafter(first, "決裁されました", first.paper_kind.issue_url(first) if first.status == Status.DRAFT else "")
+    _tell_drafter(first, "決裁されました", kinds.of(first).issue_url(first) if first.status == Status.DRAFT else "")
     return next(member for member in (first, *others) if member == dispatch)
 
 
@@ -274,13 +272,13 @@ def _require_approvable(dispatch: Dispatch, row: Model, page: str, on: date, act
     if why := why_not_approver(dispatch, row, actor, on):
         raise NotApprover(why)
     if why := why_not_approvable(dispatch, row, page):
-        found = dispatch.paper_kind.changes(row, dispatch) if dispatch.stage in (Approval.REQUESTED, LAPSED) else []
+        found = kinds.of(dispatch).changes(row, dispatch) if dispatch.stage in (Approval.REQUESTED, LAPSED) else []
         raise FactsChanged(found, _ASKED_AGAIN) if found else OtherStage(why)
 
 
 def _title_of(approver: User, dispatch: Dispatch) -> str:
     """Return the post of the issuing department's own head (総務課長), and the role of anybody else."""
-    if dispatch.paper_kind.desk != kinds.AUDIT and dispatch.department and dispatch.department.head_title:
+    if kinds.of(dispatch).desk != AUDIT and dispatch.department and dispatch.department.head_title:
         for assignment in approver.assignments_for("approve_dispatch"):
             is_head = assignment.role == Role.HEAD and assignment.department_id == dispatch.department_id
             if is_head and not assignment.stands_in_for_id and not assignment.is_proxy:
@@ -291,9 +289,9 @@ def _title_of(approver: User, dispatch: Dispatch) -> str:
 def _approve(dispatch: Dispatch, row: Model, comment: str, on: date, actor: User) -> Dispatch:
     dispatch.approval, dispatch.approved_on, dispatch.comment = Approval.APPROVED, on, comment.strip()
     dispatch.approved_by = "　".join(dict.fromkeys([actor.name, _title_of(actor, dispatch)]))[:300]
-    if dispatch.paper_kind.follow_approval(row, dispatch, on, actor):
+    if kinds.of(dispatch).follow_approval(row, dispatch, on, actor):
         describe(dispatch, row, dispatch.options)
-        dispatch.digest = digest_of(dispatch, dispatch.paper_kind.page(row, dispatch.options))
+        dispatch.digest = digest_of(dispatch, kinds.of(dispatch).page(row, dispatch.options))
     return save(dispatch, actor, "approve_dispatch")
 
 
@@ -312,7 +310,7 @@ def return_dispatch(dispatch: Dispatch, *, reason: str, actor: User) -> Dispatch
         member.approval = Approval.RETURNED
         member.comment = reason.strip()
         save(member, actor, "return_dispatch", reason)
-        member.paper_kind.follow_approval(member.paper_kind.get(member.row), member, timezone.localdate(), actor)
+        kinds.of(member).follow_approval(kinds.of(member).get(member.row), member, timezone.localdate(), actor)
     _tell_drafter(papers[0][0], "差し戻されました")
     return dispatch
 
@@ -383,7 +381,7 @@ def _notify_of_lapse(dispatch: Dispatch, but: int | None = None) -> None:
 @transaction.atomic
 def lapse_if_changed(dispatch: Dispatch) -> None:
     """End an approval, or a request for one, that no longer holds, with notices. Nothing rests on it even before."""
-    kind = dispatch.paper_kind
+    kind = kinds.of(dispatch)
     standing = Standing.of(kind, kind.lock(dispatch.row))
     if (dispatch := standing.dispatch).approval in SUBMITTED and standing.is_void:
         _notify_of_lapse(dispatch)
@@ -403,7 +401,7 @@ def present_stage(stage: str, dispatch: int | None) -> str:
 
 def is_void(dispatch: Dispatch) -> bool:
     """`Standing.is_void` of a draft, read without a lock."""
-    return Standing.of(dispatch.paper_kind, dispatch.paper_kind.get(dispatch.row)).is_void
+    return Standing.of(kinds.of(dispatch), kinds.of(dispatch).get(dispatch.row)).is_void
 
 
 def lapse_changed(now: datetime) -> None:
@@ -415,7 +413,7 @@ def note_facts(kind: str, row: Model, *, actor: Actor, action: str) -> None:
     """For a service that has saved a new draft: store what it was made from. Submitting does so at the latest."""
     dispatch = of_draft(kinds.get(kind), row)
     describe(dispatch, row, dispatch.options)
-    dispatch.made_from = snapshot(dispatch.paper_kind.facts(row), dispatch.key)
+    dispatch.made_from = snapshot(kinds.of(dispatch).facts(row), dispatch.key)
     save(dispatch, actor, action)
 
 
@@ -423,7 +421,7 @@ def note_facts(kind: str, row: Model, *, actor: Actor, action: str) -> None:
 def refresh_dispatch(dispatch: Dispatch, *, on: date, actor: Actor) -> Dispatch:
     """A draft takes the new facts, and needs a new approval; a second click changes nothing. Raises OtherStage."""
     dispatch, row = locked(dispatch, actor, "refresh_dispatch")
-    kind = dispatch.paper_kind
+    kind = kinds.of(dispatch)
     if dispatch.status != Status.DRAFT:
         raise OtherStage("下書きではないため、最新の内容は反映できません。")
     if kind.refresh_action != "refresh_dispatch":
@@ -452,7 +450,7 @@ def record_approval(
         raise OtherStage("この書類には、記録する決裁がありません。")
     mark_recorded(dispatch, row, approved_on, approver, on, actor, is_day_confirmed=is_day_confirmed)
     require_sent_after_approval(dispatch, row, "approved_on")
-    dispatch.paper_kind.follow_approval(row, dispatch, on, actor)
+    kinds.of(dispatch).follow_approval(row, dispatch, on, actor)
     return save(dispatch, actor, "record_approval")
 
 
@@ -468,7 +466,7 @@ def mark_recorded(
 ) -> None:
     """Unsaved. Raises ValidationError."""
     faults: dict[str, str | ValidationError] = {}
-    kind, is_same_day = dispatch.paper_kind, dispatch.approval == Approval.RECORDED and day == dispatch.approved_on
+    kind, is_same_day = kinds.of(dispatch), dispatch.approval == Approval.RECORDED and day == dispatch.approved_on
     first = max(kind.case_began_on(row), (dispatch.replaces and dispatch.replaces.issued_on) or date.min)
     # An old day is no surprise on a paper that is as old.
     is_expected = is_same_day or (day or on) >= (dispatch.issued_on or on) - LONG_AGO
@@ -496,8 +494,8 @@ def mark_recorded(
 def require_sent_after_approval(dispatch: Dispatch, row: Any, field: str) -> None:
     """Raise ValidationError, at `field`, where the days say that it left without its approval."""
     sent, approved = dispatch.sent_on, dispatch.approved_on
-    if sent and approved and sent < approved and not dispatch.paper_kind.may_go_first(row):
-        label = "送付日" if dispatch.paper_kind.ways else "発行・公開の日"
+    if sent and approved and sent < approved and not kinds.of(dispatch).may_go_first(row):
+        label = "送付日" if kinds.of(dispatch).ways else "発行・公開の日"
         words = (
             f"{label}（{format_date(sent)}）が、決裁日（{format_date(approved)}）より前です。日付を確認してください。"
         )

@@ -39,7 +39,7 @@ def drop_all() -> None:
 def drop_corrections(cancelled: Iterable[Dispatch]) -> None:
     """A cancelled paper is neither corrected nor sent again."""
     for one in Dispatch.objects.filter(status=Status.DRAFT, replaces__in=cancelled, key__erased_at=None):
-        drop_orphan(one.paper_kind, one.row)
+        drop_orphan(kinds.of(one), one.row)
 
 
 @transaction.atomic

@@ -3,6 +3,7 @@
 from typing import Any
 
 from nerima_core.common.repeated_reads import read_once, remember
+from nerima_core.dispatches import kinds
 from nerima_core.dispatches.kinds import Options, PaperKind
 from nerima_core.dispatches.models import Dispatch, Status
 from nerima_core.history.writing import Actor
@@ -11,7 +12,7 @@ from nerima_core.organization import rules
 
 def locked(dispatch: Dispatch, actor: Actor, action: str) -> tuple[Dispatch, Any]:
     """Both as they stand; the paper is locked first, as by its own services. Raises NotPermitted."""
-    row = dispatch.paper_kind.lock(dispatch.row)
+    row = kinds.of(dispatch).lock(dispatch.row)
     dispatch = Dispatch.objects.select_for_update().get(pk=dispatch.pk)
     rules.require(actor, action, dispatch)
     return dispatch, row
@@ -36,7 +37,7 @@ def _of_draft(code: str, key: int) -> Dispatch:
 
 def describe(dispatch: Dispatch, row: Any, options: Options) -> None:
     """Take over what the paper says of itself now."""
-    about = dispatch.paper_kind.describe(row, options)
+    about = kinds.of(dispatch).describe(row, options)
     dispatch.title, dispatch.organ, dispatch.paper_day = about.title[:300], about.organ, about.day
     dispatch.case, dispatch.key = about.case, about.key
     dispatch.number, dispatch.private_number = ("", about.number) if about.is_number_private else (about.number, "")

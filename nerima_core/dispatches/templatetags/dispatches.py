@@ -11,7 +11,7 @@ from django.utils.safestring import SafeString
 
 from nerima_core.common.templatetags.ui import chip, note
 from nerima_core.dispatches import kinds, omissions
-from nerima_core.dispatches.models import LAPSED, UNDELIVERED, Approval, Dispatch, Mode, Status, approval_mode
+from nerima_core.dispatches.models import LAPSED, OFFICE, UNDELIVERED, Approval, Dispatch, Mode, Status, approval_mode
 from nerima_core.dispatches.register import with_same_number
 from nerima_core.dispatches.services.approvals import Standing, present_stage
 from nerima_core.dispatches.steps import awaits_request
@@ -132,5 +132,5 @@ def variant_warning(fragment: str) -> str:
 @register.filter
 def title_for(dispatch: Dispatch, user: Any) -> str:
     """Its title; of a paper about a case only the kind, for who does not see the cases."""
-    kind = dispatch.paper_kind
-    return dispatch.title if rules.may(user, "view_request_outcome") or kind.desk != kinds.OFFICE else kind.label
+    kind = kinds.of(dispatch)
+    return dispatch.title if rules.may(user, "view_request_outcome") or kind.desk != OFFICE else kind.label

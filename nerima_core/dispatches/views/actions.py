@@ -16,7 +16,7 @@ from django.views.decorators.debug import sensitive_post_parameters
 
 from nerima_core.common.repeated_reads import shares_reads
 from nerima_core.common.views import return_url
-from nerima_core.dispatches import omissions
+from nerima_core.dispatches import kinds, omissions
 from nerima_core.dispatches.bundles import pages_of, sheets_html, submitted_with
 from nerima_core.dispatches.forms import CancelSentForm, DecisionForm, RecordApprovalForm, ReturnForm, SendingForm
 from nerima_core.dispatches.models import Approval, Dispatch, Status
@@ -39,7 +39,7 @@ class DispatchFormView(ServiceFormView):
 
     @cached_property
     def paper(self) -> Any:
-        return self.object.paper_kind.get(self.object.row)
+        return kinds.of(self.object).get(self.object.row)
 
 
 @method_decorator(shares_reads, name="get")
@@ -62,7 +62,7 @@ class ApproveDispatchView(DispatchFormView):
 
     def get_shown_rows(self) -> list[Model]:
         """The paper's fields are named only to those who may open it."""
-        may_read = rules.may_on_all(self.user, self.object.paper_kind.read_action)
+        may_read = rules.may_on_all(self.user, kinds.of(self.object).read_action)
         return [self.object, self.paper] if may_read else [self.object]
 
     @cached_property
@@ -81,7 +81,7 @@ class ApproveDispatchView(DispatchFormView):
 
     def page_context(self, form: Any) -> dict[str, Any]:
         dispatch = self.object
-        kind = dispatch.paper_kind
+        kind = kinds.of(dispatch)
         kind.note_look(self.paper, self.user)
         pages = pages_of(self.bundle)
         drafts = self.bundle if dispatch.status == Status.DRAFT else []
@@ -156,7 +156,7 @@ class RecordSendingView(DispatchFormView):
     template_name = "dispatches/record_sending.html"
 
     def get_explanation(self) -> str:
-        note = self.object.paper_kind.sending_note(self.paper, self.object)
+        note = kinds.of(self.object).sending_note(self.paper, self.object)
         return note if self.route else f"{self.object}　{note}".strip()  # a desk shows the paper itself
 
     def get_back_url(self) -> str:
@@ -164,11 +164,11 @@ class RecordSendingView(DispatchFormView):
 
     def get_next_url(self, result: Dispatch) -> str:
         is_first = self.object.sent_on is None  # as it was read before the step
-        following = self.object.paper_kind.url_after_sending(self.paper) if is_first else ""
+        following = kinds.of(self.object).url_after_sending(self.paper) if is_first else ""
         return following or self.get_back_url()
 
     def page_context(self, form: SendingForm) -> dict[str, object]:
-        kind = self.object.paper_kind
+        kind = kinds.of(self.object)
         cautions = [] if self.object.sent_on else kind.sending_cautions(self.paper)
         return {"pdf_url": kind.pdf_url(self.object), "sending_cautions": cautions}
 
@@ -177,19 +177,19 @@ class RecordSendingView(DispatchFormView):
         return {"sent_on": row.sent_on or self.today, "way": row.way, "tracking_number": row.tracking_number}
 
     def form_options(self) -> dict[str, Any]:
-        ways = [*self.object.paper_kind.ways_of(self.paper), self.object.way]
+        ways = [*kinds.of(self.object).ways_of(self.paper), self.object.way]
         return {"ways": list(dict.fromkeys(filter(None, ways))), "asks": bool(self.warning)}
 
     @cached_property
     def warning(self) -> str:
         """No refusal: it may have left before the change. Without values, which would be a look at the addressee."""
-        found = self.object.paper_kind.changes_since_issue(self.paper) if self.object.stage == Status.ISSUED else []
+        found = kinds.of(self.object).changes_since_issue(self.paper) if self.object.stage == Status.ISSUED else []
         return f"{summary(found)}未送付の場合は送付せず、書類のページで訂正の書類を作成してください。" if found else ""
 
     def get_form(self, form_class: Any = None) -> Any:
         form = super().get_form(form_class)
         if self.object.sent_on is None:
-            form.fields |= self.object.paper_kind.sending_questions(self.paper, self.today)
+            form.fields |= kinds.of(self.object).sending_questions(self.paper, self.today)
         return form
 
     def get_success_message(self, result: Dispatch) -> str:
@@ -200,7 +200,7 @@ class RecordSendingView(DispatchFormView):
         given = form.cleaned_data
         number = given.get("tracking_number", "")  # only a paper that may go by 書留 has the field
         dispatch: Dispatch = self.call_service(sent_on=given["sent_on"], way=given["way"], tracking_number=number)
-        kind = dispatch.paper_kind
+        kind = kinds.of(dispatch)
         self.sequel = kind.take_sending_answers(kind.get(dispatch.row), given, self.today, self.user)
         return dispatch
 
@@ -213,7 +213,7 @@ class RevokeSendingView(DispatchFormView):
     explanation = "{object}　送付していない書類を、未送付に戻します。日付や方法の誤りは、「送付を修正」で訂正します。"
 
     def get_explanation(self) -> str:
-        return f"{super().get_explanation()}{self.object.paper_kind.revocation_note(self.paper)}"
+        return f"{super().get_explanation()}{kinds.of(self.object).revocation_note(self.paper)}"
 
 
 class RecordReturnView(DispatchFormView):
@@ -247,7 +247,7 @@ class CancelDispatchView(DispatchFormView):
     )
 
     def get_explanation(self) -> str:
-        return f"{super().get_explanation()}{self.object.paper_kind.revocation_note(self.paper)}"
+        return f"{super().get_explanation()}{kinds.of(self.object).revocation_note(self.paper)}"
 
     def get_form_class(self) -> type[ReasonForm]:
         return CancelSentForm if self.object.sent_on else ReasonForm

@@ -66,7 +66,7 @@ class DispatchListView(ListView):
         listed = list(rows)
         marks, reused = marks_of(listed), reused_numbers(listed)
         for row in listed:
-            may_read = rules.may(self.user, row.paper_kind.read_action)
+            may_read = rules.may(self.user, kinds.of(row).read_action)
             row.link = row.get_absolute_url() if may_read else ""
             row.shown_approver = row.approver if may_read else row.approved_by
             is_unapproved = row.status in OUT and row.approval and not row.approved_on
